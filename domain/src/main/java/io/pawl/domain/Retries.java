@@ -26,7 +26,7 @@ public final class Retries {
   private Retries() {}
 
   /** Returns the result of the earlier attempt if there was one. Otherwise, decides now. */
-  public static Result decide(Tables tables, Request request) {
+  public static Result decide(Tables tables, Proposal request) {
     return earlier(tables, request.id())
         .orElseGet(() -> decide(tables, request, tables.revision() + 1));
   }
@@ -50,7 +50,7 @@ public final class Retries {
     return tables.result(id);
   }
 
-  private static Result decide(Tables tables, Request request, long revision) {
+  private static Result decide(Tables tables, Proposal request, long revision) {
     Tables attempt = new Tables(tables);
     Result result = request.command().decide(attempt, revision);
     if (result instanceof Refused refused && refused.sentinel() == Sentinel.KEY_REPLACED) {

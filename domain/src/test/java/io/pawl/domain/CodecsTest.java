@@ -48,9 +48,9 @@ class CodecsTest {
 
   @Property
   void entries_survive_their_encoding(@ForAll @Size(max = 3) List<Command> commands) {
-    List<Request> requests = requests(commands);
+    List<Proposal> requests = requests(commands);
 
-    assertThat(Request.decode(Request.encode(requests))).isEqualTo(new Decoded.Value<>(requests));
+    assertThat(Proposal.decode(Proposal.encode(requests))).isEqualTo(new Decoded.Value<>(requests));
   }
 
   /** Its version says whether it has a time and incarnations. */
@@ -70,21 +70,21 @@ class CodecsTest {
       @ForAll @Size(max = 2) List<Command> commands,
       @ForAll @IntRange(min = 1, max = 255) int mask) {
     damaged(
-        Request.encode(requests(commands)),
+        Proposal.encode(requests(commands)),
         mask,
         bytes -> {
           long before = THREADS.getCurrentThreadAllocatedBytes();
-          Decoded<List<Request>> decoded = Request.decode(bytes);
+          Decoded<List<Proposal>> decoded = Proposal.decode(bytes);
           assertThat(THREADS.getCurrentThreadAllocatedBytes() - before).isLessThan(MEMORY_MAX);
-          if (decoded instanceof Decoded.Value<List<Request>> value) {
-            assertThat(Request.encode(value.value())).isEqualTo(bytes);
+          if (decoded instanceof Decoded.Value<List<Proposal>> value) {
+            assertThat(Proposal.encode(value.value())).isEqualTo(bytes);
           }
         });
   }
 
-  private static List<Request> requests(List<Command> commands) {
+  private static List<Proposal> requests(List<Command> commands) {
     return IntStream.range(0, commands.size())
-        .mapToObj(i -> new Request(new RequestId(i, -i, Long.MIN_VALUE), commands.get(i)))
+        .mapToObj(i -> new Proposal(new RequestId(i, -i, Long.MIN_VALUE), commands.get(i)))
         .toList();
   }
 

@@ -61,7 +61,7 @@ class FormatsPageTest {
         tables ->
             Retries.decide(
                 tables,
-                new Request(
+                new Proposal(
                     new RequestId(999, 0, 0), new Register(State.registration(State.STORAGE, 2)))));
 
     assertThat(new TreeSet<>(all("(?m)^\"(![a-z|]+)\"", page())))

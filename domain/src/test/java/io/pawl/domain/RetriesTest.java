@@ -39,12 +39,12 @@ class RetriesTest {
       @ForAll @Size(REQUESTS) List<Command> commands, @ForAll @Size(REQUESTS) List<Byte> numbers) {
     State once = State.founded();
     State often = State.founded();
-    List<Request> requests = new ArrayList<>();
+    List<Proposal> requests = new ArrayList<>();
     List<Result> results = new ArrayList<>();
-    List<Request> entry = new ArrayList<>();
+    List<Proposal> entry = new ArrayList<>();
     List<Result> expected = new ArrayList<>();
     for (int i = 0; i < REQUESTS; i++) {
-      requests.add(new Request(new RequestId(0, 0, i), commands.get(i)));
+      requests.add(new Proposal(new RequestId(0, 0, i), commands.get(i)));
       results.add(once.apply(requests.subList(i, i + 1)).get(0));
       entry.add(requests.get(i));
       expected.add(results.get(i));
@@ -130,7 +130,7 @@ class RetriesTest {
   @Test
   void a_request_is_remembered_for_a_million_others_and_then_refused() {
     State state = State.founded();
-    Request request = put(new RequestId(1, 2, 3), State.STORAGE);
+    Proposal request = put(new RequestId(1, 2, 3), State.STORAGE);
     List<Result> first = state.apply(List.of(request));
     assertThat(first).containsExactly(new Done(2, 1));
 
@@ -139,7 +139,7 @@ class RetriesTest {
 
     state.continueAt(2 + Retries.REMEMBERED);
     Map<Bytes, Bytes> before = state.rows();
-    for (Request late : List.of(request, put(new RequestId(1, 2, 4), State.STORAGE))) {
+    for (Proposal late : List.of(request, put(new RequestId(1, 2, 4), State.STORAGE))) {
       assertThat(state.apply(List.of(late)))
           .containsExactly(
               new Refused(
@@ -182,10 +182,10 @@ class RetriesTest {
     Command refused = new Command.Register(State.registration(State.STORAGE, 1));
     long requests = 0;
     while (requests < 20_000) {
-      List<Request> entry = new ArrayList<>();
+      List<Proposal> entry = new ArrayList<>();
       for (int i = 0; i < 7; i++) {
         long digest = requests * 0x9e37_79b9_7f4a_7c15L;
-        entry.add(new Request(new RequestId(requests / 1000 * 1000 + 999, digest, 0), refused));
+        entry.add(new Proposal(new RequestId(requests / 1000 * 1000 + 999, digest, 0), refused));
         requests++;
       }
       state.apply(entry);
@@ -198,9 +198,9 @@ class RetriesTest {
     assertThat(named).hasSizeLessThan(3000).allMatch(revision -> revision >= 18_000);
   }
 
-  private static Request put(RequestId id, DekId key) {
+  private static Proposal put(RequestId id, DekId key) {
     ValueChange put =
         new Put(new ValueName("a"), Condition.NONE, "", PlainEnvelope.of(key, Bytes.EMPTY));
-    return new Request(id, new Command.Write(5, List.of(put)));
+    return new Proposal(id, new Command.Write(5, List.of(put)));
   }
 }

@@ -62,7 +62,7 @@ final class State implements OrderedBytes {
   }
 
   /** Applies an entry of the log. */
-  List<Result> apply(List<Request> entry) {
+  List<Result> apply(List<Proposal> entry) {
     Tables tables = tables();
     List<Result> results = entry.stream().map(request -> Retries.decide(tables, request)).toList();
     commit(tables);
@@ -78,7 +78,7 @@ final class State implements OrderedBytes {
 
   /** Makes a new request, in an entry of its own. */
   Result make(Command command) {
-    return apply(List.of(new Request(new RequestId(0, -1, ++requests), command))).get(0);
+    return apply(List.of(new Proposal(new RequestId(0, -1, ++requests), command))).get(0);
   }
 
   Result write(ValueChange... changes) {

@@ -2,7 +2,7 @@
 package io.pawl.ports;
 
 import io.pawl.domain.LogPosition;
-import io.pawl.domain.Request;
+import io.pawl.domain.Proposal;
 import io.pawl.domain.Result;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,7 +26,7 @@ public interface Applier {
    *
    * @return a result for each request
    */
-  List<Result> apply(LogPosition at, List<Request> requests);
+  List<Result> apply(LogPosition at, List<Proposal> requests);
 
   /**
    * Writes the whole state to a new file, while entries are applied. Afterwards, the file and the

@@ -2,7 +2,7 @@
 package io.pawl.ports;
 
 import io.pawl.domain.LogPosition;
-import io.pawl.domain.Request;
+import io.pawl.domain.Proposal;
 import io.pawl.domain.Result;
 import io.pawl.domain.fault.Fault;
 import java.util.List;
@@ -22,14 +22,14 @@ public interface ReplicatedLog extends AutoCloseable {
    * <p>The result is {@link Result.Unknown} if this member does not lead, or stops leading
    * meanwhile. The request may still take effect, even later.
    */
-  CompletableFuture<Result> append(Request request);
+  CompletableFuture<Result> propose(Proposal request);
 
   /**
    * Confirms that this member can answer a read. If true, this member has applied every request
    * that was acknowledged, by any member, before this call. If false, it does not lead, or a
    * majority does not respond in time. Never fails.
    */
-  CompletableFuture<Boolean> confirmLeadership();
+  CompletableFuture<Boolean> readBarrier();
 
   /**
    * The member that leads, as far as this one knows. If it is this one, it has applied every

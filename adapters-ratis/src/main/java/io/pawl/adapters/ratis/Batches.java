@@ -3,7 +3,7 @@ package io.pawl.adapters.ratis;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.pawl.domain.Command;
-import io.pawl.domain.Request;
+import io.pawl.domain.Proposal;
 import io.pawl.domain.Result;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.value.ValueChange.Put;
@@ -66,8 +66,8 @@ final class Batches {
   }
 
   /** Refuses the request with {@code OVERLOADED} if too many others are waiting. */
-  CompletableFuture<Result> submit(Request request) {
-    ByteString bytes = UnsafeByteOperations.unsafeWrap(Request.encode(List.of(request)).toArray());
+  CompletableFuture<Result> submit(Proposal request) {
+    ByteString bytes = UnsafeByteOperations.unsafeWrap(Proposal.encode(List.of(request)).toArray());
     if (bytes.size() > RatisSettings.ENTRY_MAX - OVERHEAD_MAX) {
       return refused(
           Sentinel.LOG_ENTRY_TOO_LARGE, "The request has %s bytes.".formatted(bytes.size()));

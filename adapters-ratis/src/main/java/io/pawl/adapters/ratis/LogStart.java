@@ -4,7 +4,7 @@ package io.pawl.adapters.ratis;
 import io.pawl.adapters.ratis.sealed.LogVisitor;
 import io.pawl.adapters.ratis.sealed.StoredLog;
 import io.pawl.domain.LogPosition;
-import io.pawl.domain.Request;
+import io.pawl.domain.Proposal;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
@@ -104,7 +104,7 @@ record LogStart(Path folder, long first, long snapshot) {
                   var unused =
                       applier.apply(
                           new LogPosition(applier.applied().term(), index),
-                          Request.decode(data).orElseThrow());
+                          Proposal.decode(data).orElseThrow());
                 }
 
                 @Override

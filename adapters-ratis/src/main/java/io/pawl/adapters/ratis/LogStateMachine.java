@@ -2,7 +2,7 @@
 package io.pawl.adapters.ratis;
 
 import io.pawl.domain.LogPosition;
-import io.pawl.domain.Request;
+import io.pawl.domain.Proposal;
 import io.pawl.domain.Result;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
@@ -188,7 +188,7 @@ final class LogStateMachine extends BaseStateMachine {
     try {
       ByteString data = entry.getStateMachineLogEntry().getLogData();
       taker.applied(data.size());
-      List<Request> requests = Request.decode(Bytes.owning(data.toByteArray())).orElseThrow();
+      List<Proposal> requests = Proposal.decode(Bytes.owning(data.toByteArray())).orElseThrow();
       List<Result> results = applier.apply(at, requests);
       notifyTermIndexUpdated(at.term(), at.index());
       return CompletableFuture.completedFuture(new Results(results));

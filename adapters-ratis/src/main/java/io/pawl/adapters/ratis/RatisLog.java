@@ -5,7 +5,7 @@ import com.google.common.base.Throwables;
 import io.pawl.adapters.ratis.patched.PatchedRpc;
 import io.pawl.adapters.ratis.patched.ReadConfirmation;
 import io.pawl.domain.LogPosition;
-import io.pawl.domain.Request;
+import io.pawl.domain.Proposal;
 import io.pawl.domain.Result;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
@@ -170,7 +170,7 @@ public final class RatisLog implements ReplicatedLog {
   }
 
   @Override
-  public CompletableFuture<Result> append(Request request) {
+  public CompletableFuture<Result> propose(Proposal request) {
     return requests.submit(request);
   }
 
@@ -200,7 +200,7 @@ public final class RatisLog implements ReplicatedLog {
   }
 
   @Override
-  public CompletableFuture<Boolean> confirmLeadership() {
+  public CompletableFuture<Boolean> readBarrier() {
     // A leader is ready when it has applied its own first entry, and so all earlier ones.
     return isReady()
         ? confirmation.confirm(division).thenApply(confirmed -> confirmed && isReady())

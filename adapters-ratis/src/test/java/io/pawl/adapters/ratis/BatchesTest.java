@@ -4,7 +4,7 @@ package io.pawl.adapters.ratis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.domain.Command;
-import io.pawl.domain.Request;
+import io.pawl.domain.Proposal;
 import io.pawl.domain.RequestId;
 import io.pawl.domain.Result;
 import io.pawl.domain.access.AccessChange;
@@ -28,7 +28,7 @@ final class BatchesTest {
   private final List<Entry> entries = new ArrayList<>();
   private final Batches batches = new Batches(this::append);
 
-  private record Entry(List<Request> requests, CompletableFuture<List<Result>> results) {
+  private record Entry(List<Proposal> requests, CompletableFuture<List<Result>> results) {
 
     void complete() {
       results.complete(
@@ -39,7 +39,7 @@ final class BatchesTest {
   }
 
   private CompletableFuture<List<Result>> append(ByteString entry) {
-    List<Request> requests = Request.decode(Bytes.owning(entry.toByteArray())).orElseThrow();
+    List<Proposal> requests = Proposal.decode(Bytes.owning(entry.toByteArray())).orElseThrow();
     entries.add(new Entry(requests, new CompletableFuture<>()));
     return entries.get(entries.size() - 1).results();
   }
@@ -99,7 +99,7 @@ final class BatchesTest {
   private long longestEntry(Command command) {
     entries.clear();
     for (int i = 0; i < 100; i++) {
-      var unused = batches.submit(new Request(new RequestId(0, 0, i), command));
+      var unused = batches.submit(new Proposal(new RequestId(0, 0, i), command));
     }
     for (int i = 0; i < entries.size(); i++) {
       entries.get(i).complete();

@@ -2,7 +2,7 @@
 package io.pawl.adapters.ratis;
 
 import io.pawl.domain.LogPosition;
-import io.pawl.domain.Request;
+import io.pawl.domain.Proposal;
 import io.pawl.domain.Result;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
@@ -42,7 +42,7 @@ final class MemoryApplier implements Applier {
   }
 
   @Override
-  public synchronized List<Result> apply(LogPosition at, List<Request> requests) {
+  public synchronized List<Result> apply(LogPosition at, List<Proposal> requests) {
     if (!at.isAfter(applied())) {
       return List.of();
     }

@@ -54,9 +54,9 @@ final class RatisLogTest {
       assertThat(followers)
           .allSatisfy(
               follower -> {
-                assertThat(follower.append(TestCluster.request(1)).join())
+                assertThat(follower.propose(TestCluster.request(1)).join())
                     .isInstanceOf(Result.Unknown.class);
-                assertThat(follower.confirmLeadership().join()).isFalse();
+                assertThat(follower.readBarrier().join()).isFalse();
               });
       assertThat(cluster.applier(leader).requests()).isEmpty();
     }
@@ -136,7 +136,7 @@ final class RatisLogTest {
     try (TestCluster cluster = TestCluster.started(home, 1)) {
       cluster.awaitLeader();
       for (int number = 0; number < 2 * TestCluster.SNAPSHOT_EVERY; number++) {
-        cluster.log("n1").append(TestCluster.request(number)).join();
+        cluster.log("n1").propose(TestCluster.request(number)).join();
       }
 
       await(() -> LogStart.of(cluster.folder("n1"), TestCluster.CLUSTER).snapshot() > 0);
@@ -166,7 +166,7 @@ final class RatisLogTest {
       cluster.start("n1", new MemoryApplier(13));
       cluster.append(1);
 
-      Result result = cluster.log("n1").append(TestCluster.request(13)).join();
+      Result result = cluster.log("n1").propose(TestCluster.request(13)).join();
 
       assertThat(result).isInstanceOf(Result.Unknown.class);
       await(() -> !cluster.halts().isEmpty());

@@ -7,7 +7,7 @@ import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import com.google.common.net.HostAndPort;
 import io.pawl.domain.Command;
-import io.pawl.domain.Request;
+import io.pawl.domain.Proposal;
 import io.pawl.domain.RequestId;
 import io.pawl.domain.Result;
 import io.pawl.domain.fault.Fault;
@@ -204,7 +204,7 @@ final class TestCluster implements AutoCloseable {
   private Optional<String> leader() {
     Optional<String> found =
         logs.entrySet().stream()
-            .filter(each -> each.getValue().confirmLeadership().join())
+            .filter(each -> each.getValue().readBarrier().join())
             .map(Map.Entry::getKey)
             .findFirst();
     isFounded |= found.isPresent();
@@ -216,13 +216,13 @@ final class TestCluster implements AutoCloseable {
     awaitHere(
         () ->
             leader()
-                .map(leader -> log(leader).append(request(number)).join())
+                .map(leader -> log(leader).propose(request(number)).join())
                 .filter(Result.Done.class::isInstance)
                 .isPresent());
   }
 
-  static Request request(long number) {
-    return new Request(
+  static Proposal request(long number) {
+    return new Proposal(
         new RequestId(0, 0, number),
         new Command.Write(
             0,

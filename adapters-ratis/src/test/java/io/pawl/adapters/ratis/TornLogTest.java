@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.adapters.ratis.sealed.LogVisitor;
 import io.pawl.adapters.ratis.sealed.StoredLog;
-import io.pawl.domain.Request;
+import io.pawl.domain.Proposal;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
@@ -170,7 +170,7 @@ final class TornLogTest {
             new LogVisitor() {
               @Override
               public void plain(long index, Bytes data) {
-                requests.add(Request.decode(data).orElseThrow().get(0).id().low());
+                requests.add(Proposal.decode(data).orElseThrow().get(0).id().low());
                 if (requests.size() == REQUESTS - 2) {
                   close(open, closed);
                 }

@@ -3,7 +3,7 @@ package io.pawl.app.replica;
 
 import io.pawl.domain.Command;
 import io.pawl.domain.LogPosition;
-import io.pawl.domain.Request;
+import io.pawl.domain.Proposal;
 import io.pawl.domain.Result;
 import io.pawl.domain.Retries;
 import io.pawl.domain.Tables;
@@ -99,13 +99,13 @@ public final class StoreApplier implements Applier {
   }
 
   @Override
-  public List<Result> apply(LogPosition at, List<Request> requests) {
+  public List<Result> apply(LogPosition at, List<Proposal> requests) {
     Tables tables = new Tables(store);
     if (!at.isAfter(tables.applied())) {
       return List.of();
     }
     List<Result> results = new ArrayList<>();
-    for (Request request : requests) {
+    for (Proposal request : requests) {
       results.add(Retries.decide(tables, request));
     }
     tables.putApplied(at);

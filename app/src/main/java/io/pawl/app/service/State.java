@@ -3,7 +3,7 @@ package io.pawl.app.service;
 
 import io.pawl.domain.Command;
 import io.pawl.domain.OrderedBytes;
-import io.pawl.domain.Request;
+import io.pawl.domain.Proposal;
 import io.pawl.domain.RequestId;
 import io.pawl.domain.Result;
 import io.pawl.domain.Tables;
@@ -30,7 +30,7 @@ public record State(ReplicatedLog log, OrderedBytes store) {
    * @return fails with {@code NO_LEADER} if this member does not lead
    */
   public <T> CompletableFuture<T> read(Executor reader, Function<Tables, T> question) {
-    return log.confirmLeadership()
+    return log.readBarrier()
         .thenApplyAsync(
             confirmed -> {
               if (!confirmed) {
@@ -42,6 +42,6 @@ public record State(ReplicatedLog log, OrderedBytes store) {
   }
 
   public CompletableFuture<Result> append(RequestId id, Command command) {
-    return log.append(new Request(id, command));
+    return log.propose(new Proposal(id, command));
   }
 }

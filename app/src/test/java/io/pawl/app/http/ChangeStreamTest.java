@@ -9,7 +9,7 @@ import io.pawl.app.replica.StoreApplier;
 import io.pawl.domain.Command.ChangeAccess;
 import io.pawl.domain.Command.Write;
 import io.pawl.domain.LogPosition;
-import io.pawl.domain.Request;
+import io.pawl.domain.Proposal;
 import io.pawl.domain.RequestId;
 import io.pawl.domain.Retries;
 import io.pawl.domain.Tables;
@@ -38,9 +38,9 @@ final class ChangeStreamTest {
     InMemoryStore store = new InMemoryStore();
     StoreApplier applier = new StoreApplier(new ClusterId(1, 2), store);
     Write refused = new Write(0, List.of(new Delete(new ValueName("none"), Condition.NONE, false)));
-    List<Request> requests =
+    List<Proposal> requests =
         LongStream.rangeClosed(1, Retries.CHANGES_KEPT + 1)
-            .mapToObj(i -> new Request(new RequestId(0, 0, i), refused))
+            .mapToObj(i -> new Proposal(new RequestId(0, 0, i), refused))
             .toList();
     applier.apply(new LogPosition(1, 1), requests);
 
@@ -71,7 +71,7 @@ final class ChangeStreamTest {
   }
 
   private static void apply(StoreApplier applier, long index, AccessChange change) {
-    Request request = new Request(new RequestId(0, 0, index), new ChangeAccess(change));
+    Proposal request = new Proposal(new RequestId(0, 0, index), new ChangeAccess(change));
     applier.apply(new LogPosition(1, index), List.of(request));
   }
 

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.pawl.app.serve.Folders;
 import io.pawl.domain.Command.Write;
 import io.pawl.domain.LogPosition;
-import io.pawl.domain.Request;
+import io.pawl.domain.Proposal;
 import io.pawl.domain.RequestId;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
@@ -79,7 +79,7 @@ final class StoreApplierTest {
   private static void apply(StoreApplier applier, long index) {
     Write command = new Write(0, List.of(new Delete(new ValueName("none"), Condition.NONE, false)));
     applier.apply(
-        new LogPosition(1, index), List.of(new Request(new RequestId(0, 0, index), command)));
+        new LogPosition(1, index), List.of(new Proposal(new RequestId(0, 0, index), command)));
   }
 
   /** It is so large that an installation needs several commits. */

@@ -3,7 +3,7 @@ package io.pawl.app.service;
 
 import io.pawl.app.replica.StoreApplier;
 import io.pawl.domain.LogPosition;
-import io.pawl.domain.Request;
+import io.pawl.domain.Proposal;
 import io.pawl.domain.Result;
 import io.pawl.ports.Member;
 import io.pawl.ports.ReplicatedLog;
@@ -17,13 +17,13 @@ public record OneMember(StoreApplier applier) implements ReplicatedLog {
   public static final Member SELF = new Member("n1-1", "127.0.0.1:1", "127.0.0.1:2");
 
   @Override
-  public CompletableFuture<Result> append(Request request) {
+  public CompletableFuture<Result> propose(Proposal request) {
     LogPosition next = new LogPosition(1, applier.applied().index() + 1);
     return CompletableFuture.completedFuture(applier.apply(next, List.of(request)).get(0));
   }
 
   @Override
-  public CompletableFuture<Boolean> confirmLeadership() {
+  public CompletableFuture<Boolean> readBarrier() {
     return CompletableFuture.completedFuture(true);
   }
 

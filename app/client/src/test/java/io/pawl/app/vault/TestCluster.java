@@ -5,7 +5,7 @@ import io.pawl.domain.Command;
 import io.pawl.domain.Command.Bootstrap;
 import io.pawl.domain.Command.Rewrap;
 import io.pawl.domain.Command.Rotate;
-import io.pawl.domain.Request;
+import io.pawl.domain.Proposal;
 import io.pawl.domain.RequestId;
 import io.pawl.domain.Result;
 import io.pawl.domain.Retries;
@@ -71,7 +71,7 @@ final class TestCluster implements Vault.Cluster {
     Tables tables = new Tables(store);
     Result result =
         Retries.decide(
-            tables, new Request(new RequestId(tables.revision(), 0, ++requests), command));
+            tables, new Proposal(new RequestId(tables.revision(), 0, ++requests), command));
     store.commit(tables.changes());
     return result;
   }

@@ -3,7 +3,7 @@ package io.pawl.app.cli.offline;
 
 import io.pawl.adapters.ratis.sealed.StoredLog;
 import io.pawl.domain.Command.Write;
-import io.pawl.domain.Request;
+import io.pawl.domain.Proposal;
 import io.pawl.domain.Tables;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
@@ -93,7 +93,7 @@ record EnvelopeSearch(
       found.accept(envelope, "%s in %s".formatted(part.place(), file));
     } else if (part.content() instanceof Tables.Text text) {
       found(text.envelope(), "value %s in %s".formatted(text.name(), file));
-    } else if (part.content() instanceof Request request
+    } else if (part.content() instanceof Proposal request
         && request.command() instanceof Write write) {
       for (ValueChange change : write.changes()) {
         String place = "value %s, %s in %s".formatted(change.name(), part.place(), file);

@@ -5,7 +5,7 @@ import io.pawl.adapters.ratis.sealed.LogVisitor;
 import io.pawl.adapters.ratis.sealed.StoredLog;
 import io.pawl.app.replica.SnapshotFile;
 import io.pawl.domain.OrderedBytes;
-import io.pawl.domain.Request;
+import io.pawl.domain.Proposal;
 import io.pawl.domain.Result;
 import io.pawl.domain.Tables;
 import io.pawl.domain.fault.Fault;
@@ -36,7 +36,7 @@ final class StoredFile {
   /**
    * A part of a file. Its text has neither texts of values nor keys.
    *
-   * @param content {@link Request}, {@link Envelope}, {@link Tables.Text}, or anything else
+   * @param content {@link Proposal}, {@link Envelope}, {@link Tables.Text}, or anything else
    */
   record Part(String place, Object content) {}
 
@@ -134,7 +134,7 @@ final class StoredFile {
     /** Only a node must have requests. Other applications have any data. */
     @Override
     public void plain(long index, Bytes data) {
-      Decoded<List<Request>> entry = Request.decode(data);
+      Decoded<List<Proposal>> entry = Proposal.decode(data);
       if (entry instanceof Decoded.Value || Files.exists(file.resolveSibling(NODE))) {
         entry.orElseThrow().forEach(request -> add(index, request));
       } else {

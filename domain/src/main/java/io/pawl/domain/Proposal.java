@@ -9,7 +9,7 @@ import io.pawl.domain.wire.Decoded;
 import java.util.List;
 
 /** A command, with the id that it has in all its attempts. */
-public record Request(RequestId id, Command command) {
+public record Proposal(RequestId id, Command command) {
 
   /**
    * The bytes of one log entry. Requests that wait at the same time share it.
@@ -18,23 +18,23 @@ public record Request(RequestId id, Command command) {
    * for each request: length u32 | seen u64 | digest 16 | command
    * </pre>
    */
-  public static Bytes encode(List<Request> requests) {
+  public static Bytes encode(List<Proposal> requests) {
     ByteTape tape = new ByteTape();
-    for (Request request : requests) {
+    for (Proposal request : requests) {
       Bytes command = CommandCodec.encode(request.command());
       request.id().writeTo(tape.u32(RequestId.LENGTH + command.length())).run(command);
     }
     return tape.bytes();
   }
 
-  public static Decoded<List<Request>> decode(Bytes entry) {
-    return Decoded.parse(entry, Sentinel.ENTRY_MALFORMED, cursor -> cursor.all(Request::read));
+  public static Decoded<List<Proposal>> decode(Bytes entry) {
+    return Decoded.parse(entry, Sentinel.ENTRY_MALFORMED, cursor -> cursor.all(Proposal::read));
   }
 
-  private static Request read(ByteCursor cursor) {
+  private static Proposal read(ByteCursor cursor) {
     long length = cursor.u32("length");
     RequestId id = RequestId.read(cursor);
     Bytes command = cursor.take(length - RequestId.LENGTH, "command");
-    return new Request(id, CommandCodec.decode(command).orElseThrow());
+    return new Proposal(id, CommandCodec.decode(command).orElseThrow());
   }
 }
