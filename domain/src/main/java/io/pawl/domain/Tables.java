@@ -261,6 +261,28 @@ public final class Tables implements OrderedBytes {
   }
 
   /**
+   * Lists the direct children of a directory in order: names, and subdirectories with a trailing
+   * slash. Deleted values are included.
+   */
+  public List<String> children(String directory) {
+    Bytes prefix = VALUES.and(Bytes.utf8(directory));
+    List<String> children = new ArrayList<>();
+    Bytes from = prefix;
+    while (true) {
+      List<String> next =
+          rows(prefix, from, 1, (rest, row) -> parse(rest, cursor -> cursor.lastText("name")));
+      if (next.isEmpty()) {
+        return children;
+      }
+      String name = next.get(0);
+      int slash = name.indexOf('/');
+      children.add(slash < 0 ? name : name.substring(0, slash + 1));
+      // '0' follows '/', so "sub0" is the first possible key after everything in "sub/".
+      from = prefix.and(Bytes.utf8(slash < 0 ? name + '\0' : name.substring(0, slash) + '0'));
+    }
+  }
+
+  /**
    * The envelope of a version. Empty if it was removed after the history was read: then read the
    * history again.
    */

@@ -29,7 +29,6 @@ import io.pawl.domain.wire.Bytes;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,8 +45,6 @@ import java.util.function.Function;
  * <p>The futures fail with a {@link Fault}: {@code NO_LEADER} if this member does not lead.
  */
 public final class Values {
-  /** Follows all other characters. */
-  private static final String LAST = Character.toString(Character.MAX_CODE_POINT);
 
   private final State state;
   private final Keys keys;
@@ -214,20 +211,7 @@ public final class Values {
 
   /** Lists what a folder has: names, and folders with a slash at their end. */
   public CompletableFuture<List<String>> folder(String prefix) {
-    return state.read(
-        background,
-        tables -> {
-          Set<String> found = new LinkedHashSet<>();
-          List<Tables.Listed> next = tables.values(prefix, "", 1);
-          while (!next.isEmpty()) {
-            String name = next.get(0).name().text();
-            int end = name.indexOf('/', prefix.length()) + 1;
-            found.add(name.substring(prefix.length(), end == 0 ? name.length() : end));
-            // Skips everything in an inner folder.
-            next = tables.values(prefix, end == 0 ? name : name.substring(0, end) + LAST, 1);
-          }
-          return List.copyOf(found);
-        });
+    return state.read(background, tables -> tables.children(prefix));
   }
 
   /** Seals values again that follow a name and are not under the active key, oldest names first. */
