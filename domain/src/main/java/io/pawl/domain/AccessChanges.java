@@ -32,7 +32,7 @@ final class AccessChanges {
         return new Refused(
             Sentinel.RULES_FULL, "%s has %s rules.".formatted(allow.name(), Rights.RULES_MAX));
       }
-      tables.putRights(allow.name(), after);
+      tables.putRights(allow.name(), after, revision);
     } else if (change instanceof Remove remove) {
       Rights before = tables.rights(remove.name());
       Rights after = before.without(remove.prefix());
@@ -41,11 +41,12 @@ final class AccessChanges {
             Sentinel.RULE_UNKNOWN,
             "%s has no rule for %s.".formatted(remove.name(), remove.prefix()));
       }
-      tables.putRights(remove.name(), after);
+      tables.putRights(remove.name(), after, revision);
     } else if (change instanceof Deny deny) {
-      tables.putRights(deny.name(), Rights.DENIED);
+      tables.putRights(deny.name(), Rights.DENIED, revision);
     } else if (change instanceof Restore restore) {
-      tables.putRights(restore.name(), new Rights(false, tables.rights(restore.name()).rules()));
+      tables.putRights(
+          restore.name(), new Rights(false, tables.rights(restore.name()).rules()), revision);
     }
     return new Done(revision, 0);
   }

@@ -8,21 +8,31 @@ import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 import java.util.List;
 
-/** A command, with the id that it has in all its attempts. */
-public record Proposal(RequestId id, Command command) {
+/**
+ * A command on its way through the log.
+ *
+ * @param id the same in every attempt, so that the command takes effect once
+ */
+public record Proposal(RequestId id, Command command, Guard guard) {
+
+  /** A proposal that a member makes on its own behalf. */
+  public Proposal(RequestId id, Command command) {
+    this(id, command, Guard.NONE);
+  }
 
   /**
-   * The bytes of one log entry. Requests that wait at the same time share it.
+   * Encodes a log entry. Proposals that are waiting at the same time share one.
    *
    * <pre>
-   * for each request: length u32 | seen u64 | digest 16 | command
+   * for each proposal: seen u64 | digest 16 | guard | length u32 | command
    * </pre>
    */
-  public static Bytes encode(List<Proposal> requests) {
+  public static Bytes encode(List<Proposal> proposals) {
     ByteTape tape = new ByteTape();
-    for (Proposal request : requests) {
-      Bytes command = CommandCodec.encode(request.command());
-      request.id().writeTo(tape.u32(RequestId.LENGTH + command.length())).run(command);
+    for (Proposal proposal : proposals) {
+      Bytes command = CommandCodec.encode(proposal.command());
+      proposal.id().writeTo(tape);
+      proposal.guard().writeTo(tape).u32(command.length()).run(command);
     }
     return tape.bytes();
   }
@@ -32,9 +42,9 @@ public record Proposal(RequestId id, Command command) {
   }
 
   private static Proposal read(ByteCursor cursor) {
-    long length = cursor.u32("length");
     RequestId id = RequestId.read(cursor);
-    Bytes command = cursor.take(length - RequestId.LENGTH, "command");
-    return new Proposal(id, CommandCodec.decode(command).orElseThrow());
+    Guard guard = Guard.read(cursor);
+    Bytes command = cursor.take(cursor.u32("length"), "command");
+    return new Proposal(id, CommandCodec.decode(command).orElseThrow(), guard);
   }
 }

@@ -21,7 +21,6 @@ import java.util.regex.Pattern;
  * @param low the second half
  */
 public record RequestId(long seen, long high, long low) {
-  static final int LENGTH = 24;
 
   private static final Pattern TEXT = Pattern.compile("(\\d{1,18})-([\\w-]{8,64})");
 

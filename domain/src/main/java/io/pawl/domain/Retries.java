@@ -27,8 +27,18 @@ public final class Retries {
 
   /** Returns the result of the earlier attempt if there was one. Otherwise, decides now. */
   public static Result decide(Tables tables, Proposal request) {
-    return earlier(tables, request.id())
-        .orElseGet(() -> decide(tables, request, tables.revision() + 1));
+    return settled(tables, request).orElseGet(() -> decide(tables, request, tables.revision() + 1));
+  }
+
+  /**
+   * Returns the result of a proposal that must not be decided now: its guard no longer holds, or an
+   * earlier attempt was decided. A rejected guard is not remembered, so the member can authorize
+   * the request again and propose it under the same id.
+   */
+  public static Optional<Result> settled(Tables tables, Proposal proposal) {
+    return proposal.guard().holdsIn(tables)
+        ? earlier(tables, proposal.id())
+        : Optional.of(new Refused(Sentinel.AUTHORIZATION_STALE, ""));
   }
 
   /** Returns the result of an earlier attempt, or why it is not known. Empty if there was none. */
@@ -54,7 +64,7 @@ public final class Retries {
     Tables attempt = new Tables(tables);
     Result result = request.command().decide(attempt, revision);
     if (result instanceof Refused refused && refused.sentinel() == Sentinel.KEY_REPLACED) {
-      // The leader seals the value under the new key, and repeats the request with the same id.
+      // The member encrypts the value under the new key, and retries with the same id.
       return result;
     }
     if (result instanceof Done) {

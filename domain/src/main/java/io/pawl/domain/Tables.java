@@ -45,6 +45,7 @@ import java.util.function.Function;
  * "!result|" seen u64 | digest 16      how a request ended, see {@link Result}
  * "!revision"                          u64, the number of requests so far
  * "!rights|" name                      what a name may do, see {@link AccessCodec}
+ * "!rules-version"                     u64, the revision that last changed an access rule
  * "!text|" name | 00 | revision u64    a sealed text, under the revision that stored it
  * "!token|" digest 32                  whose token it is, see {@link AccessCodec}
  * "!value|" name                       the versions of a value, see {@link ValueCodec}
@@ -64,6 +65,7 @@ public final class Tables implements OrderedBytes {
   private static final Bytes RESULTS = Bytes.utf8("!result|");
   private static final Bytes REVISION = Bytes.utf8("!revision");
   private static final Bytes RIGHTS = Bytes.utf8("!rights|");
+  private static final Bytes RULES_VERSION = Bytes.utf8("!rules-version");
   private static final Bytes TEXTS = Bytes.utf8("!text|");
   private static final Bytes TOKENS = Bytes.utf8("!token|");
   private static final Bytes VALUES = Bytes.utf8("!value|");
@@ -203,7 +205,13 @@ public final class Tables implements OrderedBytes {
                     parse(row, AccessCodec::readRights))));
   }
 
-  void putRights(String name, Rights rights) {
+  /** The revision that last changed an access rule. Tokens do not affect it. */
+  public long rulesVersion() {
+    return number(get(RULES_VERSION));
+  }
+
+  void putRights(String name, Rights rights, long revision) {
+    put(RULES_VERSION, u64(revision));
     if (rights.equals(Rights.NONE)) {
       remove(RIGHTS.and(Bytes.utf8(name)));
     } else {

@@ -83,8 +83,18 @@ class CodecsTest {
   }
 
   private static List<Proposal> requests(List<Command> commands) {
+    List<Guard> guards =
+        List.of(
+            new Guard.ByToken(3, Bytes.ofHex("ab".repeat(32)), 4),
+            new Guard.ByCertificate(5),
+            Guard.NONE);
     return IntStream.range(0, commands.size())
-        .mapToObj(i -> new Proposal(new RequestId(i, -i, Long.MIN_VALUE), commands.get(i)))
+        .mapToObj(
+            i ->
+                new Proposal(
+                    new RequestId(i, -i, Long.MIN_VALUE),
+                    commands.get(i),
+                    guards.get(i % guards.size())))
         .toList();
   }
 

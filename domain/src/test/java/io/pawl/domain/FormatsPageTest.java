@@ -64,11 +64,11 @@ class FormatsPageTest {
                 new Proposal(
                     new RequestId(999, 0, 0), new Register(State.registration(State.STORAGE, 2)))));
 
-    assertThat(new TreeSet<>(all("(?m)^\"(![a-z|]+)\"", page())))
+    assertThat(new TreeSet<>(all("(?m)^\"(![a-z|-]+)\"", page())))
         .isEqualTo(
             state.rows().keySet().stream()
                 .map(key -> new String(key.toArray(), StandardCharsets.ISO_8859_1))
-                .map(key -> all("^(!encryption\\|[a-z]+\\|?|![a-z]+\\|?)", key).get(0))
+                .map(key -> all("^(!encryption\\|[a-z]+\\|?|![a-z-]+\\|?)", key).get(0))
                 .collect(Collectors.toCollection(TreeSet::new)));
   }
 

@@ -71,6 +71,10 @@ public enum Sentinel {
       ExitClass.REFUSED,
       "The caller's name does not permit this request.",
       "Ask an operator, who can permit more with `pawl allow`."),
+  AUTHORIZATION_STALE(
+      ExitClass.REFUSED,
+      "The credential or the access rules changed while the request was in flight. It had no effect.",
+      "Retry the request."),
   TOKEN_UNKNOWN(
       ExitClass.REFUSED,
       "There is no such token, or it has expired or was revoked.",

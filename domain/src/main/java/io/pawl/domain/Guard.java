@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import io.pawl.domain.access.Token;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.wire.ByteCursor;
+import io.pawl.domain.wire.ByteTape;
+import io.pawl.domain.wire.Bytes;
+
+/**
+ * The state that a request was authorized against. The serving member may lag behind the leader, so
+ * every member checks the guard again when it applies the proposal. This spares writes a read
+ * barrier without letting a revoked credential through.
+ *
+ * <pre>
+ * none         00
+ * certificate  01 | rules_version u64
+ * token        02 | rules_version u64 | token_digest 32 | at_ms u64
+ * </pre>
+ */
+public sealed interface Guard {
+  Guard NONE = new None();
+
+  /** Whether the authorization is still valid in this state. */
+  boolean holdsIn(Tables tables);
+
+  ByteTape writeTo(ByteTape tape);
+
+  /** For proposals that a member makes on its own behalf. */
+  record None() implements Guard {
+    @Override
+    public boolean holdsIn(Tables tables) {
+      return true;
+    }
+
+    @Override
+    public ByteTape writeTo(ByteTape tape) {
+      return tape.u8(0);
+    }
+  }
+
+  /** For a principal that its connection identifies, so that only the rules are replicated. */
+  record ByCertificate(long rulesVersion) implements Guard {
+    @Override
+    public boolean holdsIn(Tables tables) {
+      return tables.rulesVersion() == rulesVersion;
+    }
+
+    @Override
+    public ByteTape writeTo(ByteTape tape) {
+      return tape.u8(1).u64(rulesVersion);
+    }
+  }
+
+  /**
+   * For the holder of a token.
+   *
+   * @param at the serving member's clock when it authorized the request, in Unix milliseconds
+   */
+  record ByToken(long rulesVersion, Bytes digest, long at) implements Guard {
+    public ByToken {
+      checkArgument(digest.length() == Token.DIGEST_LENGTH, "Not a token digest.");
+    }
+
+    @Override
+    public boolean holdsIn(Tables tables) {
+      return tables.rulesVersion() == rulesVersion
+          && tables.token(digest).filter(token -> !token.isExpiredAt(at)).isPresent();
+    }
+
+    @Override
+    public ByteTape writeTo(ByteTape tape) {
+      return tape.u8(2).u64(rulesVersion).run(digest).u64(at);
+    }
+  }
+
+  static Guard read(ByteCursor cursor) {
+    int kind = cursor.u8("guard");
+    return switch (kind) {
+      case 0 -> NONE;
+      case 1 -> new ByCertificate(cursor.u64("rules_version"));
+      case 2 ->
+          new ByToken(
+              cursor.u64("rules_version"),
+              cursor.take(Token.DIGEST_LENGTH, "token_digest"),
+              cursor.u64("at_ms"));
+      default -> throw cursor.malformed(Sentinel.ENTRY_MALFORMED, "Unknown guard %02x.", kind);
+    };
+  }
+}
