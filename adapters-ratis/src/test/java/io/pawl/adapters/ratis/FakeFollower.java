@@ -82,15 +82,23 @@ final class FakeFollower implements AutoCloseable {
     mode = Mode.REFUSING_COMMITTED;
   }
 
-  int delayed() {
+  synchronized int delayed() {
     return held.size();
   }
 
   /**
    * Sends the oldest delayed reply. After {@link #followAnother}, the reply names another leader.
    */
-  void sendDelayed() {
+  synchronized void sendDelayed() {
     requireNonNull(held.poll()).run();
+  }
+
+  /** Sends all delayed replies, and replies at once from now on. */
+  synchronized void resume() {
+    mode = Mode.FOLLOWING;
+    while (!held.isEmpty()) {
+      sendDelayed();
+    }
   }
 
   /**
@@ -127,7 +135,7 @@ final class FakeFollower implements AutoCloseable {
         .setSuccess(true);
   }
 
-  private void take(
+  private synchronized void take(
       AppendEntriesRequestProto request, StreamObserver<AppendEntriesReplyProto> answers) {
     boolean heartbeat = request.getEntriesCount() == 0;
     for (LogEntryProto entry : request.getEntriesList()) {
@@ -169,7 +177,8 @@ final class FakeFollower implements AutoCloseable {
         .setTerm(request.getLeaderTerm())
         .setResult(refuses && !heartbeat ? AppendResult.INCONSISTENCY : AppendResult.SUCCESS)
         .setNextIndex(lastIndex.get() + 1)
-        .setMatchIndex(heartbeat ? -1 : lastIndex.get())
+        .setMatchIndex(
+            heartbeat ? -1 : request.getEntries(request.getEntriesCount() - 1).getIndex())
         .setFollowerCommit(refuses ? lastIndex.get() : request.getLeaderCommit())
         .setIsHearbeat(heartbeat)
         .build();

@@ -65,29 +65,34 @@ final class LeadershipTest {
     }
   }
 
-  /** The late follower answers a heartbeat that was sent before the second read arrived. */
+  /**
+   * The late follower acknowledges two entries that were sent before the read arrived. The test
+   * must not count heartbeats: any number of them may be in transit.
+   */
   @Test
   void only_an_append_that_was_sent_after_the_read_confirms_the_leader() throws IOException {
     try (TestLeader leader = leader(2, LONG)) {
       FakeFollower late = leader.follower(0);
-      FakeFollower other = leader.follower(1);
       late.delayReplies();
-      other.delayReplies();
-      CompletableFuture<Boolean> first = leader.confirm();
-      await(() -> late.delayed() == 1 && other.delayed() == 1);
-      other.sendDelayed();
-      assertThat(first.join()).isTrue();
-      other.followAnother(0);
-      CompletableFuture<Boolean> second = leader.confirm();
+      for (int i = 0; i < 2; i++) {
+        long index = leader.append().join();
+        await(() -> late.received().contains(index));
+      }
+      int sentBeforeRead = late.delayed();
+      leader.follower(1).followAnother(0);
+      CompletableFuture<Boolean> read = leader.confirm();
 
-      late.sendDelayed();
+      for (int i = 0; i < sentBeforeRead; i++) {
+        late.sendDelayed();
+      }
 
-      await(() -> late.delayed() == 1 || second.isDone());
-      assertThat(second).isNotDone();
+      // Replies are handled in order, so the leader has finished with the first one by now.
+      await(() -> leader.acknowledgedBy(0) == 2);
+      assertThat(read).isNotDone();
 
-      late.sendDelayed();
+      late.resume();
 
-      assertThat(second.join()).isTrue();
+      assertThat(read).succeedsWithin(SOON).isEqualTo(true);
     }
   }
 
