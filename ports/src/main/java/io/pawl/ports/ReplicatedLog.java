@@ -10,24 +10,30 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The log that all members share. Only the leader appends to it. The futures complete on a thread
- * of the log, which must not be blocked.
+ * The log that all members share. Every operation works on any member: a follower relays it to the
+ * leader. The futures complete on a thread of the log, which must not be blocked.
  */
 public interface ReplicatedLog extends AutoCloseable {
 
   /**
-   * Appends a request. Completes when a majority of the members has synced it to disk, and this
-   * member has applied it. Never fails.
+   * Makes one attempt to append a proposal. Never fails, and completes within a few seconds.
    *
-   * <p>The result is {@link Result.Unknown} if this member does not lead, or stops leading
-   * meanwhile. The request may still take effect, even later.
+   * <p>The result is the leader's, after a majority has synced the entry and the leader has applied
+   * it. This member may not have applied it yet: pass a {@link #readBarrier} before reading.
+   *
+   * <p>A refusal with {@code NO_LEADER} or {@code OVERLOADED} guarantees that this attempt was not
+   * appended and never will be. After {@link Result.Unknown}, it may still take effect, even much
+   * later. In all three cases, the caller may retry with the same id.
    */
-  CompletableFuture<Result> propose(Proposal request);
+  CompletableFuture<Result> propose(Proposal proposal);
 
   /**
-   * Confirms that this member can answer a read. If true, this member has applied every request
-   * that was acknowledged, by any member, before this call. If false, it does not lead, or a
-   * majority does not respond in time. Never fails.
+   * Completes with true once this member has applied everything that any member had applied or
+   * acknowledged before the call, so that a read of its state is linearizable.
+   *
+   * <p>Completes with false if that cannot be established within about two seconds, because there
+   * is no quorum, or this member lags or was removed, and at once if no leader is known. Never
+   * fails.
    */
   CompletableFuture<Boolean> readBarrier();
 
@@ -45,18 +51,17 @@ public interface ReplicatedLog extends AutoCloseable {
    * removed, then the node is added. The leader does this, one change at a time.
    *
    * @param wasMember refuses a node that was removed
-   * @return when the node is a member: the last entry that it has acknowledged
-   * @throws Fault it is not a member, or not yet. {@code MEMBERS_CHANGING}, {@code MEMBERS_MISSING}
-   *     and {@code NO_LEADER}: call this again
+   * @return when the node is a member: the last entry that it has acknowledged. Otherwise fails
+   *     with a {@link Fault}. After {@code MEMBERS_CHANGING}, {@code MEMBERS_MISSING} or {@code
+   *     NO_LEADER}, call this again
    */
-  long join(Member node, boolean wasMember);
+  CompletableFuture<Long> join(Member node, boolean wasMember);
 
   /**
-   * Takes a step to remove the member with this id. Returns if it is none any more.
-   *
-   * @throws Fault it is a member still, as for {@link #join}
+   * Takes a step to remove the member with this id. Completes normally if it has been removed, and
+   * otherwise fails as {@link #join} does.
    */
-  void remove(String id);
+  CompletableFuture<Void> remove(String id);
 
   /** This member's own view. Needs no other member. */
   Status status();

@@ -5,27 +5,39 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.pawl.domain.Command;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.Result;
+import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.value.ValueChange.Put;
 import io.pawl.domain.value.ValueChange.Undo;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 
 /**
- * Lets requests share log entries, and so the cost of a round through the cluster. One entry is
- * pending at a time. Requests that arrive meanwhile wait, and form the next one. A request that
- * arrives when nothing is pending is appended at once.
+ * A bounded queue of proposals with one batch in flight: a log entry on the leader, or a relay
+ * request on a follower. Proposals that arrive meanwhile form the next batch, and so share the cost
+ * of a round trip.
  *
- * <p>Thread-safe. No request joins an entry that was already appended.
+ * <p>Thread-safe. Every proposal gets a result shortly after the timeout at the latest, even if a
+ * batch never completes.
  */
 final class Batches {
   static final int WAITING_MAX = 4096;
+  static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+  /** One timer checks all proposals, which is cheaper than a timer for each of them. */
+  private static final Executor NEXT_SWEEP =
+      CompletableFuture.delayedExecutor(250, TimeUnit.MILLISECONDS, Runnable::run);
 
   /** A request that weighs more has an entry for itself. */
   private static final int SHARED_MAX = 1 << 20;
@@ -44,7 +56,8 @@ final class Batches {
 
   private static final long BYTES_MIN = 32L << 20;
 
-  private final Function<ByteString, CompletableFuture<List<Result>>> log;
+  private final Function<ByteString, CompletableFuture<List<Result>>> sender;
+  private final long timeoutNanos;
   private final long bytesMax = Math.max(BYTES_MIN, Runtime.getRuntime().maxMemory() / HEAP_PART);
 
   @GuardedBy("this")
@@ -54,34 +67,53 @@ final class Batches {
   private long waitingBytes;
 
   @GuardedBy("this")
-  private boolean isPending;
+  private List<Waiting> inFlight = List.of();
 
-  private record Waiting(ByteString request, int weight, CompletableFuture<Result> result) {}
+  @GuardedBy("this")
+  private boolean isSweepScheduled;
 
-  /**
-   * @param log appends an entry. Its future has a result for each request, or fails
-   */
-  Batches(Function<ByteString, CompletableFuture<List<Result>>> log) {
-    this.log = log;
+  private record Waiting(
+      ByteString proposal, int weight, long deadlineNanos, CompletableFuture<Result> result) {
+
+    boolean isOverdue(long nowNanos) {
+      return nowNanos - deadlineNanos >= 0;
+    }
   }
 
-  /** Refuses the request with {@code OVERLOADED} if too many others are waiting. */
-  CompletableFuture<Result> submit(Proposal request) {
-    ByteString bytes = UnsafeByteOperations.unsafeWrap(Proposal.encode(List.of(request)).toArray());
+  /**
+   * @param sender sends a batch, and returns a result for each proposal. Its future fails with a
+   *     {@link Fault} only if the batch will certainly never be appended
+   */
+  Batches(Function<ByteString, CompletableFuture<List<Result>>> sender, Duration timeout) {
+    this.sender = sender;
+    this.timeoutNanos = timeout.toNanos();
+  }
+
+  /** Queues a proposal for the next {@link #flush}, or refuses it if the queue is full. */
+  CompletableFuture<Result> add(Proposal proposal) {
+    ByteString bytes =
+        UnsafeByteOperations.unsafeWrap(Proposal.encode(List.of(proposal)).toArray());
     if (bytes.size() > RatisSettings.ENTRY_MAX - OVERHEAD_MAX) {
       return refused(
           Sentinel.LOG_ENTRY_TOO_LARGE, "The request has %s bytes.".formatted(bytes.size()));
     }
     Waiting added =
-        new Waiting(bytes, bytes.size() + weight(request.command()), new CompletableFuture<>());
+        new Waiting(
+            bytes,
+            bytes.size() + weight(proposal.command()),
+            System.nanoTime() + timeoutNanos,
+            new CompletableFuture<>());
     synchronized (this) {
       if (waiting.size() >= WAITING_MAX || waitingBytes + bytes.size() > bytesMax) {
         return refused(Sentinel.OVERLOADED, "Too many requests are waiting.");
       }
       waiting.add(added);
       waitingBytes += bytes.size();
+      if (!isSweepScheduled) {
+        isSweepScheduled = true;
+        NEXT_SWEEP.execute(this::sweep);
+      }
     }
-    appendNext();
     return added.result();
   }
 
@@ -102,43 +134,95 @@ final class Batches {
     return CompletableFuture.completedFuture(new Result.Refused(reason, detail));
   }
 
-  private void appendNext() {
-    List<Waiting> next = takeNext();
-    if (next.isEmpty()) {
-      return;
-    }
-    // The encoded requests of an entry follow each other.
-    var unused =
-        log.apply(ByteString.copyFrom(next.stream().map(Waiting::request).toList()))
-            .whenComplete(
-                (results, failure) -> {
-                  synchronized (this) {
-                    isPending = false;
-                  }
-                  // The next entry travels while the callers of this one get their results.
-                  appendNext();
-                  for (int i = 0; i < next.size(); i++) {
-                    boolean isDecided = failure == null && i < results.size();
-                    next.get(i)
-                        .result()
-                        .complete(isDecided ? results.get(i) : new Result.Unknown());
-                  }
+  /** Sends the queued proposals, at once if no batch is in flight. */
+  void flush() {
+    // A loop, because recursion could overflow the stack when every batch fails immediately.
+    while (true) {
+      List<Waiting> batch = takeNext();
+      if (batch.isEmpty()) {
+        return;
+      }
+      // A batch is the concatenation of its encoded proposals.
+      CompletableFuture<List<Result>> results =
+          sender
+              .apply(ByteString.copyFrom(batch.stream().map(Waiting::proposal).toList()))
+              .exceptionally(failure -> refusals(failure, batch.size()));
+      if (!results.isDone()) {
+        var unused =
+            results.thenAccept(
+                received -> {
+                  endFlight();
+                  // The next batch travels while the callers of this one get their results.
+                  flush();
+                  complete(batch, received);
                 });
+        return;
+      }
+      endFlight();
+      complete(batch, results.join());
+    }
+  }
+
+  private static List<Result> refusals(Throwable failure, int count) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    return cause instanceof Fault fault
+        ? Collections.nCopies(count, new Result.Refused(fault.sentinel(), fault.detail()))
+        : List.of();
+  }
+
+  private static void complete(List<Waiting> batch, List<Result> results) {
+    boolean isDecided = results.size() == batch.size();
+    for (int i = 0; i < batch.size(); i++) {
+      batch.get(i).result().complete(isDecided ? results.get(i) : new Result.Unknown());
+    }
   }
 
   private synchronized List<Waiting> takeNext() {
-    List<Waiting> next = new ArrayList<>();
-    if (isPending) {
-      return next;
+    if (!inFlight.isEmpty()) {
+      return List.of();
     }
+    List<Waiting> next = new ArrayList<>();
     int room = SHARED_MAX;
     while (!waiting.isEmpty() && (next.isEmpty() || room >= waiting.element().weight())) {
-      Waiting taken = waiting.remove();
+      Waiting taken = take();
       next.add(taken);
       room -= taken.weight();
-      waitingBytes -= taken.request().size();
     }
-    isPending = !next.isEmpty();
+    inFlight = next;
     return next;
+  }
+
+  @GuardedBy("this")
+  private Waiting take() {
+    Waiting taken = waiting.remove();
+    waitingBytes -= taken.proposal().size();
+    return taken;
+  }
+
+  private synchronized void endFlight() {
+    inFlight = List.of();
+  }
+
+  /**
+   * Completes overdue proposals. An overdue batch stays in flight, so that a stalled log does not
+   * accumulate entries.
+   */
+  private void sweep() {
+    long now = System.nanoTime();
+    List<Waiting> sent;
+    List<Waiting> unsent = new ArrayList<>();
+    synchronized (this) {
+      sent = inFlight.stream().filter(each -> each.isOverdue(now)).toList();
+      while (!waiting.isEmpty() && waiting.element().isOverdue(now)) {
+        unsent.add(take());
+      }
+      isSweepScheduled = !waiting.isEmpty() || sent.size() < inFlight.size();
+      if (isSweepScheduled) {
+        NEXT_SWEEP.execute(this::sweep);
+      }
+    }
+    Result refused = new Result.Refused(Sentinel.NO_LEADER, "The leader is not making progress.");
+    sent.forEach(each -> each.result().complete(new Result.Unknown()));
+    unsent.forEach(each -> each.result().complete(refused));
   }
 }

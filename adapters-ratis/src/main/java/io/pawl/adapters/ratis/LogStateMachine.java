@@ -44,6 +44,7 @@ final class LogStateMachine extends BaseStateMachine {
   private final boolean isFounder;
   private final SnapshotFolder folder;
   private final SnapshotTaker taker;
+  private final AppliedIndex appliedIndex = new AppliedIndex();
 
   /** The highest index that Ratis has delivered. It accepts no snapshot beyond it. */
   private volatile long delivered = RaftLog.INVALID_LOG_INDEX;
@@ -76,6 +77,10 @@ final class LogStateMachine extends BaseStateMachine {
 
   SnapshotTaker snapshots() {
     return taker;
+  }
+
+  AppliedIndex appliedIndex() {
+    return appliedIndex;
   }
 
   /** This member in Ratis. Waits until Ratis has opened the log. */
@@ -158,6 +163,7 @@ final class LogStateMachine extends BaseStateMachine {
     LogPosition applied = applier.applied();
     if (applied.index() > 0) {
       setLastAppliedTermIndex(TermIndex.valueOf(applied.term(), applied.index()));
+      appliedIndex.advanceTo(applied.index());
     }
   }
 
@@ -216,6 +222,7 @@ final class LogStateMachine extends BaseStateMachine {
     delivered = Math.max(delivered, index);
     if (index > getLastAppliedTermIndex().getIndex()) {
       setLastAppliedTermIndex(TermIndex.valueOf(term, index));
+      appliedIndex.advanceTo(index);
     }
   }
 

@@ -24,9 +24,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.apache.ratis.io.CorruptedFileException;
 import org.apache.ratis.protocol.ClientId;
-import org.apache.ratis.protocol.Message;
-import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
-import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.protocol.exceptions.ChecksumException;
@@ -34,7 +31,6 @@ import org.apache.ratis.rpc.CallId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage;
-import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.ExitUtils;
 import org.jspecify.annotations.Nullable;
 
@@ -64,10 +60,10 @@ public final class RatisLog implements ReplicatedLog {
   private final RaftServer server;
   private final RaftServer.Division division;
   private final LogStateMachine machine;
-  private final ReadConfirmation confirmation = new ReadConfirmation();
-  private final MemberChanges changes;
+  private final LocalLeader local;
+  private final RemoteLeader remote;
+  private final ReadBarrier barrier;
   private final ClientId self = ClientId.randomId();
-  private final Batches requests = new Batches(this::appendEntry);
 
   /** Completes with the first reason why this member cannot continue. Cancelled when it stops. */
   private final CompletableFuture<Fault> halted = new CompletableFuture<>();
@@ -76,19 +72,31 @@ public final class RatisLog implements ReplicatedLog {
     machine = new LogStateMachine(settings, applier, halted::complete);
     LogStart.of(settings.folder(), settings.cluster())
         .prepare(machine, applier, settings.isFounder());
+    ReadConfirmation confirmation = new ReadConfirmation();
     server =
         RaftServer.newBuilder()
             .setServerId(settings.selfId())
             .setGroup(settings.group())
             .setProperties(settings.properties())
             .setParameters(
-                new PatchedRpc.Parts(confirmation, settings.obstacle(), settings.tls())
+                new PatchedRpc.Parts(
+                        confirmation,
+                        settings.obstacle(),
+                        settings.tls(),
+                        new RelayService(settings, this::localLeader)::addTo)
                     .parameters())
             .setStateMachineRegistry(id -> machineOf(id, settings.group().getGroupId()))
             .setOption(RaftStorage.StartupOption.RECOVER)
             .build();
     division = server.getDivision(settings.group().getGroupId());
-    changes = new MemberChanges(server, division, confirmation);
+    local = new LocalLeader(division, confirmation, settings.admission());
+    remote = new RemoteLeader(settings, this::leader, division.getInfo()::getCurrentTerm);
+    barrier =
+        new ReadBarrier(() -> route().readIndex(), machine.appliedIndex(), ReadBarrier.TIMEOUT);
+  }
+
+  private LocalLeader localLeader() {
+    return local;
   }
 
   /** Ratis asks for each log that it finds in the folder. */
@@ -170,54 +178,27 @@ public final class RatisLog implements ReplicatedLog {
   }
 
   @Override
-  public CompletableFuture<Result> propose(Proposal request) {
-    return requests.submit(request);
-  }
-
-  private CompletableFuture<List<Result>> appendEntry(ByteString entry) {
-    RaftClientRequest request =
-        RaftClientRequest.newBuilder()
-            .setClientId(self)
-            .setServerId(division.getId())
-            .setGroupId(division.getMemberId().getGroupId())
-            .setCallId(CallId.getAndIncrement())
-            .setType(RaftClientRequest.writeRequestType())
-            // Ratis logs messages, so this one must not show its content.
-            .setMessage(Message.valueOf(entry, () -> "entry"))
-            .build();
-    try {
-      // The division appends on this thread. The server would hand the request to another one.
-      return ((RaftClientAsynchronousProtocol) division)
-          .submitClientRequestAsync(request)
-          .thenApply(
-              reply ->
-                  reply.getMessage() instanceof LogStateMachine.Results applied
-                      ? applied.results()
-                      : List.of());
-    } catch (IOException | RuntimeException e) {
-      return CompletableFuture.failedFuture(e);
-    }
+  public CompletableFuture<Result> propose(Proposal proposal) {
+    return route().propose(proposal);
   }
 
   @Override
   public CompletableFuture<Boolean> readBarrier() {
-    // A leader is ready when it has applied its own first entry, and so all earlier ones.
-    return isReady()
-        ? confirmation.confirm(division).thenApply(confirmed -> confirmed && isReady())
-        : CompletableFuture.completedFuture(false);
+    // Without a leader, do not wait behind a request to the previous one.
+    return division.getInfo().getLeaderId() == null
+        ? CompletableFuture.completedFuture(false)
+        : barrier.await();
   }
 
-  /** A closed log still reports itself as the leader. */
-  private boolean isReady() {
-    DivisionInfo info = division.getInfo();
-    return info.isAlive() && info.isLeader() && info.isLeaderReady();
+  private Leader route() {
+    return local.isReady() ? local : remote;
   }
 
   @Override
   public Optional<Member> leader() {
     DivisionInfo info = division.getInfo();
     return Optional.ofNullable(info.getLeaderId())
-        .filter(leader -> !info.isLeader() || info.isLeaderReady())
+        .filter(leader -> info.isAlive() && (!info.isLeader() || info.isLeaderReady()))
         .map(division.getRaftConf()::getPeer)
         .map(RatisSettings::member);
   }
@@ -231,13 +212,13 @@ public final class RatisLog implements ReplicatedLog {
   }
 
   @Override
-  public long join(Member node, boolean wasMember) {
-    return changes.join(node, wasMember);
+  public CompletableFuture<Long> join(Member node, boolean wasMember) {
+    return route().join(node, wasMember);
   }
 
   @Override
-  public void remove(String id) {
-    changes.remove(id);
+  public CompletableFuture<Void> remove(String id) {
+    return route().remove(id);
   }
 
   @Override
@@ -286,6 +267,7 @@ public final class RatisLog implements ReplicatedLog {
     ResourceStack parts = new ResourceStack();
     parts.add(machine.snapshots());
     parts.add(server);
+    parts.add(remote);
     parts.close();
   }
 }

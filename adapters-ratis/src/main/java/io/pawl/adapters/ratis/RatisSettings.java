@@ -5,6 +5,8 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.net.HostAndPort;
 import io.pawl.adapters.ratis.patched.PatchedRpc;
+import io.pawl.domain.Proposal;
+import io.pawl.domain.Result;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.ports.Member;
 import java.nio.file.Path;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.apache.ratis.RaftConfigKeys;
@@ -35,6 +38,8 @@ import org.jspecify.annotations.Nullable;
  * @param obstacle why this member must not be elected now, for example because it cannot unwrap its
  *     keys; empty if it may
  * @param tls accepts only certificates of members; null for connections without TLS
+ * @param admission called on the leader for every proposal, local or relayed, before it is queued.
+ *     A present result is returned instead of appending. Must neither block nor throw
  */
 public record RatisSettings(
     Member self,
@@ -43,9 +48,13 @@ public record RatisSettings(
     ClusterId cluster,
     long snapshotEvery,
     Supplier<Optional<String>> obstacle,
-    @Nullable SSLContext tls) {
+    @Nullable SSLContext tls,
+    Function<Proposal, Optional<Result>> admission) {
   /** The longest entry that Ratis sends. A leader that appends a longer one steps down. */
   static final int ENTRY_MAX = 4 << 20;
+
+  /** The longest gRPC message between members. */
+  static final int MESSAGE_MAX = 8 << 20;
 
   private static final long SNAPSHOT_CHECK_EVERY = 100;
 
@@ -102,7 +111,7 @@ public record RatisSettings(
     GrpcConfigKeys.Server.setPort(properties, address.getPort());
     RaftConfigKeys.Rpc.setType(properties, new PatchedRpc());
     // An appender sends up to four megabytes at once, and Ratis wants one more for the rest.
-    GrpcConfigKeys.setMessageSizeMax(properties, SizeInBytes.valueOf("8MB"));
+    GrpcConfigKeys.setMessageSizeMax(properties, SizeInBytes.valueOf(MESSAGE_MAX));
     RaftServerConfigKeys.Log.Appender.setBufferByteLimit(
         properties, SizeInBytes.valueOf(ENTRY_MAX));
     setTimes(properties);

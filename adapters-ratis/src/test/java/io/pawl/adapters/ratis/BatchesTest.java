@@ -15,6 +15,7 @@ import io.pawl.domain.value.ValueChange.Delete;
 import io.pawl.domain.value.ValueChange.Undo;
 import io.pawl.domain.value.ValueName;
 import io.pawl.domain.wire.Bytes;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.Test;
 /** Requests that wait share an entry. The test completes the entries. */
 final class BatchesTest {
   private final List<Entry> entries = new ArrayList<>();
-  private final Batches batches = new Batches(this::append);
+  private final Batches batches = new Batches(this::append, Duration.ofHours(1));
 
   private record Entry(List<Proposal> requests, CompletableFuture<List<Result>> results) {
 
@@ -72,10 +73,34 @@ final class BatchesTest {
   }
 
   @Test
+  void proposals_that_are_added_before_a_flush_share_a_batch() {
+    var first = batches.add(TestCluster.request(1));
+    var second = batches.add(TestCluster.request(2));
+    batches.flush();
+    entries.get(0).complete();
+
+    assertThat(List.of(first, second)).allMatch(CompletableFuture::isDone);
+  }
+
+  @Test
+  void a_stalled_batch_is_unknown_and_proposals_behind_it_are_refused_and_never_sent() {
+    Batches stalled = new Batches(this::append, Duration.ofSeconds(1));
+    CompletableFuture<Result> sent = stalled.add(TestCluster.request(1));
+    stalled.flush();
+    CompletableFuture<Result> queued = stalled.add(TestCluster.request(2));
+    stalled.flush();
+
+    assertThat(sent.join()).isEqualTo(new Result.Unknown());
+    assertThat(((Result.Refused) queued.join()).sentinel()).isEqualTo(Sentinel.NO_LEADER);
+    entries.get(0).complete();
+    assertThat(entries).hasSize(1);
+  }
+
+  @Test
   void a_request_is_refused_if_too_many_are_waiting() {
     submit(1 + Batches.WAITING_MAX);
 
-    assertThat(batches.submit(TestCluster.request(0)).join())
+    assertThat(submit(TestCluster.request(0)).join())
         .isInstanceOfSatisfying(
             Result.Refused.class,
             refused -> assertThat(refused.sentinel()).isEqualTo(Sentinel.OVERLOADED));
@@ -99,7 +124,7 @@ final class BatchesTest {
   private long longestEntry(Command command) {
     entries.clear();
     for (int i = 0; i < 100; i++) {
-      var unused = batches.submit(new Proposal(new RequestId(0, 0, i), command));
+      var unused = submit(new Proposal(new RequestId(0, 0, i), command));
     }
     for (int i = 0; i < entries.size(); i++) {
       entries.get(i).complete();
@@ -107,9 +132,15 @@ final class BatchesTest {
     return entries.stream().mapToInt(entry -> entry.requests().size()).max().orElseThrow();
   }
 
+  private CompletableFuture<Result> submit(Proposal proposal) {
+    CompletableFuture<Result> result = batches.add(proposal);
+    batches.flush();
+    return result;
+  }
+
   private List<CompletableFuture<Result>> submit(int count) {
     return LongStream.range(0, count)
-        .mapToObj(number -> batches.submit(TestCluster.request(number)))
+        .mapToObj(number -> submit(TestCluster.request(number)))
         .toList();
   }
 }

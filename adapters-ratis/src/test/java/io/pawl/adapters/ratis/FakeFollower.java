@@ -34,6 +34,7 @@ final class FakeFollower implements AutoCloseable {
   private final Server server;
   private final AtomicLong lastIndex = new AtomicLong(-1);
   private final AtomicLong acknowledged = new AtomicLong(-1);
+  private final AtomicLong committed = new AtomicLong(-1);
   private final Queue<Long> received = new ConcurrentLinkedQueue<>();
   private final AtomicReference<Loss> loss = new AtomicReference<>(Loss.NONE);
   private final Queue<Runnable> held = new ConcurrentLinkedQueue<>();
@@ -116,6 +117,11 @@ final class FakeFollower implements AutoCloseable {
     return acknowledged.get();
   }
 
+  /** The highest commit index that it was sent. */
+  long committed() {
+    return committed.get();
+  }
+
   /** The indexes of all received entries. An entry that was sent twice is there twice. */
   Queue<Long> received() {
     return received;
@@ -138,6 +144,7 @@ final class FakeFollower implements AutoCloseable {
   private synchronized void take(
       AppendEntriesRequestProto request, StreamObserver<AppendEntriesReplyProto> answers) {
     boolean heartbeat = request.getEntriesCount() == 0;
+    committed.accumulateAndGet(request.getLeaderCommit(), Math::max);
     for (LogEntryProto entry : request.getEntriesList()) {
       received.add(entry.getIndex());
       lastIndex.accumulateAndGet(entry.getIndex(), Math::max);

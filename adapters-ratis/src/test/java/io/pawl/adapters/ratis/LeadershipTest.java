@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -93,6 +94,30 @@ final class LeadershipTest {
       late.resume();
 
       assertThat(read).succeedsWithin(SOON).isEqualTo(true);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, true", "3, false", "4, false"})
+  void a_reading_follower_replaces_the_heartbeats_only_if_it_makes_a_majority(
+      int followers, boolean isConfirmed) throws IOException {
+    try (TestLeader leader = leader(followers, SHORT)) {
+      for (int i = 0; i < followers; i++) {
+        leader.follower(i).delayReplies();
+      }
+
+      assertThat(leader.confirmFor(0)).succeedsWithin(SOON).isEqualTo(isConfirmed);
+    }
+  }
+
+  /** The next regular heartbeat is not due before the test gives up. */
+  @Test
+  void followers_learn_of_a_commit_without_a_regular_heartbeat() throws IOException {
+    try (TestLeader leader = leader(2, Duration.ofMinutes(10))) {
+      long index = leader.append().join();
+
+      await(() -> leader.follower(0).committed() == index);
+      await(() -> leader.follower(1).committed() == index);
     }
   }
 

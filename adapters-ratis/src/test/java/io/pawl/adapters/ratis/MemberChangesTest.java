@@ -2,6 +2,7 @@
 package io.pawl.adapters.ratis;
 
 import static io.pawl.adapters.ratis.TestCluster.await;
+import static io.pawl.adapters.ratis.TestCluster.outcome;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +12,8 @@ import io.pawl.ports.Member;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,7 +35,7 @@ final class MemberChangesTest {
     await(
         () -> {
           try {
-            cluster.log(cluster.awaitLeader()).remove(member.id());
+            outcome(cluster.log(cluster.awaitLeader()).remove(member.id()));
             return true;
           } catch (Fault later) {
             return false;
@@ -82,7 +85,7 @@ final class MemberChangesTest {
       String leader = cluster.awaitLeader();
       Member other = new Member("n2-0", "127.0.0.1:1", "http");
 
-      await(() -> refusal(cluster.log(leader), other) == Sentinel.NAME_IN_USE);
+      await(() -> refusal(cluster.log(leader), other, false).sentinel() == Sentinel.NAME_IN_USE);
 
       assertThat(cluster.log(leader).members()).contains(member);
     }
@@ -109,6 +112,28 @@ final class MemberChangesTest {
   }
 
   @Test
+  void a_follower_relays_membership_changes_and_their_refusals() {
+    try (TestCluster cluster = TestCluster.started(home, 3)) {
+      RatisLog follower = cluster.log(cluster.awaitFollowers().get(0));
+      cluster.add("n4");
+      cluster.start("n4");
+      Member added = cluster.member("n4");
+
+      await(() -> succeeds(follower.join(added, false)));
+      assertThat(names(cluster)).contains("n4");
+      await(() -> succeeds(follower.remove(added.id())));
+      assertThat(names(cluster)).doesNotContain("n4");
+
+      await(() -> refusal(follower, added, true).sentinel() == Sentinel.MEMBER_REMOVED);
+      assertThat(refusal(follower, added, true).detail()).isEqualTo("It was %s.", added.id());
+    }
+  }
+
+  private static boolean succeeds(CompletableFuture<?> step) {
+    return step.handle((value, failure) -> failure == null).join();
+  }
+
+  @Test
   void the_only_member_cannot_be_removed() {
     try (TestCluster cluster = TestCluster.started(home, 1)) {
       assertFault(
@@ -117,11 +142,11 @@ final class MemberChangesTest {
   }
 
   /** The leader first waits for answers: a member that has just stopped seems to be up. */
-  private static void awaitRefusal(Runnable change) {
+  private static void awaitRefusal(Supplier<CompletableFuture<?>> change) {
     await(
         () -> {
           try {
-            change.run();
+            outcome(change.get());
             throw new AssertionError("The members have changed.");
           } catch (Fault refusal) {
             assertThat(refusal.sentinel())
@@ -131,17 +156,17 @@ final class MemberChangesTest {
         });
   }
 
-  private static Sentinel refusal(RatisLog leader, Member node) {
+  private static Fault refusal(RatisLog member, Member node, boolean wasMember) {
     try {
-      leader.join(node, false);
+      outcome(member.join(node, wasMember));
       throw new AssertionError("%s is a member.".formatted(node));
     } catch (Fault refusal) {
-      return refusal.sentinel();
+      return refusal;
     }
   }
 
-  private static void assertFault(Runnable change, Sentinel expected) {
-    assertThatThrownBy(change::run)
+  private static void assertFault(Supplier<CompletableFuture<?>> change, Sentinel expected) {
+    assertThatThrownBy(() -> outcome(change.get()))
         .isInstanceOfSatisfying(
             Fault.class, fault -> assertThat(fault.sentinel()).isEqualTo(expected));
   }

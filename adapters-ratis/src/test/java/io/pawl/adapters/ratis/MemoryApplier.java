@@ -13,6 +13,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /** Remembers the numbers of all requests that it has applied, with their positions. */
 final class MemoryApplier implements Applier {
@@ -22,6 +24,9 @@ final class MemoryApplier implements Applier {
   private LogPosition synced = NOTHING;
 
   private int snapshotsRead;
+
+  /** Applying an entry waits for this. */
+  private volatile CompletableFuture<Boolean> gate = CompletableFuture.completedFuture(true);
 
   /** A request with this number cannot be applied. */
   private final long poison;
@@ -41,8 +46,22 @@ final class MemoryApplier implements Applier {
     return entries.isEmpty() ? NOTHING : entries.get(entries.size() - 1).at();
   }
 
+  /** Applies nothing until {@link #resume}, or for a minute, so that a failed test can end. */
+  void block() {
+    gate = new CompletableFuture<Boolean>().completeOnTimeout(true, 1, TimeUnit.MINUTES);
+  }
+
+  void resume() {
+    gate.complete(true);
+  }
+
   @Override
-  public synchronized List<Result> apply(LogPosition at, List<Proposal> requests) {
+  public List<Result> apply(LogPosition at, List<Proposal> requests) {
+    gate.join();
+    return applyNow(at, requests);
+  }
+
+  private synchronized List<Result> applyNow(LogPosition at, List<Proposal> requests) {
     if (!at.isAfter(applied())) {
       return List.of();
     }

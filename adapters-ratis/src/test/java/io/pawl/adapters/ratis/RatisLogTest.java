@@ -16,7 +16,6 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.apache.ratis.server.RaftServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,27 +37,6 @@ final class RatisLogTest {
       cluster.awaitSameState();
 
       assertThat(cluster.applier(cluster.awaitLeader()).requests()).containsExactly(1L, 2L);
-    }
-  }
-
-  @Test
-  void only_the_leader_appends_and_answers_reads() {
-    try (TestCluster cluster = TestCluster.started(home, 3)) {
-      String leader = cluster.awaitLeader();
-      List<RatisLog> followers =
-          Stream.of("n1", "n2", "n3")
-              .filter(name -> !name.equals(leader))
-              .map(cluster::log)
-              .toList();
-
-      assertThat(followers)
-          .allSatisfy(
-              follower -> {
-                assertThat(follower.propose(TestCluster.request(1)).join())
-                    .isInstanceOf(Result.Unknown.class);
-                assertThat(follower.readBarrier().join()).isFalse();
-              });
-      assertThat(cluster.applier(leader).requests()).isEmpty();
     }
   }
 

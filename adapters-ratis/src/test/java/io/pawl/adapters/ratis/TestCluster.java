@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import com.google.common.net.HostAndPort;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.domain.Command;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.RequestId;
@@ -27,12 +28,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 import org.apache.ratis.protocol.RaftGroup;
@@ -53,6 +57,8 @@ final class TestCluster implements AutoCloseable {
   private final Map<String, RatisLog> logs = new ConcurrentHashMap<>();
   private final Map<String, MemoryApplier> appliers = new ConcurrentHashMap<>();
   private final Queue<Fault> halts = new ConcurrentLinkedQueue<>();
+  private final Map<String, Function<Proposal, Optional<Result>>> admissions =
+      new ConcurrentHashMap<>();
   private boolean isFounded;
   private int folders;
 
@@ -96,7 +102,7 @@ final class TestCluster implements AutoCloseable {
   /** Whether the leader has given up to add a node, and is ready to add another one. */
   boolean hasFailedToJoin(String name) {
     try {
-      log(awaitLeader()).join(member(name), true);
+      outcome(log(awaitLeader()).join(member(name), true));
       return false;
     } catch (Fault refusal) {
       return refusal.sentinel() == Sentinel.MEMBER_REMOVED;
@@ -105,9 +111,19 @@ final class TestCluster implements AutoCloseable {
 
   private boolean isMember(String name) {
     try {
-      return leader().map(leader -> log(leader).join(member(name), false)).isPresent();
+      return leader().map(leader -> outcome(log(leader).join(member(name), false))).isPresent();
     } catch (Fault later) {
       return false;
+    }
+  }
+
+  /** Waits for a membership step, and throws its fault. */
+  @CanIgnoreReturnValue
+  static <T> T outcome(CompletableFuture<T> step) {
+    try {
+      return step.join();
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof Fault fault ? fault : e;
     }
   }
 
@@ -129,7 +145,12 @@ final class TestCluster implements AutoCloseable {
         CLUSTER,
         SNAPSHOT_EVERY,
         Optional::empty,
-        tls);
+        tls,
+        proposal -> admissions.getOrDefault(name, any -> Optional.empty()).apply(proposal));
+  }
+
+  void setAdmission(String name, Function<Proposal, Optional<Result>> admission) {
+    admissions.put(name, admission);
   }
 
   /** Changes where a member takes requests, from its next start on. */
@@ -201,9 +222,19 @@ final class TestCluster implements AutoCloseable {
     return found.get(0);
   }
 
+  /** Returns the running members other than the leader, once they can serve reads. */
+  List<String> awaitFollowers() {
+    String leader = awaitLeader();
+    List<String> followers =
+        logs.keySet().stream().filter(name -> !name.equals(leader)).sorted().toList();
+    awaitHere(() -> followers.stream().allMatch(name -> log(name).readBarrier().join()));
+    return followers;
+  }
+
   private Optional<String> leader() {
     Optional<String> found =
         logs.entrySet().stream()
+            .filter(each -> each.getValue().status().role().equals("leader"))
             .filter(each -> each.getValue().readBarrier().join())
             .map(Map.Entry::getKey)
             .findFirst();

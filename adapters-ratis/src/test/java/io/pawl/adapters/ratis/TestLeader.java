@@ -44,7 +44,15 @@ final class TestLeader implements AutoCloseable {
   TestLeader(Path folder, int count, Duration electionTimeout) throws IOException {
     Member leader = new Member("n0-1", TestCluster.HOST + ":" + TestCluster.freePort(), "http");
     RatisSettings settings =
-        new RatisSettings(leader, true, folder, TestCluster.CLUSTER, 1, Optional::empty, null);
+        new RatisSettings(
+            leader,
+            true,
+            folder,
+            TestCluster.CLUSTER,
+            1,
+            Optional::empty,
+            null,
+            proposal -> Optional.empty());
     List<RaftPeer> members = new ArrayList<>(settings.group().getPeers());
     for (int i = 1; i <= count; i++) {
       FakeFollower follower = new FakeFollower(TestCluster.HOST);
@@ -71,7 +79,7 @@ final class TestLeader implements AutoCloseable {
   }
 
   static Parameters parameters(ReadConfirmation confirmation) {
-    return new PatchedRpc.Parts(confirmation, Optional::empty, null).parameters();
+    return new PatchedRpc.Parts(confirmation, Optional::empty, null, server -> {}).parameters();
   }
 
   /** Starts the leader, and returns when it is ready, and all followers have its first entry. */
@@ -110,7 +118,12 @@ final class TestLeader implements AutoCloseable {
 
   /** Confirms the leader with its followers, as for a read that arrives now. */
   CompletableFuture<Boolean> confirm() {
-    return confirmation.confirm(division);
+    return confirmation.confirm(division, division.getId());
+  }
+
+  /** Confirms the leader for a read on a follower that is in the leader's term. */
+  CompletableFuture<Boolean> confirmFor(int follower) {
+    return confirmation.confirm(division, RaftPeerId.valueOf("n%s-1".formatted(follower + 1)));
   }
 
   @Override

@@ -66,7 +66,7 @@ record LeaderApi(
       return vault.answer(request);
     }
     if (isIn(path, MembersApi.MEMBERS)) {
-      return CompletableFuture.completedFuture(members(request));
+      return members(request);
     }
     if (request.method().name().equals("POST") && path.equals(ValuesApi.TRANSACTIONS)) {
       return values.transaction(request);
@@ -75,7 +75,7 @@ record LeaderApi(
   }
 
   /** Adds or removes a member, step by step. The request is repeated until this is done. */
-  private Response members(Request request) {
+  private CompletableFuture<Response> members(Request request) {
     String id = request.path().substring(MembersApi.MEMBERS.length());
     switch (request.method() + (id.length() > 1 ? " ID" : "")) {
       case "POST" -> {
@@ -90,17 +90,18 @@ record LeaderApi(
               Sentinel.STATE_MISMATCH,
               "%s is of cluster %s, and this is %s.".formatted(node.id(), node.cluster(), cluster));
         }
-        return Response.json(
-            new Api.Joined(
-                state
-                    .log()
-                    .join(new Member(node.id(), node.listen(), node.address()), node.member())));
+        return state
+            .log()
+            .join(new Member(node.id(), node.listen(), node.address()), node.member())
+            .thenApply(acknowledged -> Response.json(new Api.Joined(acknowledged)));
       }
       case "DELETE ID" -> {
         request.caller().requireOperator();
         request.trail().begin(request);
-        state.log().remove(id.substring(1));
-        return Response.json(new Api.Changed(state.local().revision()));
+        return state
+            .log()
+            .remove(id.substring(1))
+            .thenApply(removed -> Response.json(new Api.Changed(state.local().revision())));
       }
       default -> throw Request.unknown();
     }

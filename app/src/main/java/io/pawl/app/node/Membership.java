@@ -267,7 +267,11 @@ final class Membership implements AutoCloseable {
     ReplicatedLog log = service.state().log();
     if (log.leader().filter(leader -> leader.id().equals(own.id())).isPresent()) {
       // The others may not know its address yet.
-      return log.join(own, self.accepted());
+      try {
+        return log.join(own, self.accepted()).join();
+      } catch (CompletionException e) {
+        throw e.getCause() instanceof Fault refusal ? refusal : e;
+      }
     }
     Api.Joining request =
         new Api.Joining(self.cluster(), own.id(), own.http(), own.address(), self.accepted());

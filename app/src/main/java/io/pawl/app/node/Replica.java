@@ -95,7 +95,8 @@ record Replica(ResourceStack parts, Service service) implements AutoCloseable {
                     self.clusterId(),
                     settings.limits().snapshotEvery(),
                     () -> keys.problem().map(Fault::getMessage),
-                    node.members() == null ? null : node.members().context()),
+                    node.members() == null ? null : node.members().context(),
+                    proposal -> Optional.empty()),
                 applier,
                 halt));
     node.folder().deleteOtherStores(self, node.engine());

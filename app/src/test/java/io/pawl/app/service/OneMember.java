@@ -38,12 +38,12 @@ public record OneMember(StoreApplier applier) implements ReplicatedLog {
   }
 
   @Override
-  public long join(Member node, boolean wasMember) {
+  public CompletableFuture<Long> join(Member node, boolean wasMember) {
     throw new UnsupportedOperationException();
   }
 
   @Override
-  public void remove(String id) {
+  public CompletableFuture<Void> remove(String id) {
     throw new UnsupportedOperationException();
   }
 

@@ -79,6 +79,13 @@ final class Leadership {
     return Optional.ofNullable(followers.get(id));
   }
 
+  synchronized void announceCommit(RaftPeerId follower, long index) {
+    ResendingAppender appender = appenders.get(follower);
+    if (appender != null) {
+      appender.announceCommit(index);
+    }
+  }
+
   long ageMillis() {
     return begin.elapsedTimeMs();
   }

@@ -3,15 +3,13 @@ package io.pawl.adapters.ratis.patched;
 
 import static java.util.Objects.requireNonNull;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLParameters;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcFactory;
-import org.apache.ratis.grpc.GrpcUtil;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.rpc.RpcFactory;
@@ -20,10 +18,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
-import org.apache.ratis.thirdparty.io.netty.handler.ssl.ClientAuth;
-import org.apache.ratis.thirdparty.io.netty.handler.ssl.IdentityCipherSuiteFilter;
-import org.apache.ratis.thirdparty.io.netty.handler.ssl.JdkSslContext;
-import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
+import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,32 +38,18 @@ public final class PatchedRpc implements RpcType {
    *
    * @param obstacle why this node must not be elected now; empty if it may
    * @param tls accepts only certificates of members; null for connections without TLS
+   * @param services adds other services to the member port
    */
   public record Parts(
       ReadConfirmation confirmation,
       Supplier<Optional<String>> obstacle,
-      @Nullable SSLContext tls) {
+      @Nullable SSLContext tls,
+      Consumer<NettyServerBuilder> services) {
 
     public Parameters parameters() {
       Parameters parameters = new Parameters();
       parameters.put(PARAMETER, this, Parts.class);
       return parameters;
-    }
-
-    private @Nullable SslContext sslContext(boolean isClient) {
-      if (tls == null) {
-        return null;
-      }
-      SSLParameters defaults = tls.getDefaultSSLParameters();
-      return new JdkSslContext(
-          tls,
-          isClient,
-          List.of(defaults.getCipherSuites()),
-          IdentityCipherSuiteFilter.INSTANCE,
-          GrpcUtil.ALPN,
-          ClientAuth.REQUIRE,
-          defaults.getProtocols(),
-          false);
     }
   }
 
@@ -93,16 +74,20 @@ public final class PatchedRpc implements RpcType {
 
     @Override
     public GrpcServices newRaftServerRpc(RaftServer server) {
+      SSLContext tls = parts.tls();
       return CandidateRpc.of(
           GrpcServicesImpl.newBuilder()
               .setServer(PatchedServer.of(server))
-              .setServerSslContextForServer(parts.sslContext(false))
-              .setServerSslContextForClient(parts.sslContext(true))
-              .setCustomizer(
-                  (builder, services) ->
-                      builder.handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS))
+              .setServerSslContextForServer(tls == null ? null : MemberTls.serverContext(tls))
+              .setServerSslContextForClient(tls == null ? null : MemberTls.clientContext(tls))
+              .setCustomizer((builder, types) -> customize(builder))
               .build(),
           parts.obstacle());
+    }
+
+    private NettyServerBuilder customize(NettyServerBuilder builder) {
+      parts.services().accept(builder);
+      return builder.handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS);
     }
 
     @Override

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.patched;
 
+import java.util.Collection;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
@@ -55,13 +57,30 @@ public final class ReadConfirmation {
     return Optional.ofNullable(latest).flatMap(leadership -> leadership.follower(id));
   }
 
+  /** Sends the commit index to a follower without delay, unless it was sent this much already. */
+  public void announceCommit(RaftPeerId follower, long index) {
+    Leadership leadership = latest;
+    if (leadership != null) {
+      leadership.announceCommit(follower, index);
+    }
+  }
+
   /**
-   * Completes with true if this member was still the leader at some moment after the call, and with
-   * false if that could not be confirmed in time.
+   * Completes with true if no later leader had been elected when the read arrived, and with false
+   * if that could not be confirmed in time.
+   *
+   * @param reader a member that was in this leader's term after the read arrived. If the two are a
+   *     majority, no heartbeat is needed. It may be the leader itself
    */
-  public CompletableFuture<Boolean> confirm(RaftServer.Division division) {
+  public CompletableFuture<Boolean> confirm(RaftServer.Division division, RaftPeerId reader) {
     RaftConfiguration members = division.getRaftConf();
-    if (members.getCurrentPeers().size() == 1 && members.getPreviousPeers().isEmpty()) {
+    Collection<RaftPeer> voters = members.getCurrentPeers();
+    long confirmed =
+        voters.stream()
+            .map(RaftPeer::getId)
+            .filter(id -> id.equals(reader) || id.equals(division.getId()))
+            .count();
+    if (2 * confirmed > voters.size() && members.getPreviousPeers().isEmpty()) {
       return CompletableFuture.completedFuture(true);
     }
     Leadership leadership = latest;

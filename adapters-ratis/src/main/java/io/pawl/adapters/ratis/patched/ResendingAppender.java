@@ -24,7 +24,7 @@ import org.apache.ratis.util.Timestamp;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the log to one follower. It corrects seven faults of the appender of Ratis 3.3.0 (ADR
+ * Sends the log to one follower. It corrects eight faults of the appender of Ratis 3.3.0 (ADR
  * 0014):
  *
  * <ul>
@@ -42,6 +42,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>Ratis can miss the signal that there is something to send: see {@link Signal}.
  *   <li>Ratis forgets that a follower has what it refuses because it has committed it already. If
  *       nothing follows, a node that begins to join for the second time never becomes a member.
+ *   <li>Ratis tells a follower of a commit only with the next entry or regular heartbeat, and reads
+ *       on that follower wait for it: see {@link #announcementMillisLeft}.
  * </ul>
  *
  * <p>It also reports its heartbeats and its end to {@link Leadership}.
@@ -69,6 +71,12 @@ final class ResendingAppender extends GrpcLogAppender {
 
   /** When the last reply arrived; before the first one, when this appender began. */
   private volatile long lastReplyNanos = System.nanoTime();
+
+  /** The highest commit index that was sent. If it was lost, a regular heartbeat repeats it. */
+  private volatile long announcedCommit = RaftLog.INVALID_LOG_INDEX;
+
+  /** The highest commit index that a read on the follower waits for. */
+  private volatile long awaitedCommit = RaftLog.INVALID_LOG_INDEX;
 
   /** {@code whenStopped} is called when this appender sends nothing more. */
   ResendingAppender(
@@ -145,6 +153,33 @@ final class ResendingAppender extends GrpcLogAppender {
     return hasPendingDataRequests() ? COLLECTING_MILLIS_MAX - sent.elapsedTimeMs() : 0;
   }
 
+  /** Called when a read on the follower needs this index. {@link Leadership} holds its lock. */
+  void announceCommit(long index) {
+    awaitedCommit = Math.max(awaitedCommit, index);
+    if (index > announcedCommit) {
+      notifyLogAppender();
+    }
+  }
+
+  /**
+   * How long until a heartbeat must carry the commit index: not at all if a read waits for it, and
+   * otherwise briefly, because under load the next entry carries it for free. A heartbeat cannot
+   * carry it while entries are unacknowledged.
+   */
+  private long announcementMillisLeft() {
+    if (getRaftLog().getLastCommittedIndex() <= announcedCommit
+        || hasPendingDataRequests()
+        || hasAppendEntries()) {
+      return Long.MAX_VALUE;
+    }
+    return awaitedCommit > announcedCommit ? 0 : COLLECTING_MILLIS_MAX - sent.elapsedTimeMs();
+  }
+
+  @Override
+  public long getHeartbeatWaitTimeMs() {
+    return Math.min(super.getHeartbeatWaitTimeMs(), announcementMillisLeft());
+  }
+
   private boolean isHeartbeatDue() {
     return getHeartbeatWaitTimeMs() <= 0;
   }
@@ -173,6 +208,8 @@ final class ResendingAppender extends GrpcLogAppender {
     if (!heartbeat && !isHeartbeatDue() && collectingMillisLeft() > 0) {
       return null;
     }
+    long committed = getRaftLog().getLastCommittedIndex();
+    boolean isCaughtUp = !hasPendingDataRequests() && !hasAppendEntries();
     AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
     if (request == null) {
       return null;
@@ -183,7 +220,10 @@ final class ResendingAppender extends GrpcLogAppender {
     } else {
       lastHeartbeat = callId;
     }
-    return limitCommit(request);
+    AppendEntriesRequestProto limited = limitCommit(request);
+    // No later heartbeat could tell a follower that is caught up more, so do not send another.
+    announcedCommit = Math.max(announcedCommit, isCaughtUp ? committed : limited.getLeaderCommit());
+    return limited;
   }
 
   @Override

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.server.raftlog.RaftLog;
+
+/** The index of the last entry that this member has applied, and the reads that wait for it. */
+final class AppliedIndex {
+  @GuardedBy("this")
+  private final Queue<Waiter> waiters =
+      new PriorityQueue<>(Comparator.comparingLong(Waiter::index));
+
+  @GuardedBy("this")
+  private long applied = RaftLog.INVALID_LOG_INDEX;
+
+  private record Waiter(long index, CompletableFuture<Boolean> barrier) {}
+
+  /** Completes the barrier with true at this index, unless it has timed out by then. */
+  void completeAt(long index, CompletableFuture<Boolean> barrier) {
+    Waiter waiter = new Waiter(index, barrier);
+    if (addIfAhead(waiter)) {
+      var unused = barrier.thenRun(() -> remove(waiter));
+    } else {
+      barrier.complete(true);
+    }
+  }
+
+  void advanceTo(long index) {
+    List<Waiter> reached = new ArrayList<>();
+    synchronized (this) {
+      applied = Math.max(applied, index);
+      while (!waiters.isEmpty() && waiters.element().index() <= applied) {
+        reached.add(waiters.remove());
+      }
+    }
+    reached.forEach(waiter -> waiter.barrier().complete(true));
+  }
+
+  private synchronized boolean addIfAhead(Waiter waiter) {
+    return waiter.index() > applied && waiters.add(waiter);
+  }
+
+  private synchronized void remove(Waiter waiter) {
+    waiters.remove(waiter);
+  }
+
+  /** For tests. */
+  synchronized int waiting() {
+    return waiters.size();
+  }
+}

@@ -1,0 +1,169 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis;
+
+import io.pawl.adapters.ratis.patched.ReadConfirmation;
+import io.pawl.domain.Proposal;
+import io.pawl.domain.Result;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.Member;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.exceptions.LeaderSteppingDownException;
+import org.apache.ratis.rpc.CallId;
+import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+
+/** This member in the role of the leader. Refuses with {@code NO_LEADER} while it has another. */
+final class LocalLeader implements Leader {
+  private final RaftServer.Division division;
+  private final ReadConfirmation confirmation;
+  private final Function<Proposal, Optional<Result>> admission;
+  private final MemberChanges changes;
+  private final ClientId client = ClientId.randomId();
+  private final Batches entries = new Batches(this::append, Batches.TIMEOUT);
+
+  LocalLeader(
+      RaftServer.Division division,
+      ReadConfirmation confirmation,
+      Function<Proposal, Optional<Result>> admission) {
+    this.division = division;
+    this.confirmation = confirmation;
+    this.admission = admission;
+    this.changes = new MemberChanges(division.getRaftServer(), division, confirmation);
+  }
+
+  /**
+   * Whether this member leads and has applied the first entry of its term. Until then, its commit
+   * index may be behind that of an earlier leader.
+   */
+  boolean isReady() {
+    DivisionInfo info = division.getInfo();
+    // A closed log still reports itself as the leader.
+    return info.isAlive() && info.isLeader() && info.isLeaderReady();
+  }
+
+  /**
+   * Checks the sender of a relayed request.
+   *
+   * @throws Fault {@code NO_LEADER}: this member does not lead, or the sender is not a member
+   */
+  void requireLeaderOf(String sender) {
+    if (!isReady()) {
+      throw notLeading();
+    }
+    if (division.getRaftConf().getPeer(RaftPeerId.valueOf(sender)) == null) {
+      throw new Fault(Sentinel.NO_LEADER, "%s is not a member.".formatted(sender));
+    }
+  }
+
+  private Fault notLeading() {
+    return new Fault(Sentinel.NO_LEADER, "%s is not the leader.".formatted(division.getId()));
+  }
+
+  @Override
+  public CompletableFuture<Result> propose(Proposal proposal) {
+    return proposeAll(List.of(proposal)).get(0);
+  }
+
+  /** Queues all admitted proposals before appending any, so that they can share an entry. */
+  List<CompletableFuture<Result>> proposeAll(List<Proposal> proposals) {
+    List<CompletableFuture<Result>> results = new ArrayList<>(proposals.size());
+    for (Proposal proposal : proposals) {
+      results.add(
+          admission
+              .apply(proposal)
+              .map(CompletableFuture::completedFuture)
+              .orElseGet(() -> entries.add(proposal)));
+    }
+    entries.flush();
+    return results;
+  }
+
+  private CompletableFuture<List<Result>> append(ByteString entry) {
+    if (!isReady()) {
+      return CompletableFuture.failedFuture(notLeading());
+    }
+    RaftClientRequest request =
+        RaftClientRequest.newBuilder()
+            .setClientId(client)
+            .setServerId(division.getId())
+            .setGroupId(division.getMemberId().getGroupId())
+            .setCallId(CallId.getAndIncrement())
+            .setType(RaftClientRequest.writeRequestType())
+            // Ratis logs messages, so this one must not show its content.
+            .setMessage(Message.valueOf(entry, () -> "entry"))
+            .build();
+    try {
+      // The division appends on this thread. The server would hand the request to another one.
+      return ((RaftClientAsynchronousProtocol) division)
+          .submitClientRequestAsync(request)
+          .thenApply(this::resultsOf);
+    } catch (IOException | RuntimeException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  /** A NotLeaderException is no refusal: Ratis also reports it for entries that it has appended. */
+  private List<Result> resultsOf(RaftClientReply reply) {
+    if (reply.getException() instanceof LeaderSteppingDownException) {
+      throw notLeading();
+    }
+    return reply.getMessage() instanceof LogStateMachine.Results applied
+        ? applied.results()
+        : List.of();
+  }
+
+  @Override
+  public CompletableFuture<Long> readIndex() {
+    return readIndex(division.getId(), division.getInfo().getCurrentTerm());
+  }
+
+  /**
+   * Returns the read index for a member.
+   *
+   * @param term the term that the requester was in after all of its reads had arrived
+   */
+  CompletableFuture<Long> readIndex(RaftPeerId requester, long term) {
+    if (!isReadyIn(term)) {
+      return CompletableFuture.failedFuture(notLeading());
+    }
+    // Not the applied index: a follower can apply an entry before the leader does.
+    long index = division.getRaftLog().getLastCommittedIndex();
+    confirmation.announceCommit(requester, index);
+    return confirmation
+        .confirm(division, requester)
+        .thenApply(
+            confirmed -> {
+              if (!confirmed || !isReadyIn(term)) {
+                throw notLeading();
+              }
+              return index;
+            });
+  }
+
+  private boolean isReadyIn(long term) {
+    return division.getInfo().getCurrentTerm() == term && isReady();
+  }
+
+  @Override
+  public CompletableFuture<Long> join(Member node, boolean wasMember) {
+    return CompletableFuture.supplyAsync(() -> changes.join(node, wasMember), Runnable::run);
+  }
+
+  @Override
+  public CompletableFuture<Void> remove(String id) {
+    return CompletableFuture.runAsync(() -> changes.remove(id), Runnable::run);
+  }
+}

@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes reads linearizable on any member: obtains a read index from the leader, and waits until
+ * this member has applied it (ADR 0051).
+ *
+ * <p>One request is in flight at a time. Reads that arrive meanwhile share the next round, because
+ * the leader may have chosen the current index before a write that they must see.
+ */
+final class ReadBarrier {
+  static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+  private final Supplier<CompletableFuture<Long>> readIndex;
+  private final AppliedIndex applied;
+  private final long timeoutMillis;
+
+  /** The round whose request has not been sent yet. */
+  @GuardedBy("this")
+  private @Nullable CompletableFuture<Boolean> next;
+
+  @GuardedBy("this")
+  private boolean isInFlight;
+
+  /**
+   * @param readIndex asks the leader. Its future must complete eventually
+   * @param timeout counts from the first read of a round
+   */
+  ReadBarrier(Supplier<CompletableFuture<Long>> readIndex, AppliedIndex applied, Duration timeout) {
+    this.readIndex = readIndex;
+    this.applied = applied;
+    this.timeoutMillis = timeout.toMillis();
+  }
+
+  CompletableFuture<Boolean> await() {
+    CompletableFuture<Boolean> round;
+    synchronized (this) {
+      if (next != null && !next.isDone()) {
+        return next.copy();
+      }
+      round = new CompletableFuture<>();
+      next = round;
+    }
+    sendNext();
+    // After sending, so that a round that completes at once needs no timer.
+    return round.completeOnTimeout(false, timeoutMillis, TimeUnit.MILLISECONDS).copy();
+  }
+
+  private void sendNext() {
+    // A loop, because the only member of a cluster has every index immediately.
+    for (var round = takeNext(); round != null; round = takeNext()) {
+      CompletableFuture<Boolean> sent = round;
+      CompletableFuture<Long> index = readIndex.get();
+      if (!index.isDone()) {
+        var unused =
+            index.whenComplete(
+                (value, failure) -> {
+                  endFlight();
+                  // The next request travels while the reads of this round are served.
+                  sendNext();
+                  complete(sent, index);
+                });
+        return;
+      }
+      endFlight();
+      complete(sent, index);
+    }
+  }
+
+  private synchronized @Nullable CompletableFuture<Boolean> takeNext() {
+    if (isInFlight || next == null) {
+      return null;
+    }
+    CompletableFuture<Boolean> round = next;
+    next = null;
+    isInFlight = true;
+    return round;
+  }
+
+  private synchronized void endFlight() {
+    isInFlight = false;
+  }
+
+  private void complete(CompletableFuture<Boolean> round, CompletableFuture<Long> index) {
+    if (index.isCompletedExceptionally()) {
+      round.complete(false);
+    } else {
+      applied.completeAt(index.join(), round);
+    }
+  }
+}

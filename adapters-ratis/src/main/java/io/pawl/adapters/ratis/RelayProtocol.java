@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis;
+
+import io.pawl.domain.Result;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.wire.ByteCursor;
+import io.pawl.domain.wire.ByteTape;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.domain.wire.Decoded;
+import io.pawl.ports.Member;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.function.Function;
+import org.apache.ratis.thirdparty.io.grpc.KnownLength;
+import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
+
+/**
+ * The gRPC methods through which a member reaches the leader, and their wire format (ADR 0051).
+ *
+ * <pre>
+ * request     cluster 16 | receiver text | sender text | arguments
+ * response    01 | value, or 02 | sentinel text | detail text if the leader did nothing
+ *
+ * method      arguments                                      value
+ * Propose     proposals, as in a log entry                   one result each
+ * ReadIndex   the sender's term u64                          commit index u64
+ * Join        id text | address text | http text | flag      acknowledged index u64
+ * Remove      id text                                        nothing
+ *
+ * result      01 | revision u64 | version u64, or 02 | sentinel text | detail text, or 03
+ * </pre>
+ */
+final class RelayProtocol {
+  static final String SERVICE = "pawl.Relay";
+  static final MethodDescriptor<Bytes, Bytes> PROPOSE = method("Propose");
+  static final MethodDescriptor<Bytes, Bytes> READ_INDEX = method("ReadIndex");
+  static final MethodDescriptor<Bytes, Bytes> JOIN = method("Join");
+  static final MethodDescriptor<Bytes, Bytes> REMOVE = method("Remove");
+
+  private static final int DONE = 1;
+  private static final int REFUSED = 2;
+  private static final int UNKNOWN = 3;
+
+  private RelayProtocol() {}
+
+  record Request(ClusterId cluster, String receiver, String sender, Bytes arguments) {
+
+    Bytes encode() {
+      ByteTape tape = new ByteTape().u64(cluster.high()).u64(cluster.low());
+      return tape.text(receiver).text(sender).run(arguments).bytes();
+    }
+
+    static Request read(ByteCursor cursor) {
+      return new Request(
+          new ClusterId(cursor.u64("cluster"), cursor.u64("cluster")),
+          cursor.text("receiver"),
+          cursor.text("sender"),
+          cursor.take(cursor.remaining(), "arguments"));
+    }
+  }
+
+  record Join(Member node, boolean wasMember) {
+
+    Bytes encode() {
+      ByteTape tape = new ByteTape().text(node.id()).text(node.address()).text(node.http());
+      return tape.flag(wasMember).bytes();
+    }
+
+    static Join read(ByteCursor cursor) {
+      return new Join(
+          new Member(cursor.text("id"), cursor.text("address"), cursor.text("http")),
+          cursor.flag("wasMember"));
+    }
+  }
+
+  static Bytes response(Bytes value) {
+    return new ByteTape().u8(DONE).run(value).bytes();
+  }
+
+  static Bytes refusal(Fault reason) {
+    return encode(List.of(new Result.Refused(reason.sentinel(), reason.detail())));
+  }
+
+  /**
+   * Returns the value of a response.
+   *
+   * @throws Fault the leader refused the request
+   * @throws IllegalStateException the response is malformed, so the outcome is unknown
+   */
+  static <T> T valueOf(Bytes response, Function<ByteCursor, T> value) {
+    if (response.startsWith(response(Bytes.EMPTY))) {
+      return parseResponse(response.suffix(1), value);
+    }
+    if (parseResponse(response, RelayProtocol::readResult) instanceof Result.Refused refused) {
+      throw new Fault(refused.sentinel(), refused.detail());
+    }
+    throw new IllegalStateException("The leader's response has neither a value nor a refusal.");
+  }
+
+  private static <T> T parseResponse(Bytes bytes, Function<ByteCursor, T> parser) {
+    return Decoded.parse(bytes, Sentinel.INPUT_MALFORMED, parser)
+        .orElse(
+            malformed -> {
+              throw new IllegalStateException("Malformed response. " + malformed.detail());
+            });
+  }
+
+  static Bytes encode(long number) {
+    return new ByteTape().u64(number).bytes();
+  }
+
+  static Bytes encode(List<Result> results) {
+    ByteTape tape = new ByteTape();
+    for (Result result : results) {
+      if (result instanceof Result.Done done) {
+        tape.u8(DONE).u64(done.revision()).u64(done.version());
+      } else if (result instanceof Result.Refused refused) {
+        tape.u8(REFUSED).text(refused.sentinel().name()).text(refused.detail());
+      } else {
+        tape.u8(UNKNOWN);
+      }
+    }
+    return tape.bytes();
+  }
+
+  static Result readResult(ByteCursor cursor) {
+    int kind = cursor.u8("kind");
+    return switch (kind) {
+      case DONE -> new Result.Done(cursor.u64("revision"), cursor.u64("version"));
+      case REFUSED ->
+          new Result.Refused(Sentinel.valueOf(cursor.text("sentinel")), cursor.text("detail"));
+      case UNKNOWN -> new Result.Unknown();
+      default -> throw cursor.malformed(Sentinel.INPUT_MALFORMED, "Unknown result kind %s.", kind);
+    };
+  }
+
+  private static MethodDescriptor<Bytes, Bytes> method(String name) {
+    return MethodDescriptor.newBuilder(new BytesMarshaller(), new BytesMarshaller())
+        .setType(MethodDescriptor.MethodType.UNARY)
+        .setFullMethodName(MethodDescriptor.generateFullMethodName(SERVICE, name))
+        .build();
+  }
+
+  private static final class BytesMarshaller implements MethodDescriptor.Marshaller<Bytes> {
+    @Override
+    public InputStream stream(Bytes message) {
+      return new ByteArrayInputStream(message.toArray());
+    }
+
+    @Override
+    public Bytes parse(InputStream message) {
+      try {
+        // The size hint avoids the 8 KB buffer that readAllBytes allocates for every message.
+        return Bytes.owning(
+            message instanceof KnownLength
+                ? message.readNBytes(message.available())
+                : message.readAllBytes());
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+  }
+}

@@ -1,0 +1,153 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis;
+
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import io.pawl.adapters.ratis.RelayProtocol.Join;
+import io.pawl.adapters.ratis.RelayProtocol.Request;
+import io.pawl.domain.Proposal;
+import io.pawl.domain.Result;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.wire.ByteCursor;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.domain.wire.Decoded;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
+import org.apache.ratis.thirdparty.io.grpc.ServerCall;
+import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
+import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
+import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
+import org.apache.ratis.thirdparty.io.grpc.stub.ServerCalls;
+import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Serves the requests that other members relay to this one. See {@link RelayProtocol}. */
+final class RelayService {
+  private static final Logger LOG = LoggerFactory.getLogger(RelayService.class);
+
+  /** Ratis' own calls and membership changes may block. Idle threads exit by themselves. */
+  private static final Executor BLOCKING =
+      Executors.newCachedThreadPool(
+          new ThreadFactoryBuilder().setNameFormat("pawl-member-call-%d").setDaemon(true).build());
+
+  private final RatisSettings settings;
+  private final Supplier<LocalLeader> leader;
+
+  /**
+   * @param leader first called once the server has started
+   */
+  RelayService(RatisSettings settings, Supplier<LocalLeader> leader) {
+    this.settings = settings;
+    this.leader = leader;
+  }
+
+  /** Adds this service to Ratis' server. Proposals and reads stay on the event loop. */
+  void addTo(NettyServerBuilder server) {
+    server
+        .addService(
+            ServerServiceDefinition.builder(RelayProtocol.SERVICE)
+                .addMethod(RelayProtocol.PROPOSE, handler(this::propose))
+                .addMethod(RelayProtocol.READ_INDEX, handler(this::readIndex))
+                .addMethod(RelayProtocol.JOIN, handler(this::join))
+                .addMethod(RelayProtocol.REMOVE, handler(this::remove))
+                .build())
+        .directExecutor()
+        .callExecutor(RelayService::executorOf);
+  }
+
+  private static <I, O> @Nullable Executor executorOf(ServerCall<I, O> call, Metadata unused) {
+    MethodDescriptor<I, O> method = call.getMethodDescriptor();
+    boolean isDirect =
+        method.equals(RelayProtocol.PROPOSE) || method.equals(RelayProtocol.READ_INDEX);
+    return isDirect ? null : BLOCKING;
+  }
+
+  private CompletableFuture<Bytes> propose(Request request) {
+    leader.get().requireLeaderOf(request.sender());
+    // A malformed proposal in the log would halt every member.
+    List<Proposal> proposals = Proposal.decode(request.arguments()).orElseThrow();
+    List<CompletableFuture<Result>> results = leader.get().proposeAll(proposals);
+    return CompletableFuture.allOf(results.toArray(CompletableFuture<?>[]::new))
+        .thenApply(
+            all -> RelayProtocol.encode(results.stream().map(CompletableFuture::join).toList()));
+  }
+
+  private CompletableFuture<Bytes> readIndex(Request request) {
+    leader.get().requireLeaderOf(request.sender());
+    long term = parse(request.arguments(), cursor -> cursor.u64("term"));
+    return leader
+        .get()
+        .readIndex(RaftPeerId.valueOf(request.sender()), term)
+        .thenApply(RelayProtocol::encode);
+  }
+
+  private CompletableFuture<Bytes> join(Request request) {
+    Join join = parse(request.arguments(), Join::read);
+    requireMayChange(request.sender(), join.node().id());
+    return leader.get().join(join.node(), join.wasMember()).thenApply(RelayProtocol::encode);
+  }
+
+  private CompletableFuture<Bytes> remove(Request request) {
+    String id = parse(request.arguments(), cursor -> cursor.text("id"));
+    requireMayChange(request.sender(), id);
+    return leader.get().remove(id).thenApply(removed -> Bytes.EMPTY);
+  }
+
+  /** A non-member may only ask about itself, which is how it learns that it was removed. */
+  private void requireMayChange(String sender, String subject) {
+    if (!sender.equals(subject)) {
+      leader.get().requireLeaderOf(sender);
+    }
+  }
+
+  private ServerCallHandler<Bytes, Bytes> handler(
+      Function<Request, CompletableFuture<Bytes>> method) {
+    return ServerCalls.asyncUnaryCall(
+        (message, response) ->
+            CompletableFuture.completedFuture(message)
+                .thenApply(this::accept)
+                .thenCompose(method)
+                .whenComplete((value, failure) -> respond(response, value, failure)));
+  }
+
+  /** The node at the leader's last known address may be a new one, even of another cluster. */
+  private Request accept(Bytes message) {
+    Request request = parse(message, Request::read);
+    if (!request.cluster().equals(settings.cluster())
+        || !request.receiver().equals(settings.self().id())) {
+      throw new Fault(
+          Sentinel.NO_LEADER,
+          "Reached %s of cluster %s instead of %s of cluster %s."
+              .formatted(
+                  settings.self().id(), settings.cluster(), request.receiver(), request.cluster()));
+    }
+    return request;
+  }
+
+  private static <T> T parse(Bytes bytes, Function<ByteCursor, T> parser) {
+    return Decoded.parse(bytes, Sentinel.INPUT_MALFORMED, parser).orElseThrow();
+  }
+
+  private static void respond(
+      StreamObserver<Bytes> response, Bytes value, @Nullable Throwable failure) {
+    if (failure == null) {
+      response.onNext(RelayProtocol.response(value));
+    } else if (failure.getCause() instanceof Fault refusal) {
+      response.onNext(RelayProtocol.refusal(refusal));
+    } else {
+      LOG.error("A relayed request failed.", failure);
+      response.onError(failure);
+      return;
+    }
+    response.onCompleted();
+  }
+}

@@ -1,0 +1,196 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.pawl.adapters.ratis.RelayProtocol.Join;
+import io.pawl.adapters.ratis.RelayProtocol.Request;
+import io.pawl.adapters.ratis.patched.MemberTls;
+import io.pawl.domain.Proposal;
+import io.pawl.domain.Result;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.wire.ByteCursor;
+import io.pawl.domain.wire.ByteTape;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.Member;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.io.grpc.CallOptions;
+import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
+import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
+import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
+import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
+import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The leader as a follower reaches it, over the member port. Every call is a single attempt, and
+ * completes on gRPC's event loop.
+ */
+final class RemoteLeader implements Leader, AutoCloseable {
+  private static final long DEADLINE_MILLIS = 2_000;
+
+  private final RatisSettings settings;
+  private final @Nullable SslContext tls;
+  private final Supplier<Optional<Member>> leader;
+  private final LongSupplier term;
+  private final Batches proposals = new Batches(this::relay, Batches.TIMEOUT);
+
+  @GuardedBy("this")
+  private @Nullable Connection connection;
+
+  @GuardedBy("this")
+  private boolean isClosed;
+
+  private record Connection(Member leader, ManagedChannel channel) {}
+
+  /**
+   * @param leader the leader as far as this member knows
+   * @param term this member's current term
+   */
+  RemoteLeader(RatisSettings settings, Supplier<Optional<Member>> leader, LongSupplier term) {
+    this.settings = settings;
+    this.tls = settings.tls() == null ? null : MemberTls.clientContext(settings.tls());
+    this.leader = leader;
+    this.term = term;
+  }
+
+  @Override
+  public CompletableFuture<Result> propose(Proposal proposal) {
+    CompletableFuture<Result> result = proposals.add(proposal);
+    proposals.flush();
+    return result;
+  }
+
+  private CompletableFuture<List<Result>> relay(ByteString batch) {
+    return call(
+        RelayProtocol.PROPOSE,
+        Bytes.owning(batch.toByteArray()),
+        cursor -> cursor.all(RelayProtocol::readResult));
+  }
+
+  @Override
+  public CompletableFuture<Long> readIndex() {
+    return call(
+        RelayProtocol.READ_INDEX,
+        RelayProtocol.encode(term.getAsLong()),
+        cursor -> cursor.u64("index"));
+  }
+
+  @Override
+  public CompletableFuture<Long> join(Member node, boolean wasMember) {
+    Bytes arguments = new Join(node, wasMember).encode();
+    return call(RelayProtocol.JOIN, arguments, cursor -> cursor.u64("index"))
+        .exceptionallyCompose(RemoteLeader::asFault);
+  }
+
+  @Override
+  public CompletableFuture<Void> remove(String id) {
+    return call(RelayProtocol.REMOVE, new ByteTape().text(id).bytes(), cursor -> true)
+        .exceptionallyCompose(RemoteLeader::asFault)
+        .thenAccept(removed -> {});
+  }
+
+  /** A membership step is safe to repeat, so a lost response just asks the caller to retry. */
+  private static <T> CompletableFuture<T> asFault(Throwable failure) {
+    return CompletableFuture.failedFuture(
+        failure.getCause() instanceof Fault refusal
+            ? refusal
+            : new Fault(Sentinel.NO_LEADER, "The leader did not respond.", failure));
+  }
+
+  /** Fails with a {@link Fault} only if the request was refused or never sent. */
+  private <T> CompletableFuture<T> call(
+      MethodDescriptor<Bytes, Bytes> method, Bytes arguments, Function<ByteCursor, T> value) {
+    return leader
+        .get()
+        .flatMap(this::connect)
+        .map(target -> send(target, method, arguments))
+        .orElseGet(() -> CompletableFuture.failedFuture(noLeader()))
+        .thenApply(response -> RelayProtocol.valueOf(response, value));
+  }
+
+  private static Fault noLeader() {
+    return new Fault(Sentinel.NO_LEADER, "This member knows of no leader.");
+  }
+
+  private CompletableFuture<Bytes> send(
+      Connection target, MethodDescriptor<Bytes, Bytes> method, Bytes arguments) {
+    String receiver = target.leader().id();
+    CompletableFuture<Bytes> response = new CompletableFuture<>();
+    CallOptions options =
+        CallOptions.DEFAULT.withDeadlineAfter(DEADLINE_MILLIS, TimeUnit.MILLISECONDS);
+    ClientCalls.asyncUnaryCall(
+        target.channel().newCall(method, options),
+        new Request(settings.cluster(), receiver, settings.self().id(), arguments).encode(),
+        new StreamObserver<>() {
+          @Override
+          public void onNext(Bytes message) {
+            response.complete(message);
+          }
+
+          @Override
+          public void onError(Throwable failure) {
+            discard(target);
+            response.completeExceptionally(
+                failure.getCause() instanceof ConnectException
+                    ? new Fault(
+                        Sentinel.NO_LEADER, "Cannot connect to %s.".formatted(receiver), failure)
+                    : failure);
+          }
+
+          @Override
+          public void onCompleted() {
+            response.completeExceptionally(new IOException("The leader sent no response."));
+          }
+        });
+    return response;
+  }
+
+  private synchronized Optional<Connection> connect(Member target) {
+    if (connection != null && !connection.leader().equals(target)) {
+      discard(connection);
+    }
+    if (connection == null && !isClosed) {
+      NettyChannelBuilder channel =
+          NettyChannelBuilder.forTarget(target.address())
+              .proxyDetector(address -> null)
+              .maxInboundMessageSize(RatisSettings.MESSAGE_MAX)
+              .disableRetry()
+              .directExecutor();
+      connection =
+          new Connection(
+              target, (tls == null ? channel.usePlaintext() : channel.sslContext(tls)).build());
+    }
+    return Optional.ofNullable(connection);
+  }
+
+  /**
+   * Makes the next call use a new connection. gRPC would keep using one that a partition has
+   * silenced, and would back off for up to two minutes after failing to connect. Calls in flight
+   * continue until their deadline.
+   */
+  private synchronized void discard(Connection stale) {
+    if (stale.equals(connection)) {
+      connection = null;
+      stale.channel().shutdown();
+    }
+  }
+
+  @Override
+  public synchronized void close() {
+    isClosed = true;
+    if (connection != null) {
+      discard(connection);
+    }
+  }
+}

@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis;
+
+import static io.pawl.adapters.ratis.TestCluster.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.domain.LogPosition;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The test plays the leader, and decides what this member has applied. */
+final class ReadBarrierTest {
+  private final List<CompletableFuture<Long>> requests = new ArrayList<>();
+  private final AppliedIndex applied = new AppliedIndex();
+  private final ReadBarrier barrier = new ReadBarrier(this::request, applied, Duration.ofHours(1));
+
+  private CompletableFuture<Long> request() {
+    CompletableFuture<Long> index = new CompletableFuture<>();
+    requests.add(index);
+    return index;
+  }
+
+  @Test
+  void a_read_does_not_join_a_request_that_is_in_flight() {
+    applied.advanceTo(1);
+    CompletableFuture<Boolean> first = barrier.await();
+    List<CompletableFuture<Boolean>> later = List.of(barrier.await(), barrier.await());
+    assertThat(requests).hasSize(1);
+
+    requests.get(0).complete(1L);
+    assertThat(first).isCompletedWithValue(true);
+    requests.get(1).complete(2L);
+    assertThat(later).noneMatch(CompletableFuture::isDone);
+
+    applied.advanceTo(2);
+    assertThat(later).allMatch(read -> read.getNow(false));
+    assertThat(requests).hasSize(2);
+  }
+
+  @Test
+  void a_failed_request_fails_only_its_own_reads() {
+    applied.advanceTo(1);
+    CompletableFuture<Boolean> first = barrier.await();
+    CompletableFuture<Boolean> second = barrier.await();
+
+    requests.get(0).completeExceptionally(new IOException("Connection reset"));
+    requests.get(1).complete(1L);
+
+    assertThat(first).isCompletedWithValue(false);
+    assertThat(second).isCompletedWithValue(true);
+  }
+
+  @Test
+  void a_waiter_that_times_out_is_removed() {
+    ReadBarrier lagging =
+        new ReadBarrier(() -> CompletableFuture.completedFuture(1L), applied, Duration.ofMillis(1));
+
+    assertThat(lagging.await().join()).isFalse();
+    await(() -> applied.waiting() == 0);
+  }
+
+  @Test
+  void waiters_wake_for_an_entry_without_proposals(@TempDir Path home) {
+    LogStateMachine machine = machine(home, new MemoryApplier());
+    CompletableFuture<Boolean> read = new CompletableFuture<>();
+    machine.appliedIndex().completeAt(1, read);
+
+    machine.notifyTermIndexUpdated(1, 1);
+
+    assertThat(read).isCompletedWithValue(true);
+  }
+
+  @Test
+  void waiters_wake_for_an_installed_snapshot(@TempDir Path home) throws IOException {
+    LogStateMachine follower = machine(home, new MemoryApplier());
+    CompletableFuture<Boolean> read = new CompletableFuture<>();
+    follower.appliedIndex().completeAt(7, read);
+    MemoryApplier ahead = new MemoryApplier();
+    var unused = ahead.apply(new LogPosition(1, 7), List.of(TestCluster.request(1)));
+    Files.createDirectories(home.resolve("n1"));
+    machine(home, ahead).writeSnapshot();
+    assertThat(read).isNotDone();
+
+    follower.reinitialize();
+
+    assertThat(read).isCompletedWithValue(true);
+  }
+
+  private static LogStateMachine machine(Path home, MemoryApplier applier) {
+    return new LogStateMachine(new TestCluster(home, 1).settings("n1", null), applier, halt -> {});
+  }
+}
