@@ -2,6 +2,7 @@
 package io.pawl.adapters.ratis;
 
 import com.google.common.base.Throwables;
+import com.google.common.primitives.Ints;
 import io.pawl.adapters.ratis.patched.PatchedRpc;
 import io.pawl.adapters.ratis.patched.ReadConfirmation;
 import io.pawl.domain.LogPosition;
@@ -53,7 +54,10 @@ public final class RatisLog implements ReplicatedLog {
   private static final long PURGE_MILLIS_MAX = 10_000;
   private static final long PURGE_AFTER_ENTRIES = 1;
 
+  private static final String EVENT_LOOPS = "org.apache.ratis.thirdparty.io.netty.eventLoopThreads";
+
   static {
+    limitEventLoops();
     disableExitByRatis();
   }
 
@@ -145,6 +149,16 @@ public final class RatisLog implements ReplicatedLog {
       }
     }
     return new Fault(Sentinel.LOG_FAILED, failure.toString(), failure);
+  }
+
+  /**
+   * Sizes the event loop group that all of gRPC's servers and channels share: one loop per two
+   * cores, and no more than a few connections can use. Ratis' own settings would create separate
+   * groups for each direction, which take two seconds to shut down.
+   */
+  private static void limitEventLoops() {
+    int loops = Ints.constrainToRange(Runtime.getRuntime().availableProcessors() / 2, 1, 4);
+    System.getProperties().putIfAbsent(EVENT_LOOPS, Integer.toString(loops));
   }
 
   /**
