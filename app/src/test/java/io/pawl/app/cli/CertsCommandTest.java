@@ -56,6 +56,16 @@ final class CertsCommandTest {
         .doesNotContain("new");
   }
 
+  @Test
+  void a_private_key_without_a_certificate_is_not_overwritten() throws IOException {
+    Path key = Files.writeString(home.resolve("ca.p12"), "the user's");
+
+    Output refused = Output.of("certs", home.toString(), "--members=n1");
+
+    assertThat(refused.err()).contains("ca.p12 exists");
+    assertThat(key).hasContent("the user's");
+  }
+
   private static void assertHosts(Path folder) throws IOException, GeneralSecurityException {
     assertThat(certificate(folder, "n1").getExtendedKeyUsage()).containsExactly(SERVER, CLIENT);
     for (String caller : List.of("admin", "billing")) {

@@ -24,7 +24,8 @@ import java.util.UUID;
  * interrupted thread, too.
  */
 public final class DurableFile {
-  private static final String FRESH_SUFFIX = ".new";
+  /** A leftover with this suffix is deleted, so it must not be one that users choose. */
+  private static final String FRESH_SUFFIX = ".pawl-tmp";
 
   private static final Set<OpenOption> NEW =
       Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
@@ -45,7 +46,7 @@ public final class DurableFile {
    * one can place a file or a link there first.
    */
   public static void replacePrivately(Path file, Bytes content) throws IOException {
-    Path fresh = file.resolveSibling(".pawl-" + UUID.randomUUID() + FRESH_SUFFIX);
+    Path fresh = file.resolveSibling("." + UUID.randomUUID() + FRESH_SUFFIX);
     replace(file, fresh, content, OWNER_ONLY);
   }
 

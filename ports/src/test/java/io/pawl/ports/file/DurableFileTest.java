@@ -35,12 +35,21 @@ final class DurableFileTest {
 
   @Test
   void a_temporary_file_of_an_earlier_crash_is_replaced() throws IOException {
-    Files.writeString(folder.resolve("file.new"), "half of something longer");
+    Files.writeString(folder.resolve("file.pawl-tmp"), "half of something longer");
 
     DurableFile.replace(file, utf8("new"));
 
     assertThat(file).hasContent("new");
-    assertThat(folder.resolve("file.new")).doesNotExist();
+    assertThat(folder.resolve("file.pawl-tmp")).doesNotExist();
+  }
+
+  @Test
+  void a_users_file_with_a_similar_name_is_kept() throws IOException {
+    Path sibling = Files.writeString(folder.resolve("file.new"), "the user's");
+
+    DurableFile.replace(file, utf8("new"));
+
+    assertThat(sibling).hasContent("the user's");
   }
 
   @Test

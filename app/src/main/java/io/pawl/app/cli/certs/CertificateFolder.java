@@ -73,6 +73,12 @@ record CertificateFolder(Path folder) {
   private Certificate issue(String ca, String name, String key, String options) throws IOException {
     Path file = folder.resolve(name + ".pem");
     boolean isNew = !Files.exists(file);
+    if (isNew && Files.exists(folder.resolve(key))) {
+      throw new Fault(
+          Sentinel.CERTIFICATE_UNUSABLE,
+          "%s exists, but %s does not. Restore the certificate, or move the key away."
+              .formatted(folder.resolve(key), file));
+    }
     try {
       if (isNew) {
         generate(ca, name, key, options);
