@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.node;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import io.pawl.adapters.ratis.RatisLog;
@@ -16,10 +17,11 @@ import io.pawl.ports.file.DurableFile;
 import io.pawl.ports.file.FolderLock;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.UUID;
@@ -31,12 +33,17 @@ import org.slf4j.LoggerFactory;
  * The folder of a node.
  *
  * <pre>
- * node               the member that the folder is, see {@link Identity}
- * place              an empty file, which shows whether the folder was copied
- * ID/log/            the log, the votes and the snapshots of this member
- * ID/store-ENGINE/   the state, as the engine stores it
- * backup             a backup that is being sent or received
+ * ID/log/                     the log, the votes and the snapshots of member ID
+ * ID/store-ENGINE/            the state, as the engine stores it
+ * pawl.internal/node          the current member, see {@link Identity}
+ * pawl.internal/place         an empty file, whose inode reveals a copied directory
+ * pawl.internal/created/ID    an empty file for each member directory that Pawl created
+ * pawl.internal/backup        a backup that is being sent or received
+ * pawl.internal/lock          excludes other processes
  * </pre>
+ *
+ * <p>Pawl overwrites and deletes only the paths above. Operators keep their own files here too, so
+ * a name that looks like a member id is no proof of ownership; an entry in {@code created} is.
  *
  * <p>Raft is safe only while each member remembers its log and its votes. So an empty folder
  * becomes a new member, and so does a copy. The old data stays until then.
@@ -46,8 +53,13 @@ import org.slf4j.LoggerFactory;
  */
 final class DataFolder implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DataFolder.class);
-  private static final String LOCK = "lock";
-  private static final String NODE = "node";
+
+  // Not hidden: `rm -r *` must not keep a member's identity while it deletes its log and votes.
+  private static final String INTERNAL = "pawl.internal";
+  private static final String CREATED = INTERNAL + "/created";
+  private static final String NODE = INTERNAL + "/node";
+  private static final String PLACE = INTERNAL + "/place";
+  private static final String BACKUP = INTERNAL + "/backup";
 
   private final NodeSettings settings;
   private final Path folder;
@@ -85,10 +97,12 @@ final class DataFolder implements AutoCloseable {
     Path folder = settings.data();
     try {
       requireDurableRename(folder.toAbsolutePath());
-      DurableFile.makeFolders(folder);
-      DataFolder opened = new DataFolder(settings, FolderLock.acquire(folder, LOCK));
+      DurableFile.makeFolders(folder.resolve(CREATED));
+      DataFolder opened =
+          new DataFolder(settings, FolderLock.acquire(folder.resolve(INTERNAL), "lock"));
       try {
         opened.readIdentity();
+        Files.deleteIfExists(opened.backup()); // No transfer survives a restart.
       } catch (Fault | IOException e) {
         opened.close();
         throw e;
@@ -140,7 +154,7 @@ final class DataFolder implements AutoCloseable {
    * Copies have another inode, or another time. A device number can change when a machine starts.
    */
   private String place() {
-    Path marker = folder.resolve("place");
+    Path marker = folder.resolve(PLACE);
     try {
       if (!Files.exists(marker)) {
         Files.createFile(marker);
@@ -154,13 +168,15 @@ final class DataFolder implements AutoCloseable {
 
   /** A new member in this folder, which does not exist until {@link #adopt}. */
   Identity next(ClusterId cluster, boolean isFounder) {
+    String id = Member.id(settings.name(), new SecureRandom().nextInt());
+    try {
+      // Recorded before the directory exists, so that a crash cannot leave an unrecorded one.
+      DurableFile.create(folder.resolve(CREATED).resolve(id), Bytes.EMPTY);
+    } catch (IOException e) {
+      throw failure(folder, e);
+    }
     return new Identity(
-        Member.id(settings.name(), new SecureRandom().nextInt()),
-        cluster.toString(),
-        isFounder,
-        false,
-        settings.listen().toString(),
-        place());
+        id, cluster.toString(), isFounder, false, settings.listen().toString(), place());
   }
 
   /** From now on, the folder is this member. */
@@ -187,6 +203,7 @@ final class DataFolder implements AutoCloseable {
   /** Remembers that the cluster has accepted this member, and deletes what it was before. */
   void joined(Identity member) {
     if (!member.accepted() || !member.listen().equals(settings.listen().toString())) {
+      deleteOtherMembers(member);
       adopt(
           new Identity(
               member.id(),
@@ -195,7 +212,32 @@ final class DataFolder implements AutoCloseable {
               true,
               settings.listen().toString(),
               member.place()));
-      deleteOthers(folder, "*-*", folder.resolve(member.id()));
+    }
+  }
+
+  private void deleteOtherMembers(Identity kept) {
+    try {
+      for (Path entry : MoreFiles.listFiles(folder.resolve(CREATED))) {
+        String id = String.valueOf(entry.getFileName());
+        if (!id.equals(kept.id())) {
+          deleteMember(id);
+          Files.delete(entry);
+        }
+      }
+    } catch (IOException e) {
+      throw failure(folder, e);
+    }
+  }
+
+  private void deleteMember(String id) throws IOException {
+    deleteTree(log(id));
+    for (Engine engine : installedEngines()) {
+      deleteTree(store(id, engine));
+    }
+    try {
+      Files.deleteIfExists(folder.resolve(id));
+    } catch (DirectoryNotEmptyException e) {
+      LOG.info("Keeping {}: it contains files that Pawl did not create.", folder.resolve(id));
     }
   }
 
@@ -216,22 +258,25 @@ final class DataFolder implements AutoCloseable {
   }
 
   Path log(Identity member) {
-    return folder.resolve(member.id()).resolve("log");
+    return log(member.id());
   }
 
-  private Path store(Identity member, Engine engine) {
-    return folder.resolve(member.id()).resolve("store-" + engine.name());
+  private Path log(String id) {
+    return folder.resolve(id).resolve("log");
+  }
+
+  private Path store(String id, Engine engine) {
+    return folder.resolve(id).resolve("store-" + engine.name());
   }
 
   Path backup() {
-    return folder.resolve("backup");
+    return folder.resolve(BACKUP);
   }
 
   /** The engine with this name. */
   static Engine engine(String name) {
-    ServiceLoader<Engine> installed = ServiceLoader.load(Engine.class);
+    List<Engine> installed = installedEngines();
     return installed.stream()
-        .map(ServiceLoader.Provider::get)
         .filter(engine -> engine.name().equals(name))
         .findFirst()
         .orElseThrow(
@@ -242,14 +287,18 @@ final class DataFolder implements AutoCloseable {
                         .formatted(
                             name,
                             installed.stream()
-                                .map(engine -> engine.get().name())
+                                .map(Engine::name)
                                 .sorted()
                                 .collect(Collectors.joining(", ")))));
   }
 
+  private static List<Engine> installedEngines() {
+    return ImmutableList.copyOf(ServiceLoader.load(Engine.class));
+  }
+
   /** Opens the store. A damaged one is replaced by an empty one, if the log can fill it. */
   WriterRegistryStore openStore(Identity member, Engine engine) {
-    Path store = store(member, engine);
+    Path store = store(member.id(), engine);
     try {
       DurableFile.makeFolders(store);
       return engine.open(store);
@@ -267,7 +316,7 @@ final class DataFolder implements AutoCloseable {
 
   private static WriterRegistryStore replaced(Path store, Engine engine) {
     try {
-      MoreFiles.deleteRecursively(store, RecursiveDeleteOption.ALLOW_INSECURE);
+      deleteTree(store);
       DurableFile.makeFolders(store);
       return engine.open(store);
     } catch (IOException e) {
@@ -277,18 +326,20 @@ final class DataFolder implements AutoCloseable {
 
   /** Deletes what is left of other engines. It would keep values that are removed later. */
   void deleteOtherStores(Identity member, Engine engine) {
-    deleteOthers(folder.resolve(member.id()), "store-*", store(member, engine));
-  }
-
-  private static void deleteOthers(Path folder, String names, Path kept) {
-    try (DirectoryStream<Path> found = Files.newDirectoryStream(folder, names)) {
-      for (Path each : found) {
-        if (!each.equals(kept)) {
-          MoreFiles.deleteRecursively(each, RecursiveDeleteOption.ALLOW_INSECURE);
+    try {
+      for (Engine other : installedEngines()) {
+        if (!other.name().equals(engine.name())) {
+          deleteTree(store(member.id(), other));
         }
       }
     } catch (IOException e) {
       throw failure(folder, e);
+    }
+  }
+
+  private static void deleteTree(Path directory) throws IOException {
+    if (Files.exists(directory)) {
+      MoreFiles.deleteRecursively(directory, RecursiveDeleteOption.ALLOW_INSECURE);
     }
   }
 

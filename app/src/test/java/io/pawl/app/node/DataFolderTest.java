@@ -1,0 +1,147 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.net.HostAndPort;
+import io.pawl.app.kek.KekSource;
+import io.pawl.app.node.DataFolder.Identity;
+import io.pawl.app.node.NodeSettings.Limits;
+import io.pawl.app.node.NodeSettings.Security;
+import io.pawl.app.serve.Folders;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.writer.NodeName;
+import io.pawl.ports.WriterRegistryStore.Engine;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Pawl deletes and overwrites only what it created. */
+final class DataFolderTest {
+  private static final ClusterId CLUSTER = new ClusterId(1, 2);
+  private static final Engine ENGINE = DataFolder.engine("mvstore");
+  private static final String CONTENT = "not written by Pawl";
+
+  @TempDir Path data;
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "pawl-kek",
+        "old-backups/monday",
+        "n1-deadbeef/log/segment",
+        "backup",
+        "lock",
+        "node",
+        "node.new",
+        "place"
+      })
+  void a_users_file_survives_a_restore(String name) throws IOException {
+    Path file = write(data.resolve(name));
+
+    try (DataFolder folder = open()) {
+      Files.writeString(folder.backup(), "uploaded");
+      folder.joined(createMember(folder));
+      Files.delete(folder.backup());
+    }
+    open().close();
+
+    assertThat(file).hasContent(CONTENT);
+  }
+
+  @Test
+  void joining_deletes_the_previous_member_but_not_copies_of_it() throws IOException {
+    try (DataFolder folder = open()) {
+      Identity previous = createMember(folder);
+      folder.joined(previous);
+      List<Path> copies =
+          List.of(data.resolve("n1-deadbeef"), data.resolve(previous.id() + ".bak"));
+      for (Path copy : copies) {
+        Folders.copy(directoryOf(previous), copy);
+      }
+
+      Identity current = createMember(folder);
+      assertThat(folder.log(previous)).as("until the cluster accepts its successor").exists();
+      folder.joined(current);
+
+      assertThat(directoryOf(previous)).doesNotExist();
+      assertThat(folder.log(current)).isNotEmptyDirectory();
+      assertThat(copies).allSatisfy(copy -> assertThat(copy.resolve("log")).isNotEmptyDirectory());
+    }
+  }
+
+  @Test
+  void a_users_files_inside_a_member_directory_survive() throws IOException {
+    try (DataFolder folder = open()) {
+      Identity previous = createMember(folder);
+      Path copy = write(directoryOf(previous).resolve("store-mvstore.bak/rows.mv"));
+
+      folder.deleteOtherStores(previous, DataFolder.engine("rocksdb"));
+      assertThat(directoryOf(previous).resolve("store-mvstore")).doesNotExist();
+      folder.joined(createMember(folder));
+
+      assertThat(folder.log(previous)).doesNotExist();
+      assertThat(copy).hasContent(CONTENT);
+    }
+  }
+
+  @Test
+  void leftovers_of_failed_joins_and_restores_are_deleted_after_a_restart() throws IOException {
+    Identity failedJoin;
+    Identity failedRestore;
+    try (DataFolder folder = open()) {
+      failedJoin = createMember(folder);
+      folder.forget();
+      Files.writeString(folder.backup(), "uploaded");
+      failedRestore = folder.next(CLUSTER, true);
+      folder.openStore(failedRestore, ENGINE).close();
+      var unused = folder.next(CLUSTER, true); // Fails before it has a directory.
+    }
+
+    try (DataFolder folder = open()) {
+      folder.joined(createMember(folder));
+
+      assertThat(directoryOf(failedJoin)).doesNotExist();
+      assertThat(directoryOf(failedRestore)).doesNotExist();
+      assertThat(folder.backup()).doesNotExist();
+    }
+  }
+
+  private DataFolder open() {
+    return DataFolder.open(
+        new NodeSettings(
+            new NodeName("n1"),
+            data,
+            ENGINE.name(),
+            HostAndPort.fromParts("127.0.0.1", 7001),
+            HostAndPort.fromParts("127.0.0.1", 8001),
+            List.of(),
+            new KekSource.NotGiven(),
+            Security.LOCAL,
+            Limits.DEFAULT,
+            null));
+  }
+
+  /** Creates a member with a store and a log, which the cluster has not accepted yet. */
+  private static Identity createMember(DataFolder folder) throws IOException {
+    Identity member = folder.next(CLUSTER, false);
+    folder.adopt(member);
+    folder.openStore(member, ENGINE).close();
+    Files.createFile(Files.createDirectory(folder.log(member)).resolve("segment"));
+    return member;
+  }
+
+  private Path directoryOf(Identity member) {
+    return data.resolve(member.id());
+  }
+
+  private static Path write(Path file) throws IOException {
+    Files.createDirectories(file.getParent());
+    return Files.writeString(file, CONTENT);
+  }
+}
