@@ -81,9 +81,9 @@ final class DataFolder implements AutoCloseable {
     }
   }
 
-  private DataFolder(NodeSettings settings, FolderLock lock) {
+  private DataFolder(NodeSettings settings, Path folder, FolderLock lock) {
     this.settings = settings;
-    this.folder = settings.data();
+    this.folder = folder;
     this.lock = lock;
   }
 
@@ -98,8 +98,11 @@ final class DataFolder implements AutoCloseable {
     try {
       requireDurableRename(folder.toAbsolutePath());
       DurableFile.makeFolders(folder.resolve(CREATED));
+      // Ratis names the files of a snapshot relative to its storage directory. The transfer fails
+      // unless that path is absolute and normalized.
+      Path real = folder.toRealPath();
       DataFolder opened =
-          new DataFolder(settings, FolderLock.acquire(folder.resolve(INTERNAL), "lock"));
+          new DataFolder(settings, real, FolderLock.acquire(real.resolve(INTERNAL), "lock"));
       try {
         opened.readIdentity();
         Files.deleteIfExists(opened.backup()); // No transfer survives a restart.

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class NodeStartTest {
   @TempDir Path folder;
@@ -171,6 +172,34 @@ final class NodeStartTest {
       assertThat(second.awaitHalt().sentinel()).isEqualTo(Sentinel.KEK_MISMATCH);
     }
     assertThat(node.http().get("/v1/members").body()).doesNotContain("\"n2\"");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"data", "./data", "link/data", "link/../data"})
+  void a_snapshot_is_transferred_between_relative_data_directories(String path) throws IOException {
+    node.data = relative(folder, path);
+    node.start();
+    put("a");
+    assertThat(node.http().send("POST", "/v1/snapshot", "").statusCode()).isEqualTo(200);
+
+    Path home = Files.createDirectories(folder.resolve("second"));
+    try (TestNode second = new TestNode(home)) {
+      second.name = "n2";
+      second.kek = node.kek;
+      second.data = relative(home, path);
+      second.join = List.of(node.callers());
+      second.begin();
+      second.http().awaitReady();
+
+      assertThat(Folders.tree(second.member()))
+          .anyMatch(file -> file.getFileName().toString().matches("snapshot\\.[0-9]+_[0-9]+"));
+    }
+  }
+
+  /** Returns {@code home/path} relative to the working directory. "link" is a symbolic link. */
+  private static Path relative(Path home, String path) throws IOException {
+    Files.createSymbolicLink(home.resolve("link"), Files.createDirectories(home.resolve("a/b")));
+    return Path.of("").toRealPath().relativize(home.toRealPath()).resolve(path);
   }
 
   @Test
