@@ -34,6 +34,7 @@
 
     <guava.version>33.8.0-jre</guava.version>
     <h2-mvstore.version>2.4.240</h2-mvstore.version>
+    <jackson.version>2.22.3</jackson.version>
     <jspecify.version>1.0.0</jspecify.version>
     <logback.version>1.6.0</logback.version>
     <netty.version>4.2.21.Final</netty.version>
@@ -44,7 +45,6 @@
 
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
-    <jackson.version>2.20.1</jackson.version>
     <!-- docs/adr/0005 -->
     <jqwik.version>1.9.3</jqwik.version>
     <junit.version>5.14.4</junit.version>
@@ -81,6 +81,11 @@
         <groupId>ch.qos.logback</groupId>
         <artifactId>logback-classic</artifactId>
         <version>${logback.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.fasterxml.jackson.core</groupId>
+        <artifactId>jackson-core</artifactId>
+        <version>${jackson.version}</version>
       </dependency>
       <dependency>
         <groupId>com.fasterxml.jackson.core</groupId>

@@ -12,9 +12,13 @@
   <artifactId>pawl-client</artifactId>
 
   <name>Pawl :: client</name>
-  <description>The client for Java programs. It needs only the JDK and Guava.</description>
+  <description>The client for Java programs. It needs only the JDK, Guava and jackson-core.</description>
 
   <dependencies>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-core</artifactId>
+    </dependency>
     <dependency>
       <groupId>com.google.guava</groupId>
       <artifactId>guava</artifactId>

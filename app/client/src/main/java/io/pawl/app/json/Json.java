@@ -1,11 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.json;
 
-import static com.google.common.base.Preconditions.checkArgument;
-
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonFactoryBuilder;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Locale;
@@ -31,13 +37,19 @@ import org.jspecify.annotations.Nullable;
  * <p>Reading is strict: it refuses what RFC 8259 does not allow, and two fields with one name.
  * Every refusal is a {@link Fault} with {@code INPUT_MALFORMED}. It says where, and never repeats a
  * part of the text, which may be secret.
+ *
+ * <p>Parsing and generating use Jackson's streaming API. Records are bound by {@link JsonRecord},
+ * because loading Jackson Databind would add about 0.2 seconds of CPU time to every CLI command.
  */
 public final class Json {
+  private static final JsonFactory GENERATORS =
+      new JsonFactoryBuilder().disable(JsonWriteFeature.WRITE_HEX_UPPER_CASE).build();
+
   private Json() {}
 
   /** Returns maps, lists, texts, {@code Long} or {@code BigDecimal}, booleans, or null. */
   public static @Nullable Object read(String json) {
-    return new JsonReader(json).read();
+    return JsonReader.read(json);
   }
 
   /** Returns a record. Refuses unknown fields: a misspelled condition must not be ignored. */
@@ -51,7 +63,7 @@ public final class Json {
 
   /** Returns a record. Ignores unknown fields, because a newer server may add some. */
   public static <T extends Record> T readAnswer(byte[] utf8, Class<T> type) {
-    return type.cast(JsonRecord.of(type).read(read(text(utf8)), false));
+    return type.cast(JsonRecord.of(type).read(JsonReader.readResponse(text(utf8)), false));
   }
 
   private static String text(byte[] utf8) {
@@ -63,72 +75,54 @@ public final class Json {
   }
 
   public static String write(@Nullable Object value) {
-    StringBuilder json = new StringBuilder();
-    write(json, value);
-    return json.toString();
+    StringWriter out = new StringWriter();
+    try (JsonGenerator json = GENERATORS.createGenerator(out)) {
+      write(json, value);
+    } catch (IOException e) {
+      throw new UncheckedIOException("Writing to a string cannot fail.", e);
+    }
+    return out.toString();
   }
 
-  private static void write(StringBuilder json, @Nullable Object value) {
-    if (value instanceof String text) {
-      quote(json, text);
-    } else if (value instanceof Record object) {
+  private static void write(JsonGenerator json, @Nullable Object value) throws IOException {
+    if (value instanceof Record object) {
       write(json, JsonRecord.of(object.getClass()).fields(object));
     } else if (value instanceof Map<?, ?> object) {
-      String separator = "{";
+      json.writeStartObject();
       for (Map.Entry<?, ?> field : object.entrySet()) {
-        quote(json.append(separator), String.valueOf(field.getKey()));
-        write(json.append(':'), field.getValue());
-        separator = ",";
+        json.writeFieldName(String.valueOf(field.getKey()));
+        write(json, field.getValue());
       }
-      json.append(object.isEmpty() ? "{}" : "}");
+      json.writeEndObject();
     } else if (value instanceof Iterable<?> array) {
-      json.append('[');
-      String separator = "";
+      json.writeStartArray();
       for (Object element : array) {
-        write(json.append(separator), element);
-        separator = ",";
+        write(json, element);
       }
-      json.append(']');
+      json.writeEndArray();
+    } else if (value instanceof Optional<?> optional) {
+      write(json, optional.orElse(null));
     } else {
       writeScalar(json, value);
     }
   }
 
-  private static void writeScalar(StringBuilder json, @Nullable Object value) {
-    if (value instanceof Enum<?> constant) {
-      quote(json, constant.name().toLowerCase(Locale.ROOT));
-    } else if (value instanceof Instant time) {
-      quote(json, time.toString());
+  private static void writeScalar(JsonGenerator json, @Nullable Object value) throws IOException {
+    if (value == null) {
+      json.writeNull();
+    } else if (value instanceof String || value instanceof Instant) {
+      json.writeString(value.toString());
+    } else if (value instanceof Boolean flag) {
+      json.writeBoolean(flag);
+    } else if (value instanceof BigDecimal
+        || (value instanceof Number number && Double.isFinite(number.doubleValue()))) {
+      json.writeNumber(value.toString());
+    } else if (value instanceof Enum<?> constant) {
+      json.writeString(constant.name().toLowerCase(Locale.ROOT));
     } else if (value instanceof Bytes bytes) {
-      quote(json, Base64.getEncoder().encodeToString(bytes.toArray()));
-    } else if (value instanceof Optional<?> optional) {
-      write(json, optional.orElse(null));
+      json.writeString(Base64.getEncoder().encodeToString(bytes.toArray()));
     } else {
-      checkArgument(
-          value == null
-              || value instanceof Boolean
-              || (value instanceof Number number && Double.isFinite(number.doubleValue())),
-          "JSON has no form for this value.");
-      json.append(value);
+      throw new IllegalArgumentException("Not representable in JSON: " + value.getClass());
     }
-  }
-
-  private static void quote(StringBuilder json, String text) {
-    json.append('"');
-    int written = 0;
-    for (int i = 0; i < text.length(); i++) {
-      char next = text.charAt(i);
-      if (next < ' ' || next == '"' || next == '\\') {
-        json.append(text, written, i);
-        written = i + 1;
-        int letter = JsonReader.ESCAPED.indexOf(next);
-        if (letter >= 0) {
-          json.append('\\').append(JsonReader.LETTERS.charAt(letter));
-        } else {
-          json.append("\\u00").append(next < 0x10 ? "0" : "").append(Integer.toHexString(next));
-        }
-      }
-    }
-    json.append(text, written, text.length()).append('"');
   }
 }

@@ -1,167 +1,156 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.json;
 
-import com.google.common.primitives.Longs;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonFactoryBuilder;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import com.google.common.base.Utf8;
+import io.pawl.domain.fault.Fault;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads one text from its beginning to its end. */
+/**
+ * Parses a document into maps, lists and scalars. Jackson's exceptions quote the input, so they
+ * never leave this class, not even as a cause.
+ */
 final class JsonReader {
-  /** The letters that follow a backslash, and the characters that they mean. */
-  static final String LETTERS = "\"\\/bfnrt";
+  private static final int MAX_DEPTH = 32;
+  private static final int MAX_DIGITS = 64;
+  private static final int MAX_LENGTH = 4 << 20;
 
-  static final String ESCAPED = "\"\\/\b\f\n\r\t";
+  /** Bounds the size of the tree, which can take 25 times the memory of the document. */
+  private static final int MAX_TOKENS = 250_000;
 
-  private static final int DEPTH_MAX = 32;
-  private static final int NUMBER_LENGTH_MAX = 64;
-  private static final Pattern NUMBER =
-      Pattern.compile("-?(?:0|[1-9][0-9]*)(\\.[0-9]+)?([eE][+-]?[0-9]{1,3})?");
+  /** Converting a number such as {@code 1e99999999} to an integer would take minutes. */
+  private static final int MAX_SCALE = 1000;
 
-  /** Follows the last character, and is not allowed anywhere else. */
-  private static final char END = '\0';
+  private static final JsonFactory UNTRUSTED =
+      factory(
+          StreamReadConstraints.builder().maxDocumentLength(MAX_LENGTH).maxTokenCount(MAX_TOKENS));
 
-  private final String text;
-  private int at;
+  /** A listing grows with the state of the cluster, so the size of a response is not limited. */
+  private static final JsonFactory RESPONSES = factory(StreamReadConstraints.builder());
 
-  JsonReader(String text) {
-    this.text = text;
+  private final JsonParser parser;
+
+  private JsonReader(JsonParser parser) {
+    this.parser = parser;
   }
 
-  @Nullable Object read() {
-    Object value = value(0);
-    require(next() == END && at == text.length(), "the end of the text");
-    return value;
+  private static JsonFactory factory(StreamReadConstraints.Builder limits) {
+    return new JsonFactoryBuilder()
+        // Field names can be secret, and Jackson would keep them in a shared symbol table.
+        .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+        .streamReadConstraints(
+            limits.maxNestingDepth(MAX_DEPTH).maxNumberLength(MAX_DIGITS).build())
+        .build();
   }
 
-  private @Nullable Object value(int depth) {
-    require(depth <= DEPTH_MAX, "at most 32 levels");
-    return switch (next()) {
-      case '{' -> object(depth);
-      case '[' -> array(depth);
-      case '"' -> string();
-      case 't' -> word("true", true);
-      case 'f' -> word("false", false);
-      case 'n' -> word("null", null);
-      default -> number();
+  static @Nullable Object read(String json) {
+    return read(UNTRUSTED, json);
+  }
+
+  static @Nullable Object readResponse(String json) {
+    return read(RESPONSES, json);
+  }
+
+  private static @Nullable Object read(JsonFactory factory, String json) {
+    try (JsonParser parser = factory.createParser(json)) {
+      return new JsonReader(parser).document();
+    } catch (IOException e) {
+      throw new UncheckedIOException("Opening or closing a string cannot fail.", e);
+    }
+  }
+
+  private @Nullable Object document() {
+    try {
+      if (parser.nextToken() == null) {
+        throw malformed("Empty document");
+      }
+      Object value = value();
+      if (parser.nextToken() != null) {
+        throw malformed("Content after the end of the document");
+      }
+      return value;
+    } catch (StreamConstraintsException e) {
+      throw malformed("Document too large or too deeply nested, or name or number too long,");
+    } catch (IOException | NumberFormatException e) {
+      throw malformed("Syntax error");
+    }
+  }
+
+  private @Nullable Object value() throws IOException {
+    return switch (parser.currentToken()) {
+      case START_OBJECT -> object();
+      case START_ARRAY -> array();
+      case VALUE_STRING -> string();
+      case VALUE_NUMBER_INT -> integer();
+      case VALUE_NUMBER_FLOAT -> decimal();
+      case VALUE_TRUE -> true;
+      case VALUE_FALSE -> false;
+      case VALUE_NULL -> null;
+      default -> throw new IllegalStateException("No value starts with " + parser.currentToken());
     };
   }
 
-  private Map<String, @Nullable Object> object(int depth) {
+  private Map<String, @Nullable Object> object() throws IOException {
     Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-    at++;
-    boolean more = next() != '}';
-    while (more) {
-      require(next() == '"', "the name of a field");
+    while (parser.nextToken() != JsonToken.END_OBJECT) {
       String name = string();
-      require(!fields.containsKey(name), "a name that the object does not have yet");
-      require(next() == ':', "a colon");
-      at++;
-      fields.put(name, value(depth + 1));
-      more = next() == ',';
-      at += more ? 1 : 0;
+      if (fields.containsKey(name)) {
+        throw malformed("Duplicate field");
+      }
+      parser.nextToken();
+      fields.put(name, value());
     }
-    require(next() == '}', "a comma or the end of the object");
-    at++;
     return Collections.unmodifiableMap(fields);
   }
 
-  private List<@Nullable Object> array(int depth) {
+  private List<@Nullable Object> array() throws IOException {
     List<@Nullable Object> elements = new ArrayList<>();
-    at++;
-    boolean more = next() != ']';
-    while (more) {
-      elements.add(value(depth + 1));
-      more = next() == ',';
-      at += more ? 1 : 0;
+    while (parser.nextToken() != JsonToken.END_ARRAY) {
+      elements.add(value());
     }
-    require(next() == ']', "a comma or the end of the array");
-    at++;
     return Collections.unmodifiableList(elements);
   }
 
-  private String string() {
-    StringBuilder found = new StringBuilder();
-    boolean hasSurrogate = false;
-    at++;
-    while (peek() != '"') {
-      int from = at;
-      while (peek() >= ' ' && peek() != '"' && peek() != '\\') {
-        at++;
-      }
-      found.append(text, from, at);
-      if (peek() != '"') {
-        require(
-            peek() == '\\', "a text without control characters that ends with a quotation mark");
-        at++;
-        char escaped = escaped();
-        hasSurrogate |= Character.isSurrogate(escaped);
-        found.append(escaped);
-      }
+  /** Jackson accepts unpaired surrogates, which would turn into question marks in UTF-8. */
+  private String string() throws IOException {
+    String string = parser.getText();
+    try {
+      var unused = Utf8.encodedLength(string);
+      return string;
+    } catch (IllegalArgumentException e) {
+      throw malformed("Unpaired surrogate");
     }
-    require(
-        !hasSurrogate || StandardCharsets.UTF_8.newEncoder().canEncode(found),
-        "both halves of a character");
-    at++;
-    return found.toString();
   }
 
-  private char escaped() {
-    int letter = LETTERS.indexOf(peek());
-    if (letter >= 0) {
-      at++;
-      return ESCAPED.charAt(letter);
+  private Number integer() throws IOException {
+    return parser.getNumberType() == JsonParser.NumberType.BIG_INTEGER
+        ? decimal()
+        : Long.valueOf(parser.getLongValue());
+  }
+
+  private BigDecimal decimal() throws IOException {
+    BigDecimal number = parser.getDecimalValue();
+    if (number.scale() < -MAX_SCALE || number.scale() > MAX_SCALE) {
+      throw malformed("Exponent out of range");
     }
-    require(peek() == 'u', "one of the letters that may follow a backslash");
-    at++;
-    int code = 0;
-    for (int i = 0; i < 4; i++, at++) {
-      require(HexFormat.isHexDigit(peek()), "four hex digits");
-      code = code << 4 | HexFormat.fromHexDigit(peek());
-    }
-    return (char) code;
+    return number;
   }
 
-  private @Nullable Object word(String word, @Nullable Object value) {
-    require(text.startsWith(word, at), "a value");
-    at += word.length();
-    return value;
-  }
-
-  /** Cuts long numbers off, because a number takes long to read if it has a million digits. */
-  private Number number() {
-    Matcher number =
-        NUMBER.matcher(text).region(at, Math.min(text.length(), at + NUMBER_LENGTH_MAX));
-    require(number.lookingAt(), "a value");
-    at = number.end();
-    boolean isWhole = number.group(1) == null && number.group(2) == null;
-    Long small = isWhole ? Longs.tryParse(number.group()) : null;
-    return small != null ? small : new BigDecimal(number.group());
-  }
-
-  /** The next character that is no space, or {@link #END}. Does not advance beyond it. */
-  private char next() {
-    while (peek() == ' ' || peek() == '\n' || peek() == '\r' || peek() == '\t') {
-      at++;
-    }
-    return peek();
-  }
-
-  private char peek() {
-    return at < text.length() ? text.charAt(at) : END;
-  }
-
-  private void require(boolean holds, String expected) {
-    if (!holds) {
-      throw Json.malformed("Character %s: expected %s.".formatted(at + 1, expected));
-    }
+  private Fault malformed(String problem) {
+    return Json.malformed(
+        "%s near character %s.".formatted(problem, parser.currentLocation().getCharOffset()));
   }
 }

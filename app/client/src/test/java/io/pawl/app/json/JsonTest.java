@@ -10,6 +10,7 @@ import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -102,6 +103,13 @@ class JsonTest {
         "\"\\ud800\"",
         "{\"a\":1,\"a\":1}",
         "1e9999999999",
+        "1e99999999",
+        "1e-99999999",
+        "{\"\\udc00\":1}",
+        "\ufeff1",
+        "NaN",
+        "[1] // comment",
+        "{} {}",
         "1\0"
       })
   void everything_else_is_refused(String text) {
@@ -113,10 +121,60 @@ class JsonTest {
     assertThatThrownBy(() -> Json.read("[".repeat(1_000_000))).isInstanceOf(Fault.class);
   }
 
+  @Test
+  void depth_number_length_token_count_and_document_length_are_limited() {
+    assertLimit("[".repeat(32) + "]".repeat(32), "[".repeat(33) + "]".repeat(33));
+    assertLimit("9".repeat(64), "9".repeat(65));
+    assertLimit("[" + "0,".repeat(249_000) + "0]", "[" + "0,".repeat(250_000) + "0]");
+    assertLimit('"' + "a".repeat(2 << 20) + '"', '"' + "a".repeat(5 << 20) + '"');
+  }
+
+  private static void assertLimit(String accepted, String rejected) {
+    assertThat(Json.write(Json.read(accepted))).isEqualTo(accepted);
+    assertThatThrownBy(() -> Json.read(rejected))
+        .isInstanceOf(Fault.class)
+        .hasMessageContaining("too large");
+  }
+
+  @Test
+  void a_response_may_have_more_tokens_than_a_request() {
+    Part listing = new Part("a", Collections.nCopies(300_000, 1L));
+    byte[] json = Json.write(listing).getBytes(StandardCharsets.UTF_8);
+    assertThat(Json.readAnswer(json, Part.class)).isEqualTo(listing);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"9223372036854775808", "0.10000000000000000000001", "1.50", "1E+999"})
+  void numbers_keep_their_precision(String number) {
+    assertThat(Json.write(Json.read(number))).isEqualTo(number);
+  }
+
+  /** An overlong NUL, an encoded surrogate, a truncated sequence, and a document in UTF-16. */
+  @ParameterizedTest
+  @ValueSource(strings = {"7b22c080223a317d", "7b22eda080223a317d", "7b22e282223a317d", "007b007d"})
+  void only_valid_utf8_is_accepted(String hex) {
+    record Empty() {}
+    assertThatThrownBy(() -> Json.readAnswer(Bytes.ofHex(hex).toArray(), Empty.class))
+        .isInstanceOf(Fault.class);
+  }
+
+  @Test
+  void null_is_written_and_map_keys_become_strings() {
+    record Row(@Nullable String note, Map<Integer, Double> shares) {}
+    assertThat(Json.write(new Row(null, Map.of(1, 0.5))))
+        .isEqualTo("{\"note\":null,\"shares\":{\"1\":0.5}}");
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {
         "{\"name\":\"s3cret\"}",
+        "{\"name\":s3cret}",
+        "{\"s3cret\":1,\"s3cret\":1}",
+        "{\"name\":\"a\",\"numbers\":[]} s3cret",
+        "{\"name\":null,\"numbers\":[]}",
+        "{\"name\":1,\"numbers\":[]}",
+        "{\"name\":\"s3cret\",\"numbers\":[\"1\"]}",
         "{\"name\":\"s3cret\",\"numbers\":[\"s3cret\"]}",
         "{\"name\":\"s3cret\",\"numbers\":[1.5]}",
         "{\"name\":\"s3cret\",\"numbers\":[],\"s3cret\":1}",
@@ -126,7 +184,8 @@ class JsonTest {
   void a_record_needs_its_fields_and_no_refusal_repeats_the_text(String text) {
     assertThatThrownBy(() -> Json.read(text, Part.class))
         .isInstanceOf(Fault.class)
-        .hasMessageNotContaining("s3cret");
+        .hasMessageNotContaining("s3cret")
+        .hasNoCause();
   }
 
   @Test
