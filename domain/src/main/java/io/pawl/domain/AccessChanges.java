@@ -2,7 +2,6 @@
 package io.pawl.domain;
 
 import io.pawl.domain.Result.Done;
-import io.pawl.domain.Result.Refused;
 import io.pawl.domain.access.AccessChange;
 import io.pawl.domain.access.AccessChange.Allow;
 import io.pawl.domain.access.AccessChange.Create;
@@ -11,35 +10,32 @@ import io.pawl.domain.access.AccessChange.Remove;
 import io.pawl.domain.access.AccessChange.Restore;
 import io.pawl.domain.access.AccessChange.Revoke;
 import io.pawl.domain.access.Rights;
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.fault.RefusalCode;
 
 /** Decides on changes of tokens and rules. */
 final class AccessChanges {
   private AccessChanges() {}
 
-  static Result decide(Tables tables, AccessChange change, long revision) {
+  static StoredResult decide(Tables tables, AccessChange change, long revision) {
     if (change instanceof Create create) {
       create.replaced().forEach(tables::removeToken);
       tables.putToken(create.token());
     } else if (change instanceof Revoke revoke) {
       if (tables.token(revoke.digest()).isEmpty()) {
-        return new Refused(Sentinel.TOKEN_UNKNOWN, "It was revoked before.");
+        return Refusal.of(RefusalCode.TOKEN_UNKNOWN);
       }
       tables.removeToken(revoke.digest());
     } else if (change instanceof Allow allow) {
       Rights after = tables.rights(allow.name()).with(allow.rule());
       if (after.rules().size() > Rights.RULES_MAX) {
-        return new Refused(
-            Sentinel.RULES_FULL, "%s has %s rules.".formatted(allow.name(), Rights.RULES_MAX));
+        return Refusal.rulesFull(allow, Rights.RULES_MAX);
       }
       tables.putRights(allow.name(), after, revision);
     } else if (change instanceof Remove remove) {
       Rights before = tables.rights(remove.name());
       Rights after = before.without(remove.prefix());
       if (after.equals(before)) {
-        return new Refused(
-            Sentinel.RULE_UNKNOWN,
-            "%s has no rule for %s.".formatted(remove.name(), remove.prefix()));
+        return Refusal.ruleUnknown(remove);
       }
       tables.putRights(remove.name(), after, revision);
     } else if (change instanceof Deny deny) {

@@ -24,12 +24,12 @@ import java.util.List;
 public sealed interface Command {
 
   /** Changes the tables, or refuses. {@link Retries#decide} calls this once for each request. */
-  Result decide(Tables tables, long revision);
+  StoredResult decide(Tables tables, long revision);
 
   /** A process asks for an epoch in which it may seal. */
   record Register(Registration registration) implements Command {
     @Override
-    public Result decide(Tables tables, long revision) {
+    public StoredResult decide(Tables tables, long revision) {
       return Registrations.register(tables, registration, revision);
     }
   }
@@ -46,7 +46,7 @@ public sealed interface Command {
     }
 
     @Override
-    public Result decide(Tables tables, long revision) {
+    public StoredResult decide(Tables tables, long revision) {
       return KeyChanges.bootstrap(tables, this, revision);
     }
   }
@@ -84,7 +84,7 @@ public sealed interface Command {
     }
 
     @Override
-    public Result decide(Tables tables, long revision) {
+    public StoredResult decide(Tables tables, long revision) {
       return KeyChanges.rotate(tables, this, revision);
     }
   }
@@ -105,7 +105,7 @@ public sealed interface Command {
     }
 
     @Override
-    public Result decide(Tables tables, long revision) {
+    public StoredResult decide(Tables tables, long revision) {
       return KeyChanges.rewrap(tables, this, revision);
     }
   }
@@ -113,7 +113,7 @@ public sealed interface Command {
   /** Changes who may do what. */
   record ChangeAccess(AccessChange change) implements Command {
     @Override
-    public Result decide(Tables tables, long revision) {
+    public StoredResult decide(Tables tables, long revision) {
       return AccessChanges.decide(tables, change, revision);
     }
   }
@@ -150,7 +150,7 @@ public sealed interface Command {
     }
 
     @Override
-    public Result decide(Tables tables, long revision) {
+    public StoredResult decide(Tables tables, long revision) {
       return Values.write(tables, this, revision);
     }
   }

@@ -2,14 +2,11 @@
 package io.pawl.domain;
 
 import com.google.common.collect.Lists;
-import com.google.errorprone.annotations.FormatMethod;
-import com.google.errorprone.annotations.FormatString;
 import io.pawl.domain.Command.Bootstrap;
 import io.pawl.domain.Command.Rewrap;
 import io.pawl.domain.Command.Rotate;
 import io.pawl.domain.Result.Done;
-import io.pawl.domain.Result.Refused;
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.fault.RefusalCode;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
@@ -28,19 +25,17 @@ final class KeyChanges {
 
   private KeyChanges() {}
 
-  static Result bootstrap(Tables tables, Bootstrap command, long revision) {
+  static StoredResult bootstrap(Tables tables, Bootstrap command, long revision) {
     Optional<KeyRing> held = tables.keyRing();
     if (held.isPresent()) {
-      return refused(
-          Sentinel.ALREADY_BOOTSTRAPPED,
-          "Held: %s. Proposed: key %s for storage and key %s for raft.",
-          held.get(),
-          command.storage().id(),
-          command.raft().id());
+      return Refusal.of(
+          RefusalCode.ALREADY_BOOTSTRAPPED,
+          held.get().activeStorage().value(),
+          held.get().activeRaft().value());
     }
     for (WrappedKey key : List.of(command.storage(), command.raft())) {
       if (key.wrapped().isNone()) {
-        return refused(Sentinel.KEY_SIZE, "Proposed: key %s without bytes.", key.id());
+        return Refusal.of(RefusalCode.KEY_EMPTY, key.id().value());
       }
     }
     RingKey storage =
@@ -73,14 +68,14 @@ final class KeyChanges {
     tables.putRevision(revision);
   }
 
-  static Result rotate(Tables tables, Rotate command, long revision) {
+  static StoredResult rotate(Tables tables, Rotate command, long revision) {
     DekId id = command.key().id();
     if (command.kind() != Rotate.Kind.ROTATE) {
-      return refused(Sentinel.ENTRY_SUBTAG_UNKNOWN, "Proposed: %s of key %s.", command.kind(), id);
+      return Refusal.of(RefusalCode.ROTATION_UNSUPPORTED, command.kind().subtag(), id.value());
     }
     Optional<KeyRing> ring = tables.keyRing();
     if (ring.isEmpty()) {
-      return refused(Sentinel.NOT_BOOTSTRAPPED, "Held: no key. Proposed: key %s.", id);
+      return Refusal.of(RefusalCode.NOT_BOOTSTRAPPED);
     }
     KeyRing held = ring.get();
     RingKey added = new RingKey(command.key(), command.purpose(), command.createdAt(), revision);
@@ -89,61 +84,54 @@ final class KeyChanges {
       return conflict(conflict.get(), added);
     }
     if (held.isFull()) {
-      return refused(Sentinel.KEY_RING_FULL, "Held: %s. Proposed: %s.", held, added);
+      return Refusal.of(RefusalCode.KEY_RING_FULL, held.keys().size());
     }
     tables.putKeyRing(held.rotatedTo(added));
     return register(tables, List.of(id), List.of(command.proposer()), revision);
   }
 
-  static Result rewrap(Tables tables, Rewrap command, long revision) {
+  static StoredResult rewrap(Tables tables, Rewrap command, long revision) {
     List<WrappedDek> wrapped = Lists.transform(command.keys(), WrappedKey::wrapped);
     Optional<KeyRing> ring = tables.keyRing();
     if (ring.isEmpty()) {
-      return refused(Sentinel.NOT_BOOTSTRAPPED, "Held: no key. Proposed: %s keys.", wrapped.size());
+      return Refusal.of(RefusalCode.NOT_BOOTSTRAPPED);
     }
     KeyRing held = ring.get();
     if (!Lists.transform(held.keys(), RingKey::id)
         .equals(Lists.transform(command.keys(), WrappedKey::id))) {
-      return refused(
-          Sentinel.KEY_RING_CHANGED, "Held: %s. Proposed: %s keys.", held, wrapped.size());
+      return Refusal.of(RefusalCode.KEY_RING_CHANGED, wrapped.size(), held.keys().size());
     }
-    if (wrapped.contains(WrappedDek.NONE)) {
-      return refused(Sentinel.KEY_SIZE, "Proposed: a key without bytes.");
+    for (WrappedKey key : command.keys()) {
+      if (key.wrapped().isNone()) {
+        return Refusal.of(RefusalCode.KEY_EMPTY, key.id().value());
+      }
     }
     if (Set.copyOf(wrapped).size() < wrapped.size()) {
-      return refused(Sentinel.KEY_CONFLICT, "Proposed: two wrapped keys with the same bytes.");
+      return Refusal.of(RefusalCode.REWRAP_DUPLICATE);
     }
     tables.putKeyRing(held.rewrapped(wrapped));
     return new Done(revision, 0);
   }
 
   /** A change of keys may register writers only under the keys that it adds. */
-  private static Result register(
+  private static StoredResult register(
       Tables tables, List<DekId> added, List<Registration> writers, long revision) {
     for (Registration writer : writers) {
-      Result result =
+      StoredResult result =
           added.contains(writer.dek())
               ? Registrations.register(tables, writer, revision)
-              : refused(Sentinel.KEY_UNKNOWN, "Added: keys %s. Proposed: %s.", added, writer);
-      if (result instanceof Refused) {
+              : Refusal.of(
+                  RefusalCode.WRITER_KEY_NOT_ADDED, writer.node().bits(), writer.dek().value());
+      if (result instanceof Refusal) {
         return result;
       }
     }
     return new Done(revision, 0);
   }
 
-  private static Refused conflict(RingKey held, RingKey proposed) {
-    return refused(
-        Sentinel.KEY_CONFLICT,
-        "Held: %s. Proposed: %s. They share their %s.",
-        held,
-        proposed,
-        held.id().equals(proposed.id()) ? "id" : "bytes");
-  }
-
-  @FormatMethod
-  private static Refused refused(
-      Sentinel sentinel, @FormatString String template, Object... values) {
-    return new Refused(sentinel, String.format(template, values));
+  private static Refusal conflict(RingKey held, RingKey proposed) {
+    return held.id().equals(proposed.id())
+        ? Refusal.of(RefusalCode.KEY_ID_IN_USE, proposed.id().value())
+        : Refusal.of(RefusalCode.KEY_BYTES_IN_USE, proposed.id().value(), held.id().value());
   }
 }

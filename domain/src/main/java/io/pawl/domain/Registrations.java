@@ -2,8 +2,7 @@
 package io.pawl.domain;
 
 import io.pawl.domain.Result.Done;
-import io.pawl.domain.Result.Refused;
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.fault.RefusalCode;
 import io.pawl.domain.writer.Registration;
 import io.pawl.domain.writer.RegistrationOutcome;
 import io.pawl.domain.writer.RegistrationOutcome.Accepted;
@@ -14,14 +13,21 @@ final class Registrations {
   private Registrations() {}
 
   /** Writers can register under all keys that this cluster has made, and under no others. */
-  static Result register(Tables tables, Registration registration, long revision) {
+  static StoredResult register(Tables tables, Registration registration, long revision) {
     if (tables.key(registration.dek()).filter(key -> key.origin().isEmpty()).isEmpty()) {
-      return new Refused(Sentinel.KEY_UNKNOWN, "Proposed: %s.".formatted(registration));
+      return Refusal.of(
+          RefusalCode.WRITER_KEY_UNKNOWN, registration.node().bits(), registration.dek().value());
     }
     RegistrationOutcome outcome =
         WriterRegistry.decide(tables.writer(registration.key()), registration);
     if (outcome instanceof RegistrationOutcome.Refused refused) {
-      return new Refused(refused.sentinel(), refused.detail());
+      return Refusal.of(
+          refused.code(),
+          registration.node().bits(),
+          registration.dek().value(),
+          registration.epoch().value(),
+          refused.held().owner().bits(),
+          refused.held().lastSeen().value());
     }
     tables.putWriter(registration.key(), ((Accepted) outcome).row());
     return new Done(revision, 0);

@@ -57,12 +57,13 @@ public final class Retries {
               Sentinel.REQUEST_FORGOTTEN,
               "Requests that name revision %s are forgotten.".formatted(id.seen())));
     }
-    return tables.result(id);
+    return tables.result(id).map(StoredResult::toResult);
   }
 
   private static Result decide(Tables tables, Proposal request, long revision) {
     Tables attempt = new Tables(tables);
-    Result result = request.command().decide(attempt, revision);
+    StoredResult stored = request.command().decide(attempt, revision);
+    Result result = stored.toResult();
     if (result instanceof Refused refused && refused.sentinel() == Sentinel.KEY_REPLACED) {
       // The member encrypts the value under the new key, and retries with the same id.
       return result;
@@ -70,7 +71,7 @@ public final class Retries {
     if (result instanceof Done) {
       tables.putAll(attempt);
     }
-    tables.putResult(request.id(), result);
+    tables.putResult(request.id(), stored);
     tables.putRevision(revision);
     if (revision % CLEANED_EVERY == 0) {
       tables.removeChanges(revision - CHANGES_KEPT - CLEANED_EVERY, revision - CHANGES_KEPT);

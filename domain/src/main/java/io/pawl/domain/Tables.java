@@ -42,7 +42,7 @@ import java.util.function.Function;
  * "!encryption|keyring"                the keys, see {@link KeyRingCodec}
  * "!encryption|writers|" …             who may seal, see {@link StoredRowCodec}
  * "!forgotten"                         the key of the last result that was removed
- * "!result|" seen u64 | digest 16      how a request ended, see {@link Result}
+ * "!result|" seen u64 | digest 16      how a request ended, see {@link StoredResult}
  * "!revision"                          u64, the number of requests so far
  * "!rights|" name                      what a name may do, see {@link AccessCodec}
  * "!rules-version"                     u64, the revision that last changed an access rule
@@ -360,12 +360,12 @@ public final class Tables implements OrderedBytes {
     }
   }
 
-  Optional<Result> result(RequestId id) {
-    return get(resultKey(id)).map(row -> Result.decode(row).orElseThrow());
+  Optional<StoredResult> result(RequestId id) {
+    return get(resultKey(id)).map(row -> StoredResult.decode(row).orElseThrow());
   }
 
-  void putResult(RequestId id, Result result) {
-    put(resultKey(id), Result.encode(result));
+  void putResult(RequestId id, StoredResult result) {
+    put(resultKey(id), StoredResult.encode(result));
   }
 
   /**

@@ -3,8 +3,7 @@ package io.pawl.domain;
 
 import io.pawl.domain.Command.Write;
 import io.pawl.domain.Result.Done;
-import io.pawl.domain.Result.Refused;
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.fault.RefusalCode;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.value.ChangedValue;
@@ -37,12 +36,12 @@ final class Values {
   }
 
   /** Makes all changes. If one is refused, so are the others. */
-  static Result write(Tables tables, Write command, long revision) {
+  static StoredResult write(Tables tables, Write command, long revision) {
     Values values = new Values(tables, command.at(), revision);
-    Result last = new Done(revision, 0);
+    StoredResult last = new Done(revision, 0);
     for (ValueChange change : command.changes()) {
       last = values.decide(change);
-      if (last instanceof Refused) {
+      if (last instanceof Refusal) {
         return last;
       }
     }
@@ -59,7 +58,7 @@ final class Values {
     return new Done(revision, version);
   }
 
-  private Result decide(ValueChange change) {
+  private StoredResult decide(ValueChange change) {
     Optional<ValueHistory> history = tables.history(change.name());
     if (change instanceof Put put) {
       return refusal(put.name(), history, put.condition())
@@ -77,40 +76,39 @@ final class Values {
     return change instanceof Mark mark ? mark(mark, history) : reseal((Reseal) change, history);
   }
 
-  private static Optional<Result> refusal(
+  private static Optional<StoredResult> refusal(
       ValueName name, Optional<ValueHistory> history, Condition condition) {
     long current = history.flatMap(ValueHistory::current).map(ValueVersion::revision).orElse(0L);
-    return condition.equals(Condition.NONE) || condition.revision() == current
-        ? Optional.empty()
-        : Optional.of(
-            new Refused(
-                Sentinel.VERSION_MISMATCH,
-                "%s: %s. Expected: %s."
-                    .formatted(name, etag(current), etag(condition.revision()))));
-  }
-
-  private static String etag(long revision) {
-    return revision == 0 ? "no value" : "ETag \"" + revision + "\"";
+    long expected = condition.revision();
+    if (condition.equals(Condition.NONE) || expected == current) {
+      return Optional.empty();
+    }
+    if (condition.equals(Condition.ABSENT)) {
+      return Optional.of(Refusal.of(RefusalCode.VALUE_EXISTS, name, current));
+    }
+    return Optional.of(
+        current == 0
+            ? Refusal.of(RefusalCode.VALUE_MISSING, name, expected)
+            : Refusal.of(RefusalCode.ETAG_MISMATCH, name, current, expected));
   }
 
   /** After a rotation, the leader seals the value again under the new key. */
-  private Optional<Result> refusal(Bytes envelope) {
+  private Optional<StoredResult> refusal(Bytes envelope) {
     DekId key = keyOf(envelope);
     Optional<DekId> active = tables.activeStorageKey();
-    return active.equals(Optional.of(key))
+    if (active.isEmpty()) {
+      return Optional.of(Refusal.of(RefusalCode.NO_ACTIVE_KEY, key.value()));
+    }
+    return active.get().equals(key)
         ? Optional.empty()
-        : Optional.of(
-            new Refused(
-                Sentinel.KEY_REPLACED,
-                "Sealed under key %s. Active: %s."
-                    .formatted(key, active.map(DekId::toString).orElse("none"))));
+        : Optional.of(Refusal.of(RefusalCode.KEY_REPLACED, key.value(), active.get().value()));
   }
 
   private static DekId keyOf(Bytes envelope) {
     return Envelope.key(envelope).orElseThrow();
   }
 
-  private Result store(
+  private StoredResult store(
       ValueName name, Optional<ValueHistory> history, String type, Bytes envelope) {
     ValueVersion added =
         new ValueVersion(
@@ -133,7 +131,7 @@ final class Values {
     return changed(name, after);
   }
 
-  private Result delete(Delete delete, Optional<ValueHistory> history) {
+  private StoredResult delete(Delete delete, Optional<ValueHistory> history) {
     boolean exists =
         history.filter(known -> delete.withHistory() || known.current().isPresent()).isPresent();
     if (!exists) {
@@ -152,7 +150,7 @@ final class Values {
     return changed(delete.name(), after);
   }
 
-  private Result mark(Mark mark, Optional<ValueHistory> history) {
+  private StoredResult mark(Mark mark, Optional<ValueHistory> history) {
     if (history.isEmpty()) {
       return unknown(mark.name());
     }
@@ -166,12 +164,12 @@ final class Values {
     return changed(mark.name(), after);
   }
 
-  private static Refused unknown(ValueName name) {
-    return new Refused(Sentinel.VALUE_UNKNOWN, "Name: %s.".formatted(name));
+  private static Refusal unknown(ValueName name) {
+    return Refusal.of(RefusalCode.VALUE_UNKNOWN, name);
   }
 
   /** The envelope needs no other key: it is bound to the name, and not to the version. */
-  private Result restore(ValueName name, Optional<ValueHistory> history) {
+  private StoredResult restore(ValueName name, Optional<ValueHistory> history) {
     if (history.isEmpty()) {
       return unknown(name);
     }
@@ -182,19 +180,15 @@ final class Values {
         .version(number)
         .filter(before -> !before.destroyed())
         .map(before -> store(name, history, before.type(), tables.text(name, before).orElseThrow()))
-        .orElseGet(
-            () ->
-                new Refused(
-                    Sentinel.VERSION_UNKNOWN,
-                    "%s has no version before %s.".formatted(name, newest.number())));
+        .orElseGet(() -> Refusal.of(RefusalCode.NO_EARLIER_VERSION, name, newest.number()));
   }
 
-  private Result reseal(Reseal reseal, Optional<ValueHistory> history) {
+  private StoredResult reseal(Reseal reseal, Optional<ValueHistory> history) {
     Optional<ValueVersion> held =
         history
             .flatMap(known -> known.version(reseal.version()))
             .filter(version -> version.revision() == reseal.revision() && !version.destroyed());
-    Optional<Result> refusal = refusal(reseal.envelope());
+    Optional<StoredResult> refusal = refusal(reseal.envelope());
     if (held.isPresent() && refusal.isEmpty()) {
       DekId key = keyOf(reseal.envelope());
       ValueHistory after = history.orElseThrow().sealedUnder(key, held.get());

@@ -89,7 +89,7 @@ class AccessChangesTest {
 
     assertThat(state.tables().rights()).isEmpty();
     assertThat(make(new Remove("billing", "shared/")))
-        .isEqualTo(new Refused(Sentinel.RULE_UNKNOWN, "billing has no rule for shared/."));
+        .isEqualTo(new Refused(Sentinel.RULE_UNKNOWN, "billing has no rule for prefix 'shared/'."));
   }
 
   @Test
@@ -100,7 +100,7 @@ class AccessChangesTest {
 
     assertThat(make(new Allow("a", new Rule(Right.READ, "folder0")))).isInstanceOf(Done.class);
     assertThat(make(new Allow("a", new Rule(Right.READ, "another"))))
-        .isEqualTo(new Refused(Sentinel.RULES_FULL, "a has 100 rules."));
+        .isEqualTo(new Refused(Sentinel.RULES_FULL, "a already has 100 rules."));
   }
 
   @Test
@@ -116,7 +116,7 @@ class AccessChangesTest {
     assertThat(make(revocation)).isInstanceOf(Done.class);
     assertThat(state.tables().token(token(1, 0).digest())).isEmpty();
     assertThat(make(revocation))
-        .isEqualTo(new Refused(Sentinel.TOKEN_UNKNOWN, "It was revoked before."));
+        .isEqualTo(new Refused(Sentinel.TOKEN_UNKNOWN, "The token has already been revoked."));
   }
 
   private static Token token(int digest, long expiresAt) {

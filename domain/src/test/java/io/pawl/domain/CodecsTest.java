@@ -147,7 +147,7 @@ class CodecsTest {
           AccessCodec.write(new ByteTape(), tables.token(key.suffix(7)).orElseThrow()).bytes();
       case "!result" -> {
         RequestId id = parse(key.suffix(8), RequestId::read);
-        yield Result.encode(tables.result(id).orElseThrow());
+        yield StoredResult.encode(tables.result(id).orElseThrow());
       }
       default -> row;
     };

@@ -89,7 +89,7 @@ class KeyChangesTest {
     assertThat(state.tables().activeStorageKey()).contains(NEXT);
     assertThat(state.tables().key(STORAGE).orElseThrow().origin()).contains(first);
     assertThat(state.tables().revision()).isGreaterThan(1L << 32);
-    assertThat(new Register(registration(STORAGE, 1)).decide(state.tables(), 0))
+    assertThat(new Register(registration(STORAGE, 1)).decide(state.tables(), 0).toResult())
         .hasFieldOrPropertyWithValue("sentinel", Sentinel.KEY_UNKNOWN);
     assertThat(new Register(registration(NEXT, 1)).decide(state.tables(), 0))
         .isInstanceOf(Done.class);

@@ -169,7 +169,8 @@ class RetriesTest {
     Map<Bytes, Bytes> before = state.rows();
 
     assertThat(state.apply(List.of(put(id, State.STORAGE))))
-        .containsExactly(new Refused(Sentinel.KEY_REPLACED, "Sealed under key 7. Active: 9."));
+        .containsExactly(
+            new Refused(Sentinel.KEY_REPLACED, "Encrypted under key 7, but key 9 is active."));
     assertThat(state.rows()).isEqualTo(before);
     assertThat(state.apply(List.of(put(id, new DekId(9))))).containsExactly(new Done(3, 1));
   }

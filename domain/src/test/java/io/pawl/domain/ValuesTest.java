@@ -233,9 +233,9 @@ class ValuesTest {
     state.write(put("a", "text"));
 
     assertThat(state.write(put("b", "text"), new Delete(A, new Condition(1), false)))
-        .isEqualTo(new Refused(Sentinel.VERSION_MISMATCH, "a: ETag \"2\". Expected: ETag \"1\"."));
+        .isEqualTo(new Refused(Sentinel.VERSION_MISMATCH, "a has ETag \"2\", not \"1\"."));
     assertThat(state.write(new Undo(A, Condition.ABSENT)))
-        .isEqualTo(new Refused(Sentinel.VERSION_MISMATCH, "a: ETag \"2\". Expected: no value."));
+        .isEqualTo(new Refused(Sentinel.VERSION_MISMATCH, "a already exists, with ETag \"2\"."));
   }
 
   /** An undo copies a text, so many of them could make a small request large. */

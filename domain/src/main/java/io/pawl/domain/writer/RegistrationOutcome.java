@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.writer;
 
+import io.pawl.domain.fault.RefusalCode;
 import io.pawl.domain.fault.Sentinel;
 
 /** The registry's answer to a {@link Registration}. */
@@ -16,7 +17,11 @@ public sealed interface RegistrationOutcome {
   /**
    * The writer may not use the epoch: this could repeat a nonce. The registry does not change.
    *
-   * @param detail both sides in one sentence
+   * @param held the row that the registration conflicts with
    */
-  record Refused(Sentinel sentinel, String detail) implements RegistrationOutcome {}
+  record Refused(RefusalCode code, WriterRow held) implements RegistrationOutcome {
+    public Sentinel sentinel() {
+      return code.sentinel();
+    }
+  }
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.writer;
 
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.fault.RefusalCode;
 import io.pawl.domain.writer.RegistrationOutcome.Accepted;
 import io.pawl.domain.writer.RegistrationOutcome.Refused;
 import java.util.Optional;
@@ -31,21 +31,17 @@ public final class WriterRegistry {
   /** The order of the checks is part of the rule: ownership comes before epochs. */
   private static RegistrationOutcome decide(WriterRow held, Registration registration) {
     if (!held.owner().equals(registration.node())) {
-      return refused(Sentinel.SLOT_TAKEN, held, registration);
+      return new Refused(RefusalCode.SLOT_TAKEN, held);
     }
     if (registration.epoch().isAfter(held.lastSeen())) {
       return new Accepted(held.advancedBy(registration));
     }
     if (held.lastSeen().isAfter(registration.epoch())) {
-      return refused(Sentinel.EPOCH_ROLLBACK, held, registration);
+      return new Refused(RefusalCode.EPOCH_ROLLBACK, held);
     }
     // The same process may repeat a registration. Another one is a clone.
     return held.incarnation().equals(registration.incarnation())
         ? new Accepted(held)
-        : refused(Sentinel.WRITER_CLONED, held, registration);
-  }
-
-  private static Refused refused(Sentinel sentinel, WriterRow held, Registration registration) {
-    return new Refused(sentinel, "Held: %s. Proposed: %s.".formatted(held, registration));
+        : new Refused(RefusalCode.WRITER_CLONED, held);
   }
 }

@@ -4,6 +4,7 @@ package io.pawl.domain.writer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.domain.arbitrary.EncryptionDomain;
+import io.pawl.domain.fault.RefusalCode;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.writer.RegistrationOutcome.Accepted;
@@ -69,19 +70,15 @@ class WriterRegistryTest {
   }
 
   private static void assertRefused(WriterRow held, Registration registration, Sentinel why) {
-    assertThat(decide(held, registration)).hasFieldOrPropertyWithValue("sentinel", why);
+    assertThat(decide(held, registration))
+        .isInstanceOfSatisfying(
+            Refused.class, refused -> assertThat(refused.sentinel()).isEqualTo(why));
   }
 
   @Test
-  void a_refusal_says_what_is_held_and_what_was_proposed() {
-    Refused refusal = (Refused) decide(HELD, register(NODE, 5, OTHER));
-
-    assertThat(refusal.detail())
-        .isEqualTo(
-            "Held: node 08b37b07b558d4c0, epochs 3 to 5,"
-                + " incarnation 00000000000000010000000000000001."
-                + " Proposed: node 08b37b07b558d4c0 under key 7, epoch 5,"
-                + " incarnation 00000000000000010000000000000002.");
+  void a_refusal_has_the_conflicting_row() {
+    assertThat(decide(HELD, register(NODE, 5, OTHER)))
+        .isEqualTo(new Refused(RefusalCode.WRITER_CLONED, HELD));
   }
 
   /** So no two sessions share a nonce: it begins with the slot and the epoch. */

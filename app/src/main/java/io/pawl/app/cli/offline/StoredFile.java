@@ -6,7 +6,7 @@ import io.pawl.adapters.ratis.sealed.StoredLog;
 import io.pawl.app.replica.SnapshotFile;
 import io.pawl.domain.OrderedBytes;
 import io.pawl.domain.Proposal;
-import io.pawl.domain.Result;
+import io.pawl.domain.StoredResult;
 import io.pawl.domain.Tables;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
@@ -96,7 +96,7 @@ final class StoredFile {
                   ? tables.keyRing().orElseThrow()
                   : StoredRowCodec.decode(key, row).orElseThrow();
           case "!forgotten" -> "the result " + row.suffix("!result|".length()).toHex();
-          case "!result" -> Result.decode(row).orElseThrow();
+          case "!result" -> StoredResult.decode(row).orElseThrow().toResult();
           case "!rights" -> tables.rights();
           case "!token" -> tables.tokens();
           case "!revision" -> tables.revision();

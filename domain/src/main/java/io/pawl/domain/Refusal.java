@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import com.google.common.primitives.Longs;
+import io.pawl.domain.access.AccessChange.Allow;
+import io.pawl.domain.access.AccessChange.Remove;
+import io.pawl.domain.fault.RefusalCode;
+import io.pawl.domain.value.ValueName;
+import io.pawl.domain.wire.ByteCursor;
+import io.pawl.domain.wire.ByteTape;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A refusal as the state stores it: a code and its arguments.
+ *
+ * <p>No factory accepts a {@code String}. An argument is either a number or a name taken from the
+ * refused command, so the state digest cannot depend on the wording of a message.
+ */
+final class Refusal implements StoredResult {
+  private final RefusalCode code;
+  private final List<String> names;
+  private final List<Long> numbers;
+
+  private Refusal(RefusalCode code, List<String> names, List<Long> numbers) {
+    checkArgument(
+        names.size() == code.nameCount() && numbers.size() == code.numberCount(),
+        "Wrong number of arguments for %s.",
+        code);
+    this.code = code;
+    this.names = names;
+    this.numbers = List.copyOf(numbers);
+  }
+
+  static Refusal of(RefusalCode code, long... numbers) {
+    return new Refusal(code, List.of(), Longs.asList(numbers));
+  }
+
+  static Refusal of(RefusalCode code, ValueName name, long... numbers) {
+    return new Refusal(code, List.of(name.text()), Longs.asList(numbers));
+  }
+
+  static Refusal rulesFull(Allow change, long limit) {
+    return new Refusal(RefusalCode.RULES_FULL, List.of(change.name()), List.of(limit));
+  }
+
+  static Refusal ruleUnknown(Remove change) {
+    return new Refusal(
+        RefusalCode.RULE_UNKNOWN, List.of(change.name(), change.prefix()), List.of());
+  }
+
+  static Refusal read(ByteCursor cursor) {
+    RefusalCode code = RefusalCode.of(cursor.u16("code"));
+    return new Refusal(
+        code,
+        cursor.list(code.nameCount(), each -> each.text("name")),
+        cursor.list(code.numberCount(), each -> each.u64("number")));
+  }
+
+  ByteTape writeTo(ByteTape tape) {
+    tape.u16(code.code());
+    names.forEach(tape::text);
+    numbers.forEach(tape::u64);
+    return tape;
+  }
+
+  @Override
+  public Result toResult() {
+    Object[] arguments = Stream.concat(names.stream(), numbers.stream()).toArray();
+    return new Result.Refused(code.sentinel(), code.message(arguments));
+  }
+}

@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.fault;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
+import java.util.Arrays;
+import java.util.Locale;
+
+/**
+ * The reasons for which a command can be refused at apply time.
+ *
+ * <p>Each has a code, and takes a fixed number of names followed by a fixed number of integers.
+ * These are part of the replicated state: never change them, and never reuse a code. The sentinel
+ * and the message are not stored, so the message can be reworded at any time.
+ */
+public enum RefusalCode {
+  VALUE_UNKNOWN(1, 1, 0, Sentinel.VALUE_UNKNOWN, "%s does not exist."),
+  ETAG_MISMATCH(2, 1, 2, Sentinel.VERSION_MISMATCH, "%s has ETag \"%d\", not \"%d\"."),
+  VALUE_EXISTS(3, 1, 1, Sentinel.VERSION_MISMATCH, "%s already exists, with ETag \"%d\"."),
+  VALUE_MISSING(4, 1, 1, Sentinel.VERSION_MISMATCH, "%s does not exist; expected ETag \"%d\"."),
+  NO_EARLIER_VERSION(5, 1, 1, Sentinel.VERSION_UNKNOWN, "%s has no version before %d to restore."),
+  KEY_REPLACED(6, 0, 2, Sentinel.KEY_REPLACED, "Encrypted under key %d, but key %d is active."),
+  NO_ACTIVE_KEY(7, 0, 1, Sentinel.KEY_REPLACED, "Encrypted under key %d, but no key is active."),
+
+  WRITER_KEY_UNKNOWN(
+      20,
+      0,
+      2,
+      Sentinel.KEY_UNKNOWN,
+      "Node %016x cannot register under key %d, which this cluster did not generate."),
+  WRITER_KEY_NOT_ADDED(
+      21,
+      0,
+      2,
+      Sentinel.KEY_UNKNOWN,
+      "Node %016x cannot register under key %d, which this command does not add."),
+
+  // The registry's refusals take the node, key and epoch, then the slot's owner and last epoch.
+  SLOT_TAKEN(
+      22,
+      0,
+      5,
+      Sentinel.SLOT_TAKEN,
+      "Node %016x cannot register under key %d: its slot belongs to node %4$016x."),
+  EPOCH_ROLLBACK(
+      23,
+      0,
+      5,
+      Sentinel.EPOCH_ROLLBACK,
+      "Node %016x requested epoch %3$d under key %2$d, but has already registered epoch %5$d."),
+  WRITER_CLONED(
+      24,
+      0,
+      5,
+      Sentinel.WRITER_CLONED,
+      "Another incarnation of node %016x has already registered epoch %3$d under key %2$d."),
+
+  ALREADY_BOOTSTRAPPED(
+      40,
+      0,
+      2,
+      Sentinel.ALREADY_BOOTSTRAPPED,
+      "The active keys are %d for storage and %d for Raft."),
+  NOT_BOOTSTRAPPED(41, 0, 0, Sentinel.NOT_BOOTSTRAPPED, "There is no key ring to change."),
+  KEY_EMPTY(42, 0, 1, Sentinel.KEY_SIZE, "Wrapped key %d is empty."),
+  KEY_ID_IN_USE(43, 0, 1, Sentinel.KEY_CONFLICT, "Key id %d is already in use."),
+  KEY_BYTES_IN_USE(44, 0, 2, Sentinel.KEY_CONFLICT, "Wrapped key %d is identical to key %d."),
+  ROTATION_UNSUPPORTED(
+      45, 0, 2, Sentinel.ENTRY_SUBTAG_UNKNOWN, "Unsupported rotation kind %d for key %d."),
+  KEY_RING_FULL(46, 0, 1, Sentinel.KEY_RING_FULL, "The key ring already has %d keys."),
+  KEY_RING_CHANGED(
+      47, 0, 2, Sentinel.KEY_RING_CHANGED, "The %d rewrapped keys do not match the ring's %d."),
+  REWRAP_DUPLICATE(48, 0, 0, Sentinel.KEY_CONFLICT, "Two of the rewrapped keys are identical."),
+
+  TOKEN_UNKNOWN(60, 0, 0, Sentinel.TOKEN_UNKNOWN, "The token has already been revoked."),
+  RULES_FULL(61, 1, 1, Sentinel.RULES_FULL, "%s already has %d rules."),
+  RULE_UNKNOWN(62, 2, 0, Sentinel.RULE_UNKNOWN, "%s has no rule for prefix '%s'.");
+
+  private static final ImmutableMap<Integer, RefusalCode> BY_CODE =
+      Maps.uniqueIndex(Arrays.asList(values()), RefusalCode::code);
+
+  private final int code;
+  private final int nameCount;
+  private final int numberCount;
+  private final Sentinel sentinel;
+  private final String template;
+
+  RefusalCode(int code, int nameCount, int numberCount, Sentinel sentinel, String template) {
+    this.code = code;
+    this.nameCount = nameCount;
+    this.numberCount = numberCount;
+    this.sentinel = sentinel;
+    this.template = template;
+  }
+
+  /**
+   * Returns the constant that is stored as {@code code}.
+   *
+   * @throws IllegalArgumentException the code is unknown
+   */
+  public static RefusalCode of(int code) {
+    RefusalCode found = BY_CODE.get(code);
+    checkArgument(found != null, "Unknown refusal code %s.", code);
+    return found;
+  }
+
+  public int code() {
+    return code;
+  }
+
+  public int nameCount() {
+    return nameCount;
+  }
+
+  public int numberCount() {
+    return numberCount;
+  }
+
+  public Sentinel sentinel() {
+    return sentinel;
+  }
+
+  /** Formats the message. The arguments are the names, followed by the numbers. */
+  public String message(Object... arguments) {
+    return String.format(Locale.ROOT, template, arguments);
+  }
+}

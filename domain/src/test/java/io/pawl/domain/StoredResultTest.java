@@ -1,0 +1,230 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain;
+
+import static io.pawl.domain.State.RAFT;
+import static io.pawl.domain.State.STORAGE;
+import static io.pawl.domain.State.TIME;
+import static io.pawl.domain.State.key;
+import static io.pawl.domain.State.registration;
+import static io.pawl.domain.State.rotation;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.domain.Command.Bootstrap;
+import io.pawl.domain.Command.ChangeAccess;
+import io.pawl.domain.Command.Register;
+import io.pawl.domain.Command.Rewrap;
+import io.pawl.domain.Command.Rotate;
+import io.pawl.domain.Command.Write;
+import io.pawl.domain.Result.Done;
+import io.pawl.domain.Result.Refused;
+import io.pawl.domain.access.AccessChange.Allow;
+import io.pawl.domain.access.AccessChange.Remove;
+import io.pawl.domain.access.AccessChange.Revoke;
+import io.pawl.domain.access.Rights;
+import io.pawl.domain.access.Rule;
+import io.pawl.domain.arbitrary.PlainEnvelope;
+import io.pawl.domain.fault.RefusalCode;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.key.RingKey;
+import io.pawl.domain.key.WrappedDek;
+import io.pawl.domain.key.WrappedKey;
+import io.pawl.domain.value.ValueChange.Condition;
+import io.pawl.domain.value.ValueChange.Put;
+import io.pawl.domain.value.ValueChange.Undo;
+import io.pawl.domain.value.ValueName;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.domain.wire.Decoded;
+import io.pawl.domain.writer.Incarnation;
+import io.pawl.domain.writer.LocalEpoch;
+import io.pawl.domain.writer.NodeId;
+import io.pawl.domain.writer.Registration;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Pins the stored bytes of every result. They are part of the state digest, so members that
+ * disagree on them halt. Add samples, but never edit one.
+ */
+class StoredResultTest {
+  private static final DekId NEXT = new DekId(9);
+
+  /** The last of the commands is refused, with these bytes. */
+  private record Sample(State state, List<Command> commands, Bytes bytes) {}
+
+  /** Has no default case, so a code without a sample does not compile. */
+  private static Sample sample(RefusalCode code) {
+    return switch (code) {
+      case VALUE_UNKNOWN -> founded("0001 0001 61", undo());
+      case ETAG_MISMATCH ->
+          founded("0002 0001 61 0000000000000002 0000000000000001", put(0), put(1));
+      case VALUE_EXISTS -> founded("0003 0001 61 0000000000000002", put(0), put(0));
+      case VALUE_MISSING -> founded("0004 0001 61 0000000000000005", put(5));
+      case NO_EARLIER_VERSION -> founded("0005 0001 61 0000000000000001", put(0), undo());
+      case KEY_REPLACED ->
+          founded(
+              "0006 0000000000000007 0000000000000009", rotation(Purpose.STORAGE, NEXT), put(0));
+      case NO_ACTIVE_KEY -> empty("0007 0000000000000007", put(0));
+      case WRITER_KEY_UNKNOWN ->
+          founded("0014 000000000000abcd 0000000000000009", new Register(registration(NEXT, 1)));
+      case WRITER_KEY_NOT_ADDED ->
+          empty(
+              "0015 000000000000abcd 0000000000000009",
+              new Bootstrap(TIME, key(STORAGE), key(RAFT), List.of(registration(NEXT, 1))));
+      case SLOT_TAKEN ->
+          founded(
+              "0016 000000000001abcd 0000000000000007 0000000000000004"
+                  + " 000000000000abcd 0000000000000003",
+              register(0xabcd, 3, 1),
+              register(0x1abcd, 4, 2));
+      case EPOCH_ROLLBACK ->
+          founded(
+              "0017 000000000000abcd 0000000000000007 0000000000000002"
+                  + " 000000000000abcd 0000000000000003",
+              register(0xabcd, 3, 1),
+              register(0xabcd, 2, 2));
+      case WRITER_CLONED ->
+          founded(
+              "0018 000000000000abcd 0000000000000007 0000000000000003"
+                  + " 000000000000abcd 0000000000000003",
+              register(0xabcd, 3, 1),
+              register(0xabcd, 3, 2));
+      case ALREADY_BOOTSTRAPPED ->
+          founded("0028 0000000000000007 0000000000000008", bootstrap(key(NEXT)));
+      case NOT_BOOTSTRAPPED -> empty("0029", rotation(Purpose.STORAGE, NEXT));
+      case KEY_EMPTY -> empty("002a 0000000000000009", bootstrap(withoutBytes(NEXT)));
+      case KEY_ID_IN_USE -> founded("002b 0000000000000008", rotation(Purpose.STORAGE, RAFT));
+      case KEY_BYTES_IN_USE ->
+          empty("002c 0000000000000009 0000000000000007", bootstrap(withStorageBytes(NEXT)));
+      case ROTATION_UNSUPPORTED ->
+          founded(
+              "002d 0000000000000005 0000000000000008",
+              new Rotate(
+                  TIME,
+                  Rotate.Kind.ENABLE_RAFT_ENVELOPE,
+                  Purpose.RAFT,
+                  withoutBytes(RAFT),
+                  registration(RAFT, 1)));
+      case KEY_RING_FULL ->
+          sample(withFullRing(), "002e 0000000000001000", rotation(Purpose.RAFT, new DekId(5000)));
+      case KEY_RING_CHANGED ->
+          founded(
+              "002f 0000000000000002 0000000000000003",
+              rotation(Purpose.STORAGE, NEXT),
+              new Rewrap(TIME, List.of(key(STORAGE), key(RAFT))));
+      case REWRAP_DUPLICATE ->
+          founded("0030", new Rewrap(TIME, List.of(key(STORAGE), withStorageBytes(RAFT))));
+      case TOKEN_UNKNOWN ->
+          founded("003c", new ChangeAccess(new Revoke(Bytes.ofHex("00".repeat(32)))));
+      case RULES_FULL -> sample(withFullRules(), "003d 0001 61 0000000000000064", allow("more/"));
+      case RULE_UNKNOWN ->
+          founded("003e 0001 61 0003 c3a92f", new ChangeAccess(new Remove("a", "é/")));
+    };
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void a_refusal_is_stored_as_its_code_and_arguments(RefusalCode code) {
+    Sample sample = sample(code);
+    int last = sample.commands().size() - 1;
+    sample.commands().subList(0, last).forEach(sample.state()::make);
+
+    StoredResult refusal = sample.commands().get(last).decide(sample.state().tables(), 1000);
+
+    assertThat(StoredResult.encode(refusal)).isEqualTo(sample.bytes());
+    assertThat(sample.bytes().toHex()).startsWith("02%04x".formatted(code.code()));
+    assertThat(StoredResult.decode(sample.bytes()).orElseThrow().toResult())
+        .isEqualTo(refusal.toResult())
+        .isInstanceOfSatisfying(
+            Refused.class, refused -> assertThat(refused.sentinel()).isEqualTo(code.sentinel()));
+  }
+
+  @Test
+  void a_success_is_stored_as_its_revision_and_version() {
+    assertThat(StoredResult.encode(new Done(3, 2)))
+        .isEqualTo(hex("01 0000000000000003 0000000000000002"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"03", "02 ffff", "02 002a", "02 0029 0000000000000001"})
+  void an_unknown_code_or_a_wrong_number_of_arguments_is_malformed(String row) {
+    assertThat(StoredResult.decode(hex(row))).isInstanceOf(Decoded.Malformed.class);
+  }
+
+  private static Sample founded(String refusal, Command... commands) {
+    return sample(State.founded(), refusal, commands);
+  }
+
+  private static Sample empty(String refusal, Command... commands) {
+    return sample(new State(), refusal, commands);
+  }
+
+  private static Sample sample(State state, String refusal, Command... commands) {
+    return new Sample(state, List.of(commands), hex("02" + refusal));
+  }
+
+  private static Bytes hex(String fields) {
+    return Bytes.ofHex(fields.replace(" ", ""));
+  }
+
+  private static Command put(long expectedRevision) {
+    Bytes envelope = PlainEnvelope.of(STORAGE, Bytes.EMPTY);
+    return new Write(
+        5, List.of(new Put(new ValueName("a"), new Condition(expectedRevision), "", envelope)));
+  }
+
+  private static Command undo() {
+    return new Write(5, List.of(new Undo(new ValueName("a"), Condition.NONE)));
+  }
+
+  private static Command register(long node, int epoch, long incarnation) {
+    return new Register(
+        new Registration(
+            STORAGE,
+            new NodeId(node),
+            new LocalEpoch(epoch),
+            new Incarnation.Drawn(0, incarnation)));
+  }
+
+  private static Command bootstrap(WrappedKey raft) {
+    return new Bootstrap(TIME, key(STORAGE), raft, List.of());
+  }
+
+  private static Command allow(String prefix) {
+    return new ChangeAccess(new Allow("a", new Rule(Rule.Right.READ, prefix)));
+  }
+
+  private static WrappedKey withoutBytes(DekId id) {
+    return new WrappedKey(id, WrappedDek.NONE);
+  }
+
+  private static WrappedKey withStorageBytes(DekId id) {
+    return new WrappedKey(id, key(STORAGE).wrapped());
+  }
+
+  private static State withFullRules() {
+    State state = State.founded();
+    for (int i = 0; i < Rights.RULES_MAX; i++) {
+      state.make(allow(i + "/"));
+    }
+    return state;
+  }
+
+  private static State withFullRing() {
+    List<RingKey> keys =
+        LongStream.rangeClosed(1, KeyRing.KEYS_MAX)
+            .mapToObj(DekId::new)
+            .map(
+                id ->
+                    new RingKey(key(id), id.equals(RAFT) ? Purpose.RAFT : Purpose.STORAGE, TIME, 1))
+            .toList();
+    State state = new State();
+    state.change(tables -> tables.putKeyRing(new KeyRing(STORAGE, RAFT, keys)));
+    return state;
+  }
+}
