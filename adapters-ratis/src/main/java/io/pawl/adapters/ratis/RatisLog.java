@@ -17,6 +17,7 @@ import io.pawl.ports.ReplicatedLog;
 import io.pawl.ports.file.ResourceStack;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -72,7 +73,8 @@ public final class RatisLog implements ReplicatedLog {
   /** Completes with the first reason why this member cannot continue. Cancelled when it stops. */
   private final CompletableFuture<Fault> halted = new CompletableFuture<>();
 
-  private RatisLog(RatisSettings settings, Applier applier) throws IOException {
+  private RatisLog(RatisSettings settings, Applier applier, InstantSource clock)
+      throws IOException {
     machine = new LogStateMachine(settings, applier, halted::complete);
     LogStart.of(settings.folder(), settings.cluster())
         .prepare(machine, applier, settings.isFounder());
@@ -87,6 +89,7 @@ public final class RatisLog implements ReplicatedLog {
                         confirmation,
                         settings.obstacle(),
                         settings.tls(),
+                        clock,
                         new RelayService(settings, this::localLeader)::addTo)
                     .parameters())
             .setStateMachineRegistry(id -> machineOf(id, settings.group().getGroupId()))
@@ -120,9 +123,14 @@ public final class RatisLog implements ReplicatedLog {
    *     STATE_MISMATCH}: entries are neither in the log, nor in a snapshot, nor in the store
    */
   public static RatisLog start(RatisSettings settings, Applier applier, Consumer<Fault> halt) {
+    return start(settings, applier, halt, InstantSource.system());
+  }
+
+  static RatisLog start(
+      RatisSettings settings, Applier applier, Consumer<Fault> halt, InstantSource clock) {
     @Nullable RatisLog log = null;
     try {
-      log = new RatisLog(settings, applier);
+      log = new RatisLog(settings, applier, clock);
       log.server.start();
       // On a thread of its own: Ratis waits for its threads when the process ends.
       var unused = log.halted.thenAcceptAsync(halt, task -> new Thread(task, "pawl-halt").start());

@@ -21,6 +21,9 @@ import javax.net.ssl.X509ExtendedTrustManager;
 
 /** Certificates that sign themselves. Each side accepts those of the members, by their names. */
 final class PinnedCertificates {
+  /** Valid for one day instead of ninety, and accepted for every member. */
+  static final String SHORT_LIVED = "short-lived";
+
   private static final String PASSWORD = "password";
 
   private final Path folder;
@@ -40,6 +43,8 @@ final class PinnedCertificates {
                   name,
                   "-dname",
                   "CN=" + name,
+                  "-validity",
+                  name.equals(SHORT_LIVED) ? "1" : "90",
                   "-keyalg",
                   "EC",
                   "-keystore",
@@ -90,7 +95,8 @@ final class PinnedCertificates {
 
     private boolean isOf(String name, X509Certificate[] chain) throws CertificateException {
       try {
-        return chain[0].equals(store(name).getCertificate(name));
+        return chain[0].equals(store(name).getCertificate(name))
+            || chain[0].equals(store(SHORT_LIVED).getCertificate(SHORT_LIVED));
       } catch (GeneralSecurityException | IOException e) {
         throw new CertificateException(e);
       }

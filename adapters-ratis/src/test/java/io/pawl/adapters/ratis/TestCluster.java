@@ -22,6 +22,8 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +61,7 @@ final class TestCluster implements AutoCloseable {
   private final Queue<Fault> halts = new ConcurrentLinkedQueue<>();
   private final Map<String, Function<Proposal, Optional<Result>>> admissions =
       new ConcurrentHashMap<>();
+  private volatile Duration clockOffset = Duration.ZERO;
   private boolean isFounded;
   private int folders;
 
@@ -149,6 +152,11 @@ final class TestCluster implements AutoCloseable {
         proposal -> admissions.getOrDefault(name, any -> Optional.empty()).apply(proposal));
   }
 
+  /** Sets the clock by which members check certificates. */
+  void setClockAhead(Duration offset) {
+    clockOffset = offset;
+  }
+
   void setAdmission(String name, Function<Proposal, Optional<Result>> admission) {
     admissions.put(name, admission);
   }
@@ -176,7 +184,10 @@ final class TestCluster implements AutoCloseable {
 
   private void start(String name, MemoryApplier applier, @Nullable SSLContext tls) {
     appliers.put(name, applier);
-    logs.put(name, RatisLog.start(settings(name, tls), applier, halts::add));
+    logs.put(
+        name,
+        RatisLog.start(
+            settings(name, tls), applier, halts::add, () -> Instant.now().plus(clockOffset)));
   }
 
   /** The names of the members, by their ports. */

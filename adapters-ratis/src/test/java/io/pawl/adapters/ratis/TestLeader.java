@@ -7,6 +7,7 @@ import io.pawl.ports.Member;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -79,7 +80,9 @@ final class TestLeader implements AutoCloseable {
   }
 
   static Parameters parameters(ReadConfirmation confirmation) {
-    return new PatchedRpc.Parts(confirmation, Optional::empty, null, server -> {}).parameters();
+    return new PatchedRpc.Parts(
+            confirmation, Optional::empty, null, InstantSource.system(), server -> {})
+        .parameters();
   }
 
   /** Starts the leader, and returns when it is ready, and all followers have its first entry. */

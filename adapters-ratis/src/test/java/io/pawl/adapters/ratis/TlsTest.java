@@ -1,15 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis;
 
+import static io.pawl.adapters.ratis.PinnedCertificates.SHORT_LIVED;
 import static io.pawl.adapters.ratis.TestCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.net.HostAndPort;
+import io.pawl.domain.Result;
 import io.pawl.ports.Member;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.BeforeAll;
@@ -17,6 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Execution(ExecutionMode.CONCURRENT)
 final class TlsTest {
@@ -27,7 +33,7 @@ final class TlsTest {
 
   @BeforeAll
   static void create() throws Exception {
-    pinned = PinnedCertificates.create(certificates, "n1", "n2", "n3", "stranger");
+    pinned = PinnedCertificates.create(certificates, "n1", "n2", "stranger", SHORT_LIVED);
   }
 
   @Test
@@ -49,6 +55,34 @@ final class TlsTest {
       cluster.awaitSameState();
 
       assertThat(cluster.applier("n2").requests()).containsExactly(1L);
+    }
+  }
+
+  /** The leader n1 has open append streams, and the follower n2 an open relay connection. */
+  @ParameterizedTest
+  @ValueSource(strings = {"n1", "n2"})
+  void a_connection_ends_with_its_certificate_and_resumes_after_renewal(String expiring)
+      throws Exception {
+    try (TestCluster cluster = new TestCluster(home, 2)) {
+      Map<Integer, String> names = cluster.ports();
+      RenewableContext tls = new RenewableContext(pinned.context(SHORT_LIVED, names));
+      for (String name : List.of("n1", "n2")) {
+        cluster.start(name, name.equals(expiring) ? tls.context() : pinned.context(name, names));
+      }
+      cluster.join("n2");
+      RatisLog log = cluster.log(expiring);
+      await(() -> log.propose(TestCluster.request(1)).join() instanceof Result.Done);
+
+      cluster.setClockAhead(Duration.ofDays(2));
+
+      assertThat(log.propose(TestCluster.request(2)).join()).isNotInstanceOf(Result.Done.class);
+      assertThat(log.readBarrier().join()).isFalse();
+      assertThat(cluster.applier("n1").requests()).doesNotContain(2L);
+
+      tls.renew(pinned.context(expiring, names));
+
+      await(() -> log.propose(TestCluster.request(3)).join() instanceof Result.Done);
+      await(() -> log.readBarrier().join());
     }
   }
 

@@ -3,6 +3,7 @@ package io.pawl.adapters.ratis.patched;
 
 import static java.util.Objects.requireNonNull;
 
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -38,12 +39,14 @@ public final class PatchedRpc implements RpcType {
    *
    * @param obstacle why this node must not be elected now; empty if it may
    * @param tls accepts only certificates of members; null for connections without TLS
+   * @param clock decides when the certificate of an open connection has expired
    * @param services adds other services to the member port
    */
   public record Parts(
       ReadConfirmation confirmation,
       Supplier<Optional<String>> obstacle,
       @Nullable SSLContext tls,
+      InstantSource clock,
       Consumer<NettyServerBuilder> services) {
 
     public Parameters parameters() {
@@ -78,7 +81,6 @@ public final class PatchedRpc implements RpcType {
       return CandidateRpc.of(
           GrpcServicesImpl.newBuilder()
               .setServer(PatchedServer.of(server))
-              .setServerSslContextForServer(tls == null ? null : MemberTls.serverContext(tls))
               .setServerSslContextForClient(tls == null ? null : MemberTls.clientContext(tls))
               .setCustomizer((builder, types) -> customize(builder))
               .build(),
@@ -86,6 +88,10 @@ public final class PatchedRpc implements RpcType {
     }
 
     private NettyServerBuilder customize(NettyServerBuilder builder) {
+      SSLContext tls = parts.tls();
+      if (tls != null) {
+        builder.protocolNegotiator(new ExpiringTls(MemberTls.serverContext(tls), parts.clock()));
+      }
       parts.services().accept(builder);
       return builder.handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS);
     }
