@@ -72,6 +72,10 @@ record LogStart(Path folder, long first, long snapshot) {
     }
   }
 
+  boolean isLogEmpty() {
+    return first == NONE;
+  }
+
   /** Ratis keeps the newest members in this file. It is missing before the first entry. */
   boolean isOnlyMember() {
     Path members = folder.resolve(StoredLog.SEGMENTS).resolve("raft-meta.conf");

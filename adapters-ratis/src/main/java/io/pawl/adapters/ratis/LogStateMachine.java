@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 final class LogStateMachine extends BaseStateMachine {
   private final Applier applier;
   private final Consumer<Fault> halt;
-  private final boolean isFounder;
+  private final boolean startsNewLog;
   private final SnapshotFolder folder;
   private final SnapshotTaker taker;
   private final AppliedIndex appliedIndex = new AppliedIndex();
@@ -69,7 +69,8 @@ final class LogStateMachine extends BaseStateMachine {
   LogStateMachine(RatisSettings settings, Applier applier, Consumer<Fault> halt) {
     this.applier = applier;
     this.halt = halt;
-    this.isFounder = settings.isFounder();
+    this.startsNewLog =
+        settings.isFounder() && LogStart.of(settings.folder(), settings.cluster()).isLogEmpty();
     this.folder = new SnapshotFolder(settings.groupFolder());
     this.taker = new SnapshotTaker(settings, applier, folder);
     adoptApplied();
@@ -103,7 +104,7 @@ final class LogStateMachine extends BaseStateMachine {
       throws IOException {
     super.initialize(server, group, storage);
     folder.init(storage);
-    if (isFounder && folder.getLatestSnapshot() == null && applier.applied().index() > 0) {
+    if (startsNewLog && folder.getLatestSnapshot() == null && applier.applied().index() > 0) {
       // The state is from a backup. The log begins after it.
       var unused = taker.write();
     }
