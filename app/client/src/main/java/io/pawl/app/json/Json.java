@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * part of the text, which may be secret.
  *
  * <p>Parsing and generating use Jackson's streaming API. Records are bound by {@link JsonRecord},
- * because loading Jackson Databind would add about 0.2 seconds of CPU time to every CLI command.
+ * because Jackson Databind takes about 0.2 seconds longer to load, in each CLI run that uses it.
  */
 public final class Json {
   private static final JsonFactory GENERATORS =
