@@ -39,6 +39,7 @@
     <logback.version>1.6.0</logback.version>
     <netty.version>4.2.21.Final</netty.version>
     <picocli.version>4.7.7</picocli.version>
+    <prometheus.version>1.10.0</prometheus.version>
     <ratis.version>3.3.0</ratis.version>
     <rocksdbjni.version>11.8.1</rocksdbjni.version>
     <slf4j.version>2.0.18</slf4j.version>
@@ -67,6 +68,13 @@
         <groupId>io.netty</groupId>
         <artifactId>netty-bom</artifactId>
         <version>${netty.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.prometheus</groupId>
+        <artifactId>prometheus-metrics-bom</artifactId>
+        <version>${prometheus.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>

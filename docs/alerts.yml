@@ -3,7 +3,7 @@ groups:
   - name: pawl
     rules:
       - alert: PawlHasNoLeader
-        expr: sum(pawl_leader) < 1
+        expr: sum(pawl_raft_leader) < 1
         for: 1m
         labels: {severity: critical}
         annotations: {summary: "No value can be read or stored. Run `pawl members`."}
@@ -23,17 +23,17 @@ groups:
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.instance }} will soon refuse new values."}
       - alert: PawlMemoryIsFull
-        expr: pawl_memory_used_bytes / pawl_memory_max_bytes > 0.95
+        expr: jvm_memory_used_bytes{job="pawl",area="heap"} / jvm_memory_max_bytes{job="pawl",area="heap"} > 0.95
         for: 10m
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.instance }} needs a larger heap: PAWL_JAVA_OPTS."}
       - alert: PawlRefusesManyRequests
-        expr: sum(rate(pawl_request_seconds_count{status=~"401|403"}[5m])) > 1
+        expr: sum(rate(pawl_request_seconds_count{outcome=~"NOT_AUTHENTICATED|TOKEN_UNKNOWN|NOT_PERMITTED"}[5m])) > 1
         for: 10m
         labels: {severity: warning}
-        annotations: {summary: "Callers lack rights, or someone tries tokens. The audit trail has their names."}
+        annotations: {summary: "Clients lack permissions, or someone is guessing tokens. See the audit log."}
       - alert: PawlFails
-        expr: sum(rate(pawl_request_seconds_count{status=~"5.."}[5m])) > 0.1
+        expr: sum(rate(pawl_request_seconds_count{outcome=~"NO_LEADER|OUTCOME_UNKNOWN|INTERNAL_ERROR|KEK_.*|STORE_.*|DISK_SPACE_LOW|TRAIL_FAILED"}[5m])) > 0.1
         for: 5m
         labels: {severity: critical}
         annotations: {summary: "Requests fail. The nodes' logs and `pawl members` say why."}

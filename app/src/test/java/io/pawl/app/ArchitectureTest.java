@@ -4,26 +4,47 @@ package io.pawl.app;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import com.tngtech.archunit.core.domain.AccessTarget;
 import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaConstructor;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.pawl.app.pipeline.Context;
+import io.pawl.app.replica.CachedStore;
 import io.pawl.app.replica.StoreApplier;
+import io.pawl.app.vault.SystemRandom;
+import io.pawl.domain.Command;
+import io.pawl.domain.OrderedBytes;
+import io.pawl.domain.Proposal;
+import io.pawl.domain.Tables;
+import io.pawl.domain.access.Policy;
+import io.pawl.domain.access.Rights;
 import io.pawl.domain.seal.NonceSequence;
 import io.pawl.domain.seal.Receipts;
+import io.pawl.ports.Applier;
+import io.pawl.ports.AuditLog;
 import io.pawl.ports.GuardedStore;
+import io.pawl.ports.ReplicatedLog;
 import io.pawl.ports.WriterRegistryStore;
+import java.time.InstantSource;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.Future;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 /** The boundaries that carry the design, see docs/architecture.md. */
 @AnalyzeClasses(
@@ -40,6 +61,8 @@ class ArchitectureTest {
           "getenv",
           "getProperty",
           "identityHashCode");
+
+  private static final String[] USE_CASES = {"io.pawl.app.service..", "io.pawl.app.pipeline.."};
 
   static final class WithoutTestJars implements ImportOption {
     @Override
@@ -93,7 +116,7 @@ class ArchitectureTest {
   static final ArchRule only_the_applier_changes_the_store =
       noClasses()
           .that()
-          .doNotBelongToAnyOf(StoreApplier.class, GuardedStore.class)
+          .doNotBelongToAnyOf(StoreApplier.class, GuardedStore.class, CachedStore.class)
           .should()
           .callMethodWhere(
               describe(
@@ -115,6 +138,87 @@ class ArchitectureTest {
               JavaAccess.Predicates.target(
                   describe("it makes nonces", ArchitectureTest::makesNonces)));
 
+  /** So use cases can be tested, and simulated, without a network, a disk or a wire format. */
+  @ArchTest
+  static final ArchRule use_cases_reach_the_outside_only_through_ports =
+      noClasses()
+          .that()
+          .resideInAnyPackage(USE_CASES)
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(
+              "io.netty..",
+              "java.net..",
+              "javax.net..",
+              "java.io..",
+              "java.nio.file..",
+              "java.nio.channels..",
+              "com.fasterxml..",
+              "tools.jackson..",
+              "io.pawl.app.json..",
+              "io.pawl.app.client..",
+              "io.pawl.app.http..",
+              "io.pawl.app.infra..",
+              "io.pawl.app.node..");
+
+  /** Time, threads and randomness come from {@code Scheduler} and {@code Entropy}. */
+  @ArchTest
+  static final ArchRule use_cases_are_deterministic_and_never_block =
+      noClasses()
+          .that()
+          .resideInAnyPackage(USE_CASES)
+          .should()
+          .accessTargetWhere(
+              JavaAccess.Predicates.target(
+                  describe("it is nondeterministic or blocks", ArchitectureTest::isUnscheduled)));
+
+  /** A route can only select an operation, so it cannot bypass the pipeline. */
+  @ArchTest
+  static final ArchRule routes_do_not_touch_the_state_or_the_log =
+      noClasses()
+          .that()
+          .resideInAPackage("io.pawl.app.http..")
+          .should()
+          .dependOnClassesThat(
+              belongToAnyOf(
+                  Tables.class,
+                  OrderedBytes.class,
+                  WriterRegistryStore.class,
+                  Applier.class,
+                  Command.class,
+                  Proposal.class,
+                  ReplicatedLog.class));
+
+  @ArchTest
+  static final ArchRule the_two_apis_are_independent =
+      slices().matching("io.pawl.app.http.(*)..").should().notDependOnEachOther();
+
+  /** {@code Context} has no public constructor, so the compiler keeps others from creating one. */
+  @ArchTest
+  static final ArchRule only_the_pipeline_authorizes_and_audits =
+      noClasses()
+          .that()
+          .resideOutsideOfPackages("io.pawl.app.pipeline..", "io.pawl.domain.access..")
+          .should()
+          .accessTargetWhere(
+              JavaAccess.Predicates.target(
+                  describe(
+                      "it authorizes, audits or creates a context",
+                      ArchitectureTest::isPipelineDuty)));
+
+  /** These classes may change with any release of Ratis. */
+  @ArchTest
+  static final ArchRule only_the_patches_use_the_internals_of_ratis =
+      noClasses()
+          .that()
+          .resideOutsideOfPackage("io.pawl.adapters.ratis.patched..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(
+              "org.apache.ratis.server.impl..",
+              "org.apache.ratis.server.leader..",
+              "org.apache.ratis.grpc.server..");
+
   @ArchTest
   static final ArchRule packages_have_no_cycles =
       slices().matching("io.pawl.(**)").should().beFreeOfCycles();
@@ -122,5 +226,36 @@ class ArchitectureTest {
   private static boolean makesNonces(AccessTarget target) {
     return target.getName().equals(JavaConstructor.CONSTRUCTOR_NAME)
         && target.getOwner().isEquivalentTo(NonceSequence.class);
+  }
+
+  private static boolean isUnscheduled(AccessTarget target) {
+    JavaClass owner = target.getOwner();
+    String name = target.getName();
+    if (owner.isAssignableTo(Future.class)) {
+      // Without an executor, the asynchronous methods use the common pool.
+      return name.matches("join|get|orTimeout|completeOnTimeout|delayedExecutor")
+          || (name.endsWith("Async") && !target.getFullName().contains("Executor"));
+    }
+    return (owner.getPackageName().startsWith("java.")
+            && (DIFFERENT.contains(name) || name.matches("parallel.*|wait|await")))
+        || Stream.of(
+                Thread.class,
+                Executors.class,
+                ForkJoinPool.class,
+                Random.class,
+                SystemRandom.class,
+                InstantSource.class,
+                LockSupport.class,
+                Uninterruptibles.class)
+            .anyMatch(owner::isAssignableTo);
+  }
+
+  private static boolean isPipelineDuty(AccessTarget target) {
+    JavaClass owner = target.getOwner();
+    return owner.isEquivalentTo(Policy.class)
+        || (owner.isEquivalentTo(Rights.class) && target.getName().equals("permit"))
+        || (owner.isAssignableTo(AuditLog.class) && target.getName().equals("append"))
+        || (owner.isEquivalentTo(Context.class)
+            && target.getName().equals(JavaConstructor.CONSTRUCTOR_NAME));
   }
 }

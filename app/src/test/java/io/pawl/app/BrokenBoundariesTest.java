@@ -7,7 +7,11 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
 import io.pawl.app.http.ChangesTheStore;
+import io.pawl.app.http.v1.BreaksTheRoutes;
+import io.pawl.app.http.vault.VaultApi;
+import io.pawl.app.service.BreaksThePipeline;
 import io.pawl.domain.seal.DrawsNonces;
+import java.lang.reflect.Field;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -16,16 +20,23 @@ import org.junit.jupiter.params.provider.MethodSource;
 public final class BrokenBoundariesTest {
   private static final JavaClasses BROKEN =
       new ClassFileImporter()
-          .importClasses(BrokenBoundariesTest.class, ChangesTheStore.class, DrawsNonces.class);
+          .importClasses(
+              BrokenBoundariesTest.class,
+              ChangesTheStore.class,
+              DrawsNonces.class,
+              BreaksThePipeline.class,
+              BreaksTheRoutes.class,
+              VaultApi.class);
 
-  static Stream<ArchRule> rules() {
-    return Stream.of(
-        ArchitectureTest.the_domain_uses_no_file_no_network_and_no_randomness,
-        ArchitectureTest.the_domain_reads_no_clock_and_no_setting,
-        ArchitectureTest.only_the_node_knows_the_adapters,
-        ArchitectureTest.only_the_applier_changes_the_store,
-        ArchitectureTest.only_a_confirmed_registration_opens_nonces,
-        ArchitectureTest.packages_have_no_cycles);
+  /** Found by reflection, so that a new rule fails here until something breaks it. */
+  static Stream<ArchRule> rules() throws IllegalAccessException {
+    Stream.Builder<ArchRule> rules = Stream.builder();
+    for (Field field : ArchitectureTest.class.getDeclaredFields()) {
+      if (field.getType() == ArchRule.class) {
+        rules.add((ArchRule) field.get(null));
+      }
+    }
+    return rules.build();
   }
 
   @ParameterizedTest

@@ -51,7 +51,7 @@ public sealed interface Command {
     }
   }
 
-  /** Adds a key, makes it the active one of its purpose, and registers the leader that made it. */
+  /** Adds a key, makes it the active one of its purpose, and registers the member that made it. */
   record Rotate(
       CreatedAt createdAt, Kind kind, Purpose purpose, WrappedKey key, Registration proposer)
       implements Command {
@@ -121,7 +121,7 @@ public sealed interface Command {
   /**
    * Changes values: all of them, or none. An undo is alone, because it copies a text.
    *
-   * @param at the leader's clock, in milliseconds since 1970
+   * @param at the serving member's clock, in milliseconds since 1970
    */
   record Write(long at, List<ValueChange> changes) implements Command {
     public static final int CHANGES_MAX = 1000;

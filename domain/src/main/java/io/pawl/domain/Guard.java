@@ -28,7 +28,7 @@ public sealed interface Guard {
 
   ByteTape writeTo(ByteTape tape);
 
-  /** For proposals that a member makes on its own behalf. */
+  /** For proposals that no access rule applies to, such as a member's own. */
   record None() implements Guard {
     @Override
     public boolean holdsIn(Tables tables) {

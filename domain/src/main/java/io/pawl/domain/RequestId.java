@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  *
  * @param seen a revision that the caller had seen before the first attempt. It shows whether the
  *     cluster may have forgotten an earlier attempt, see {@link Retries}
- * @param high the first half of a digest of the caller's name and the random characters
+ * @param high the first half of a digest of the scope and the random characters
  * @param low the second half
  */
 public record RequestId(long seen, long high, long low) {
@@ -31,15 +31,15 @@ public record RequestId(long seen, long high, long low) {
   /**
    * The id of a caller's request.
    *
-   * @param caller empty for callers without a name
+   * @param scope the principal and what it asks for, so that a reused key is a different request
    * @throws IllegalArgumentException the text is not an id
    */
-  public static RequestId of(String caller, String text) {
+  public static RequestId of(String scope, String text) {
     Matcher parts = TEXT.matcher(text);
     checkArgument(
         parts.matches(),
         "The id of a request is a revision, a hyphen, and 8 to 64 random letters and digits.");
-    String digested = caller + "\n" + parts.group(2);
+    String digested = scope + "\n" + parts.group(2);
     ByteBuffer digest =
         ByteBuffer.wrap(Hashing.sha256().hashString(digested, StandardCharsets.UTF_8).asBytes());
     return new RequestId(Long.parseLong(parts.group(1)), digest.getLong(), digest.getLong());

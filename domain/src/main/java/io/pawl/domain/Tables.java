@@ -87,6 +87,11 @@ public final class Tables implements OrderedBytes {
     this.committed = committed;
   }
 
+  /** Whether a row is usually read only once, so that caching it would just evict others. */
+  public static boolean isReadOnce(Bytes key) {
+    return key.startsWith(RESULTS);
+  }
+
   /** The rows to write. An empty one is to be removed. */
   public Map<Bytes, Optional<Bytes>> changes() {
     return changes;

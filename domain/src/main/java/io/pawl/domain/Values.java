@@ -92,7 +92,7 @@ final class Values {
             : Refusal.of(RefusalCode.ETAG_MISMATCH, name, current, expected));
   }
 
-  /** After a rotation, the leader seals the value again under the new key. */
+  /** After a rotation, the member encrypts the value again under the new key. */
   private Optional<StoredResult> refusal(Bytes envelope) {
     DekId key = keyOf(envelope);
     Optional<DekId> active = tables.activeStorageKey();

@@ -3,9 +3,9 @@ package io.pawl.app.cli;
 
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.PawlCommand;
-import io.pawl.app.http.Trail;
 import io.pawl.app.json.Json;
 import io.pawl.domain.fault.Fault;
+import io.pawl.ports.AuditRecord;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -46,14 +46,14 @@ final class TrailCommand extends PawlCommand {
   private @Nullable String since;
 
   @Override
-  protected Stream<Trail.Line> run(Console console) throws IOException {
+  protected Stream<AuditRecord> run(Console console) throws IOException {
     Instant from =
         Optional.ofNullable(since)
             .map(
                 text ->
                     argument(() -> TimeArguments.past(text, Instant.now(), ZoneId.systemDefault())))
             .orElse(Instant.MIN);
-    List<Trail.Line> found = new ArrayList<>();
+    List<AuditRecord> found = new ArrayList<>();
     for (Path file : files) {
       // Unlike Files.lines, this accepts half a character.
       try (BufferedReader lines =
@@ -63,22 +63,22 @@ final class TrailCommand extends PawlCommand {
             .lines()
             .flatMap(line -> read(file, line, console).stream())
             .filter(line -> !line.time().isBefore(from))
-            .filter(line -> caller == null || caller.equals(line.caller()))
+            .filter(line -> caller == null || caller.equals(line.principal()))
             .filter(line -> name.isEmpty() || concerns(line))
             .forEach(found::add);
       }
     }
-    return found.stream().sorted(Comparator.comparing(Trail.Line::time));
+    return found.stream().sorted(Comparator.comparing(AuditRecord::time));
   }
 
-  private boolean concerns(Trail.Line line) {
-    return line.names().stream().anyMatch(each -> each.startsWith(name));
+  private boolean concerns(AuditRecord line) {
+    return line.resources().stream().anyMatch(each -> each.startsWith(name));
   }
 
   /** A full disk can have torn a line. */
-  private static Optional<Trail.Line> read(Path file, String line, Console console) {
+  private static Optional<AuditRecord> read(Path file, String line, Console console) {
     try {
-      return Optional.of(Json.read(line, Trail.Line.class));
+      return Optional.of(Json.read(line, AuditRecord.class));
     } catch (Fault torn) {
       console.warn("%s has a line that is not whole.".formatted(file));
       return Optional.empty();

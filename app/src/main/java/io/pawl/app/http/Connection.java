@@ -1,104 +1,148 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.http;
 
-import com.google.common.net.InetAddresses;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import com.google.common.base.Suppliers;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
-import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
-import io.netty.handler.codec.http.DefaultHttpHeadersFactory;
+import io.netty.handler.codec.http.DefaultHttpContent;
+import io.netty.handler.codec.http.DefaultHttpResponse;
+import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.FullHttpResponse;
-import io.netty.handler.codec.http.HttpHeaderNames;
-import io.netty.handler.codec.http.HttpHeaderValues;
+import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.pawl.app.http.Connections.Watched;
+import io.pawl.app.pipeline.Caller;
+import io.pawl.app.pipeline.Caller.Certificate;
+import io.pawl.domain.access.Token;
+import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
-import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Answers the requests of one connection, one after the other, even if a caller does not wait. */
+/** Serves the requests of one connection in order, even if the client pipelines them. */
 final class Connection extends SimpleChannelInboundHandler<FullHttpRequest> {
   private final Watched watched;
-  private final Router router;
+  private final Supplier<Router> router;
+  private final String address;
+  private final Supplier<Optional<Certificate>> certificate;
 
-  /** The requests that follow the one that is being answered. */
+  /** The requests behind the one that is being served. */
   private final Deque<Supplier<CompletableFuture<Response>>> waiting = new ArrayDeque<>();
 
-  private boolean isAnswering;
+  private boolean isServing;
 
-  Connection(Watched watched, Router router) {
+  /**
+   * @param certificate first called after the TLS handshake
+   */
+  Connection(
+      Watched watched,
+      Supplier<Router> router,
+      String address,
+      Supplier<Optional<Certificate>> certificate) {
     this.watched = watched;
     this.router = router;
+    this.address = address;
+    this.certificate = Suppliers.memoize(certificate::get);
   }
 
-  /** Reads no more until there is an answer, so that a caller uses little memory. */
+  /** Stops reading until the response is written, which bounds the memory of a connection. */
   @Override
   protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
     context.channel().config().setAutoRead(false);
     if (request.decoderResult().isFailure()) {
-      // Netty passes on what it could read. This may be half a text, without its conditions.
+      // Netty delivers what it could read, which may be half a value without its conditions.
       waiting.add(Connection::malformed);
     } else {
-      Request whole =
-          new Request(
-              request.method(),
-              Request.target(request.uri()),
-              request.headers(),
-              Bytes.owning(ByteBufUtil.getBytes(request.content())),
-              router.caller(context.channel(), request.headers()),
-              address(context.channel()),
-              router.trail(),
-              context.executor());
-      waiting.add(() -> router.answer(whole));
+      Bytes body = Bytes.owning(ByteBufUtil.getBytes(request.content()));
+      Call call = new Call(request.method().name(), request.uri(), request.headers(), body);
+      Caller caller = new Caller(address, certificate.get(), call.token().map(Token::digestOf));
+      waiting.add(() -> router.get().serve(call, caller, context.executor()));
     }
-    if (!isAnswering) {
-      answerNext(context);
+    if (!isServing) {
+      serveNext(context);
     }
-  }
-
-  private static String address(Channel caller) {
-    return caller.remoteAddress() instanceof InetSocketAddress address
-        ? InetAddresses.toAddrString(address.getAddress())
-        : "";
   }
 
   private static CompletableFuture<Response> malformed() {
-    return CompletableFuture.completedFuture(
-        Response.problem(Sentinel.INPUT_MALFORMED, "The request is not HTTP/1.1, or too long.")
-            .with(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE));
+    Fault fault = new Fault(Sentinel.INPUT_MALFORMED, "The request is not HTTP/1.1, or too long.");
+    return completedFuture(Response.problem(fault).with("connection", "close"));
   }
 
-  private void answerNext(ChannelHandlerContext context) {
-    isAnswering = true;
+  private void serveNext(ChannelHandlerContext context) {
+    isServing = true;
     watched.answering();
-    Response.orProblem(waiting.remove())
-        .thenAccept(
-            response -> {
-              if (context.executor().inEventLoop()) {
-                write(context, response);
-              } else {
-                context.executor().execute(() -> write(context, response));
-              }
-            });
+    whenReady(context, waiting.remove().get(), response -> write(context, response));
   }
 
   private void write(ChannelHandlerContext context, Response response) {
-    Response.Stream stream = response.stream();
-    if (stream != null) {
-      stream.begin(context, watched);
+    if (response.chunks().isPresent()) {
+      HttpResponse head =
+          new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK, response.headers());
+      HttpUtil.setTransferEncodingChunked(head, true);
+      context.writeAndFlush(head);
+      stream(context, response.chunks().get());
       return;
+    }
+    if (certificate.get().filter(Connection::hasExpired).isPresent()) {
+      // A client with a renewed certificate needs a new handshake to present it.
+      response.with("connection", "close");
     }
     watched.writing(response.body().length());
     context.writeAndFlush(message(response)).addListener(written -> written(context));
+  }
+
+  private static boolean hasExpired(Certificate certificate) {
+    return certificate.expiresAt() <= System.currentTimeMillis();
+  }
+
+  private void stream(ChannelHandlerContext context, Supplier<CompletableFuture<Bytes>> chunks) {
+    if (!context.channel().isActive()) {
+      return;
+    }
+    watched.streaming();
+    whenReady(
+        context,
+        chunks.get(),
+        chunk -> {
+          watched.writing(chunk.length());
+          context
+              .writeAndFlush(new DefaultHttpContent(Unpooled.wrappedBuffer(chunk.toArray())))
+              .addListener(ChannelFutureListener.CLOSE_ON_FAILURE)
+              .addListener(written -> stream(context, chunks));
+        });
+  }
+
+  /** Continues on the event loop, or closes the connection if the future fails. */
+  private static <T> void whenReady(
+      ChannelHandlerContext context, CompletableFuture<T> future, Consumer<T> action) {
+    future
+        .thenAccept(
+            value -> {
+              if (context.executor().inEventLoop()) {
+                action.accept(value);
+              } else {
+                context.executor().execute(() -> action.accept(value));
+              }
+            })
+        .exceptionally(
+            failure -> {
+              context.close();
+              return null;
+            });
   }
 
   static FullHttpResponse message(Response response) {
@@ -108,7 +152,7 @@ final class Connection extends SimpleChannelInboundHandler<FullHttpRequest> {
             HttpResponseStatus.valueOf(response.status()),
             Unpooled.wrappedBuffer(response.body().toArray()),
             response.headers(),
-            DefaultHttpHeadersFactory.trailersFactory().newEmptyHeaders());
+            EmptyHttpHeaders.INSTANCE);
     if (response.status() != HttpResponseStatus.NO_CONTENT.code()) {
       HttpUtil.setContentLength(message, response.body().length());
     }
@@ -117,17 +161,20 @@ final class Connection extends SimpleChannelInboundHandler<FullHttpRequest> {
 
   private void written(ChannelHandlerContext context) {
     watched.idle();
-    isAnswering = false;
+    isServing = false;
     if (!context.channel().isActive()) {
       waiting.clear();
     } else if (waiting.isEmpty()) {
       context.channel().config().setAutoRead(true);
     } else {
-      answerNext(context);
+      // As a new task: a long run of pipelined requests must not grow the stack.
+      isServing = true;
+      watched.answering();
+      context.executor().execute(() -> serveNext(context));
     }
   }
 
-  /** The caller has gone, or does not speak HTTP. */
+  /** The client has gone, or does not speak HTTP. */
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
     context.close();

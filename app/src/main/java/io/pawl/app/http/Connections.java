@@ -101,7 +101,7 @@ final class Connections {
       this.channel = channel;
     }
 
-    private InetAddress host() {
+    InetAddress host() {
       return channel.remoteAddress() == null
           ? InetAddress.getLoopbackAddress()
           : channel.remoteAddress().getAddress();

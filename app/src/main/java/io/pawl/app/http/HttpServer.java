@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.http;
 
+import com.google.common.net.InetAddresses;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -23,12 +24,17 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpServerKeepAliveHandler;
 import io.netty.handler.ssl.SslHandler;
+import io.pawl.app.pipeline.Caller;
+import io.pawl.app.tls.Credentials;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import java.net.InetSocketAddress;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /** Serves callers over HTTP/1.1, without a thread for each of them. */
@@ -47,17 +53,38 @@ public final class HttpServer implements AutoCloseable {
   }
 
   /**
+   * The TLS of a server.
+   *
+   * @param context has this node's certificate, and trusts both clients and members
+   * @param members trusts only members
+   */
+  public record Tls(SSLContext context, Credentials members) {
+    private Optional<Caller.Certificate> peer(SSLSession session) {
+      return Credentials.nameOfPeer(session)
+          .map(
+              name ->
+                  new Caller.Certificate(
+                      name.value(),
+                      members.accepts(session),
+                      Credentials.expiryOfPeer(session).orElseThrow().toEpochMilli()));
+    }
+  }
+
+  /**
    * Listens at the address.
    *
-   * @param tls has the certificate of this node; null to serve without TLS
+   * @param tls null to serve without TLS
+   * @param router asked for each request, because it changes when the node joins a cluster
    * @throws Fault {@code ADDRESS_UNAVAILABLE}
    */
   public static HttpServer start(
-      InetSocketAddress address, @Nullable SSLContext tls, Router router) {
+      InetSocketAddress address, @Nullable Tls tls, Supplier<Router> router) {
     boolean epoll = Epoll.isAvailable();
+    // The other half of the cores is for the log, the store and the garbage collector.
+    int loops = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
     EventLoopGroup threads =
         new MultiThreadIoEventLoopGroup(
-            epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
+            loops, epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
     Connections connections = new Connections();
     threads.scheduleWithFixedDelay(
         () -> connections.closeSlow(System.nanoTime()), 1, 1, TimeUnit.SECONDS);
@@ -83,18 +110,21 @@ public final class HttpServer implements AutoCloseable {
   }
 
   private static ChannelHandler pipeline(
-      @Nullable SSLContext tls, Connections connections, Router router) {
+      @Nullable Tls tls, Connections connections, Supplier<Router> router) {
     return new ChannelInitializer<SocketChannel>() {
       @Override
       protected void initChannel(SocketChannel channel) {
         Connections.Watched watched = connections.watch(channel);
         channel.pipeline().addLast(watched);
+        Supplier<Optional<Caller.Certificate>> certificate = Optional::empty;
         if (tls != null) {
-          SSLEngine engine = tls.createSSLEngine();
+          SSLEngine engine = tls.context().createSSLEngine();
           engine.setUseClientMode(false);
           engine.setWantClientAuth(true);
           channel.pipeline().addLast(new SslHandler(engine));
+          certificate = () -> tls.peer(engine.getSession());
         }
+        String address = InetAddresses.toAddrString(watched.host());
         channel
             .pipeline()
             .addLast(
@@ -102,7 +132,7 @@ public final class HttpServer implements AutoCloseable {
                 new HttpServerKeepAliveHandler(),
                 new TooLarge(),
                 new HttpObjectAggregator(BODY_MAX),
-                new Connection(watched, router));
+                new Connection(watched, router, address, certificate));
       }
     };
   }
@@ -120,7 +150,8 @@ public final class HttpServer implements AutoCloseable {
       context.write(
           isEmpty
               ? Connection.message(
-                  Response.problem(Sentinel.VALUE_TOO_LARGE, "A request has at most 2 MiB."))
+                  Response.problem(
+                      new Fault(Sentinel.VALUE_TOO_LARGE, "A request has at most 2 MiB.")))
               : message,
           written);
     }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Serves callers over HTTP. Start at {@link io.pawl.app.http.HttpServer}, then {@link
- * io.pawl.app.http.AnyMember} and {@link io.pawl.app.http.ValuesApi}.
+ * The HTTP server: connections, limits and routing. Start at {@link io.pawl.app.http.Router}. The
+ * two APIs are in {@code v1} and {@code vault}.
  */
 @NullMarked
 package io.pawl.app.http;

@@ -1,40 +1,111 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.node;
 
+import static com.google.common.base.Preconditions.checkArgument;
+import static java.util.stream.Collectors.joining;
+
 import io.pawl.adapters.ratis.RatisLog;
 import io.pawl.app.client.Api;
 import io.pawl.app.node.DataFolder.Identity;
-import io.pawl.app.node.Replica.Surroundings;
 import io.pawl.app.replica.StoreApplier;
-import io.pawl.app.service.Keys;
+import io.pawl.app.service.keys.Keys;
+import io.pawl.domain.Tables;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.seal.Keystore;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.MemberStatus;
 import io.pawl.ports.WriterRegistryStore;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
 
 /** What a node checks and prepares before it founds a cluster. */
-record Founding(Surroundings node) {
+record Founding(NodeResources node) {
   /** Also asks the nodes that this one was given. Those that are down cannot answer. */
   void requireNoCluster() {
+    requireEmpty();
+    for (String address : node.settings().others()) {
+      try {
+        MemberStatus found = node.peers().status(address).join();
+        throw new Fault(
+            Sentinel.ALREADY_INITIALIZED,
+            "%s belongs to cluster %s.".formatted(address, found.cluster()));
+      } catch (CompletionException silent) {
+        // It belongs to no cluster, or is down.
+      }
+    }
+  }
+
+  private void requireEmpty() {
     Optional<Identity> before = node.folder().identity();
     if (before.isPresent()) {
       throw new Fault(
           Sentinel.ALREADY_INITIALIZED,
           "This node belongs to cluster %s.".formatted(before.get().cluster()));
     }
+  }
+
+  /**
+   * Refuses a recovery while the old cluster can go on. Having no leader is not enough, because
+   * that is also true during every election.
+   *
+   * @param members the status of each member; empty for one that is unreachable
+   */
+  static void requireMajorityLost(List<Optional<MemberStatus>> members) {
+    List<MemberStatus> running = members.stream().flatMap(Optional::stream).toList();
+    boolean hasCandidate = running.stream().anyMatch(member -> member.obstacle().isEmpty());
+    if (running.stream().anyMatch(member -> member.leader().isPresent())
+        || (2 * running.size() > members.size() && hasCandidate)) {
+      String names = running.stream().map(it -> it.member().node()).collect(joining(", "));
+      throw new Fault(Sentinel.RECOVERY_REFUSED, "Running: %s.".formatted(names));
+    }
+  }
+
+  /**
+   * Checks a recovery from a copied data directory. Its member is not running, so the access rules
+   * come from its store, and the members from the nodes of {@code --join}.
+   */
+  void requireRecoverableCopy(Identity member, Consumer<Tables> authorization) {
+    try (WriterRegistryStore store = node.folder().openStore(member, node.engine())) {
+      authorization.accept(new Tables(store));
+    }
     for (String address : node.settings().others()) {
-      try {
-        Api.Member found = node.peers().get(address, "/v1/status", Api.Member.class).join();
-        throw new Fault(
-            Sentinel.ALREADY_INITIALIZED,
-            "%s belongs to cluster %s.".formatted(address, found.cluster().orElseThrow()));
-      } catch (CompletionException silent) {
-        // It belongs to no cluster, or is down.
-      }
+      List<Api.Member> members =
+          node.peers()
+              .members(address)
+              .thenApply(Api.Members::members)
+              .exceptionally(unreachable -> List.of())
+              .join();
+      requireMajorityLost(
+          members.stream()
+              .map(
+                  other ->
+                      other
+                          .cluster()
+                          .filter(member.cluster()::equals)
+                          .map(same -> other.toStatus()))
+              .toList());
+    }
+  }
+
+  /** Appends a part to the backup that {@link #readBackup} reads. Offset 0 starts a new one. */
+  void receiveBackup(long offset, Bytes part) {
+    requireEmpty();
+    Path file = node.folder().backup();
+    try (RandomAccessFile backup = new RandomAccessFile(file.toFile(), "rw")) {
+      checkArgument(
+          offset >= 0 && offset <= backup.length(), "The next part starts at %s.", backup.length());
+      backup.setLength(offset);
+      backup.seek(offset);
+      backup.write(part.toArray());
+    } catch (IOException e) {
+      throw new Fault(Sentinel.STORE_UNAVAILABLE, "%s: %s.".formatted(file, e), e);
     }
   }
 
@@ -55,14 +126,10 @@ record Founding(Surroundings node) {
   void readBackup(Identity founder) {
     DataFolder folder = node.folder();
     try (WriterRegistryStore store = folder.openStore(founder, node.engine());
-        Keys keys =
-            new Keys(
-                node.settings().name(), node.kek(), store, new Keystore(founder.clusterId()))) {
-      new StoreApplier(founder.clusterId(), store).found(folder.backup(), keys::first);
-      keys.refresh();
-      if (keys.problem().isPresent()) {
-        throw keys.problem().get();
-      }
+        Keys keys = new Keys(node.kek(), new Keystore(founder.clusterId()))) {
+      new StoreApplier(founder.clusterId(), store)
+          .found(folder.backup(), () -> node.keyGenerator(keys).bootstrap(new Tables(store)));
+      keys.load(new Tables(store).keyRing().orElseThrow());
       Files.delete(folder.backup());
     } catch (IOException e) {
       throw new Fault(Sentinel.STORE_UNAVAILABLE, "%s: %s.".formatted(folder.backup(), e), e);

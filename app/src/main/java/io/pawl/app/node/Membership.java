@@ -4,23 +4,27 @@ package io.pawl.app.node;
 import com.google.common.base.Throwables;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.app.client.Api;
-import io.pawl.app.http.ClusterApi.Source;
 import io.pawl.app.http.Router;
-import io.pawl.app.http.Service;
-import io.pawl.app.http.StateCheck;
+import io.pawl.app.http.v1.NativeApi;
+import io.pawl.app.http.vault.VaultApi;
 import io.pawl.app.node.DataFolder.Identity;
-import io.pawl.app.node.Replica.Surroundings;
-import io.pawl.app.service.Keys;
-import io.pawl.domain.OrderedBytes;
+import io.pawl.app.pipeline.Pipeline;
+import io.pawl.app.service.cluster.ClusterView;
+import io.pawl.app.service.cluster.InitService;
+import io.pawl.app.service.keys.Keys;
+import io.pawl.domain.Tables;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.seal.Keystore;
+import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Member;
+import io.pawl.ports.MemberStatus;
 import io.pawl.ports.ReplicatedLog;
-import java.security.SecureRandom;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -38,7 +42,7 @@ import org.slf4j.LoggerFactory;
  * <p>Afterwards, asks every few seconds whether this node is still a member, and whether it has the
  * same state as the others.
  */
-final class Membership implements AutoCloseable {
+final class Membership implements InitService.Initializer, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
   private static final Duration PAUSE = Duration.ofMillis(200);
   private static final Duration PAUSE_AS_MEMBER = Duration.ofSeconds(2);
@@ -60,11 +64,13 @@ final class Membership implements AutoCloseable {
   /** Starting and joining take less. */
   private static final int SILENT_ROUNDS = 15;
 
-  private final Surroundings node;
+  private final NodeResources node;
   private final Consumer<Fault> halt;
   private final AtomicBoolean hasHalted = new AtomicBoolean();
   private final Thread thread = new Thread(this::run, "pawl-membership");
-  private @Nullable Router router;
+  private final InitService init = new InitService(this);
+  private final Router uninitialized;
+  private volatile Router router;
   private @Nullable Replica replica;
   private int nameAttempts;
   private int rounds;
@@ -72,10 +78,24 @@ final class Membership implements AutoCloseable {
   private volatile String waiting = "";
   private volatile boolean closed;
 
-  Membership(Surroundings node, Consumer<Fault> halt) {
+  Membership(NodeResources node, Consumer<Fault> halt) {
     this.node = node;
     this.halt = halt;
+    this.uninitialized =
+        new Router(
+            new Pipeline(node.environment()),
+            List.of(
+                VaultApi.ofUninitialized(this::waiting),
+                NativeApi.ofUninitialized(init, this::waiting)),
+            node.settings().originCheck(),
+            response -> {});
+    this.router = uninitialized;
     thread.setDaemon(true);
+  }
+
+  /** The API that this node offers now. */
+  Router router() {
+    return router;
   }
 
   /** Why this node is not a member yet. */
@@ -84,8 +104,7 @@ final class Membership implements AutoCloseable {
   }
 
   /** Starts the member that the folder is, unless it is new or a copy. */
-  synchronized void open(Router callers) {
-    router = callers;
+  synchronized void open() {
     node.folder().identity().filter(any -> !node.folder().isCopy()).ifPresent(this::enter);
   }
 
@@ -96,44 +115,38 @@ final class Membership implements AutoCloseable {
   private void enter(Identity self) {
     Replica opened = Replica.open(self, node, this::waiting, this::closedByRatis);
     replica = opened;
-    serve(opened.service());
-  }
-
-  private void serve(@Nullable Service member) {
-    if (router != null) {
-      router.serve(member);
-    }
+    router = opened.router(init);
   }
 
   private void leave() {
-    serve(null);
+    router = uninitialized;
     if (replica != null) {
       replica.close();
       replica = null;
     }
   }
 
-  private synchronized @Nullable Service service() {
-    return replica == null ? null : replica.service();
+  private synchronized @Nullable Replica replica() {
+    return replica;
   }
 
   private void run() {
     while (!closed) {
-      Service service = service();
+      Replica current = replica();
       boolean isSettled = false;
       try {
-        if (service == null) {
+        if (current == null) {
           findCluster();
         } else {
-          isSettled = stay(service);
+          isSettled = stay(current);
         }
         tell(isSettled || node.folder().identity().filter(Identity::accepted).isPresent());
         Thread.sleep(isSettled ? PAUSE_AS_MEMBER.toMillis() : PAUSE.toMillis());
       } catch (InterruptedException e) {
         return;
       } catch (RuntimeException e) {
-        // If the service is another one now, this node has just founded a new cluster.
-        if (Objects.equals(service, service())) {
+        // If the replica has changed, this node has just initialized a new cluster.
+        if (Objects.equals(current, replica())) {
           halt(
               e instanceof Fault fault
                   ? fault
@@ -173,11 +186,11 @@ final class Membership implements AutoCloseable {
                     + " addresses of members.";
     for (String address : node.settings().others()) {
       try {
-        Api.Member found = node.peers().get(address, "/v1/status", Api.Member.class).join();
-        ClusterId cluster = ClusterId.parse(found.cluster().orElseThrow());
+        MemberStatus found = node.peers().status(address).join();
+        ClusterId cluster = found.cluster();
         // A copy keeps its data as long as no one else may have it. Without a leader, the cluster
         // may be lost, and replaced by another one.
-        if (!found.leader().orElse("").isEmpty()
+        if (found.leader().isPresent()
             && (before.isEmpty() || before.get().clusterId().equals(cluster))) {
           requireKek(address);
           join(cluster);
@@ -193,17 +206,9 @@ final class Membership implements AutoCloseable {
    * Requires that this node can unwrap the keys of a cluster. Else, it would be a useless member.
    */
   private void requireKek(String address) {
-    Api.Keys found = node.peers().get(address, "/v1/keys", Api.Keys.class).join();
-    try (Keys keys =
-        new Keys(
-            node.settings().name(),
-            node.kek(),
-            OrderedBytes.EMPTY,
-            new Keystore(found.clusterId()))) {
-      found.ring().ifPresent(keys::refresh);
-      if (keys.problem().isPresent()) {
-        throw keys.problem().get();
-      }
+    Api.Keys found = node.peers().keys(address).join();
+    try (Keys keys = new Keys(node.kek(), new Keystore(found.clusterId()))) {
+      found.ring().ifPresent(keys::load);
     }
   }
 
@@ -217,18 +222,18 @@ final class Membership implements AutoCloseable {
   }
 
   /** Returns whether this node is a member. */
-  private boolean stay(Service service) {
+  private boolean stay(Replica current) {
     Identity self = node.folder().identity().orElseThrow();
     try {
-      long acknowledged = ask(service, self);
+      long acknowledged = ask(current, self);
       node.folder().joined(self);
       waiting = "";
       nameAttempts = 0;
-      if (service.state().log().status().last() < acknowledged) {
+      if (current.log().status().last() < acknowledged) {
         throw new Fault(
             Sentinel.MEMBER_LOST_DATA, "It had acknowledged entry %s.".formatted(acknowledged));
       }
-      new StateCheck(service).compare().ifPresent(this::halt);
+      current.checkState().ifPresent(this::halt);
       return true;
     } catch (Fault refusal) {
       switch (refusal.sentinel()) {
@@ -258,34 +263,25 @@ final class Membership implements AutoCloseable {
   }
 
   /**
-   * Asks the leader to make this node a member, or whether it is one. Any member passes this on.
+   * Asks the leader to make this node a member, or whether it is one. Any member relays this.
    *
    * @return the last entry that this member has acknowledged
    */
-  private long ask(Service service, Identity self) {
-    Member own = service.self();
-    ReplicatedLog log = service.state().log();
-    if (log.leader().filter(leader -> leader.id().equals(own.id())).isPresent()) {
-      // The others may not know its address yet.
-      try {
-        return log.join(own, self.accepted()).join();
-      } catch (CompletionException e) {
-        throw e.getCause() instanceof Fault refusal ? refusal : e;
-      }
-    }
+  private long ask(Replica current, Identity self) {
+    Member own = current.self();
+    ReplicatedLog log = current.log();
     Api.Joining request =
         new Api.Joining(self.cluster(), own.id(), own.http(), own.address(), self.accepted());
     Set<String> addresses = new LinkedHashSet<>();
-    service.state().log().leader().ifPresent(leader -> addresses.add(leader.http()));
-    service.state().log().members().forEach(member -> addresses.add(member.http()));
+    // The others may not know a leader's new address yet.
+    log.leader()
+        .ifPresent(leader -> addresses.add((leader.id().equals(own.id()) ? own : leader).http()));
+    log.members().forEach(member -> addresses.add(member.http()));
     addresses.addAll(node.settings().others());
     Fault last = new Fault(Sentinel.NO_LEADER, "Asked: %s.".formatted(addresses));
     for (String address : addresses) {
       try {
-        return node.peers()
-            .post(address, "/v1/members", request, Api.Joined.class)
-            .join()
-            .acknowledged();
+        return node.peers().join(address, request).join().acknowledged();
       } catch (CompletionException e) {
         if (Throwables.getRootCause(e) instanceof Fault refusal) {
           last = last.sentinel() == Sentinel.STATE_MISMATCH ? last : refusal;
@@ -300,15 +296,15 @@ final class Membership implements AutoCloseable {
 
   /** Ratis closes the log of a member that was removed, and does not say why. */
   private void closedByRatis(Fault reason) {
-    Service service = service();
+    Replica current = replica();
     for (int i = 0;
         i < REASON_ATTEMPTS_MAX
             && !closed
-            && service != null
+            && current != null
             && reason.sentinel() == Sentinel.LOG_FAILED;
         i++) {
       try {
-        var unused = ask(service, node.folder().identity().orElseThrow());
+        var unused = ask(current, node.folder().identity().orElseThrow());
         break;
       } catch (Fault refusal) {
         if (refusal.sentinel() == Sentinel.MEMBER_REMOVED) {
@@ -321,44 +317,64 @@ final class Membership implements AutoCloseable {
     halt(reason);
   }
 
-  /** Founds a cluster, of which this node is the first member. */
-  synchronized ClusterId found(Source source) {
-    Optional<Identity> before = node.folder().identity();
-    if (source == Source.DATA) {
-      requireNoLeader(before);
+  @Override
+  public synchronized ClusterId initialize() {
+    new Founding(node).requireNoCluster();
+    return start(newCluster());
+  }
+
+  @Override
+  public synchronized void receiveBackup(long offset, Bytes part) {
+    new Founding(node).receiveBackup(offset, part);
+  }
+
+  @Override
+  public synchronized ClusterId restore() {
+    new Founding(node).requireNoCluster();
+    return startFromBackup();
+  }
+
+  @Override
+  public synchronized ClusterId recover(Consumer<Tables> authorization) {
+    Identity before =
+        node.folder()
+            .identity()
+            .orElseThrow(() -> new Fault(Sentinel.NOT_INITIALIZED, "This node has no data."));
+    Founding founding = new Founding(node);
+    boolean wasRunning = replica != null;
+    if (replica == null) {
+      founding.requireRecoverableCopy(before, authorization);
     } else {
-      new Founding(node).requireNoCluster();
+      Founding.requireMajorityLost(
+          replica.cluster().survey().join().stream().map(ClusterView.Report::status).toList());
     }
-    SecureRandom random = new SecureRandom();
-    ClusterId cluster = new ClusterId(random.nextLong(), random.nextLong());
-    Identity next = node.folder().next(cluster, true);
     try {
-      if (source == Source.DATA) {
-        leave();
-        new Founding(node).writeBackup(before.orElseThrow());
-      }
-      if (source != Source.NEW) {
-        new Founding(node).readBackup(next);
-      }
-      node.folder().adopt(next);
-      enter(next);
-      return cluster;
+      leave();
+      founding.writeBackup(before);
+      return startFromBackup();
     } catch (RuntimeException e) {
-      if (source == Source.DATA && replica == null) {
-        enter(before.orElseThrow());
+      if (wasRunning && replica == null) {
+        enter(before);
       }
       throw e;
     }
   }
 
-  private void requireNoLeader(Optional<Identity> before) {
-    if (before.isEmpty()) {
-      throw new Fault(Sentinel.NOT_INITIALIZED, "This node has no data.");
-    }
-    if (replica != null && replica.service().state().log().leader().isPresent()) {
-      throw new Fault(
-          Sentinel.ALREADY_INITIALIZED, "It has a leader, so there is nothing to recover.");
-    }
+  private Identity newCluster() {
+    ByteBuffer random = node.environment().entropy().draw(2 * Long.BYTES);
+    return node.folder().next(new ClusterId(random.getLong(), random.getLong()), true);
+  }
+
+  private ClusterId startFromBackup() {
+    Identity first = newCluster();
+    new Founding(node).readBackup(first);
+    return start(first);
+  }
+
+  private ClusterId start(Identity first) {
+    node.folder().adopt(first);
+    enter(first);
+    return first.clusterId();
   }
 
   @Override

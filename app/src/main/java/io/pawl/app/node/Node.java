@@ -1,22 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.node;
 
-import io.pawl.app.http.ClusterApi;
 import io.pawl.app.http.HttpServer;
-import io.pawl.app.http.Peers;
-import io.pawl.app.http.Router;
-import io.pawl.app.http.Trail;
-import io.pawl.app.node.Replica.Surroundings;
+import io.pawl.app.infra.FileAuditLog;
+import io.pawl.app.infra.HttpPeers;
+import io.pawl.app.infra.PrometheusMetrics;
+import io.pawl.app.infra.SystemScheduler;
+import io.pawl.app.pipeline.Authenticator;
+import io.pawl.app.pipeline.Environment;
 import io.pawl.app.tls.Credentials;
 import io.pawl.app.tls.TlsFiles;
+import io.pawl.app.vault.SystemRandom;
+import io.pawl.domain.OrderedBytes;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.AuditLog;
 import io.pawl.ports.file.ResourceStack;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -24,7 +25,6 @@ import java.util.function.Consumer;
  * founded one, see {@link Membership}.
  */
 public final class Node implements AutoCloseable {
-  private static final int BACKGROUND_THREADS = 4;
 
   private final NodeSettings settings;
   private final ResourceStack parts = new ResourceStack();
@@ -63,31 +63,28 @@ public final class Node implements AutoCloseable {
     }
     var kek = parts.add(settings.kek().open());
     DataFolder folder = parts.add(DataFolder.open(settings));
-    ScheduledExecutorService background =
-        Executors.newScheduledThreadPool(
-            BACKGROUND_THREADS, task -> new Thread(task, "pawl-background"));
-    parts.add(() -> stop(background));
-    Peers peers = new Peers(members == null ? null : members.context());
-    Membership membership =
-        parts.add(
-            new Membership(
-                new Surroundings(settings, folder, engine, kek, members, peers, background), halt));
-    Trail trail = parts.add(new Trail(settings.trail()));
-    Router router =
-        new Router(
-            settings.security().operators(),
-            members,
-            new ClusterApi(membership::found, folder.backup(), background),
-            trail,
-            membership::waiting);
-    membership.open(router);
-    parts.add(
-        HttpServer.start(
-            settings.httpAddress(),
-            files == null || ca == null
-                ? null
-                : Credentials.of(files.accepting(files.authorities().get(0), ca)).context(),
-            router));
+    SystemScheduler scheduler = parts.add(new SystemScheduler());
+    Path auditFile = settings.trail();
+    Environment environment =
+        new Environment(
+            Optional.empty(),
+            OrderedBytes.EMPTY,
+            new Authenticator(members != null, settings.security().operators()),
+            auditFile == null ? AuditLog.DISABLED : parts.add(new FileAuditLog(auditFile)),
+            new PrometheusMetrics(),
+            scheduler,
+            new SystemRandom());
+    HttpPeers peers = new HttpPeers(members == null ? null : members.context());
+    NodeResources resources =
+        new NodeResources(settings, folder, engine, kek, members, peers, scheduler, environment);
+    Membership membership = parts.add(new Membership(resources, halt));
+    membership.open();
+    HttpServer.Tls tls = null;
+    if (files != null && ca != null && members != null) {
+      TlsFiles trustingBoth = files.accepting(files.authorities().get(0), ca);
+      tls = new HttpServer.Tls(Credentials.of(trustingBoth).context(), members);
+    }
+    parts.add(HttpServer.start(settings.httpAddress(), tls, membership::router));
     membership.start();
   }
 
@@ -106,11 +103,6 @@ public final class Node implements AutoCloseable {
           "--members-ca has a CA of callers. Each of them could join, and read everything.");
     }
     return credentials;
-  }
-
-  private static void stop(ScheduledExecutorService background) throws InterruptedException {
-    background.shutdownNow();
-    background.awaitTermination(5, TimeUnit.SECONDS);
   }
 
   /** The version in the jar, or {@code development} for classes outside of a jar. */

@@ -4,6 +4,7 @@ package io.pawl.app.node;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.net.HostAndPort;
+import io.pawl.app.http.OriginCheck;
 import io.pawl.app.kek.KekSource;
 import io.pawl.app.tls.TlsFiles;
 import io.pawl.domain.writer.NodeName;
@@ -11,6 +12,7 @@ import io.pawl.ports.Member;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -101,6 +103,12 @@ public record NodeSettings(
     InetSocketAddress found = new InetSocketAddress(text.getHost(), text.getPort());
     checkArgument(!found.isUnresolved(), "There is no host %s.", text.getHost());
     return found;
+  }
+
+  /** With TLS, the certificate already binds a node to its names. */
+  OriginCheck originCheck() {
+    boolean isExposed = security.tls() == null && address(http).getAddress().isLoopbackAddress();
+    return new OriginCheck(isExposed ? Optional.of(http.getHost()) : Optional.empty());
   }
 
   /** Whether only this machine can connect to the node. */

@@ -1,150 +1,223 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.node;
 
+import static java.util.stream.Collectors.joining;
+
+import com.google.common.base.Suppliers;
 import io.pawl.adapters.ratis.RatisLog;
 import io.pawl.adapters.ratis.RatisSettings;
-import io.pawl.app.http.Peers;
-import io.pawl.app.http.Service;
+import io.pawl.app.http.Router;
+import io.pawl.app.http.v1.NativeApi;
+import io.pawl.app.http.vault.VaultApi;
+import io.pawl.app.infra.BackupSpool;
 import io.pawl.app.node.DataFolder.Identity;
+import io.pawl.app.pipeline.Environment;
+import io.pawl.app.pipeline.Pipeline;
+import io.pawl.app.replica.CachedStore;
 import io.pawl.app.replica.StoreApplier;
-import io.pawl.app.service.DiskSpace;
-import io.pawl.app.service.Keys;
-import io.pawl.app.service.State;
-import io.pawl.app.service.Values;
-import io.pawl.app.service.Writers;
+import io.pawl.app.service.Services;
+import io.pawl.app.service.auth.AccessService;
+import io.pawl.app.service.auth.TokenService;
+import io.pawl.app.service.cluster.BackupService;
+import io.pawl.app.service.cluster.ClusterView;
+import io.pawl.app.service.cluster.DiskReserve;
+import io.pawl.app.service.cluster.InitService;
+import io.pawl.app.service.cluster.MembershipService;
+import io.pawl.app.service.cluster.StatusService;
+import io.pawl.app.service.keys.KeyService;
+import io.pawl.app.service.keys.Keys;
+import io.pawl.app.service.keys.MemberRegistry;
+import io.pawl.app.service.keys.WriterService;
+import io.pawl.app.service.values.Reencryption;
+import io.pawl.app.service.values.ValueCipher;
+import io.pawl.app.service.values.ValueReads;
+import io.pawl.app.service.values.ValueWrites;
 import io.pawl.app.tls.Credentials;
 import io.pawl.app.vault.Sessions;
+import io.pawl.domain.Tables;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.seal.Keystore;
-import io.pawl.ports.Kek;
+import io.pawl.ports.Member;
+import io.pawl.ports.MemberStatus;
+import io.pawl.ports.ReplicatedLog;
 import io.pawl.ports.WriterRegistryStore;
-import io.pawl.ports.WriterRegistryStore.Engine;
 import io.pawl.ports.file.ResourceStack;
+import java.io.File;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a node has as a member of a cluster: the store, the log, the keys and the services. */
-record Replica(ResourceStack parts, Service service) implements AutoCloseable {
+/** Wires up what a node runs as a member of a cluster: the store, the log, the keys, the API. */
+final class Replica implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
-  private static final long KEYS_CHECKED_EVERY_MILLIS = 100;
+  private static final Duration KEY_CHECK_INTERVAL = Duration.ofMillis(100);
+  private static final Duration DISK_CHECK_INTERVAL = Duration.ofMillis(100);
+  private static final Duration ADDRESS_CHECK_INTERVAL = Duration.ofSeconds(1);
+
+  private final NodeResources node;
+  private final Supplier<String> joinProgress;
+  private final ResourceStack parts;
+  private final Member self;
+  private final WriterRegistryStore store;
+  private final Keys keys;
+  private final DiskReserve disk;
+  private final StoreApplier applier;
+  private final ReplicatedLog log;
+  private final MemberRegistry registry;
+  private final ClusterView cluster;
 
   /**
-   * What a node has before it belongs to a cluster.
+   * Starts the member stored in the data directory. If a part fails, closes the others again.
    *
-   * @param members the certificate of this node for other members; null without TLS
-   */
-  record Surroundings(
-      NodeSettings settings,
-      DataFolder folder,
-      Engine engine,
-      Kek kek,
-      @Nullable Credentials members,
-      Peers peers,
-      ScheduledExecutorService background) {}
-
-  /**
-   * Starts the member that the folder is. Closes everything again if a part fails.
-   *
-   * @param waiting why this node is not a member yet
-   * @param halt called at most once, if this member cannot go on
+   * @param joinProgress why this node is not a member yet
+   * @param halt called at most once, if this member cannot continue
    * @throws Fault why it does not start
    */
   static Replica open(
-      Identity self, Surroundings node, Supplier<String> waiting, Consumer<Fault> halt) {
+      Identity identity, NodeResources node, Supplier<String> joinProgress, Consumer<Fault> halt) {
     ResourceStack parts = new ResourceStack();
     try {
-      return new Replica(parts, start(self, node, waiting, halt, parts));
+      return new Replica(identity, node, joinProgress, halt, parts);
     } catch (RuntimeException | Error e) {
       parts.closeAfter(e);
       throw e;
     }
   }
 
-  private static Service start(
-      Identity self,
-      Surroundings node,
-      Supplier<String> waiting,
+  private Replica(
+      Identity identity,
+      NodeResources node,
+      Supplier<String> joinProgress,
       Consumer<Fault> halt,
       ResourceStack parts) {
+    this.node = node;
+    this.joinProgress = joinProgress;
+    this.parts = parts;
     NodeSettings settings = node.settings();
-    WriterRegistryStore store = parts.add(node.folder().openStore(self, node.engine()));
-    Keys keys =
-        parts.add(new Keys(settings.name(), node.kek(), store, new Keystore(self.clusterId())));
-    keys.refresh();
-    keys.problem()
-        .ifPresent(
-            problem -> {
-              throw problem;
-            });
-    DiskSpace disk = new DiskSpace(settings.data(), settings.limits().reserve());
-    StoreApplier applier = new StoreApplier(self.clusterId(), store, disk.reserve() / 2);
-    RatisLog log =
-        parts.add(
-            RatisLog.start(
-                new RatisSettings(
-                    settings.self(self.id()),
-                    self.founder(),
-                    node.folder().log(self),
-                    self.clusterId(),
-                    settings.limits().snapshotEvery(),
-                    () -> keys.problem().map(Fault::getMessage),
-                    node.members() == null ? null : node.members().context(),
-                    proposal -> Optional.empty()),
-                applier,
-                halt));
-    node.folder().deleteOtherStores(self, node.engine());
-    State state = new State(log, store);
-    Writers writers = new Writers(state, keys, node.background());
-    Values values =
-        new Values(
-            state,
-            keys,
-            new Sessions(settings.name(), keys.keystore(), writers),
-            disk,
-            node.background());
-    ScheduledFuture<?> keeping =
-        node.background()
-            .scheduleWithFixedDelay(
-                () -> keep(keys, state, writers),
-                0,
-                KEYS_CHECKED_EVERY_MILLIS,
-                TimeUnit.MILLISECONDS);
-    parts.add(() -> keeping.cancel(false));
-    return new Service(
-        settings.self(self.id()),
-        node.engine().name(),
-        Node.version(),
-        state,
-        applier,
-        values,
-        writers,
-        keys,
-        disk,
-        node.folder().backup(),
-        node.background(),
-        node.peers(),
-        () -> Optional.ofNullable(node.members()).map(Credentials::expiry),
-        waiting);
+    self = settings.self(identity.id());
+    store = parts.add(new CachedStore(node.folder().openStore(identity, node.engine())));
+    keys = parts.add(new Keys(node.kek(), new Keystore(identity.clusterId())));
+    new Tables(store).keyRing().ifPresent(keys::load);
+    disk = diskReserve(settings);
+    applier = new StoreApplier(identity.clusterId(), store, disk.bytes() / 2);
+    RatisSettings ratis =
+        new RatisSettings(
+            self,
+            identity.founder(),
+            node.folder().log(identity),
+            identity.clusterId(),
+            settings.limits().snapshotEvery(),
+            () -> keys.problem().map(Fault::getMessage),
+            node.members() == null ? null : node.members().context(),
+            proposal -> disk.admit(proposal, store));
+    log = parts.add(RatisLog.start(ratis, applier, halt));
+    node.folder().deleteOtherStores(identity, node.engine());
+    registry = new MemberRegistry(log, applier.state(), node.environment().entropy());
+    cluster = new ClusterView(log, node.peers(), this::status, applier::digestAt);
+    parts.add(node.scheduler().repeat(this::maintainKeys, KEY_CHECK_INTERVAL));
   }
 
-  /** Unwraps new keys. The first leader of a cluster makes its first ones. */
-  private static void keep(Keys keys, State state, Writers writers) {
+  private static DiskReserve diskReserve(NodeSettings settings) {
+    File directory = settings.data().toFile();
+    long configured = settings.limits().reserve();
+    return new DiskReserve(
+        configured >= 0 ? configured : DiskReserve.defaultFor(directory.getTotalSpace()),
+        Suppliers.memoizeWithExpiration(directory::getUsableSpace, DISK_CHECK_INTERVAL)::get);
+  }
+
+  /** The API of this member. */
+  Router router(InitService init) {
+    Services services = services();
+    Supplier<String> addresses =
+        Suppliers.memoizeWithExpiration(this::addresses, ADDRESS_CHECK_INTERVAL);
+    return new Router(
+        new Pipeline(node.environment().with(log, applier.state())),
+        List.of(VaultApi.ofMember(services, node.peers()::url), NativeApi.ofMember(services, init)),
+        node.settings().originCheck(),
+        response ->
+            response
+                .with("Pawl-Revision", applier.revision())
+                .with("Pawl-Cluster", addresses.get()));
+  }
+
+  private Services services() {
+    Environment environment = node.environment();
+    Sessions sessions = new Sessions(self.name(), keys.keystore(), registry, environment.entropy());
+    ValueCipher cipher = new ValueCipher(keys, sessions);
+    ValueReads reads = new ValueReads(cipher, applier::nextCommit);
+    return new Services(
+        reads,
+        new ValueWrites(cipher, reads),
+        new Reencryption(cipher),
+        new KeyService(node.keyGenerator(keys), cluster),
+        new WriterService(),
+        new TokenService(environment.entropy()),
+        new AccessService(),
+        new StatusService(
+            cluster, store, () -> keys.problem().isEmpty(), disk, environment.metrics()),
+        new MembershipService(keys.keystore().cluster(), log),
+        new BackupService(log, new BackupSpool(node.folder().backup(), applier)));
+  }
+
+  private String addresses() {
+    return keys.keystore().cluster()
+        + log.members().stream().map(node.peers()::url).collect(joining(",", " ", ""));
+  }
+
+  private MemberStatus status() {
+    ReplicatedLog.Status progress = log.status();
+    Optional<String> joining =
+        progress.role().equals("joining")
+            ? Optional.of("It is not a member yet. " + joinProgress.get())
+            : Optional.empty();
+    return new MemberStatus(
+        self,
+        keys.keystore().cluster(),
+        progress,
+        log.leader().map(Member::node),
+        applier.revision(),
+        node.engine().name(),
+        Node.version(),
+        keys.kekKind(),
+        keys.kekIds(),
+        keys.problem().map(Fault::getMessage).or(() -> joining),
+        Optional.ofNullable(node.members()).map(Credentials::expiry));
+  }
+
+  /** Unwraps new keys. The first leader of a cluster generates its first ones. */
+  private void maintainKeys() {
     try {
-      keys.refresh();
-      if (state.local().activeStorageKey().isEmpty()
-          && state.log().status().role().equals("leader")) {
-        writers.makeFirstKeys().join();
+      Optional<KeyRing> ring = new Tables(store).keyRing();
+      if (ring.isPresent()) {
+        keys.refresh(ring.get());
+      } else if (log.status().role().equals("leader")) {
+        registry.bootstrap(node.keyGenerator(keys)).join();
       }
     } catch (RuntimeException e) {
-      LOG.warn("Looking for new keys failed. The node tries again.", e);
+      LOG.warn("Checking for new keys failed. The node will retry.", e);
     }
+  }
+
+  Member self() {
+    return self;
+  }
+
+  ReplicatedLog log() {
+    return log;
+  }
+
+  ClusterView cluster() {
+    return cluster;
+  }
+
+  /** Why this member must halt, if its state differs from that of the others. */
+  Optional<Fault> checkState() {
+    return cluster.compareDigests(applier.applied().index()).join();
   }
 
   @Override

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.replica;
 
+import static java.util.Objects.requireNonNull;
+
 import io.pawl.domain.Command;
 import io.pawl.domain.LogPosition;
+import io.pawl.domain.OrderedBytes;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.Result;
 import io.pawl.domain.Retries;
@@ -19,11 +22,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 
 /**
@@ -40,7 +43,14 @@ public final class StoreApplier implements Applier {
   private final ClusterId cluster;
   private final WriterRegistryStore store;
   private final long spared;
-  private final Set<Runnable> watchers = ConcurrentHashMap.newKeySet();
+  private final OrderedBytes state = new WholeState();
+
+  /** Incremented before and after a snapshot is installed, so it is odd during an installation. */
+  private final AtomicLong installations = new AtomicLong();
+
+  private final AtomicReference<CompletableFuture<Void>> nextCommit =
+      new AtomicReference<>(new CompletableFuture<>());
+  private volatile long revision;
 
   /** The last digests. Each replaces the one of {@link #DIGESTS} entries before. */
   private final AtomicReferenceArray<Digest> digests = new AtomicReferenceArray<>(DIGESTS);
@@ -58,39 +68,39 @@ public final class StoreApplier implements Applier {
     this.cluster = cluster;
     this.store = store;
     this.spared = spared;
-    remember(new Tables(store));
+    publish(new Tables(store));
   }
 
-  /** Calls the watcher after each entry, on the thread that applies them. It must not block. */
-  public void watch(Runnable watcher) {
-    watchers.add(watcher);
+  /**
+   * The state for readers. While a snapshot is being installed, rows are missing from the store,
+   * including denials, so reads fail with {@code NO_LEADER} instead.
+   */
+  public OrderedBytes state() {
+    return state;
   }
 
-  public void forget(Runnable watcher) {
-    watchers.remove(watcher);
+  /** The last applied revision. */
+  public long revision() {
+    return revision;
   }
 
-  private void tellWatchers() {
-    for (Runnable watcher : watchers) {
-      try {
-        watcher.run();
-      } catch (RejectedExecutionException stopped) {
-        // The node stops, and the server has closed this stream. The member must not halt.
-      }
-    }
+  /** Completes after the next entry or snapshot, on the applying thread, which must not block. */
+  public CompletableFuture<?> nextCommit() {
+    return requireNonNull(nextCommit.get());
   }
 
-  private void remember(Tables tables) {
+  private void publish(Tables tables) {
     long index = tables.applied().index();
     digests.set((int) (index % DIGESTS), new Digest(index, tables.digest()));
+    revision = tables.revision();
+    requireNonNull(nextCommit.getAndSet(new CompletableFuture<>())).complete(null);
   }
 
   /** The digest of all changes up to an entry; empty if this member does not know it. */
-  public OptionalLong digestAt(long index) {
-    Digest found = digests.get((int) (index % DIGESTS));
-    return found != null && found.index() == index
-        ? OptionalLong.of(found.value())
-        : OptionalLong.empty();
+  public Optional<Long> digestAt(long index) {
+    return Optional.ofNullable(digests.get(Math.floorMod(index, DIGESTS)))
+        .filter(found -> found.index() == index)
+        .map(Digest::value);
   }
 
   @Override
@@ -110,8 +120,7 @@ public final class StoreApplier implements Applier {
     }
     tables.putApplied(at);
     store.commit(tables.changes());
-    remember(tables);
-    tellWatchers();
+    publish(tables);
     return results;
   }
 
@@ -131,7 +140,6 @@ public final class StoreApplier implements Applier {
           "%s is of cluster %s, not %s.".formatted(file, found, cluster));
     }
     install(file);
-    tellWatchers();
   }
 
   /**
@@ -153,6 +161,8 @@ public final class StoreApplier implements Applier {
    * without a position counts as empty.
    */
   private void install(Path file) {
+    // It is odd already if the previous installation failed.
+    installations.updateAndGet(count -> count | 1);
     Install install = new Install();
     store.scan(
         Bytes.EMPTY,
@@ -174,7 +184,31 @@ public final class StoreApplier implements Applier {
     install.commit();
     store.commit(last);
     store.sync();
-    remember(new Tables(store));
+    installations.incrementAndGet();
+    publish(new Tables(store));
+  }
+
+  private final class WholeState implements OrderedBytes {
+    @Override
+    public Optional<Bytes> get(Bytes key) {
+      long before = installations.get();
+      Optional<Bytes> row = store.get(key);
+      requireNoInstallationSince(before);
+      return row;
+    }
+
+    @Override
+    public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
+      long before = installations.get();
+      store.scan(from, visitor);
+      requireNoInstallationSince(before);
+    }
+
+    private void requireNoInstallationSince(long before) {
+      if (before % 2 != 0 || installations.get() != before) {
+        throw new Fault(Sentinel.NO_LEADER, "This member is installing a snapshot.");
+      }
+    }
   }
 
   /** Collects rows, and commits them when they are many. */

@@ -1,8 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/**
- * What the leader does for callers: it seals and opens values, makes keys, and registers writers.
- * Start at {@link io.pawl.app.service.Values}.
- */
+/** The use cases. Each is an {@link io.pawl.app.pipeline.Operation} that the pipeline runs. */
 @NullMarked
 package io.pawl.app.service;
 

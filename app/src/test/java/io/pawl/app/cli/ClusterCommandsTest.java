@@ -99,7 +99,7 @@ final class ClusterCommandsTest {
     assertThat(listed).containsPattern("\\w+  alice +no ");
     String id = listed.replaceAll("(?s).*?(\\w+)  alice.*", "$1");
     assertThat(pawl("token", "revoke", id).out()).isEqualTo("revoked: " + id + "\n");
-    assertThat(pawl("token", "revoke", id).err()).startsWith("TOKEN_UNKNOWN: ");
+    assertThat(pawl("token", "revoke", id).err()).startsWith("TOKEN_NOT_FOUND: ");
 
     assertThat(pawl("allow", "alice", "read", "app/").out()).isEqualTo("alice may read app/\n");
     pawl("allow", "alice", "write", "app/mail/");
@@ -258,7 +258,7 @@ final class ClusterCommandsTest {
       two.stop("n3");
       String[] members = {"members", "--addr", two.addresses()};
       Http.await(() -> "there is no majority", () -> Output.of(members).code() == 10);
-      assertThat(Output.of(members).out()).contains("n3: It does not answer.");
+      assertThat(Output.of(members).out()).contains("n3: It is unreachable.");
     }
   }
 

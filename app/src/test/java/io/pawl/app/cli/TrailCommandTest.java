@@ -24,7 +24,7 @@ final class TrailCommandTest {
 
   private static String line(Instant time, String caller, String name, String outcome) {
     return """
-    {"time":"%s","caller":"%s","address":"10.0.0.7","request":"GET /v1/values/%s","names":["%s"]%s}\
+    {"time":"%s","principal":"%s","address":"10.0.0.7","operation":"value.get","request":"GET /v1/values/%s","resources":["%s"]%s}\
     """
         .formatted(time, caller, name, name, outcome);
   }
@@ -35,18 +35,21 @@ final class TrailCommandTest {
     Path one =
         trail(
             "one",
-            line(now, "billing", "app/db", ",\"status\":200,\"version\":\"3\""),
-            line(now, "billing", "other", ",\"status\":200"),
+            line(now, "billing", "app/db", ",\"outcome\":\"ok\",\"version\":3"),
+            line(now, "billing", "other", ",\"outcome\":\"ok\""),
             "{\"time\":\"2026-12-2");
-    Path other = trail("other", line(now.minusSeconds(60), "alice", "app/db", ",\"status\":403"));
+    Path other =
+        trail(
+            "other",
+            line(now.minusSeconds(60), "alice", "app/db", ",\"outcome\":\"NOT_PERMITTED\""));
 
     Output found = Output.of("trail", one.toString(), other.toString(), "--name", "app/");
 
     assertThat(found.out())
         .isEqualTo(
             """
-            2026-12-24T07:59:00Z  403  alice  10.0.0.7  GET /v1/values/app/db
-            2026-12-24T08:00:00Z  200  billing  10.0.0.7  GET /v1/values/app/db  version 3
+            2026-12-24T07:59:00Z  NOT_PERMITTED  alice  10.0.0.7  value.get  app/db
+            2026-12-24T08:00:00Z  ok  billing  10.0.0.7  value.get  app/db  version 3
             """);
     assertThat(found.err()).contains("has a line that is not whole");
     assertThat(Output.of("trail", one.toString(), "--caller", "alice").out()).isEmpty();

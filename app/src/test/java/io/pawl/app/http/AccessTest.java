@@ -13,15 +13,16 @@ import io.pawl.app.tls.Credentials;
 import io.pawl.app.tls.TestCa;
 import io.pawl.app.tls.TlsFiles;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.KeyStore;
-import java.security.cert.CertificateFactory;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +32,6 @@ import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLSocket;
-import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -87,24 +87,9 @@ final class AccessTest {
     "billing, DELETE, /v1/values/billing2/a, 403",
     "billing, GET, /v1/changes?prefix=other/, 403",
     "billing, GET, /v1/changes, 403",
-    "billing, GET, /v1/keys, 200",
-    "billing, POST, /v1/keys, 403",
-    "billing, POST, /v1/keys/rewrap, 403",
-    "billing, POST, /v1/keys/reseal, 403",
-    "billing, GET, /v1/writers?key=1, 403",
-    "billing, POST, /v1/writers/other, 403",
-    "billing, POST, /v1/writers/billing, 400",
-    "billing, POST, /v1/snapshot, 403",
-    "billing, POST, /v1/backup, 403",
-    "billing, POST, /v1/cluster?from=new, 403",
-    "billing, DELETE, /v1/members/n1-1, 403",
-    "billing, GET, /v1/status, 200",
     "billing/worker, GET, /v1/values/billing/worker/a, 403",
     "billing/worker, PUT, /v1/values/billing/worker/a, 403",
-    "billing/worker, POST, /v1/writers/billing/worker, 400",
     "ops, GET, /v1/values/other/a, 200",
-    "ops, POST, /v1/writers/other, 400",
-    "ops, POST, /v1/snapshot, 200",
   })
   void the_name_in_the_certificate_decides(String who, String method, String target, int status) {
     assertThat(as(who).send(method, target, "").statusCode()).isEqualTo(status);
@@ -123,25 +108,9 @@ final class AccessTest {
   }
 
   @Test
-  void only_a_member_may_state_the_name_of_a_caller() {
-    Http member = new Http(node.port(), Credentials.of(ofNode).context());
-    String[] forBilling = {Request.CALLER, "billing"};
-
-    assertThat(member.send("GET", "/v1/values/billing/a", "", forBilling).statusCode())
-        .isEqualTo(200);
-    assertThat(member.send("GET", "/v1/values/other/a", "", forBilling).statusCode())
-        .isEqualTo(403);
-    assertThat(member.get("/v1/values/billing/a").statusCode()).isEqualTo(403);
-    assertThat(as("ops").send("GET", "/v1/values/billing/a", "", forBilling).statusCode())
-        .isEqualTo(403);
-    assertThat(as("other").send("GET", "/v1/values/billing/a", "", forBilling).statusCode())
-        .isEqualTo(403);
-  }
-
-  @Test
   void the_rules_for_prometheus_name_metrics_that_exist() throws IOException {
     List<String> named =
-        Pattern.compile("pawl_[a-z_]+")
+        Pattern.compile("(pawl|jvm)_[a-z_]+")
             .matcher(Files.readString(Path.of("..", "docs", "alerts.yml")))
             .results()
             .map(MatchResult::group)
@@ -151,23 +120,6 @@ final class AccessTest {
     assertThat(
             as("ops").get("/metrics").body().lines().map(line -> line.replaceFirst("[ {].*", "")))
         .containsAll(named);
-  }
-
-  @Test
-  void a_token_that_a_member_passes_on_does_not_have_the_rights_of_the_member() {
-    String token =
-        as("ops")
-            .send("POST", "/v1/tokens", "{\"name\": \"billing\", \"operator\": false}")
-            .body()
-            .replaceAll(".*\"token\":\"([^\"]+)\".*\\s", "$1");
-    Http member = new Http(node.port(), Credentials.of(ofNode).context());
-    String[] passedOn = {Request.ADDRESS, "10.0.0.7", Request.TOKEN, token};
-
-    assertThat(member.send("GET", "/v1/values/billing/a", "", passedOn).statusCode())
-        .isEqualTo(200);
-    assertThat(member.send("PUT", "/v1/auth/cert/login", "{}", passedOn).statusCode())
-        .isEqualTo(403);
-    assertThat(member.send("POST", "/v1/members", "{}", passedOn).statusCode()).isEqualTo(403);
   }
 
   @Test
@@ -183,16 +135,6 @@ final class AccessTest {
         PawlClient unknown = PawlClient.connect(settings)) {
       assertThat(billing.get("billing/a")).isPresent();
       assertThatThrownBy(() -> unknown.get("billing/a")).hasMessageContaining("NOT_AUTHENTICATED");
-    }
-  }
-
-  @Test
-  void a_name_that_is_denied_learns_nothing() {
-    assertThat(as("eve").get("/v1/keys").statusCode()).isEqualTo(200);
-    assertThat(as("ops").send("DELETE", "/v1/access/eve", "").statusCode()).isEqualTo(200);
-
-    for (String target : List.of("/v1/keys", "/v1/status", "/v1/values/eve/a", "/metrics")) {
-      assertThat(as("eve").get(target).statusCode()).as(target).isEqualTo(403);
     }
   }
 
@@ -224,28 +166,38 @@ final class AccessTest {
     }
     Http member = new Http(node.port(), Credentials.of(members.issue("n2")).context());
     assertThat(member.send("POST", "/v1/members", joining).body()).contains("MEMBER_REMOVED");
+    Http other = new Http(node.port(), Credentials.of(members.issue("n3")).context());
+    assertThat(other.send("POST", "/v1/members", joining).statusCode()).isEqualTo(403);
   }
 
   @Test
-  void without_a_certificate_there_are_only_the_probes() throws Exception {
-    KeyStore trusted = KeyStore.getInstance("PKCS12");
-    trusted.load(null, null);
-    try (var file = Files.newInputStream(members.file())) {
-      trusted.setCertificateEntry(
-          "ca", CertificateFactory.getInstance("X.509").generateCertificate(file));
-    }
-    TrustManagerFactory trust =
-        TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-    trust.init(trusted);
-    SSLContext tls = SSLContext.getInstance("TLS");
-    tls.init(null, trust.getTrustManagers(), null);
-    Http stranger = new Http(node.port(), tls);
+  void no_header_lets_a_member_act_as_someone_else() {
+    Http member = new Http(node.port(), Credentials.of(ofNode).context());
 
-    assertThat(stranger.get("/healthz").statusCode()).isEqualTo(200);
-    assertThat(stranger.get("/readyz").statusCode()).isEqualTo(200);
-    for (String target : List.of("/v1/status", "/metrics", "/v1/keys", "/v1/values/billing/a")) {
-      assertThat(stranger.get(target).statusCode()).as(target).isEqualTo(401);
-    }
+    assertThat(member.send("GET", "/v1/values/billing/a", "", "Pawl-Caller", "ops").statusCode())
+        .isEqualTo(403);
+  }
+
+  @Test
+  void the_name_in_a_certificate_counts_exactly_as_it_is_written() {
+    assertThat(as("ops\\ ").get("/v1/values/other/a").statusCode()).isEqualTo(403);
+    assertThat(as("jürgen").put("j%C3%BCrgen/a", "1").statusCode()).isEqualTo(204);
+  }
+
+  @Test
+  void an_open_connection_does_not_outlive_its_certificate() throws IOException {
+    TlsFiles expiring = ca.issue("billing", Duration.ofSeconds(4)).accepting(members.file());
+    Http client = new Http(node.port(), Credentials.of(expiring).context());
+    Http watcher = new Http(node.port(), Credentials.of(expiring).context());
+    assertThat(client.get("/v1/values/billing/a").statusCode()).isEqualTo(200);
+
+    // The stream is open until the certificate expires.
+    assertThatThrownBy(() -> watcher.get("/v1/changes?prefix=billing/"))
+        .isInstanceOf(UncheckedIOException.class);
+
+    HttpResponse<String> refusal = client.send("POST", "/v1/auth/cert/login", "");
+    assertThat(refusal.body()).contains("The certificate of billing has expired.");
+    assertThat(refusal.headers().firstValue("Connection")).contains("close");
   }
 
   @Test

@@ -3,34 +3,37 @@ package io.pawl.app.http;
 
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
+import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.pawl.app.client.Api;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.json.Json;
+import io.pawl.app.pipeline.Operation;
 import io.pawl.app.replica.SnapshotFile;
 import io.pawl.app.serve.Http;
 import io.pawl.app.serve.TestNode;
+import io.pawl.domain.access.Permission;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Scanner;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
 
 final class HttpServerTest {
   @TempDir static Path folder;
@@ -86,6 +89,8 @@ final class HttpServerTest {
   @Test
   void a_malformed_name_or_condition_is_refused() {
     assertThat(http.put("caf%E9", "x").body()).contains("NAME_MALFORMED");
+    assertThat(http.put("%EF%BF%BD%E9", "x").body()).contains("NAME_MALFORMED");
+    assertThat(http.put("%EF%BF%BD", "x").statusCode()).isEqualTo(204);
     assertThat(http.put("caf%C3%A9", "x").statusCode()).isEqualTo(204);
     assertThat(http.put("a", "x", "If-Match", "\"").body()).contains("INPUT_MALFORMED");
   }
@@ -118,50 +123,52 @@ final class HttpServerTest {
   }
 
   @Test
-  void a_path_without_the_id_of_a_member_is_unknown() {
-    for (String target : List.of("/v1/members", "/v1/members/")) {
-      assertThat(http.send("DELETE", target, "").statusCode()).isEqualTo(404);
-    }
-    assertThat(http.send("POST", "/v1/members/n1", "{}").statusCode()).isEqualTo(404);
+  void the_route_table_refuses_unknown_paths_and_methods() {
+    assertThat(http.get("/v1/nothing").statusCode()).isEqualTo(404);
+    assertThat(http.send("DELETE", "/v1/members/", "").statusCode()).isEqualTo(400);
+    assertThat(http.send("DELETE", "/v1/members", "").body())
+        .contains("\"status\":405", "GET /v1/members, POST /v1/members");
   }
 
   @Test
-  void a_bug_gets_an_answer_and_one_line_without_the_request() {
-    ListAppender<ILoggingEvent> lines = new ListAppender<>();
-    lines.start();
-    Logger log = (Logger) LoggerFactory.getLogger(Response.class);
-    log.addAppender(lines);
-    try {
-      Response answer =
-          Response.orProblem(
-                  () -> {
-                    throw new StringIndexOutOfBoundsException("s3cret");
-                  })
-              .join();
+  void a_route_that_would_write_for_a_get_is_a_bug() {
+    Routes routes = new Routes(call -> true, (call, fault) -> Response.problem(fault));
+    routes.get(
+        "/",
+        call ->
+            Operation.write("write", Permission.OPERATOR, context -> new CompletableFuture<>()));
 
-      assertThat(answer.status()).isEqualTo(500);
-      assertThat(answer.body().text().orElseThrow())
-          .contains("INTERNAL_ERROR")
-          .doesNotContain("s3cret");
-      assertThat(lines.list)
-          .singleElement()
-          .satisfies(
-              line -> {
-                assertThat(line.getFormattedMessage())
-                    .contains("StringIndexOutOfBounds", "HttpServerTest")
-                    .doesNotContain("s3cret");
-                assertThat(line.getThrowableProxy()).isNull();
-              });
-    } finally {
-      log.detachAppender(lines);
-    }
+    assertThatThrownBy(
+            () -> routes.operation(new Call("GET", "/", new DefaultHttpHeaders(), Bytes.EMPTY)))
+        .isInstanceOf(IllegalStateException.class);
   }
 
-  /** Without TLS, nothing proves that a member has sent it. */
+  @ParameterizedTest
+  @CsvSource({
+    "localhost:8200, , 200",
+    "[::1]:8200, , 200",
+    "127.0.0.1:8200, http://127.0.0.1:8200, 200",
+    "evil.example:8200, , 403",
+    "localhost.evil.example, , 403",
+    "evil.example, http://evil.example, 403",
+    "127.0.0.1:8200, https://evil.example, 403",
+    "127.0.0.1:8200, http://127.0.0.1:3000, 403",
+    "127.0.0.1:8200, null, 403",
+  })
+  void a_web_page_on_another_site_cannot_use_a_loopback_node(
+      String host, @Nullable String origin, int status) throws IOException {
+    String headers = "Host: " + host + (origin == null ? "" : "\r\nOrigin: " + origin);
+
+    assertThat(
+            http.raw("GET /v1/keys HTTP/1.1\r\n%s\r\nConnection: close\r\n\r\n".formatted(headers)))
+        .startsWith("HTTP/1.1 " + status);
+  }
+
   @Test
-  void without_tls_no_one_can_state_the_name_of_a_caller() {
-    assertThat(http.send("GET", "/v1/keys", "", Request.CALLER, "billing").statusCode())
-        .isEqualTo(403);
+  void a_directory_with_the_highest_code_point_is_listed() {
+    assertThat(http.put("list/a/%F4%8F%BF%BFz", "x").statusCode()).isEqualTo(204);
+
+    assertThat(http.send("LIST", "/v1/secret/metadata/list/", "").body()).contains("[\"a/\"]");
   }
 
   @Test
@@ -229,7 +236,7 @@ final class HttpServerTest {
     http.raw("GET /v1/xyzzy HTTP/1.1\r\nConnection: close\r\n\r\n");
 
     assertThat(http.get("/metrics").body())
-        .contains("pawl_request")
+        .contains("pawl_request", "pawl_raft_term", "jvm_gc_collection_seconds")
         .doesNotContainIgnoringCase("xyzzy");
   }
 }

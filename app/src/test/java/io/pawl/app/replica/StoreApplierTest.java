@@ -3,12 +3,14 @@ package io.pawl.app.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.pawl.app.serve.Folders;
 import io.pawl.domain.Command.Write;
 import io.pawl.domain.LogPosition;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.RequestId;
+import io.pawl.domain.Tables;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.value.ValueChange.Condition;
@@ -19,6 +21,7 @@ import io.pawl.ports.WriterRegistryStore;
 import io.pawl.ports.contract.InMemoryStore;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,6 +44,7 @@ final class StoreApplierTest {
   private static final class BreakingStore implements WriterRegistryStore {
     private final InMemoryStore rows = new InMemoryStore();
     private int commitsLeft = Integer.MAX_VALUE;
+    private Runnable afterCommit = () -> {};
 
     @Override
     public Optional<Bytes> get(Bytes key) {
@@ -57,6 +61,7 @@ final class StoreApplierTest {
       if (commitsLeft-- > 0) {
         rows.commit(changes);
       }
+      afterCommit.run();
     }
 
     @Override
@@ -147,5 +152,19 @@ final class StoreApplierTest {
       assertThat(applier.applied().index()).as("after %s commits", commits).isIn(0L, 2L);
     }
     assertThat(rows(store)).isEqualTo(rows(complete));
+  }
+
+  /** A missing denial would otherwise read as a permission. */
+  @Test
+  void readers_see_no_state_while_a_snapshot_is_being_installed() {
+    List<Throwable> reads = new ArrayList<>();
+    store.afterCommit =
+        () ->
+            reads.add(catchThrowableOfType(Fault.class, () -> applier.state().get(Tables.APPLIED)));
+
+    applier.readSnapshot(snapshot);
+
+    assertThat(reads).hasSizeGreaterThan(2).doesNotContainNull();
+    assertThat(new Tables(applier.state()).applied()).isEqualTo(new LogPosition(1, 2));
   }
 }

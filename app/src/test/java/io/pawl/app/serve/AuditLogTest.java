@@ -3,8 +3,9 @@ package io.pawl.app.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.http.Trail;
+import com.google.common.base.Strings;
 import io.pawl.app.json.Json;
+import io.pawl.ports.AuditRecord;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
@@ -22,8 +23,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The audit trail: no one reads a value without a line. */
-final class TrailTest {
+/** The audit log: no one reads a value without a line. */
+final class AuditLogTest {
   private static final String SECRET = "s3cret-7Yq";
 
   @TempDir private Path folder;
@@ -34,12 +35,12 @@ final class TrailTest {
     return node;
   }
 
-  private List<Trail.Line> lines() throws IOException {
-    List<Trail.Line> found = new ArrayList<>();
+  private List<AuditRecord> lines() throws IOException {
+    List<AuditRecord> found = new ArrayList<>();
     try (Stream<Path> files = Files.list(folder)) {
       for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
         for (String line : Files.readAllLines(file)) {
-          found.add(Json.read(line, Trail.Line.class));
+          found.add(Json.read(line, AuditRecord.class));
         }
       }
     }
@@ -61,16 +62,16 @@ final class TrailTest {
           "{\"changes\":[{\"put\":\"app/b\",\"text\":\"" + SECRET + "\"}]}");
       http.get("/v1/changes?after=-1000000");
 
-      assertThat(lines().stream().map(TrailTest::summary))
+      assertThat(lines().stream().map(AuditLogTest::summary))
           .containsSubsequence(
-              "PUT /v1/values/app/a [app/a] begun",
-              "PUT /v1/values/app/a [app/a] 204 1",
-              "GET /v1/values/app/a [app/a] 200 1",
-              "GET /v1/values/app/none [app/none] 404",
-              "GET /v1/values/app/a [] 401",
-              "POST /v1/transactions [app/b] begun",
-              "POST /v1/transactions [app/b] 200",
-              "GET /v1/changes [] 410");
+              "PUT /v1/values/app/a [app/a] started",
+              "PUT /v1/values/app/a [app/a] ok 1",
+              "GET /v1/values/app/a [app/a] ok 1",
+              "GET /v1/values/app/none [app/none] VALUE_UNKNOWN",
+              "GET /v1/values/app/a [app/a] TOKEN_UNKNOWN",
+              "POST /v1/transactions [app/b] started",
+              "POST /v1/transactions [app/b] ok 1",
+              "GET /v1/changes [] CHANGES_FORGOTTEN");
       assertThat(lines()).allSatisfy(line -> assertThat(line.address()).isEqualTo("127.0.0.1"));
       assertThat(Files.readString(folder.resolve("audit.log"))).doesNotContain(SECRET);
     }
@@ -86,27 +87,27 @@ final class TrailTest {
     List<String> found = Files.readAllLines(trail);
     assertThat(found.get(0)).isEqualTo("{\"time\":\"2026-12-2");
     assertThat(found.subList(1, found.size()))
-        .allSatisfy(line -> assertThat(Json.read(line, Trail.Line.class).request()).isNotEmpty());
+        .allSatisfy(line -> assertThat(Json.read(line, AuditRecord.class).request()).isNotEmpty());
   }
 
   @Test
   void no_one_can_write_a_token_or_a_false_line_into_the_trail() throws IOException {
     try (TestNode node = start().start()) {
-      node.http().send("DELETE", "/v1/tokens/pawl_" + SECRET, "");
-      node.http().get("/v1/values/x%0a2026-12-24T01:00:00Z%20%20200%20%20admin");
+      node.http().send("DELETE", "/v1/tokens/pawl_" + Strings.padEnd(SECRET, 32, 'x'), "");
+      node.http().get("/v1/values?prefix=x%0a2026-12-24T01:00:00Z%20%20200%20%20admin");
     }
 
     assertThat(Files.readString(folder.resolve("audit.log"))).doesNotContain(SECRET);
     assertThat(lines()).allSatisfy(line -> assertThat(line.toString()).doesNotContain("\n"));
   }
 
-  private static String summary(Trail.Line line) {
+  private static String summary(AuditRecord line) {
     return "%s %s %s%s"
         .formatted(
             line.request(),
-            line.names(),
-            line.status().map(String::valueOf).orElse("begun"),
-            line.version().map(" "::concat).orElse(""));
+            line.resources(),
+            line.outcome(),
+            line.version().map(version -> " " + version).orElse(""));
   }
 
   @Test
@@ -117,6 +118,9 @@ final class TrailTest {
       Files.delete(trail);
       Files.createSymbolicLink(trail, Path.of("/dev/full"));
 
+      Http.await(
+          () -> "the node uses the new file",
+          () -> node.http().get("/v1/values/a").statusCode() != 200);
       HttpResponse<String> read = node.http().get("/v1/values/a");
       assertThat(read.statusCode()).isEqualTo(507);
       assertThat(read.body()).contains("TRAIL_FAILED").doesNotContain("one");
@@ -144,6 +148,7 @@ final class TrailTest {
         int enough = 100 * i;
         Http.await(() -> "there are answers", () -> answered.size() > enough);
         Files.move(folder.resolve("audit.log"), folder.resolve("audit.log." + i));
+        Http.await(() -> "there is a new file", () -> Files.exists(folder.resolve("audit.log")));
       }
       Http.await(() -> "there are answers", () -> answered.size() > 400);
       node.kill();
@@ -151,7 +156,7 @@ final class TrailTest {
     }
 
     Set<String> recorded =
-        lines().stream().flatMap(line -> line.names().stream()).collect(Collectors.toSet());
+        lines().stream().flatMap(line -> line.resources().stream()).collect(Collectors.toSet());
     assertThat(recorded).containsAll(answered);
   }
 

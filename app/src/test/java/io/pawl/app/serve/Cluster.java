@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.serve;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -27,14 +28,16 @@ import org.jspecify.annotations.Nullable;
  * Members that are numbered from 0. Tests store only texts with {@link #SECRET}. At the end, it
  * must be in no file.
  */
-final class Cluster implements AutoCloseable {
+public final class Cluster implements AutoCloseable {
   static final String SECRET = "s3cret-Vq8x-";
 
   private static final String OPERATOR = "ops";
 
   /** How the members run. */
-  enum Kind {
+  public enum Kind {
     IN_THIS_PROCESS,
+    /** In this process, with TLS and audit logs. */
+    AUDITED,
     PROCESSES,
     /** Processes that a test can cut off, see {@link Network}. */
     NETWORK,
@@ -51,11 +54,15 @@ final class Cluster implements AutoCloseable {
   private final @Nullable Network network;
 
   /** Starts a member for each of these engines. */
-  Cluster(Path folder, Kind kind, String... engines) throws IOException {
+  public Cluster(Path folder, Kind kind, String... engines) throws IOException {
     this.folder = folder;
     this.kind = kind;
-    this.callers = kind == Kind.TLS ? new TestCa(folder, "ca") : null;
-    this.members = kind == Kind.TLS ? new TestCa(folder, "members-ca") : null;
+    boolean hasTls = kind == Kind.TLS || kind == Kind.AUDITED;
+    this.callers = hasTls ? new TestCa(folder, "ca") : null;
+    this.members =
+        hasTls
+            ? new TestCa(Files.createDirectories(folder.resolve("members")), "ca-of-members")
+            : null;
     this.operator =
         callers == null || members == null
             ? null
@@ -93,24 +100,28 @@ final class Cluster implements AutoCloseable {
     node.name = name;
     node.engine = engine;
     node.kek = folder.resolve("n1/kek");
-    node.jvm = kind == Kind.IN_THIS_PROCESS ? null : List.of("-Djava.io.tmpdir=" + folder);
+    node.trail = kind == Kind.IN_THIS_PROCESS ? null : node.data.resolveSibling("audit.log");
+    node.jvm =
+        kind == Kind.IN_THIS_PROCESS || kind == Kind.AUDITED
+            ? null
+            : List.of("-Djava.io.tmpdir=" + folder);
     if (callers != null && members != null) {
       node.security =
           new Security(
               members.issueForServer(name).accepting(callers.file()),
               members.file(),
-              Set.of(OPERATOR),
+              Set.of(OPERATOR, "oscar"),
               false);
     }
     nodes.add(node);
     return nodes.size() - 1;
   }
 
-  int size() {
+  public int size() {
     return nodes.size();
   }
 
-  TestNode node(int i) {
+  public TestNode node(int i) {
     return nodes.get(i);
   }
 
@@ -160,7 +171,7 @@ final class Cluster implements AutoCloseable {
   }
 
   /** The leader that all members know. */
-  int leader() {
+  public int leader() {
     List<String> known = new ArrayList<>();
     Http.await(
         () -> "all members know one leader: " + known,
@@ -180,7 +191,7 @@ final class Cluster implements AutoCloseable {
   }
 
   /** A client that asks this member first, and repeats its requests for a minute. */
-  PawlClient client(int first) {
+  public PawlClient client(int first) {
     String urls =
         IntStream.range(0, size())
             .mapToObj(i -> member((first + i) % size()).url())
@@ -192,17 +203,16 @@ final class Cluster implements AutoCloseable {
             .within(Duration.ofMinutes(1)));
   }
 
-  /** Cuts a member off from the others, and not from clients. */
-  void cutOff(int i) {
-    if (network != null) {
-      network.cutOff(i);
-    }
+  Network network() {
+    return requireNonNull(network);
   }
 
-  void repair() {
-    if (network != null) {
-      network.repair();
-    }
+  public TestCa clientsCa() {
+    return requireNonNull(callers);
+  }
+
+  public TestCa membersCa() {
+    return requireNonNull(members);
   }
 
   @Override

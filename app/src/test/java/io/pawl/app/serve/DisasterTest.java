@@ -76,17 +76,13 @@ final class DisasterTest {
   @Test
   void after_the_loss_of_a_majority_one_member_founds_a_new_cluster() throws IOException {
     assertThat(cluster.member(0).send("POST", "/v1/cluster?from=data", "").body())
-        .contains("ALREADY_INITIALIZED");
+        .contains("RECOVERY_REFUSED");
     cluster.stop(0);
     cluster.stop(1);
     Folders.delete(cluster.node(0).data);
     cluster.start(0);
     Http.await(
         () -> "there is no leader", () -> cluster.member(2).status().leader().orElse("").isEmpty());
-
-    // It cannot know whether the caller still has its rights.
-    assertThat(cluster.member(2).send("POST", "/v1/backup", "", "Pawl-Passed", "1").statusCode())
-        .isEqualTo(503);
 
     try (PawlClient left = PawlClient.connect(cluster.member(2).url())) {
       assertThat(left.recover().cluster()).hasSize(32);

@@ -4,6 +4,7 @@ package io.pawl.app.serve;
 import io.pawl.app.client.Api;
 import io.pawl.app.json.Json;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -85,6 +86,29 @@ public final class Http {
    * @param headers names and values, in turn
    */
   public HttpResponse<String> send(String method, String target, String body, String... headers) {
+    return send(method, target, body, BodyHandlers.ofString(), headers);
+  }
+
+  /** Sends a request once, and does not wait for the end of an endless response. */
+  public HttpResponse<?> open(String method, String target, String body, String... headers)
+      throws IOException {
+    HttpResponse<InputStream> response =
+        send(method, target, body, BodyHandlers.ofInputStream(), headers);
+    try (InputStream in = response.body()) {
+
+      if (response.headers().firstValue("Transfer-Encoding").isEmpty()) {
+        in.readAllBytes();
+      }
+    }
+    return response;
+  }
+
+  private <T> HttpResponse<T> send(
+      String method,
+      String target,
+      String body,
+      HttpResponse.BodyHandler<T> handler,
+      String... headers) {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create(url + target))
             .timeout(TIMEOUT)
@@ -93,7 +117,7 @@ public final class Http {
       request.headers(headers);
     }
     try {
-      return client.send(request.build(), BodyHandlers.ofString());
+      return client.send(request.build(), handler);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (InterruptedException e) {

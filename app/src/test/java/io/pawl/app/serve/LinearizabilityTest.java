@@ -14,6 +14,7 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.value.ValueChange.Condition;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -21,7 +22,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,14 +34,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Clients use the same values while one leader after the other fails. Their requests wait, no
- * change is lost or takes effect twice, and no read is old.
+ * Clients on every member use the same values while leaders and followers fail. No write is lost or
+ * takes effect twice, and no read is stale.
  */
 final class LinearizabilityTest {
-  private static final int CLIENTS = 4;
+
   private static final int OLD_READS = 20;
 
-  /** How many changes follow a failure before the old leader returns. */
+  /** How many writes follow a failure before the member returns. */
   private static final int PROGRESS = 20;
 
   private static final String COUNTER = "counter";
@@ -46,39 +51,60 @@ final class LinearizabilityTest {
   private final CounterHistory history = new CounterHistory();
   private final List<CompletableFuture<Void>> clients = new ArrayList<>();
   private volatile boolean isOver;
+  private final AtomicInteger phase = new AtomicInteger();
 
   private enum Failure {
-    CUT_OFF,
+    PARTITIONED,
     KILLED,
     SUSPENDED,
+    /** What it sends is lost. */
+    MUTE,
+    /** What is sent to it is lost. */
+    DEAF,
     STOPPED,
     /** Together with all other members. */
-    ALL_KILLED
+    ALL_KILLED;
+
+    boolean needsNetwork() {
+      return this == PARTITIONED || this == MUTE || this == DEAF;
+    }
   }
+
+  private record Step(Failure failure, boolean hitsLeader) {}
 
   @Test
   void every_answer_is_that_of_a_single_store_while_leaders_fail() throws Exception {
-    failLeaders(Kind.NETWORK, 3);
+    run(
+        Kind.NETWORK,
+        List.of(
+            new Step(Failure.PARTITIONED, true),
+            new Step(Failure.KILLED, true),
+            new Step(Failure.SUSPENDED, false)));
   }
 
   @Tag("faults")
   @ParameterizedTest
-  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "IN_THIS_PROCESS")
+  @EnumSource(names = {"NETWORK", "TLS"})
   void it_stays_so_for_longer(Kind kind) throws Exception {
-    failLeaders(kind, 10);
+    run(
+        kind,
+        Stream.of(Failure.values())
+            .filter(failure -> kind == Kind.NETWORK || !failure.needsNetwork())
+            .flatMap(failure -> Stream.of(new Step(failure, true), new Step(failure, false)))
+            .toList());
   }
 
-  private void failLeaders(Kind kind, int failures) throws Exception {
+  private void run(Kind kind, List<Step> steps) throws Exception {
     try (Cluster cluster = new Cluster(folder, kind, "rocksdb", "mvstore", "rocksdb")) {
       PawlClient reader = cluster.client(0);
       var unused = reader.put(COUNTER, SECRET + 0).orThrow();
-      for (int i = 0; i < CLIENTS; i++) {
-        String own = "own/" + i;
-        PawlClient client = cluster.client(i);
-        clients.add(CompletableFuture.runAsync(() -> work(own, client), THREADS));
+      for (int i = 0; i < cluster.size(); i++) {
+        int member = i;
+        clients.add(CompletableFuture.runAsync(() -> work(cluster, member), THREADS));
+        clients.add(CompletableFuture.runAsync(() -> keepReading(cluster.member(member)), THREADS));
       }
-      for (int i = 0; i < failures; i++) {
-        fail(cluster, kind, Failure.values()[i % Failure.values().length]);
+      for (Step step : steps) {
+        fail(cluster, kind, step);
         assertThat(reader.rotate(Purpose.STORAGE).key()).isPositive();
         assertThat(reader.reseal()).isNotEmpty();
       }
@@ -90,8 +116,33 @@ final class LinearizabilityTest {
     }
   }
 
-  private void work(String own, PawlClient client) {
+  /** Reads from one member only, whatever happens to it. */
+  private void keepReading(Http member) {
+    while (!isOver) {
+      long from = System.nanoTime();
+      try {
+        String body = member.get("/v1/values/" + COUNTER).body();
+        if (body.startsWith(SECRET)) {
+          history.add(Shown.READ, numberIn(body), from, System.nanoTime());
+        }
+      } catch (UncheckedIOException down) {
+        // It will be back.
+      }
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
+    }
+  }
+
+  /** A client moves on when its member fails, so each failure starts with a new one. */
+  private void work(Cluster cluster, int member) {
+    String own = "own/" + member;
+    PawlClient client = cluster.client(member);
+    int clientPhase = phase.get();
     for (long version = 1; !isOver; version++) {
+      if (clientPhase != phase.get()) {
+        clientPhase = phase.get();
+        client.close();
+        client = cluster.client(member);
+      }
       increment(client);
       // A change that takes effect twice adds two versions.
       assertThat(client.put(own, SECRET + version).orThrow().version()).isEqualTo(version);
@@ -119,31 +170,38 @@ final class LinearizabilityTest {
     return Long.parseLong(text.substring(text.indexOf(SECRET) + SECRET.length()));
   }
 
-  /** Lets the leader fail until clients have made some changes without it. */
-  private void fail(Cluster cluster, Kind kind, Failure failure) throws IOException {
+  /** Lets a member fail until clients have made some progress without it. */
+  private void fail(Cluster cluster, Kind kind, Step step) throws IOException {
     cluster.awaitReady();
-    int leader = cluster.leader();
-    if (failure == Failure.ALL_KILLED) {
-      IntStream.range(0, cluster.size()).forEach(cluster::kill);
-      IntStream.range(0, cluster.size()).forEach(cluster::start);
-      return;
-    }
+    phase.incrementAndGet();
+    awaitProgress("with all members");
+    int victim = (cluster.leader() + (step.hitsLeader() ? 0 : 1)) % cluster.size();
+    Failure failure = step.failure();
     switch (failure) {
-      case CUT_OFF -> cluster.cutOff(leader);
-      case KILLED -> cluster.kill(leader);
-      case SUSPENDED -> cluster.node(leader).signal("STOP");
-      default -> cluster.stop(leader);
+      case PARTITIONED ->
+          cluster.network().hold(flow -> flow.sender() == victim || flow.receiver() == victim);
+      case MUTE -> cluster.network().hold(flow -> flow.sender() == victim);
+      case DEAF -> cluster.network().hold(flow -> flow.receiver() == victim);
+      case KILLED -> cluster.kill(victim);
+      case SUSPENDED -> cluster.node(victim).signal("STOP");
+      case STOPPED -> cluster.stop(victim);
+      case ALL_KILLED -> {
+        IntStream.range(0, cluster.size()).forEach(cluster::kill);
+        IntStream.range(0, cluster.size()).forEach(cluster::start);
+        return;
+      }
     }
-    long before = history.newest();
-    Http.await(() -> "clients continue without " + leader, () -> hasProgressed(before));
+    awaitProgress("after " + step);
     if (failure == Failure.KILLED || failure == Failure.STOPPED) {
-      cluster.start(leader);
+      cluster.start(victim);
       return;
     }
     long from = System.nanoTime();
-    List<Socket> reads = kind == Kind.TLS ? List.of() : read(cluster.member(leader));
-    cluster.repair();
-    cluster.node(leader).signal("CONT");
+    List<Socket> reads = kind == Kind.TLS ? List.of() : read(cluster.member(victim));
+    if (failure.needsNetwork()) {
+      cluster.network().release();
+    }
+    cluster.node(victim).signal("CONT");
     for (Socket read : reads) {
       try (read) {
         String answer = new String(read.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -154,12 +212,17 @@ final class LinearizabilityTest {
     }
   }
 
+  private void awaitProgress(String when) {
+    long before = history.newest();
+    Http.await(() -> "clients make progress " + when, () -> hasProgressed(before));
+  }
+
   private boolean hasProgressed(long before) {
     clients.stream().filter(CompletableFuture::isDone).forEach(CompletableFuture::join);
     return history.newest() >= before + PROGRESS;
   }
 
-  /** The old leader gets these requests before it can know that it was deposed. */
+  /** The member gets these requests before it can know that it has fallen behind. */
   private static List<Socket> read(Http member) throws IOException {
     String request = "GET /v1/values/%s HTTP/1.1\r\nConnection: close\r\n\r\n".formatted(COUNTER);
     List<Socket> sent = new ArrayList<>();

@@ -12,21 +12,28 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
- * The connections between the members. A test can cut a member off from the others, and still reach
- * it.
+ * The connections between the members. A test can partition them, fully or in one direction, and
+ * still reach every member.
  *
  * <p>All members know each other by the same names. But each process has its own hosts file, which
  * leads to a proxy for each other member. The proxies listen on addresses such as 127.0.1.2. Linux
  * needs no setup for that.
  */
 final class Network implements AutoCloseable {
-  private static final int NONE = -1;
 
   private final List<Socket> open = new ArrayList<>();
   private final List<ServerSocket> proxies = new ArrayList<>();
-  private int cutOff = NONE;
+  private Predicate<Flow> isHeld = flow -> false;
+
+  /**
+   * One direction of a connection between two members.
+   *
+   * @param initiator the member that opened the connection
+   */
+  record Flow(int initiator, int sender, int receiver) {}
 
   /** Starts the proxies, and gives each node its hosts file. */
   Network(Path folder, List<TestNode> nodes) throws IOException {
@@ -56,19 +63,19 @@ final class Network implements AutoCloseable {
     start(() -> accept(proxy, from, to));
   }
 
-  /** Holds back all bytes between this member and the others, until {@link #repair}. */
-  synchronized void cutOff(int member) {
-    cutOff = member;
+  /** Holds back the bytes of these flows until {@link #release}. */
+  synchronized void hold(Predicate<Flow> flows) {
+    isHeld = flows;
   }
 
-  synchronized void repair() {
-    cutOff = NONE;
+  synchronized void release() {
+    isHeld = flow -> false;
     notifyAll();
   }
 
-  private synchronized void awaitWhole(int from, int to) throws IOException {
+  private synchronized void awaitOpen(Flow flow) throws IOException {
     try {
-      while (cutOff == from || cutOff == to) {
+      while (isHeld.test(flow)) {
         wait();
       }
     } catch (InterruptedException e) {
@@ -86,24 +93,24 @@ final class Network implements AutoCloseable {
       start(
           () -> {
             try (caller) {
-              awaitWhole(from, to);
+              awaitOpen(new Flow(from, from, to));
               called.connect(
                   new InetSocketAddress(InetAddress.getLoopbackAddress(), proxy.getLocalPort()));
-              start(() -> forward(called, caller, from, to));
-              forward(caller, called, from, to);
+              start(() -> forward(called, caller, new Flow(from, to, from)));
+              forward(caller, called, new Flow(from, from, to));
             }
           });
     }
   }
 
-  private void forward(Socket source, Socket target, int from, int to) throws IOException {
+  private void forward(Socket source, Socket target, Flow flow) throws IOException {
     byte[] buffer = new byte[1 << 16];
     try (source;
         target) {
       InputStream in = source.getInputStream();
       OutputStream out = target.getOutputStream();
       for (int length = in.read(buffer); length >= 0; length = in.read(buffer)) {
-        awaitWhole(from, to);
+        awaitOpen(flow);
         out.write(buffer, 0, length);
       }
     }
@@ -130,7 +137,7 @@ final class Network implements AutoCloseable {
 
   @Override
   public synchronized void close() throws IOException {
-    repair();
+    release();
     for (ServerSocket proxy : proxies) {
       proxy.close();
     }

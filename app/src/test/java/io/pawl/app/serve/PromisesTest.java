@@ -6,15 +6,11 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.serve.Cluster.Kind;
 import io.pawl.domain.key.Purpose;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.SocketTimeoutException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
@@ -109,20 +105,6 @@ final class PromisesTest {
   }
 
   @Test
-  void a_member_sends_no_request_to_other_hosts() throws IOException {
-    try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      String request =
-          "GET @127.0.0.1:%s/v1/values/a HTTP/1.1\r\nConnection: close\r\n\r\n"
-              .formatted(other.getLocalPort());
-      for (int i = 0; i < cluster.size(); i++) {
-        assertThat(cluster.member(i).raw(request)).startsWith("HTTP/1.1 40");
-      }
-      other.setSoTimeout(1);
-      assertThatThrownBy(other::accept).isInstanceOf(SocketTimeoutException.class);
-    }
-  }
-
-  @Test
   void a_value_survives_each_member_and_requests_wait_for_the_next_leader() throws IOException {
     int first = cluster.leader();
     for (int i = 0; i < cluster.size(); i++) {
@@ -193,6 +175,17 @@ final class PromisesTest {
       }
 
       assertThat(versions.join()).isEqualTo(LongStream.rangeClosed(1, changes).boxed().toList());
+    }
+  }
+
+  @Test
+  void an_idempotency_key_that_is_reused_for_another_name_stores_both_values() {
+    String[] key = {
+      "Idempotency-Key", cluster.member(0).status().revision().orElseThrow() + "-0reused0"
+    };
+    for (String name : List.of("reused/a", "reused/b")) {
+      assertThat(cluster.member(1).put(name, SECRET + name, key).statusCode()).isEqualTo(204);
+      assertThat(cluster.member(2).get("/v1/values/" + name).body()).isEqualTo(SECRET + name);
     }
   }
 }

@@ -58,7 +58,7 @@ final class RightsTest {
   /** Follows changes at each member, until it closes the connection. */
   private static List<CompletableFuture<String>> follow(Api.CreatedToken token, String prefix) {
     String request =
-        "GET /v1/changes?prefix=%s HTTP/1.1\r\nHost: a\r\nAuthorization: Bearer %s\r\n\r\n"
+        "GET /v1/changes?prefix=%s HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer %s\r\n\r\n"
             .formatted(prefix, token.token());
     return IntStream.range(0, cluster.size())
         .mapToObj(
@@ -154,5 +154,41 @@ final class RightsTest {
 
     assertThat(Folders.containing(token.token(), folder)).isEmpty();
     assertThat(token.toString()).doesNotContain(token.token());
+  }
+
+  @Test
+  void removing_the_rule_with_the_empty_prefix_removes_only_that_rule() {
+    operator.put("frank/a", "text").orThrow();
+    Api.CreatedToken token = token("frank");
+    operator.access().allow("frank", Right.READ, "");
+
+    operator.access().remove("frank", "");
+    assertThat(cluster.member(0).send("DELETE", "/v1/access/frank?prefx=a", "").statusCode())
+        .isEqualTo(400);
+
+    assertThat(read(token, "/v1/values/other/a")).containsOnly(403);
+    assertThat(read(token, "/v1/values/frank/a")).containsOnly(200);
+  }
+
+  @Test
+  void a_get_neither_issues_nor_revokes_a_token() {
+    Api.CreatedToken token = token("grace");
+
+    assertThat(read(token, "/v1/auth/token/revoke-self")).containsOnly(405);
+    assertThat(read(token, "/v1/auth/cert/login")).containsOnly(405);
+    assertThat(read(token, "/v1/auth/token/lookup-self")).containsOnly(200);
+  }
+
+  /** Without TLS, no token at all means an operator. A follower once dropped such a header. */
+  @Test
+  void a_malformed_authorization_header_is_an_invalid_token_on_every_member() throws IOException {
+    for (String header : List.of("Bearer\r\n \r\n ", "Bearer", "Basic b3BzOg==", "")) {
+      for (int i = 0; i < cluster.size(); i++) {
+        String request =
+            "GET /v1/keys HTTP/1.1\r\nAuthorization: %s\r\nConnection: close\r\n\r\n"
+                .formatted(header);
+        assertThat(cluster.member(i).raw(request)).matches("(?s)HTTP/1.1 40[01] .*");
+      }
+    }
   }
 }

@@ -3,7 +3,10 @@ package io.pawl.domain.access;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import com.google.common.hash.Hashing;
 import io.pawl.domain.wire.Bytes;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 
 /**
  * Lets a caller act under a name. The cluster stores only a digest of the secret, so no one can
@@ -12,7 +15,7 @@ import io.pawl.domain.wire.Bytes;
  * @param digest SHA-256 of the secret
  * @param name whose rights it gives
  * @param operator whether it may do everything
- * @param createdAt the leader's clock, in milliseconds since 1970
+ * @param createdAt the issuing member's clock, in milliseconds since 1970
  * @param expiresAt 0 for never
  */
 public record Token(Bytes digest, String name, boolean operator, long createdAt, long expiresAt) {
@@ -31,6 +34,11 @@ public record Token(Bytes digest, String name, boolean operator, long createdAt,
         NAME_LENGTH_MAX);
   }
 
+  /** What the cluster stores of a token's secret. */
+  public static Bytes digestOf(String secret) {
+    return Bytes.owning(Hashing.sha256().hashString(secret, StandardCharsets.UTF_8).asBytes());
+  }
+
   static void requireDigest(Bytes digest) {
     checkArgument(digest.length() == DIGEST_LENGTH, "A digest has %s bytes.", DIGEST_LENGTH);
   }
@@ -43,6 +51,11 @@ public record Token(Bytes digest, String name, boolean operator, long createdAt,
   /** How long it is valid, in milliseconds. */
   public long life() {
     return expiresAt == 0 ? Long.MAX_VALUE : expiresAt - createdAt;
+  }
+
+  /** When it expires, in Unix milliseconds. */
+  public Optional<Long> expiry() {
+    return expiresAt == 0 ? Optional.empty() : Optional.of(expiresAt);
   }
 
   public boolean isExpiredAt(long millis) {

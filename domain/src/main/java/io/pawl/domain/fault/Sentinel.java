@@ -79,6 +79,14 @@ public enum Sentinel {
       ExitClass.REFUSED,
       "There is no such token, or it has expired or was revoked.",
       "An operator can make another one with `pawl token create`."),
+  TOKEN_NOT_FOUND(
+      ExitClass.REFUSED,
+      "There is no such token to revoke.",
+      "List the ids of all tokens with `pawl token list`."),
+  ORIGIN_REFUSED(
+      ExitClass.REFUSED,
+      "The request seems to come from a web page on another site.",
+      "Address the node as localhost, by IP address or by the host in --http, and send no foreign Origin header."),
   RULE_UNKNOWN(
       ExitClass.REFUSED, "There is no such rule.", "Look at the rules with `pawl access`."),
   RULES_FULL(
@@ -87,8 +95,8 @@ public enum Sentinel {
       "Allow shorter prefixes. `pawl deny` removes all rules of a name first."),
   TRAIL_FAILED(
       ExitClass.REFUSED,
-      "The audit trail cannot be written, so the leader answers no request.",
-      "Check the file of `pawl serve --audit` on the leader, and the free space of its disk."),
+      "This member cannot write its audit log, so it refuses requests.",
+      "Check the file of `pawl serve --audit` on this member, and the free space of its disk."),
   REQUEST_MALFORMED(
       ExitClass.INTEGRITY,
       "The node does not know this kind of request.",
@@ -181,6 +189,10 @@ public enum Sentinel {
       "There is a cluster already.",
       "If this node is a member of it, there is nothing to do. To found another cluster, start a"
           + " node with an empty folder and without --join."),
+  RECOVERY_REFUSED(
+      ExitClass.REFUSED,
+      "A majority of the members is running, so recovery would split the cluster in two.",
+      "Wait for them to elect a leader, and check that they can reach each other's --listen. To recover anyway, stop the others first."),
   MEMBERS_CHANGING(
       ExitClass.NO_QUORUM,
       "The members are changing, one at a time.",
@@ -300,7 +312,7 @@ public enum Sentinel {
       "Use 1 to 512 bytes of UTF-8 without control characters, such as app/db/password."),
   CHANGES_FORGOTTEN(
       ExitClass.REFUSED,
-      "The leader no longer knows all changes since this version.",
+      "The cluster no longer has all changes since this revision.",
       "Read the current values with `pawl list`, and watch again without --from."),
   STORED_VALUE_MALFORMED(
       ExitClass.INTEGRITY,
@@ -353,7 +365,7 @@ public enum Sentinel {
       "The first leader makes them. Check with `pawl members` that there is one, then retry."),
   MEMBERS_NOT_READY(
       ExitClass.REFUSED,
-      "Not every member can unwrap keys with the leader's KEK. Nothing has changed.",
+      "Not every member can unwrap keys with this member's KEK. Nothing has changed.",
       "Start all members with the same KEK, then retry."),
   KEK_REQUIRED(
       ExitClass.KEK,

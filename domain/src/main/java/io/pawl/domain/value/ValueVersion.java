@@ -9,7 +9,7 @@ import io.pawl.domain.key.DekId;
  * @param number 1, 2, 3 and so on
  * @param revision the revision that stored it. It never repeats, even if the name is deleted with
  *     its history and stored again
- * @param storedAt the leader's clock, in milliseconds since 1970
+ * @param storedAt the serving member's clock, in milliseconds since 1970
  * @param deletedAt when this version was deleted; 0 if it was not
  * @param destroyed whether its text is gone for good
  * @param key the key that its envelope is sealed under

@@ -16,6 +16,8 @@ import io.pawl.domain.writer.Incarnation;
 import io.pawl.domain.writer.LocalEpoch;
 import io.pawl.domain.writer.NodeId;
 import io.pawl.domain.writer.WriterRow;
+import io.pawl.ports.MemberStatus;
+import io.pawl.ports.ReplicatedLog;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
@@ -275,6 +277,7 @@ public final class Api {
       Optional<Long> term,
       Optional<Long> applied,
       Optional<Long> committed,
+      Optional<Long> last,
       Optional<Long> revision,
       Optional<String> engine,
       Optional<String> version,
@@ -282,6 +285,73 @@ public final class Api {
       Optional<String> waiting,
       Optional<Instant> certificateExpiry,
       Optional<String> cluster) {
+
+    public static Member of(MemberStatus status) {
+      return new Member(
+          status.member().node(),
+          status.member().id(),
+          status.member().http(),
+          status.member().address(),
+          "up",
+          Optional.empty(),
+          Optional.of(status.log().role()),
+          Optional.of(status.leader().orElse("")),
+          Optional.of(status.log().term()),
+          Optional.of(status.log().applied()),
+          Optional.of(status.log().committed()),
+          Optional.of(status.log().last()),
+          Optional.of(status.revision()),
+          Optional.of(status.engine()),
+          Optional.of(status.version()),
+          Optional.of(new Kek(status.kekKind(), status.kekIds())),
+          Optional.of(status.obstacle().orElse("")),
+          status.certificateExpiry(),
+          Optional.of(status.cluster().toString()));
+    }
+
+    public static Member down(io.pawl.ports.Member member) {
+      return new Member(
+          member.node(),
+          member.id(),
+          member.http(),
+          member.address(),
+          "down",
+          Optional.of("It is unreachable."),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty());
+    }
+
+    /** The inverse of {@link #of}, for a member that is up. */
+    public MemberStatus toStatus() {
+      return new MemberStatus(
+          new io.pawl.ports.Member(id, listen, address),
+          ClusterId.parse(cluster.orElseThrow()),
+          new ReplicatedLog.Status(
+              role.orElseThrow(),
+              term.orElseThrow(),
+              applied.orElseThrow(),
+              committed.orElseThrow(),
+              last.orElseThrow()),
+          leader.filter(text -> !text.isEmpty()),
+          revision.orElseThrow(),
+          engine.orElseThrow(),
+          version.orElseThrow(),
+          kek.orElseThrow().kind(),
+          kek.orElseThrow().ids(),
+          waiting.filter(text -> !text.isEmpty()),
+          certificateExpiry);
+    }
 
     /** Whether it leads, or follows a leader. */
     public boolean takesPart() {
@@ -337,6 +407,9 @@ public final class Api {
 
   /** All names with rules. */
   public record Access(List<Rights> names) {}
+
+  /** A member's state digest after a log entry; empty if it does not know that digest. */
+  public record Digest(Optional<Long> digest) {}
 
   /** The cluster that was founded. */
   public record Founded(String cluster) {}

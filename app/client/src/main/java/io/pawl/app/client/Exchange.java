@@ -37,6 +37,9 @@ final class Exchange implements AutoCloseable {
   /** The request can succeed later, or at another member. */
   static final Set<Integer> TEMPORARY = Set.of(429, 502, 503, 504);
 
+  /** A member can respond with these before it checks whether an earlier attempt took effect. */
+  private static final Set<Integer> INCONCLUSIVE = Set.of(401, 403, 500, 507);
+
   private static final String ID = "Idempotency-Key";
   private static final String REVISION = "Pawl-Revision";
 
@@ -45,6 +48,10 @@ final class Exchange implements AutoCloseable {
       Set.of(
           Sentinel.NO_LEADER,
           Sentinel.OVERLOADED,
+          Sentinel.AUTHORIZATION_STALE,
+          Sentinel.KEY_REPLACED,
+          Sentinel.KEK_UNAVAILABLE,
+          Sentinel.KEK_MISMATCH,
           Sentinel.NOT_AUTHENTICATED,
           Sentinel.TLS_REQUIRED);
 
@@ -193,6 +200,9 @@ final class Exchange implements AutoCloseable {
       try {
         HttpResponse<byte[]> response = attempt(call.to(to, Math.min(left, patience)));
         boolean isOurs = members.learn(response.headers());
+        if (isOurs && isUnknown && INCONCLUSIVE.contains(response.statusCode())) {
+          throw new Fault(Sentinel.OUTCOME_UNKNOWN, "A retry was refused.", Failures.in(response));
+        }
         if (isOurs && !TEMPORARY.contains(response.statusCode())) {
           return response;
         }

@@ -11,6 +11,7 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
@@ -98,6 +99,17 @@ public final class Credentials {
       return session.getPeerCertificates()[0] instanceof X509Certificate certificate
           ? Identity.nameIn(certificate)
           : Optional.empty();
+    } catch (SSLPeerUnverifiedException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** When the first certificate in the chain of the other side expires; empty if it has none. */
+  public static Optional<Instant> expiryOfPeer(SSLSession session) {
+    try {
+      return Arrays.stream(session.getPeerCertificates())
+          .map(certificate -> ((X509Certificate) certificate).getNotAfter().toInstant())
+          .min(Comparator.naturalOrder());
     } catch (SSLPeerUnverifiedException e) {
       return Optional.empty();
     }

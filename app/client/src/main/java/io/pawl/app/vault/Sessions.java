@@ -14,6 +14,7 @@ import io.pawl.domain.writer.NodeName;
 import io.pawl.domain.writer.Registration;
 import io.pawl.domain.writer.WriterKey;
 import io.pawl.domain.writer.WriterRow;
+import io.pawl.ports.Entropy;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -40,14 +41,15 @@ public final class Sessions {
   private final Keystore keys;
   private final Registry registry;
   private final Receipts receipts;
-  private final SystemRandom random = new SystemRandom();
+  private final Entropy random;
   private final Map<DekId, CompletableFuture<Sealer>> sealers = new ConcurrentHashMap<>();
 
   /**
    * @param writer the name of this process. Others may have the same one
    * @param keys the unwrapped keys. A session needs its key there
    */
-  public Sessions(NodeName writer, Keystore keys, Registry registry) {
+  public Sessions(NodeName writer, Keystore keys, Registry registry, Entropy random) {
+    this.random = random;
     this.writer = writer;
     this.keys = keys;
     this.registry = registry;

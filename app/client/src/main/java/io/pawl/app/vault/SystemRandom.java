@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.vault;
 
-import io.pawl.domain.seal.SaltSource;
-import io.pawl.domain.writer.Incarnation;
-import java.nio.ByteBuffer;
+import io.pawl.ports.Entropy;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 
@@ -11,7 +9,7 @@ import java.security.SecureRandom;
  * Draws salts and incarnations from the operating system. A generator in this process would be
  * copied with it, and the copies would draw the same ones.
  */
-public final class SystemRandom implements SaltSource {
+public final class SystemRandom implements Entropy {
   private final SecureRandom random;
 
   public SystemRandom() {
@@ -31,10 +29,5 @@ public final class SystemRandom implements SaltSource {
   @Override
   public long nanos() {
     return System.nanoTime();
-  }
-
-  public Incarnation.Drawn incarnation() {
-    ByteBuffer drawn = ByteBuffer.wrap(random.generateSeed(2 * Long.BYTES));
-    return new Incarnation.Drawn(drawn.getLong(), drawn.getLong());
   }
 }

@@ -58,7 +58,7 @@ public final class Vault implements AutoCloseable {
 
   Vault(Cluster cluster, NodeName writer, Kek kek, Purpose purpose, Optional<Path> file) {
     this.keys = new VaultKeys(cluster::keys, kek, purpose, file);
-    this.sessions = new Sessions(writer, keys.keystore(), cluster);
+    this.sessions = new Sessions(writer, keys.keystore(), cluster, new SystemRandom());
     this.opener = new Opener(keys.keystore());
   }
 

@@ -94,6 +94,17 @@ class PawlClientTest {
   }
 
   @Test
+  void a_denial_after_a_lost_response_is_an_unknown_outcome() {
+    try (ScriptedMember killed = ScriptedMember.start(ScriptedMember::hangUp);
+        ScriptedMember other =
+            ScriptedMember.start(
+                request -> ScriptedMember.problem(request, 401, Sentinel.TOKEN_UNKNOWN));
+        PawlClient pawl = PawlClient.connect(killed.address() + "," + other.address())) {
+      assertThat(pawl.put(NAME, "a")).isEqualTo(new Result.Unknown());
+    }
+  }
+
+  @Test
   void nothing_has_changed_if_no_member_can_be_reached() throws IOException {
     int port;
     try (ServerSocket free = new ServerSocket(0)) {

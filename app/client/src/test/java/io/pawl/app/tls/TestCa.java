@@ -65,6 +65,11 @@ public final class TestCa {
     return issue("CN=" + commonName, keys("EC", 256), YEAR);
   }
 
+  /** For a client, valid for this long. */
+  public TlsFiles issue(String commonName, Duration validity) {
+    return issue("CN=" + commonName, keys("EC", 256), validity);
+  }
+
   /** For a server at 127.0.0.1. */
   public TlsFiles issueForServer(String commonName) {
     return issueForServer(commonName, keys("EC", 256));

@@ -2,21 +2,16 @@
 package io.pawl.app.cli.offline;
 
 import io.pawl.app.replica.SnapshotFile;
-import io.pawl.app.service.Keys;
-import io.pawl.app.service.Values;
-import io.pawl.domain.OrderedBytes;
+import io.pawl.app.service.keys.Keys;
+import io.pawl.app.service.values.ValueCipher;
 import io.pawl.domain.Tables;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.KeyRing;
-import io.pawl.domain.key.KeyRingCodec;
 import io.pawl.domain.seal.Keystore;
-import io.pawl.domain.seal.Opener;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.Kek;
 import java.nio.file.Path;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,27 +77,18 @@ public record BackupCheck(
       Object content = StoredFile.row(key, row).content();
       if (content instanceof KeyRing ring) {
         keys = ring.keys().size();
-        unwrap(new StoredFile.OneRow(KeyRingCodec.KEY, row));
+        if (kek != null) {
+          new Keys(kek, keystore).load(ring);
+        }
       } else if (content instanceof Long number) {
         revision = number;
       } else if (content instanceof Tables.Text text) {
         texts++;
         if (kek != null) {
-          var unused = Values.open(new Opener(keystore), text.name(), text.envelope());
+          var unused = ValueCipher.decrypt(keystore, text.name(), text.envelope());
         }
       } else if (StoredFile.isValue(key)) {
         values++;
-      }
-    }
-
-    private void unwrap(OrderedBytes keys) {
-      if (kek != null) {
-        Keys unwrapped = new Keys(new NodeName("backup"), kek, keys, keystore);
-        unwrapped.refresh();
-        Optional<Fault> problem = unwrapped.problem();
-        if (problem.isPresent()) {
-          throw problem.get();
-        }
       }
     }
   }

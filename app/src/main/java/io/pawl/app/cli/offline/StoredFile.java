@@ -111,7 +111,7 @@ final class StoredFile {
     return name(key).equals("!value");
   }
 
-  record OneRow(Bytes key, Bytes row) implements OrderedBytes {
+  private record OneRow(Bytes key, Bytes row) implements OrderedBytes {
     @Override
     public Optional<Bytes> get(Bytes wanted) {
       return wanted.equals(key) ? Optional.of(row) : Optional.empty();

@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.http;
+
+import static com.google.common.base.Preconditions.checkArgument;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.base.Ascii;
+import com.google.common.base.CharMatcher;
+import com.google.common.base.Splitter;
+import com.google.common.primitives.Longs;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.QueryStringDecoder;
+import io.pawl.app.json.Json;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.value.ValueName;
+import io.pawl.domain.wire.Bytes;
+import java.util.List;
+import java.util.Optional;
+
+/** An HTTP request, as a route reads it. Its accessors throw if that part is malformed. */
+public final class Call {
+  private static final String VAULT_TOKEN = "X-Vault-Token";
+  private static final String BEARER = "Bearer ";
+  private static final int PARAMETERS_MAX = 32;
+
+  private final String method;
+  private final QueryStringDecoder target;
+  private final HttpHeaders headers;
+  private final Bytes body;
+  private final int wildcardStart;
+
+  Call(String method, String uri, HttpHeaders headers, Bytes body) {
+    this(method, decoder(percentEncode(uri)), headers, body, 0);
+  }
+
+  private Call(
+      String method,
+      QueryStringDecoder target,
+      HttpHeaders headers,
+      Bytes body,
+      int wildcardStart) {
+    this.method = method;
+    this.target = target;
+    this.headers = headers;
+    this.body = body;
+    this.wildcardStart = wildcardStart;
+  }
+
+  /** The same request, matched by a route whose wildcard starts at this index of the path. */
+  Call matchedAt(int index) {
+    return new Call(method, target, headers, body, index);
+  }
+
+  private static QueryStringDecoder decoder(String uri) {
+    return new QueryStringDecoder(
+        uri, UTF_8, /* hasPath= */ true, PARAMETERS_MAX, /* semicolonIsNormalChar= */ true);
+  }
+
+  /** curl sends non-ASCII names as raw bytes, which Netty reads as one character each. */
+  private static String percentEncode(String uri) {
+    if (CharMatcher.ascii().matchesAllOf(uri)) {
+      return uri;
+    }
+    StringBuilder encoded = new StringBuilder();
+    uri.chars().forEach(c -> encoded.append(c < 0x80 ? (char) c : "%%%02X".formatted(c)));
+    return encoded.toString();
+  }
+
+  public String method() {
+    return method;
+  }
+
+  /** The path as it was sent, still percent-encoded. */
+  public String path() {
+    return target.rawPath();
+  }
+
+  /** The part of the path that the route's wildcard matched, decoded. */
+  public String wildcard() {
+    String encoded = path().substring(wildcardStart);
+    String decoded = decoder(encoded).path();
+    // Every malformed byte decodes to U+FFFD, so different names would become the same one.
+    if (decoded.indexOf('\uFFFD') >= 0
+        && CharMatcher.is('\uFFFD').countIn(decoded)
+            >= Splitter.on("%EF%BF%BD").splitToList(Ascii.toUpperCase(encoded)).size()) {
+      throw new Fault(Sentinel.NAME_MALFORMED, "The name is not valid UTF-8.");
+    }
+    return decoded;
+  }
+
+  /** The wildcard as the name of a value. */
+  public ValueName valueName() {
+    return valueName(wildcard());
+  }
+
+  public static ValueName valueName(String text) {
+    Optional<String> flaw = ValueName.flawOf(text);
+    if (flaw.isPresent()) {
+      throw new Fault(Sentinel.NAME_MALFORMED, flaw.get());
+    }
+    return new ValueName(text);
+  }
+
+  public boolean hasParameters() {
+    return !target.parameters().isEmpty();
+  }
+
+  /** A query parameter. One that is present but empty is not the same as a missing one. */
+  public Optional<String> parameter(String name) {
+    return Optional.ofNullable(target.parameters().get(name)).map(values -> values.get(0));
+  }
+
+  /** A numeric query parameter. Some of Vault's clients send an empty one to mean none. */
+  public Optional<Long> number(String name) {
+    Optional<String> text = parameter(name).filter(value -> !value.isEmpty());
+    Optional<Long> number = text.map(Longs::tryParse);
+    checkArgument(number.isPresent() || text.isEmpty(), "?%s must be a number.", name);
+    return number;
+  }
+
+  public Optional<String> header(String name) {
+    return Optional.ofNullable(headers.get(name));
+  }
+
+  List<String> headers(String name) {
+    return headers.getAll(name);
+  }
+
+  /**
+   * The bearer token. A malformed {@code Authorization} header counts as an invalid token, so that
+   * the request never falls back to the privileges of its connection.
+   */
+  public Optional<String> token() {
+    return header(VAULT_TOKEN)
+        .filter(token -> !token.isEmpty())
+        .or(() -> header("Authorization").map(Call::withoutScheme));
+  }
+
+  private static String withoutScheme(String authorization) {
+    boolean isBearer = authorization.regionMatches(true, 0, BEARER, 0, BEARER.length());
+    return isBearer ? authorization.substring(BEARER.length()) : "";
+  }
+
+  public Bytes body() {
+    return body;
+  }
+
+  public <T extends Record> T json(Class<T> type) {
+    return Json.read(body.toArray(), type);
+  }
+}

@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.http;
+
+import com.google.common.base.Ascii;
+import com.google.common.net.HostAndPort;
+import com.google.common.net.InetAddresses;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Keeps web pages from using a node through the browser of someone who can reach it. A browser adds
+ * the user's network position and client certificate to any page's requests.
+ *
+ * @param localName the configured host of a node on loopback without TLS, which must defend itself
+ *     against DNS rebinding; otherwise empty
+ */
+public record OriginCheck(Optional<String> localName) {
+
+  /** Why the request must be refused, if it must. */
+  Optional<String> objection(Call call) {
+    List<String> hosts = call.headers("Host");
+    if (localName.isPresent() && !hosts.stream().allMatch(this::cannotBeRebound)) {
+      return Optional.of("The Host header does not name this node.");
+    }
+    for (String origin : call.headers("Origin")) {
+      if (hosts.size() != 1 || !origin.endsWith("://" + hosts.get(0))) {
+        return Optional.of("The Origin header names another site.");
+      }
+    }
+    return Optional.empty();
+  }
+
+  private boolean cannotBeRebound(String header) {
+    try {
+      String host = HostAndPort.fromString(header).getHost();
+      return InetAddresses.isInetAddress(host)
+          || Ascii.equalsIgnoreCase(host, "localhost")
+          || Ascii.equalsIgnoreCase(host, localName.orElseThrow());
+    } catch (IllegalArgumentException malformed) {
+      return false;
+    }
+  }
+}

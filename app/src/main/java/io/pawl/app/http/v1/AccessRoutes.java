@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.http.v1;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import com.google.common.collect.Lists;
+import io.pawl.app.client.Api;
+import io.pawl.app.http.Call;
+import io.pawl.app.http.Response;
+import io.pawl.app.http.Routes;
+import io.pawl.app.pipeline.Operation;
+import io.pawl.app.service.auth.AccessService;
+import io.pawl.app.service.auth.TokenService;
+import io.pawl.domain.Result.Done;
+import io.pawl.domain.access.Rights;
+import io.pawl.domain.access.Rule;
+import io.pawl.domain.access.Token;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+
+/** {@code /v1/tokens} and {@code /v1/access}. */
+record AccessRoutes(TokenService tokens, AccessService access) {
+
+  void addTo(Routes routes) {
+    routes.get("/v1/tokens", call -> tokens.list().map(AccessRoutes::tokenList));
+    routes.post("/v1/tokens", this::createToken);
+    routes.delete("/v1/tokens/*", call -> changed(tokens.revoke(call.wildcard())));
+
+    routes.get("/v1/access", call -> access.list().map(AccessRoutes::ruleList));
+    routes.post("/v1/access/*?restore=true", call -> changed(access.restore(principal(call))));
+    routes.post("/v1/access/*", this::allow);
+    routes.delete(
+        "/v1/access/*?prefix",
+        call -> changed(access.remove(principal(call), call.parameter("prefix").orElseThrow())));
+    routes.delete("/v1/access/*", this::deny);
+  }
+
+  private Operation<Response> createToken(Call call) {
+    Api.NewToken spec = call.json(Api.NewToken.class);
+    return tokens
+        .create(spec.name(), spec.operator(), Duration.ofSeconds(spec.seconds().orElse(0L)))
+        .map(issued -> Response.json(new Api.CreatedToken(issued.secret(), issued.token().id())));
+  }
+
+  private Operation<Response> allow(Call call) {
+    Api.Rule rule = call.json(Api.Rule.class);
+    return changed(access.allow(principal(call), new Rule(rule.right(), rule.prefix())));
+  }
+
+  private Operation<Response> deny(Call call) {
+    // A misspelled ?prefix must not revoke everything.
+    checkArgument(!call.hasParameters(), "The only query parameter is ?prefix.");
+    return changed(access.deny(principal(call)));
+  }
+
+  private static String principal(Call call) {
+    checkArgument(!call.wildcard().isEmpty(), "The path must end with the name of a principal.");
+    return call.wildcard();
+  }
+
+  private static Operation<Response> changed(Operation<Done> change) {
+    return change.map(done -> Response.json(new Api.Changed(done.revision())));
+  }
+
+  private static Response tokenList(List<Token> all) {
+    return Response.json(new Api.Tokens(Lists.transform(all, AccessRoutes::token)));
+  }
+
+  private static Api.Token token(Token token) {
+    return new Api.Token(
+        token.id(),
+        token.name(),
+        token.operator(),
+        Instant.ofEpochMilli(token.createdAt()),
+        token.expiry().map(Instant::ofEpochMilli));
+  }
+
+  private static Response ruleList(SortedMap<String, Rights> all) {
+    List<Api.Rights> principals = new ArrayList<>();
+    all.forEach(
+        (name, rights) -> {
+          List<Api.Rule> rules =
+              Lists.transform(rights.rules(), rule -> new Api.Rule(rule.right(), rule.prefix()));
+          principals.add(new Api.Rights(name, rights.denied(), rules));
+        });
+    return Response.json(new Api.Access(principals));
+  }
+}

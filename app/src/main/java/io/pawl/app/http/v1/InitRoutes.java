@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.http.v1;
+
+import io.pawl.app.client.Api;
+import io.pawl.app.http.Response;
+import io.pawl.app.http.Routes;
+import io.pawl.app.service.cluster.InitService;
+import io.pawl.domain.key.ClusterId;
+
+/** {@code /v1/cluster}: starts a new cluster on this node. */
+record InitRoutes(InitService init) {
+
+  void addTo(Routes routes) {
+    routes.post("/v1/cluster?from=new", call -> init.initialize().map(InitRoutes::started));
+    routes.post("/v1/cluster?from=backup", call -> init.restore().map(InitRoutes::started));
+    routes.post("/v1/cluster?from=data", call -> init.recover().map(InitRoutes::started));
+    routes.put(
+        "/v1/cluster/backup",
+        call ->
+            init.uploadBackup(call.number("from").orElse(0L), call.body())
+                .map(received -> Response.json(new Api.Changed(0))));
+  }
+
+  private static Response started(ClusterId cluster) {
+    return Response.json(new Api.Founded(cluster.toString()));
+  }
+}

@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.http.v1;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import com.google.common.collect.Lists;
+import io.pawl.app.client.Api;
+import io.pawl.app.http.Call;
+import io.pawl.app.http.Response;
+import io.pawl.app.http.Routes;
+import io.pawl.app.pipeline.Operation;
+import io.pawl.app.service.keys.KeyService;
+import io.pawl.app.service.keys.WriterService;
+import io.pawl.app.service.values.Reencryption;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.key.CreatedAt;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.RingKey;
+import io.pawl.domain.writer.Incarnation;
+import io.pawl.domain.writer.LocalEpoch;
+import io.pawl.domain.writer.NodeName;
+import io.pawl.domain.writer.StoredRow;
+import io.pawl.domain.writer.WriterRow;
+import java.time.Instant;
+import java.util.Optional;
+
+/** {@code /v1/keys} and {@code /v1/writers}. */
+record KeyRoutes(KeyService keys, WriterService writers, Reencryption reencryption) {
+
+  void addTo(Routes routes) {
+    routes.get("/v1/keys", call -> keys.list().map(KeyRoutes::keyList));
+    routes.post(
+        "/v1/keys",
+        call ->
+            keys.rotate(call.json(Api.Rotation.class).purpose())
+                .map(key -> Response.json(new Api.Rotated(key.revision(), key.id().value()))));
+    routes.post(
+        "/v1/keys/rewrap",
+        call ->
+            keys.rewrap().map(it -> Response.json(new Api.Rewrapped(it.revision(), it.keys()))));
+    routes.post(
+        "/v1/keys/reseal",
+        call ->
+            reencryption
+                .step(call.parameter("after").orElse(""))
+                .map(
+                    it -> Response.json(new Api.Resealed(it.versions(), it.damaged(), it.next()))));
+
+    routes.get(
+        "/v1/writers",
+        call ->
+            writers
+                .list(keyId(call))
+                .map(rows -> new Api.Writers(Lists.transform(rows, KeyRoutes::writer)))
+                .map(Response::json));
+    routes.get(
+        "/v1/writers/*",
+        call ->
+            writers
+                .get(new NodeName(call.wildcard()), keyId(call))
+                .map(row -> Response.json(writer(row))));
+    routes.post("/v1/writers/*", this::register);
+  }
+
+  private Operation<Response> register(Call call) {
+    Api.Epoch epoch = call.json(Api.Epoch.class);
+    return writers
+        .register(
+            new NodeName(call.wildcard()),
+            new DekId(epoch.key()),
+            new LocalEpoch(epoch.epoch()),
+            Incarnation.Drawn.parse(epoch.incarnation()))
+        .map(done -> Response.json(new Api.Changed(done.revision())));
+  }
+
+  private static DekId keyId(Call call) {
+    Optional<Long> id = call.number("key");
+    checkArgument(id.isPresent(), "?key=ID must name a key.");
+    return new DekId(id.get());
+  }
+
+  private static Response keyList(KeyService.Listing listing) {
+    return Response.json(
+        new Api.Keys(
+            listing.cluster().toString(), Lists.transform(listing.keys(), KeyRoutes::key)));
+  }
+
+  private static Api.Key key(KeyService.KeyUsage usage) {
+    RingKey key = usage.key();
+    return new Api.Key(
+        key.id().value(),
+        key.purpose(),
+        usage.state(),
+        key.createdAt() instanceof CreatedAt.Recorded recorded
+            ? Optional.of(Instant.ofEpochMilli(recorded.unixMillis()))
+            : Optional.empty(),
+        key.revision(),
+        key.wrapped().bytes(),
+        usage.versions(),
+        usage.writers().size(),
+        usage.epochsLeft(),
+        key.origin().map(ClusterId::toString));
+  }
+
+  private static Api.Writer writer(StoredRow stored) {
+    WriterRow row = stored.row();
+    return new Api.Writer(
+        stored.key().dek().value(),
+        stored.key().slot().toString(),
+        row.owner().toString(),
+        row.firstSeen().value(),
+        row.lastSeen().value(),
+        Optional.of(row.incarnation())
+            .filter(Incarnation.Drawn.class::isInstance)
+            .map(Incarnation::toString));
+  }
+}

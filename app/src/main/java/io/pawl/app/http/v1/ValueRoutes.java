@@ -1,0 +1,190 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.http.v1;
+
+import static com.google.common.base.Preconditions.checkArgument;
+import static java.util.stream.Collectors.joining;
+
+import com.google.common.collect.Lists;
+import com.google.common.primitives.Longs;
+import io.pawl.app.client.Api;
+import io.pawl.app.http.Call;
+import io.pawl.app.http.Response;
+import io.pawl.app.http.Routes;
+import io.pawl.app.json.Json;
+import io.pawl.app.pipeline.Operation;
+import io.pawl.app.service.values.ChangeFeed;
+import io.pawl.app.service.values.Edit;
+import io.pawl.app.service.values.ValueReads;
+import io.pawl.app.service.values.ValueWrites;
+import io.pawl.domain.value.ValueChange.Condition;
+import io.pawl.domain.value.ValueName;
+import io.pawl.domain.value.ValueVersion;
+import io.pawl.domain.wire.Bytes;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * {@code /v1/values}, {@code /v1/transactions} and {@code /v1/changes}. The {@code ETag} of a value
+ * is the revision that stored it, which never repeats, even if the value is purged and recreated.
+ */
+record ValueRoutes(ValueReads reads, ValueWrites writes) {
+  private static final String VERSION = "Pawl-Version";
+  private static final String OCTET_STREAM = "application/octet-stream";
+  private static final int PAGE_MAX = 1000;
+
+  void addTo(Routes routes) {
+    routes.get("/v1/values/*?history=true", this::history);
+    routes.get("/v1/values/*", this::get);
+    routes.put("/v1/values/*", this::put);
+    routes.delete("/v1/values/*?history=true", call -> delete(call, true));
+    routes.delete("/v1/values/*", call -> delete(call, false));
+    routes.post(
+        "/v1/values/*?undo=true",
+        call -> writes.undo(call.valueName(), condition(call)).map(ValueRoutes::written));
+    routes.get("/v1/values", this::list);
+    routes.post("/v1/transactions", this::transact);
+    routes.get("/v1/changes", this::watch);
+  }
+
+  private Operation<Response> get(Call call) {
+    return reads
+        .get(call.valueName(), call.number("version").orElse(ValueReads.LATEST))
+        .map(
+            value -> {
+              ValueVersion version = value.version();
+              String etag = etag(version.revision());
+              Response response =
+                  call.header("If-None-Match").equals(Optional.of(etag))
+                      ? Response.of(304)
+                      : Response.of(200, version.type(), value.plaintext().orElseThrow());
+              return response.with("etag", etag).with(VERSION, version.number());
+            });
+  }
+
+  private Operation<Response> history(Call call) {
+    ValueName name = call.valueName();
+    return reads
+        .history(name)
+        .map(history -> Lists.transform(history.versions(), version -> describe(name, version)))
+        .map(versions -> Response.json(new Api.History(name.text(), versions)));
+  }
+
+  private Operation<Response> list(Call call) {
+    long limit = Longs.constrainToRange(call.number("limit").orElse(Long.MAX_VALUE), 1, PAGE_MAX);
+    return reads
+        .list(call.parameter("prefix").orElse(""), call.parameter("after").orElse(""), (int) limit)
+        .map(
+            page -> {
+              List<Api.Version> values =
+                  Lists.transform(page.entries(), it -> describe(it.name(), it.version()));
+              return Response.json(new Api.Page(values, page.next()));
+            });
+  }
+
+  private Operation<Response> put(Call call) {
+    String type = call.header("Content-Type").orElse(OCTET_STREAM);
+    return writes
+        .put(new Edit.Store(call.valueName(), condition(call), type, call.body()))
+        .map(ValueRoutes::written);
+  }
+
+  private Operation<Response> delete(Call call, boolean withHistory) {
+    return writes.delete(call.valueName(), condition(call), withHistory).map(ValueRoutes::written);
+  }
+
+  private Operation<Response> transact(Call call) {
+    List<Api.Change> changes = call.json(Api.Transaction.class).changes();
+    return writes
+        .transact(changes.stream().map(ValueRoutes::edit).toList())
+        .map(written -> Response.json(new Api.Changed(written.revision())));
+  }
+
+  private static Edit edit(Api.Change change) {
+    boolean isPut = change.put().isPresent();
+    checkArgument(
+        isPut != change.delete().isPresent()
+            && isPut == (change.text().isPresent() != change.base64().isPresent()),
+        "A change has either put with text or base64, or delete.");
+    ValueName name = Call.valueName(change.put().or(change::delete).orElseThrow());
+    Condition condition =
+        change
+            .if_()
+            .map(etag -> etag.equals("none") ? Condition.ABSENT : revision(etag))
+            .orElse(Condition.NONE);
+    if (!isPut) {
+      return new Edit.Remove(name, condition);
+    }
+    String type = change.type().orElse(change.text().isPresent() ? "text/plain" : OCTET_STREAM);
+    Bytes plaintext = change.base64().or(() -> change.text().map(Bytes::utf8)).orElseThrow();
+    return new Edit.Store(name, condition, type, plaintext);
+  }
+
+  private Operation<Response> watch(Call call) {
+    return reads
+        .watch(call.parameter("prefix").orElse(""), call.number("after"))
+        .map(
+            feed ->
+                Response.stream(
+                    "application/x-ndjson", () -> feed.next().thenApply(ValueRoutes::lines)));
+  }
+
+  private static Bytes lines(ChangeFeed.Batch batch) {
+    List<Api.Line> lines =
+        batch.events().isEmpty()
+            ? List.of(
+                new Api.Line(
+                    batch.revision(), Optional.empty(), Optional.empty(), Optional.empty()))
+            : Lists.transform(batch.events(), ValueRoutes::line);
+    return Bytes.utf8(lines.stream().map(Json::write).collect(joining("\n", "", "\n")));
+  }
+
+  private static Api.Line line(ChangeFeed.Event event) {
+    return new Api.Line(
+        event.revision(),
+        Optional.of(event.value().name().text()),
+        Optional.of(event.value().version()),
+        Optional.of(event.value().deleted() ? "deleted" : "stored"));
+  }
+
+  private static Api.Version describe(ValueName name, ValueVersion version) {
+    return new Api.Version(
+        name.text(),
+        version.number(),
+        Long.toString(version.revision()),
+        version.length(),
+        version.type(),
+        Instant.ofEpochMilli(version.storedAt()),
+        version.deleted(),
+        version.key().value());
+  }
+
+  private static Response written(ValueWrites.Written written) {
+    return Response.of(204).with("etag", etag(written.revision())).with(VERSION, written.version());
+  }
+
+  private static String etag(long revision) {
+    return "\"" + revision + "\"";
+  }
+
+  private static Condition condition(Call call) {
+    Optional<String> match = call.header("If-Match");
+    Optional<String> noneMatch = call.header("If-None-Match");
+    if (match.isEmpty() && noneMatch.isEmpty()) {
+      return Condition.NONE;
+    }
+    if (match.isEmpty() && noneMatch.get().equals("*")) {
+      return Condition.ABSENT;
+    }
+    String quoted = match.orElse("");
+    checkArgument(
+        noneMatch.isEmpty() && quoted.matches("\".*\""),
+        "A write takes either If-Match: \"ETAG\" or If-None-Match: *.");
+    return revision(quoted.substring(1, quoted.length() - 1));
+  }
+
+  private static Condition revision(String etag) {
+    checkArgument(etag.matches("[1-9][0-9]{0,17}"), "An ETag is a number.");
+    return new Condition(Long.parseLong(etag));
+  }
+}

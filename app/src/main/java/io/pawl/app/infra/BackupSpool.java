@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.infra;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import com.google.common.primitives.Longs;
+import io.pawl.app.service.cluster.BackupService;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.Applier;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.UUID;
+
+/** Keeps a member's latest backup in a file until a client has downloaded it, part by part. */
+public final class BackupSpool implements BackupService.Spool {
+  private static final int PART_MAX = 1 << 20;
+
+  private final Path file;
+  private final Applier applier;
+  private Optional<String> current = Optional.empty();
+
+  public BackupSpool(Path file, Applier applier) {
+    this.file = file;
+    this.applier = applier;
+  }
+
+  @Override
+  public synchronized BackupService.Backup write() {
+    current = Optional.empty();
+    try {
+      Files.deleteIfExists(file);
+      var unused = applier.writeSnapshot(file);
+      BackupService.Backup backup =
+          new BackupService.Backup(UUID.randomUUID().toString(), Files.size(file));
+      current = Optional.of(backup.id());
+      return backup;
+    } catch (IOException e) {
+      throw failure(e);
+    } finally {
+      if (current.isEmpty()) {
+        var unused = file.toFile().delete();
+      }
+    }
+  }
+
+  @Override
+  public synchronized Bytes read(String id, long offset) {
+    checkArgument(offset >= 0, "An offset is not negative.");
+    if (!current.equals(Optional.of(id))) {
+      throw new Fault(
+          Sentinel.OVERLOADED, "This backup was read to its end, or replaced by a newer one.");
+    }
+    try (RandomAccessFile backup = new RandomAccessFile(file.toFile(), "r")) {
+      byte[] part = new byte[(int) Longs.constrainToRange(backup.length() - offset, 0, PART_MAX)];
+      backup.seek(offset);
+      backup.readFully(part);
+      if (offset + part.length == backup.length()) {
+        Files.delete(file);
+        current = Optional.empty();
+      }
+      return Bytes.owning(part);
+    } catch (IOException e) {
+      throw failure(e);
+    }
+  }
+
+  private Fault failure(IOException cause) {
+    return new Fault(Sentinel.STORE_UNAVAILABLE, "%s: %s.".formatted(file, cause), cause);
+  }
+}

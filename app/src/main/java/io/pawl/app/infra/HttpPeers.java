@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.infra;
+
+import io.pawl.app.client.Api;
+import io.pawl.app.client.Failures;
+import io.pawl.app.json.Json;
+import io.pawl.domain.fault.Fault;
+import io.pawl.ports.Member;
+import io.pawl.ports.MemberStatus;
+import io.pawl.ports.Peers;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+
+/** Queries other nodes through their client API, authenticated by this node's certificate. */
+public final class HttpPeers implements Peers {
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
+  private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(1);
+
+  /** For requests during which the other node waits for further members. */
+  private static final Duration CLUSTER_TIMEOUT = Duration.ofSeconds(5);
+
+  private final String scheme;
+  private final HttpClient http;
+
+  /**
+   * @param tls has this node's certificate and trusts only members; null without TLS
+   */
+  public HttpPeers(@Nullable SSLContext tls) {
+    this.scheme = tls == null ? "http" : "https";
+    HttpClient.Builder client =
+        HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .connectTimeout(CONNECT_TIMEOUT);
+    this.http = tls == null ? client.build() : client.sslContext(tls).build();
+  }
+
+  @Override
+  public CompletableFuture<MemberStatus> status(Member member) {
+    return status(member.http());
+  }
+
+  /** The status of the node at a {@code HOST:PORT}, which fails unless it belongs to a cluster. */
+  public CompletableFuture<MemberStatus> status(String address) {
+    return send(to(address, "/v1/status", STATUS_TIMEOUT), Api.Member.class)
+        .thenApply(Api.Member::toStatus);
+  }
+
+  @Override
+  public CompletableFuture<Optional<Long>> digest(Member member, long index) {
+    return send(to(member.http(), "/v1/digest?index=" + index, STATUS_TIMEOUT), Api.Digest.class)
+        .thenApply(Api.Digest::digest);
+  }
+
+  public CompletableFuture<Api.Members> members(String address) {
+    return send(to(address, "/v1/members", CLUSTER_TIMEOUT), Api.Members.class);
+  }
+
+  public CompletableFuture<Api.Keys> keys(String address) {
+    return send(to(address, "/v1/keys", CLUSTER_TIMEOUT), Api.Keys.class);
+  }
+
+  public CompletableFuture<Api.Joined> join(String address, Api.Joining node) {
+    return send(
+        to(address, "/v1/members", CLUSTER_TIMEOUT).POST(BodyPublishers.ofString(Json.write(node))),
+        Api.Joined.class);
+  }
+
+  /** Where clients reach a member. */
+  public String url(Member member) {
+    return scheme + "://" + member.http();
+  }
+
+  private HttpRequest.Builder to(String address, String target, Duration timeout) {
+    return HttpRequest.newBuilder(URI.create(scheme + "://" + address + target)).timeout(timeout);
+  }
+
+  /** Fails with the node's own {@link Fault} if it refuses. */
+  private <T extends Record> CompletableFuture<T> send(HttpRequest.Builder request, Class<T> type) {
+    return http.sendAsync(request.build(), BodyHandlers.ofByteArray())
+        .thenApply(
+            response -> {
+              if (response.statusCode() != 200) {
+                throw Failures.in(response);
+              }
+              return Json.readAnswer(response.body(), type);
+            });
+  }
+}

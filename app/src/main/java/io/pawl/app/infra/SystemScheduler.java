@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.infra;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.pawl.ports.Scheduler;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/** The system's clocks, and a small pool for tasks that block. */
+public final class SystemScheduler implements Scheduler, AutoCloseable {
+  private static final int THREADS = 4;
+  private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(5);
+
+  private final ScheduledExecutorService pool =
+      Executors.newScheduledThreadPool(THREADS, task -> new Thread(task, "pawl-background"));
+
+  @Override
+  public long millis() {
+    return System.currentTimeMillis();
+  }
+
+  @Override
+  public long nanos() {
+    return System.nanoTime();
+  }
+
+  /** Uses the JDK's timer thread, so that a timer fires even while the whole pool is blocked. */
+  @Override
+  public CompletableFuture<Void> after(Duration delay) {
+    return new CompletableFuture<Void>()
+        .completeOnTimeout(null, delay.toNanos(), TimeUnit.NANOSECONDS);
+  }
+
+  @Override
+  public <T> CompletableFuture<T> blocking(Supplier<T> task) {
+    return CompletableFuture.supplyAsync(task, pool);
+  }
+
+  /** Runs a task that may block, now and then periodically, until the result is closed. */
+  public AutoCloseable repeat(Runnable task, Duration delay) {
+    ScheduledFuture<?> scheduled =
+        pool.scheduleWithFixedDelay(task, 0, delay.toNanos(), TimeUnit.NANOSECONDS);
+    return () -> scheduled.cancel(false);
+  }
+
+  @Override
+  public void close() {
+    pool.shutdownNow();
+    var unused = Uninterruptibles.awaitTerminationUninterruptibly(pool, SHUTDOWN_TIMEOUT);
+  }
+}

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.node;
+
+import io.pawl.app.infra.HttpPeers;
+import io.pawl.app.infra.SystemScheduler;
+import io.pawl.app.pipeline.Environment;
+import io.pawl.app.service.keys.KeyGenerator;
+import io.pawl.app.service.keys.Keys;
+import io.pawl.app.tls.Credentials;
+import io.pawl.ports.Kek;
+import io.pawl.ports.WriterRegistryStore.Engine;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a node has whether or not it belongs to a cluster.
+ *
+ * @param members this node's certificate, trusting only members; null without TLS
+ * @param environment that of the pipeline, without a log or a state
+ */
+record NodeResources(
+    NodeSettings settings,
+    DataFolder folder,
+    Engine engine,
+    Kek kek,
+    @Nullable Credentials members,
+    HttpPeers peers,
+    SystemScheduler scheduler,
+    Environment environment) {
+
+  KeyGenerator keyGenerator(Keys keys) {
+    return new KeyGenerator(settings.name(), keys, environment.entropy(), scheduler);
+  }
+}

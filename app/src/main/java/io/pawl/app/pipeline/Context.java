@@ -1,0 +1,299 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.pipeline;
+
+import static com.google.common.base.Preconditions.checkState;
+import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.pawl.app.pipeline.Authenticator.Identity;
+import io.pawl.app.pipeline.Operation.Trait;
+import io.pawl.domain.Command;
+import io.pawl.domain.Guard;
+import io.pawl.domain.Proposal;
+import io.pawl.domain.RequestId;
+import io.pawl.domain.Result;
+import io.pawl.domain.Result.Done;
+import io.pawl.domain.Result.Refused;
+import io.pawl.domain.Retries;
+import io.pawl.domain.Tables;
+import io.pawl.domain.access.Permission;
+import io.pawl.domain.access.Policy;
+import io.pawl.domain.access.Principal;
+import io.pawl.domain.access.Rights;
+import io.pawl.domain.access.Token;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.AuditRecord;
+import io.pawl.ports.ReplicatedLog;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.EnumSet;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One operation in progress, and its only access to the replicated state. The futures complete on
+ * the thread of the request. Not thread-safe: the steps of an operation run one after another.
+ */
+public final class Context {
+  private static final int KEY_RANDOM_BYTES = 16;
+
+  /** These refusals are not stored, so they say nothing about earlier attempts with the same id. */
+  private static final Set<Sentinel> UNDECIDED =
+      EnumSet.of(
+          Sentinel.NO_LEADER,
+          Sentinel.OVERLOADED,
+          Sentinel.DISK_SPACE_LOW,
+          Sentinel.AUTHORIZATION_STALE,
+          Sentinel.KEY_REPLACED,
+          Sentinel.REQUEST_FORGOTTEN);
+
+  private final Environment environment;
+  private final Request request;
+  private final Operation<?> operation;
+  private final Caller caller;
+  private final long deadline;
+
+  private Identity identity = Identity.ANONYMOUS;
+  private @Nullable Guard guard;
+  private @Nullable String generatedKey;
+  private Optional<Long> version = Optional.empty();
+  private boolean isDenied;
+  private boolean isConfirmed;
+  private boolean isIntentAudited;
+  private boolean mayHaveTakenEffect;
+
+  Context(Environment environment, Request request, Operation<?> operation, long deadline) {
+    this.environment = environment;
+    this.request = request;
+    this.operation = operation;
+    this.caller =
+        operation.is(Trait.CERTIFICATE_ONLY) ? request.caller().withoutToken() : request.caller();
+    this.deadline = deadline;
+  }
+
+  public Principal principal() {
+    return identity.principal();
+  }
+
+  /** The token that the request was authenticated with. */
+  public Optional<Token> token() {
+    return identity.token();
+  }
+
+  /** This member's wall clock, in Unix milliseconds. */
+  public long now() {
+    return environment.scheduler().millis();
+  }
+
+  /** What this member has applied. After a barrier, it includes every acknowledged write. */
+  public Tables tables() {
+    return new Tables(environment.state());
+  }
+
+  /** Whether the time for retries is up. */
+  public boolean isOverdue() {
+    return environment.scheduler().nanos() - deadline >= 0;
+  }
+
+  /** Records in the audit log which version of a value was read or written. */
+  public void accessed(long valueVersion) {
+    version = Optional.of(valueVersion);
+  }
+
+  /** Runs a task that may block, for example on a disk or a KEK. */
+  public <T> CompletableFuture<T> blocking(Supplier<T> task) {
+    return resume(environment.scheduler().blocking(task));
+  }
+
+  public CompletableFuture<Void> after(Duration delay) {
+    return resume(environment.scheduler().after(delay));
+  }
+
+  /** Continues on the thread of the request once the future completes. */
+  public <T> CompletableFuture<T> resume(CompletableFuture<T> future) {
+    return future.isDone()
+        ? future
+        : future.whenCompleteAsync((value, failure) -> {}, request.executor());
+  }
+
+  /**
+   * Waits until this member has applied every acknowledged write, then authorizes the request
+   * again. Fails with {@code NO_LEADER} if that takes too long.
+   */
+  public CompletableFuture<Void> barrier() {
+    return catchUp()
+        .thenAccept(
+            isCurrent -> {
+              if (!isCurrent) {
+                throw new Fault(Sentinel.NO_LEADER, "This member cannot catch up with a quorum.");
+              }
+              authorize();
+            });
+  }
+
+  /**
+   * Authorizes the request against what this member has applied by now.
+   *
+   * @throws Fault if it is denied
+   */
+  public void authorize() {
+    authorize(tables());
+  }
+
+  /** Authorizes the request against a state that this node stores but does not serve. */
+  public void authorize(Tables tables) {
+    if (operation.permissions().stream().allMatch(Permission.PUBLIC::equals)) {
+      return;
+    }
+    if (caller.token().isPresent() && environment.log().isEmpty()) {
+      throw new Fault(Sentinel.NOT_INITIALIZED, "It cannot verify tokens yet.");
+    }
+    long now = now();
+
+    isDenied = true;
+    identity = environment.authenticator().authenticate(caller, tables, now);
+    Principal principal = identity.principal();
+    // Read before the rules: if they change in between, the guard is stale rather than wrong.
+    long rulesVersion = principal.isClient() ? tables.rulesVersion() : 0;
+    Rights rules = principal.isClient() ? tables.rights(principal.name()) : Rights.NONE;
+    for (Permission permission : operation.permissions()) {
+      if (!Policy.permits(principal, rules, permission)) {
+        throw new Fault(Sentinel.NOT_PERMITTED, Policy.explainDenial(principal, rules, permission));
+      }
+    }
+    isDenied = false;
+    if (identity.token().isPresent()) {
+      guard = new Guard.ByToken(rulesVersion, identity.token().get().digest(), now);
+    } else {
+      guard = principal.isClient() ? new Guard.ByCertificate(rulesVersion) : Guard.NONE;
+    }
+  }
+
+  /** Proposes a command. However often the request is retried, it takes effect at most once. */
+  public CompletableFuture<Result> propose(Command command) {
+    return propose(command, 0);
+  }
+
+  /**
+   * Proposes one of a series of alternatives, each after the previous one was refused. Every
+   * alternative has its own id, because the cluster remembers refusals too.
+   */
+  public CompletableFuture<Result> propose(Command command, int alternative) {
+    RequestId id = requestId(idempotencyKey());
+    return propose(new RequestId(id.seen(), id.high(), id.low() + alternative), command);
+  }
+
+  /** Proposes a command whose response cannot be replayed, ignoring the client's key. */
+  public CompletableFuture<Result> proposeFresh(Command command) {
+    return propose(requestId(generatedKey()), command);
+  }
+
+  /** The result of an earlier attempt at this request. Only meaningful after a barrier. */
+  public Optional<Result> earlierResult() {
+    return Retries.earlier(tables(), requestId(idempotencyKey())).map(this::observe);
+  }
+
+  private CompletableFuture<Result> propose(RequestId id, Command command) {
+    checkState(operation.writes() && guard != null, "%s may not propose.", operation.name());
+    Proposal proposal = new Proposal(id, command, requireNonNull(guard));
+    return resume(environment.log().orElseThrow().propose(proposal)).thenApply(this::observe);
+  }
+
+  private Result observe(Result result) {
+    if (result instanceof Result.Unknown) {
+      mayHaveTakenEffect = true;
+    } else if (result instanceof Refused refused && UNDECIDED.contains(refused.sentinel())) {
+      if (refused.sentinel() == Sentinel.REQUEST_FORGOTTEN && !mayHaveTakenEffect) {
+        // This member lagged so far behind that the revision in its key was already too old.
+        generatedKey = null;
+      }
+    } else {
+      isConfirmed = true;
+      mayHaveTakenEffect = result instanceof Done;
+    }
+    return result;
+  }
+
+  /** The same key on another operation or resource is a different request, not a retry. */
+  private RequestId requestId(String key) {
+    String resources = String.join("\n", operation.resources());
+    return RequestId.of(principal().name() + "\n" + operation.name() + "\n" + resources, key);
+  }
+
+  String idempotencyKey() {
+    return request.idempotencyKey().orElseGet(this::generatedKey);
+  }
+
+  private String generatedKey() {
+    if (generatedKey == null) {
+      byte[] random = environment.entropy().draw(KEY_RANDOM_BYTES).array();
+      generatedKey = tables().revision() + "-" + HexFormat.of().formatHex(random);
+    }
+    return generatedKey;
+  }
+
+  /** Passes a read barrier. Completes with false if there is no quorum. */
+  CompletableFuture<Boolean> catchUp() {
+    return resume(environment.log().map(ReplicatedLog::readBarrier).orElse(completedFuture(false)))
+        .thenApply(
+            isCurrent -> {
+              isConfirmed |= isCurrent;
+
+              return isCurrent;
+            });
+  }
+
+  /** Refuses a caller that no state could authenticate, so that it costs no barrier. */
+  void requireCredential() {
+    if (caller.token().isEmpty()) {
+      isDenied = true;
+      var unused = environment.authenticator().byConnection(caller, now());
+      isDenied = false;
+    }
+  }
+
+  /** Audits that a write is about to start, once for all attempts. */
+  CompletableFuture<Void> auditIntent() {
+    if (isIntentAudited || !operation.writes()) {
+      return completedFuture(null);
+    }
+    isIntentAudited = true;
+    return audit(AuditRecord.STARTED);
+  }
+
+  CompletableFuture<Void> audit(String outcome) {
+    if (operation.is(Trait.ROUTINE) && !isDenied) {
+      return completedFuture(null);
+    }
+    AuditRecord record =
+        new AuditRecord(
+            Instant.ofEpochMilli(now()),
+            principal().name(),
+            caller.address(),
+            operation.name(),
+            request.line(),
+            operation.resources(),
+            outcome,
+            version);
+    return environment.auditLog().append(record, request.executor());
+  }
+
+  /** Whether the last authorization failed. */
+  boolean isDenied() {
+    return isDenied;
+  }
+
+  /** Whether a barrier or a decided proposal has ruled out that the request saw a stale state. */
+  boolean isConfirmed() {
+    return isConfirmed;
+  }
+
+  boolean mayHaveTakenEffect() {
+    return mayHaveTakenEffect;
+  }
+}

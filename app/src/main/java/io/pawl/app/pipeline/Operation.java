@@ -1,0 +1,156 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.pipeline;
+
+import static com.google.common.base.Preconditions.checkState;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+import io.pawl.domain.Guard;
+import io.pawl.domain.access.Permission;
+import io.pawl.domain.fault.Fault;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/**
+ * A use case, together with the permissions it requires. It does nothing until the {@link Pipeline}
+ * runs it. The pipeline may run the body more than once, so the body must be safe to retry.
+ */
+public final class Operation<T> {
+  private final String name;
+  private final List<Permission> permissions;
+  private final List<String> resources;
+  private final Set<Trait> traits;
+  private final Body<T> body;
+
+  /** The work of an operation. It must not block, and refuses by failing with a {@link Fault}. */
+  @FunctionalInterface
+  public interface Body<T> {
+    CompletableFuture<T> run(Context context);
+  }
+
+  enum Trait {
+    WRITES,
+    BARRIER_FIRST,
+    LOCAL,
+    ROUTINE,
+    CERTIFICATE_ONLY
+  }
+
+  private Operation(
+      String name,
+      List<Permission> permissions,
+      List<String> resources,
+      Set<Trait> traits,
+      Body<T> body) {
+    checkState(!permissions.isEmpty(), "%s has no permission.", name);
+    this.name = name;
+    this.permissions = permissions;
+    this.resources = resources;
+    this.traits = traits;
+    this.body = body;
+  }
+
+  static <T> Operation<T> of(
+      String name, List<Permission> permissions, Set<Trait> traits, Body<T> body) {
+    List<String> values = new ArrayList<>();
+    permissions.forEach(permission -> permission.values().ifPresent(values::add));
+    return new Operation<>(name, List.copyOf(permissions), values, traits, body);
+  }
+
+  /** A linearizable read. It is authorized and run after a read barrier. */
+  public static <T> Operation<T> read(String name, Permission permission, Body<T> body) {
+    return of(name, List.of(permission), EnumSet.of(Trait.BARRIER_FIRST), body);
+  }
+
+  /**
+   * A write that proposes without depending on what this member has applied. It skips the read
+   * barrier, because the proposal's {@link Guard} detects a stale authorization.
+   */
+  public static <T> Operation<T> write(String name, Permission permission, Body<T> body) {
+    return write(name, List.of(permission), body);
+  }
+
+  /** A {@linkplain #write(String, Permission, Body) write} that requires several permissions. */
+  public static <T> Operation<T> write(String name, List<Permission> permissions, Body<T> body) {
+    return of(name, permissions, EnumSet.of(Trait.WRITES), body);
+  }
+
+  /** A write that reads the state first or acts outside the log. It starts with a read barrier. */
+  public static <T> Operation<T> readThenWrite(String name, Permission permission, Body<T> body) {
+    return of(name, List.of(permission), EnumSet.of(Trait.WRITES, Trait.BARRIER_FIRST), body);
+  }
+
+  /** A read that works without a quorum. It is authorized against this member's own state. */
+  public static <T> Operation<T> localRead(String name, Permission permission, Body<T> body) {
+    return of(name, List.of(permission), EnumSet.of(Trait.LOCAL), body);
+  }
+
+  /** A write that works without a quorum. It is authorized against this member's own state. */
+  public static <T> Operation<T> localWrite(String name, Permission permission, Body<T> body) {
+    return of(name, List.of(permission), EnumSet.of(Trait.WRITES, Trait.LOCAL), body);
+  }
+
+  /**
+   * Refuses a request that names no use case, so that it is audited and measured like any other.
+   */
+  public static <T> Operation<T> refused(Permission permission, Fault reason) {
+    return localRead("refused", permission, context -> failedFuture(reason));
+  }
+
+  /**
+   * Names what the operation concerns, by default the values in its permissions. The names appear
+   * in the audit log and scope the idempotency key.
+   */
+  public Operation<T> about(String... names) {
+    return new Operation<>(name, permissions, List.of(names), traits, body);
+  }
+
+  /** Marks monitoring and cluster traffic, which is only audited when it is denied. */
+  public Operation<T> routine() {
+    return with(Trait.ROUTINE);
+  }
+
+  /** Ignores a bearer token, so that only the client certificate counts. */
+  public Operation<T> certificateOnly() {
+    return with(Trait.CERTIFICATE_ONLY);
+  }
+
+  /** Transforms the result, typically into a response. */
+  public <R> Operation<R> map(Function<? super T, R> mapper) {
+    return new Operation<>(
+        name, permissions, resources, traits, context -> body.run(context).thenApply(mapper));
+  }
+
+  public boolean writes() {
+    return is(Trait.WRITES);
+  }
+
+  String name() {
+    return name;
+  }
+
+  List<Permission> permissions() {
+    return permissions;
+  }
+
+  List<String> resources() {
+    return resources;
+  }
+
+  boolean is(Trait trait) {
+    return traits.contains(trait);
+  }
+
+  CompletableFuture<T> run(Context context) {
+    return body.run(context);
+  }
+
+  private Operation<T> with(Trait trait) {
+    Set<Trait> more = EnumSet.of(trait);
+    more.addAll(traits);
+    return new Operation<>(name, permissions, resources, more, body);
+  }
+}

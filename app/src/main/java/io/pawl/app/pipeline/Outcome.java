@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.pipeline;
+
+import io.pawl.domain.fault.Fault;
+import java.util.Optional;
+
+/** How a request ended. */
+public sealed interface Outcome<T> {
+
+  /** The operation completed. */
+  record Success<T>(T value) implements Outcome<T> {}
+
+  /**
+   * The operation was refused, or failed.
+   *
+   * @param idempotencyKey present if the outcome is unknown: the key under which a retry is safe
+   */
+  record Failure<T>(Fault fault, Optional<String> idempotencyKey) implements Outcome<T> {}
+}

@@ -1,0 +1,216 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.pipeline;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+import io.pawl.app.pipeline.Operation.Trait;
+import io.pawl.domain.Guard;
+import io.pawl.domain.access.Permission;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.AuditRecord;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs every request on the member that received it: authenticates, authorizes, audits the intent
+ * of a write, executes, retries, audits the outcome, and records metrics.
+ *
+ * <p>A member may lag behind the leader, so nothing that it concludes from its own state is final.
+ * A read waits for a barrier first. A write carries a {@link Guard} that is checked when it is
+ * applied. A denial or refusal is confirmed by a barrier before it is returned. Only operations
+ * that must work without a quorum rely on local state.
+ */
+public final class Pipeline {
+  private static final Logger LOG = LoggerFactory.getLogger(Pipeline.class);
+  private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration RETRY_DELAY = Duration.ofMillis(50);
+
+  /** A longer body is only parsed for a caller that is known to have a valid credential. */
+  private static final int UNAUTHENTICATED_BODY_MAX = 4 << 10;
+
+  private static final Operation<Void> AUTHENTICATION =
+      Operation.of(
+          "authenticate",
+          List.of(Permission.CLUSTER_STATUS),
+          EnumSet.of(Trait.ROUTINE),
+          context -> completedFuture(null));
+
+  private final Environment environment;
+
+  public Pipeline(Environment environment) {
+    this.environment = environment;
+  }
+
+  /**
+   * Runs a request. The future never fails.
+   *
+   * @param parser selects the operation. It reports a malformed request with a {@link Fault} or an
+   *     {@link IllegalArgumentException}
+   */
+  public <T> CompletableFuture<Outcome<T>> run(Request request, Supplier<Operation<T>> parser) {
+    long start = environment.scheduler().nanos();
+    if (request.length() <= UNAUTHENTICATED_BODY_MAX
+        || request.caller().certificate().isPresent()) {
+      return run(request, parse(parser), start);
+    }
+    Context context = context(request, AUTHENTICATION, start);
+    return attempt(context, AUTHENTICATION, false)
+        .thenCompose(authenticated -> run(request, parse(parser), start))
+        .exceptionallyCompose(
+            denial -> finish(context, AUTHENTICATION, failure(context, denial), start));
+  }
+
+  /** Anonymous callers learn nothing from the parser: they are denied before the refusal runs. */
+  private static <T> Operation<T> parse(Supplier<Operation<T>> parser) {
+    try {
+      return parser.get();
+    } catch (RuntimeException e) {
+      return Operation.refused(Permission.CLUSTER_STATUS, faultOf(e));
+    }
+  }
+
+  private <T> CompletableFuture<Outcome<T>> run(
+      Request request, Operation<T> operation, long start) {
+    Context context = context(request, operation, start);
+    return attempt(context, operation, operation.is(Trait.BARRIER_FIRST))
+        .<Outcome<T>>handle(
+            (value, thrown) ->
+                thrown == null ? new Outcome.Success<>(value) : failure(context, thrown))
+        .thenCompose(outcome -> finish(context, operation, outcome, start));
+  }
+
+  private Context context(Request request, Operation<?> operation, long start) {
+    return new Context(environment, request, operation, start + RETRY_TIMEOUT.toNanos());
+  }
+
+  private <T> CompletableFuture<T> attempt(
+      Context context, Operation<T> operation, boolean withBarrier) {
+    return authorize(context, withBarrier)
+        .thenCompose(authorized -> context.auditIntent())
+        .thenCompose(audited -> operation.run(context))
+        .thenCompose(value -> verify(context, operation, value))
+        .exceptionallyCompose(thrown -> retry(context, operation, faultOf(thrown)));
+  }
+
+  private static CompletableFuture<Void> authorize(Context context, boolean withBarrier) {
+    try {
+      if (withBarrier) {
+        context.requireCredential();
+        return context.barrier();
+      }
+      context.authorize();
+      return completedFuture(null);
+    } catch (RuntimeException e) {
+      return failedFuture(e);
+    }
+  }
+
+  /** Checks that the authorization still held when the result was produced. */
+  private static <T> CompletableFuture<T> verify(Context context, Operation<T> operation, T value) {
+    if (operation.is(Trait.LOCAL)) {
+      return completedFuture(value);
+    }
+    if (!operation.writes()) {
+      // The state kept advancing, so the read may have seen a write that followed a revocation.
+      context.authorize();
+    } else if (!context.isConfirmed()) {
+      return context.barrier().thenApply(confirmed -> value);
+    }
+    return completedFuture(value);
+  }
+
+  private <T> CompletableFuture<T> retry(Context context, Operation<T> operation, Fault fault) {
+    if (context.isOverdue() || fault.sentinel() == Sentinel.NOT_AUTHENTICATED) {
+      return failedFuture(fault);
+    }
+    if (operation.is(Trait.LOCAL)) {
+      // A denial may be outdated, but without a quorum it stands.
+      return context.isDenied() && !context.isConfirmed()
+          ? context
+              .catchUp()
+              .thenCompose(
+                  isCurrent -> isCurrent ? attempt(context, operation, false) : failedFuture(fault))
+          : failedFuture(fault);
+    }
+    return switch (fault.sentinel()) {
+      case NO_LEADER, OUTCOME_UNKNOWN, MEMBERS_CHANGING -> retryLater(context, operation);
+      case AUTHORIZATION_STALE, KEY_REPLACED -> attempt(context, operation, true);
+      case OVERLOADED ->
+          context.mayHaveTakenEffect() ? retryLater(context, operation) : failedFuture(fault);
+      case TRAIL_FAILED, INTERNAL_ERROR, NOT_INITIALIZED -> failedFuture(fault);
+      default -> context.isConfirmed() ? failedFuture(fault) : attempt(context, operation, true);
+    };
+  }
+
+  private <T> CompletableFuture<T> retryLater(Context context, Operation<T> operation) {
+    return context.after(RETRY_DELAY).thenCompose(elapsed -> attempt(context, operation, true));
+  }
+
+  /** A refusal would be a lie if an earlier attempt may have committed. */
+  private static <T> Outcome<T> failure(Context context, Throwable thrown) {
+    Fault fault = faultOf(thrown);
+    if (!context.mayHaveTakenEffect()) {
+      return new Outcome.Failure<>(fault, Optional.empty());
+    }
+    return new Outcome.Failure<>(
+        new Fault(Sentinel.OUTCOME_UNKNOWN, "No attempt could be confirmed."),
+        Optional.of(context.idempotencyKey()));
+  }
+
+  /**
+   * Audits and measures the outcome. A read is withheld if its record cannot be written. A write
+   * has already been audited as started, and its caller must learn the outcome.
+   */
+  private <T> CompletableFuture<Outcome<T>> finish(
+      Context context, Operation<?> operation, Outcome<T> outcome, long start) {
+    return context
+        .audit(labelOf(outcome))
+        .handle(
+            (audited, thrown) -> {
+              Outcome<T> sent =
+                  thrown == null || operation.writes() ? outcome : failure(context, thrown);
+              long nanos = environment.scheduler().nanos() - start;
+              environment.metrics().record(operation.name(), labelOf(sent), nanos);
+              return sent;
+            });
+  }
+
+  private static String labelOf(Outcome<?> outcome) {
+    return outcome instanceof Outcome.Failure<?> failure
+        ? failure.fault().sentinel().name()
+        : AuditRecord.OK;
+  }
+
+  private static Fault faultOf(Throwable thrown) {
+    Throwable cause = thrown;
+    while (cause instanceof CompletionException && cause.getCause() != null) {
+      cause = cause.getCause();
+    }
+    if (cause instanceof Fault fault) {
+      return fault;
+    }
+    if (cause instanceof IllegalArgumentException malformed) {
+      return new Fault(Sentinel.INPUT_MALFORMED, String.valueOf(malformed.getMessage()));
+    }
+    if (cause instanceof RejectedExecutionException) {
+      return new Fault(Sentinel.STORE_CLOSED, "The node is stopping.");
+    }
+    // The exception's message is left out, because it may quote a secret from the request.
+    LOG.error(
+        "A request failed because of a bug: {} {}",
+        cause.getClass().getName(),
+        Arrays.toString(cause.getStackTrace()));
+    return new Fault(Sentinel.INTERNAL_ERROR, cause.getClass().getSimpleName());
+  }
+}

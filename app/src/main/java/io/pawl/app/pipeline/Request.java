@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.pipeline;
+
+import io.pawl.domain.RequestId;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+
+/**
+ * What the pipeline knows about a request before it is parsed.
+ *
+ * @param line the method and the path, for the audit log
+ * @param idempotencyKey identifies a write across the client's retries, see {@link RequestId}
+ * @param length of the body, in bytes
+ * @param executor the thread that serves the request. It must not be blocked
+ */
+public record Request(
+    Caller caller, String line, Optional<String> idempotencyKey, int length, Executor executor) {}

@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.service;
+
+import io.pawl.app.service.auth.AccessService;
+import io.pawl.app.service.auth.TokenService;
+import io.pawl.app.service.cluster.BackupService;
+import io.pawl.app.service.cluster.MembershipService;
+import io.pawl.app.service.cluster.StatusService;
+import io.pawl.app.service.keys.KeyService;
+import io.pawl.app.service.keys.WriterService;
+import io.pawl.app.service.values.Reencryption;
+import io.pawl.app.service.values.ValueReads;
+import io.pawl.app.service.values.ValueWrites;
+
+/** Every use case that a member of a cluster offers. */
+public record Services(
+    ValueReads reads,
+    ValueWrites writes,
+    Reencryption reencryption,
+    KeyService keys,
+    WriterService writers,
+    TokenService tokens,
+    AccessService access,
+    StatusService status,
+    MembershipService membership,
+    BackupService backups) {}

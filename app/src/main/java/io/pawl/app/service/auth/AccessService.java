@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.service.auth;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import io.pawl.app.pipeline.Context;
+import io.pawl.app.pipeline.Operation;
+import io.pawl.domain.Command;
+import io.pawl.domain.Result;
+import io.pawl.domain.Result.Done;
+import io.pawl.domain.access.AccessChange;
+import io.pawl.domain.access.Permission;
+import io.pawl.domain.access.Rights;
+import io.pawl.domain.access.Rule;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+
+/** Changes and lists the access rules. A change takes effect on every member at once. */
+public final class AccessService {
+
+  /** The rules of every principal that has any. */
+  public Operation<SortedMap<String, Rights>> list() {
+    return Operation.read(
+        "access.list",
+        Permission.OPERATOR,
+        context -> context.blocking(() -> context.tables().rights()));
+  }
+
+  public Operation<Done> allow(String principal, Rule rule) {
+    return change("access.allow", new AccessChange.Allow(principal, rule))
+        .about(principal, rule.right().toString(), rule.prefix());
+  }
+
+  /** Removes a principal's rules for exactly this prefix, which may be empty. */
+  public Operation<Done> remove(String principal, String prefix) {
+    return change("access.remove", new AccessChange.Remove(principal, prefix))
+        .about(principal, prefix);
+  }
+
+  /** Revokes all of a principal's permissions. */
+  public Operation<Done> deny(String principal) {
+    AccessChange change = new AccessChange.Deny(principal);
+    return Operation.write(
+            "access.deny",
+            Permission.OPERATOR,
+            context -> {
+              checkArgument(
+                  !principal.equals(context.principal().name()),
+                  "%s would lock itself out. Ask another operator.",
+                  principal);
+              return propose(change, context);
+            })
+        .about(principal);
+  }
+
+  /** Lifts a denial. */
+  public Operation<Done> restore(String principal) {
+    return change("access.restore", new AccessChange.Restore(principal)).about(principal);
+  }
+
+  private static Operation<Done> change(String operation, AccessChange change) {
+    return Operation.write(operation, Permission.OPERATOR, context -> propose(change, context));
+  }
+
+  private static CompletableFuture<Done> propose(AccessChange change, Context context) {
+    return context.propose(new Command.ChangeAccess(change)).thenApply(Result::orThrow);
+  }
+}

@@ -1,0 +1,174 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.service.auth;
+
+import static com.google.common.base.Preconditions.checkArgument;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import com.google.common.io.BaseEncoding;
+import io.pawl.app.pipeline.Context;
+import io.pawl.app.pipeline.Operation;
+import io.pawl.domain.Command.ChangeAccess;
+import io.pawl.domain.Result;
+import io.pawl.domain.Result.Done;
+import io.pawl.domain.Tables;
+import io.pawl.domain.access.AccessChange;
+import io.pawl.domain.access.Permission;
+import io.pawl.domain.access.Principal;
+import io.pawl.domain.access.Token;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.Entropy;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/** Issues, lists and revokes tokens. The cluster stores only their digests. */
+public record TokenService(Entropy entropy) {
+  private static final String PREFIX = "pawl_";
+  private static final int SECRET_BYTES = 24;
+  private static final Duration TTL_MAX = Duration.ofDays(36_525);
+  private static final Duration LOGIN_TTL = Duration.ofHours(12);
+
+  /** How many expiring tokens a principal keeps, so that logins cannot fill the disk. */
+  private static final int EXPIRING_MAX = 100;
+
+  /** A new token, and the only copy of its secret. */
+  public record Issued(String secret, Token token) {
+    @Override
+    public String toString() {
+      return token.toString();
+    }
+  }
+
+  /**
+   * What a client may know about itself.
+   *
+   * @param token empty if it authenticated with a certificate
+   * @param now this member's clock, in Unix milliseconds
+   */
+  public record Self(String name, boolean isOperator, Optional<Token> token, long now) {}
+
+  /**
+   * Issues a token.
+   *
+   * @param ttl zero for a token that never expires
+   */
+  public Operation<Issued> create(String name, boolean isOperator, Duration ttl) {
+    checkArgument(
+        !ttl.isNegative() && ttl.compareTo(TTL_MAX) <= 0, "A token's TTL is at most 100 years.");
+    String secret = generateSecret();
+    return Operation.readThenWrite(
+            "token.create",
+            Permission.OPERATOR,
+            context -> issue(secret, Principal.client(name, isOperator), ttl, context))
+        .about(isOperator ? name + " (operator)" : name);
+  }
+
+  /** Issues a token to the holder of a client certificate. */
+  public Operation<Issued> login() {
+    String secret = generateSecret();
+    return Operation.readThenWrite(
+            "token.login",
+            Permission.SELF_SERVICE,
+            context -> {
+              if (!context.principal().isClient()) {
+                throw new Fault(Sentinel.NOT_AUTHENTICATED, "This login requires TLS.");
+              }
+              return issue(secret, context.principal(), LOGIN_TTL, context);
+            })
+        .certificateOnly();
+  }
+
+  /** Drawn once per request, so that whichever attempt commits has stored the same digest. */
+  private String generateSecret() {
+    return PREFIX + BaseEncoding.base64Url().encode(entropy.draw(SECRET_BYTES).array());
+  }
+
+  private static CompletableFuture<Issued> issue(
+      String secret, Principal owner, Duration ttl, Context context) {
+    long now = context.now();
+    Token token =
+        new Token(
+            Token.digestOf(secret),
+            owner.name(),
+            owner.kind() == Principal.Kind.OPERATOR,
+            now,
+            ttl.isZero() ? 0 : now + ttl.toMillis());
+    return context
+        .blocking(() -> new AccessChange.Create(token, replaced(context.tables().tokens(), token)))
+        // The secret is never stored, so a client's retry must not replay an earlier result.
+        .thenCompose(creation -> context.proposeFresh(new ChangeAccess(creation)))
+        .thenApply(Result::orThrow)
+        .thenApply(done -> new Issued(secret, token));
+  }
+
+  /** The expired tokens, and the principal's oldest ones if it has too many with as short a TTL. */
+  private static List<Bytes> replaced(List<Token> all, Token added) {
+    List<Token> alike =
+        all.stream()
+            .filter(token -> token.name().equals(added.name()) && token.life() <= added.life())
+            .sorted(Comparator.comparing(Token::createdAt))
+            .toList();
+    int surplus = added.expiresAt() == 0 ? 0 : Math.max(0, alike.size() - EXPIRING_MAX + 1);
+    return Stream.concat(
+            all.stream().filter(token -> token.isExpiredAt(added.createdAt())),
+            alike.stream().limit(surplus))
+        .map(Token::digest)
+        .distinct()
+        .limit(AccessChange.REPLACED_MAX)
+        .toList();
+  }
+
+  public Operation<List<Token>> list() {
+    return Operation.read(
+        "token.list", Permission.OPERATOR, context -> context.blocking(context.tables()::tokens));
+  }
+
+  public Operation<Done> revoke(String id) {
+    return Operation.readThenWrite(
+            "token.revoke",
+            Permission.OPERATOR,
+            context ->
+                context
+                    .blocking(() -> find(id, context.tables()))
+                    .thenCompose(token -> revoke(token, context)))
+        .about(id);
+  }
+
+  private static Optional<Token> find(String id, Tables tables) {
+    return tables.tokens().stream().filter(token -> token.id().equals(id)).findFirst();
+  }
+
+  /** Revokes the token that the request presents. */
+  public Operation<Done> revokeSelf() {
+    return Operation.write(
+        "token.revoke-self", Permission.SELF_SERVICE, context -> revoke(context.token(), context));
+  }
+
+  private static CompletableFuture<Done> revoke(Optional<Token> token, Context context) {
+    if (token.isEmpty()) {
+      // An earlier attempt may be the reason why it is gone.
+      Result earlier =
+          context.earlierResult().orElseThrow(() -> new Fault(Sentinel.TOKEN_NOT_FOUND, ""));
+      return completedFuture(earlier.orThrow());
+    }
+    return context
+        .propose(new ChangeAccess(new AccessChange.Revoke(token.get().digest())))
+        .thenApply(Result::orThrow);
+  }
+
+  public Operation<Self> lookupSelf() {
+    return Operation.read(
+        "token.lookup-self",
+        Permission.SELF_SERVICE,
+        context -> {
+          Principal self = context.principal();
+          boolean isOperator = self.kind() != Principal.Kind.CLIENT;
+          return completedFuture(new Self(self.name(), isOperator, context.token(), context.now()));
+        });
+  }
+}

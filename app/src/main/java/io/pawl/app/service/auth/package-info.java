@@ -1,0 +1,6 @@
+// SPDX-License-Identifier: Apache-2.0
+/** The use cases for tokens and access rules. */
+@NullMarked
+package io.pawl.app.service.auth;
+
+import org.jspecify.annotations.NullMarked;

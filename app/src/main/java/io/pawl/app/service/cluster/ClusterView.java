@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.service.cluster;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.Member;
+import io.pawl.ports.MemberStatus;
+import io.pawl.ports.Peers;
+import io.pawl.ports.ReplicatedLog;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * What this member can find out about the cluster without a leader.
+ *
+ * @param self this member's current status
+ * @param digests this member's state digest after a log entry, if it still knows it
+ */
+public record ClusterView(
+    ReplicatedLog log,
+    Peers peers,
+    Supplier<MemberStatus> self,
+    LongFunction<Optional<Long>> digests) {
+
+  /**
+   * What a member has reported about itself.
+   *
+   * @param status empty if it is unreachable, or its address now belongs to another member
+   */
+  public record Report(Member member, Optional<MemberStatus> status) {}
+
+  /** Asks every member for its status. Never fails. */
+  public CompletableFuture<List<Report>> survey() {
+    MemberStatus own = self.get();
+    return all(
+        member ->
+            (member.id().equals(own.member().id()) ? completedFuture(own) : peers.status(member))
+                .handle((status, unreachable) -> Optional.ofNullable(status))
+                .thenApply(status -> status.filter(it -> it.member().id().equals(member.id())))
+                .thenApply(status -> new Report(member, status)));
+  }
+
+  /**
+   * Compares the members' digests after a log entry. They can only differ through a fault, such as
+   * a flipped bit in memory.
+   *
+   * @return why this member must halt: it differs from a majority, or every member responded and no
+   *     majority agrees. An unreachable member halts no one
+   */
+  public CompletableFuture<Optional<Fault>> compareDigests(long index) {
+    return all(member -> peers.digest(member, index).exceptionally(down -> Optional.empty()))
+        .thenApply(responses -> divergence(index, responses));
+  }
+
+  private Optional<Fault> divergence(long index, List<Optional<Long>> responses) {
+    Map<Long, Long> counts =
+        responses.stream()
+            .flatMap(Optional::stream)
+            .collect(Collectors.groupingBy(digest -> digest, Collectors.counting()));
+    long most = counts.isEmpty() ? 0 : Collections.max(counts.values());
+    boolean diverges =
+        2 * most > responses.size()
+            ? digests.apply(index).filter(own -> counts.getOrDefault(own, most) < most).isPresent()
+            : !responses.isEmpty() && responses.stream().allMatch(Optional::isPresent);
+    String detail = "At index %s, the members have %s different states.";
+    return diverges
+        ? Optional.of(new Fault(Sentinel.HISTORY_DIVERGED, detail.formatted(index, counts.size())))
+        : Optional.empty();
+  }
+
+  private <T> CompletableFuture<List<T>> all(Function<Member, CompletableFuture<T>> query) {
+    CompletableFuture<List<T>> all = completedFuture(new ArrayList<>());
+    for (Member member : log.members()) {
+      all =
+          all.thenCombine(
+              query.apply(member),
+              (responses, response) -> {
+                responses.add(response);
+                return responses;
+              });
+    }
+    return all;
+  }
+}

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.service.cluster;
+
+import io.pawl.app.pipeline.Context;
+import io.pawl.app.pipeline.Operation;
+import io.pawl.domain.Tables;
+import io.pawl.domain.access.Permission;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.wire.Bytes;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Starts a new cluster on this node. There is no quorum to ask whether a token has been revoked, so
+ * these operations require an operator's certificate.
+ */
+public record InitService(Initializer node) {
+
+  /** What turns this node into the first member of a cluster. Its methods block. */
+  public interface Initializer {
+    /** Starts an empty cluster. */
+    ClusterId initialize();
+
+    /** Stores a part of the backup for {@link #restore}. */
+    void receiveBackup(long offset, Bytes part);
+
+    /** Starts a cluster from the backup that was received. */
+    ClusterId restore();
+
+    /**
+     * Starts a cluster from this node's own data, unless its cluster can still elect a leader.
+     *
+     * @param authorization must accept the stored state, which the node may not be serving
+     */
+    ClusterId recover(Consumer<Tables> authorization);
+  }
+
+  public Operation<ClusterId> initialize() {
+    return operation("cluster.init", context -> node.initialize());
+  }
+
+  /** Returns the number of bytes received so far. */
+  public Operation<Long> uploadBackup(long offset, Bytes part) {
+    return operation(
+        "backup.upload",
+        context -> {
+          node.receiveBackup(offset, part);
+          return offset + part.length();
+        });
+  }
+
+  public Operation<ClusterId> restore() {
+    return operation("cluster.restore", context -> node.restore());
+  }
+
+  public Operation<ClusterId> recover() {
+    return operation("cluster.recover", context -> node.recover(context::authorize));
+  }
+
+  private static <T> Operation<T> operation(String name, Function<Context, T> work) {
+    return Operation.localWrite(
+            name, Permission.OPERATOR, context -> context.blocking(() -> work.apply(context)))
+        .certificateOnly();
+  }
+}

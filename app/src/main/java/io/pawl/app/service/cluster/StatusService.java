@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.service.cluster;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.pawl.app.pipeline.Operation;
+import io.pawl.domain.OrderedBytes;
+import io.pawl.domain.Tables;
+import io.pawl.domain.access.Permission;
+import io.pawl.ports.Member;
+import io.pawl.ports.MemberStatus;
+import io.pawl.ports.Metrics;
+import io.pawl.ports.Metrics.Gauge;
+import io.pawl.ports.ReplicatedLog;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/** Reports on this member and the cluster. Everything but {@link #revision} needs no quorum. */
+public record StatusService(
+    ClusterView cluster,
+    OrderedBytes state,
+    BooleanSupplier canUnwrapKeys,
+    DiskReserve disk,
+    Metrics metrics) {
+
+  /** A follower always learns of commits a little later than the leader. */
+  private static final long LAG_MAX = 1000;
+
+  /**
+   * What anyone may know about this member.
+   *
+   * @param problems why it is not ready to serve requests
+   */
+  public record Health(
+      MemberStatus status, Optional<Member> leader, boolean hasKeys, List<String> problems) {
+    public boolean isLeader() {
+      return leader.filter(it -> it.id().equals(status.member().id())).isPresent();
+    }
+  }
+
+  public Operation<Health> health() {
+    return Operation.localRead("health", Permission.PUBLIC, context -> completedFuture(check()))
+        .routine();
+  }
+
+  public Operation<MemberStatus> status() {
+    return monitor("status", context -> completedFuture(cluster.self().get()));
+  }
+
+  public Operation<List<ClusterView.Report>> members() {
+    return monitor("member.list", context -> context.resume(cluster.survey()));
+  }
+
+  /** All metrics, in Prometheus' text format. */
+  public Operation<String> export() {
+    return monitor("metrics", context -> context.blocking(() -> metrics.export(gauges())));
+  }
+
+  /** The newest revision of the cluster. */
+  public Operation<Long> revision() {
+    return Operation.read(
+            "revision",
+            Permission.CLUSTER_STATUS,
+            context -> completedFuture(context.tables().revision()))
+        .routine();
+  }
+
+  /** This member's state digest after a log entry, if it still knows it. */
+  public Operation<Optional<Long>> digest(long index) {
+    return Operation.localRead(
+            "digest",
+            Permission.STATE_DIGEST,
+            context -> completedFuture(cluster.digests().apply(index)))
+        .routine();
+  }
+
+  private static <T> Operation<T> monitor(String name, Operation.Body<T> body) {
+    return Operation.localRead(name, Permission.CLUSTER_STATUS, body).routine();
+  }
+
+  private Health check() {
+    MemberStatus status = cluster.self().get();
+    ReplicatedLog.Status log = status.log();
+    List<String> problems = new ArrayList<>();
+    status.obstacle().ifPresent(problems::add);
+    if (status.leader().isEmpty()) {
+      problems.add("No leader is known: see `pawl members`.");
+    }
+    if (new Tables(state).activeStorageKey().isEmpty()) {
+      problems.add("The cluster has no keys yet.");
+    }
+    if (log.applied() + LAG_MAX < log.committed()) {
+      problems.add("Applied %s of %s log entries.".formatted(log.applied(), log.committed()));
+    }
+    return new Health(status, cluster.log().leader(), canUnwrapKeys.getAsBoolean(), problems);
+  }
+
+  private List<Gauge> gauges() {
+    Health health = check();
+    ReplicatedLog.Status log = health.status().log();
+    List<Gauge> gauges = new ArrayList<>();
+    gauges.add(gauge("ready", "1 if this member is ready.", health.problems().isEmpty() ? 1 : 0));
+    gauges.add(gauge("revision", "The last applied revision.", health.status().revision()));
+    gauges.add(gauge("raft_leader", "1 if this member leads.", health.isLeader() ? 1 : 0));
+    gauges.add(gauge("raft_members", "The number of members.", cluster.log().members().size()));
+    gauges.add(gauge("raft_term", "The current term.", log.term()));
+    gauges.add(gauge("raft_last_index", "The last entry in the log.", log.last()));
+    gauges.add(gauge("raft_commit_index", "The last committed entry.", log.committed()));
+    gauges.add(gauge("raft_applied_index", "The last applied entry.", log.applied()));
+    gauges.add(gauge("disk_free_bytes", "Free space for data.", disk.free().getAsLong()));
+    gauges.add(gauge("disk_reserve_bytes", "Writes stop below this free space.", disk.bytes()));
+    health
+        .status()
+        .certificateExpiry()
+        .map(at -> gauge("certificate_expiry", "In Unix seconds.", at.getEpochSecond()))
+        .ifPresent(gauges::add);
+    return gauges;
+  }
+
+  private static Gauge gauge(String name, String help, long value) {
+    return new Gauge("pawl_" + name, help, (double) value);
+  }
+}

@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.service.keys;
+
+import io.pawl.domain.Command.Bootstrap;
+import io.pawl.domain.Command.Rewrap;
+import io.pawl.domain.Command.Rotate;
+import io.pawl.domain.Tables;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.CreatedAt;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.key.RingKey;
+import io.pawl.domain.key.WrappedDek;
+import io.pawl.domain.key.WrappedKey;
+import io.pawl.domain.seal.KeyBinding;
+import io.pawl.domain.seal.SecretBytes;
+import io.pawl.domain.writer.LocalEpoch;
+import io.pawl.domain.writer.NodeId;
+import io.pawl.domain.writer.NodeName;
+import io.pawl.domain.writer.Registration;
+import io.pawl.ports.Entropy;
+import io.pawl.ports.Kek;
+import io.pawl.ports.Scheduler;
+import java.util.List;
+import java.util.Optional;
+
+/** Prepares the commands that change the key ring. Every method may block on the KEK. */
+public record KeyGenerator(NodeName self, Keys keys, Entropy entropy, Scheduler scheduler) {
+
+  /** The first keys of a cluster. The tables may already hold others, from a backup. */
+  public Bootstrap bootstrap(Tables tables) {
+    return new Bootstrap(
+        now(), generate(Purpose.STORAGE, tables), generate(Purpose.RAFT, tables), List.of());
+  }
+
+  Rotate rotate(Purpose purpose, Tables tables) {
+    WrappedKey key = generate(purpose, tables);
+    // This epoch is never used: the member registers the next one when it first encrypts.
+    Registration proposer =
+        new Registration(key.id(), NodeId.of(self), new LocalEpoch(0), entropy.incarnation());
+    return new Rotate(now(), Rotate.Kind.ROTATE, purpose, key, proposer);
+  }
+
+  /** Wraps every key with this node's current KEK; empty if they all are already. */
+  Optional<Rewrap> rewrap(Tables tables) {
+    List<RingKey> ring = tables.keyRing().map(KeyRing::keys).orElse(List.of());
+    Kek current = keys.kek().all().get(0);
+    return ring.stream().allMatch(key -> current.unwraps(keys.binding(key), key.wrapped()))
+        ? Optional.empty()
+        : Optional.of(new Rewrap(now(), ring.stream().map(this::rewrap).toList()));
+  }
+
+  private WrappedKey rewrap(RingKey key) {
+    try (SecretBytes dek = keys.unwrap(key)) {
+      return new WrappedKey(key.id(), keys.kek().wrap(keys.binding(key), dek));
+    }
+  }
+
+  private WrappedKey generate(Purpose purpose, Tables tables) {
+    DekId id = unusedId(tables);
+    KeyBinding binding = new KeyBinding(keys.keystore().cluster(), id, purpose);
+    try (SecretBytes dek = SecretBytes.filledBy(entropy::fill)) {
+      WrappedDek wrapped = keys.kek().wrap(binding, dek);
+      if (!keys.kek().unwraps(binding, wrapped)) {
+        throw new Fault(Sentinel.KEK_MISMATCH, "A new key does not unwrap.");
+      }
+      return new WrappedKey(id, wrapped);
+    }
+  }
+
+  /** Random, so that envelopes from different clusters rarely name the same key. */
+  private DekId unusedId(Tables tables) {
+    long id;
+    do {
+      id = Integer.toUnsignedLong(entropy.draw(Integer.BYTES).getInt());
+    } while (DekId.isReserved(id) || tables.key(new DekId(id)).isPresent());
+    return new DekId(id);
+  }
+
+  private CreatedAt.Recorded now() {
+    return new CreatedAt.Recorded(scheduler.millis());
+  }
+}

@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.service.keys;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import com.google.common.base.Ascii;
+import io.pawl.app.pipeline.Context;
+import io.pawl.app.pipeline.Operation;
+import io.pawl.app.service.cluster.ClusterView;
+import io.pawl.domain.Command;
+import io.pawl.domain.Result.Done;
+import io.pawl.domain.Tables;
+import io.pawl.domain.access.Permission;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.key.KeyState;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.key.RingKey;
+import io.pawl.domain.writer.LocalEpoch;
+import io.pawl.domain.writer.StoredRow;
+import io.pawl.ports.MemberStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Lists, rotates and rewraps the cluster's keys. */
+public record KeyService(KeyGenerator generator, ClusterView cluster) {
+
+  /** The keys of a cluster. */
+  public record Listing(ClusterId cluster, List<KeyUsage> keys) {}
+
+  /**
+   * A key, and what depends on it.
+   *
+   * @param versions how many versions of values are encrypted under it
+   */
+  public record KeyUsage(RingKey key, KeyState state, long versions, List<StoredRow> writers) {
+    /** For the writer that has the fewest. */
+    public int epochsLeft() {
+      return writers.stream()
+          .mapToInt(writer -> writer.row().lastSeen().left())
+          .min()
+          .orElse(LocalEpoch.MAX + 1);
+    }
+  }
+
+  /** How many keys a rewrap has changed. */
+  public record Rewrapped(long revision, int keys) {}
+
+  public Operation<Listing> list() {
+    return Operation.read(
+        "key.list",
+        Permission.CLUSTER_STATUS,
+        context -> context.blocking(() -> list(context.tables())));
+  }
+
+  private Listing list(Tables tables) {
+    Map<DekId, Long> versions = tables.textsByKey();
+    List<KeyUsage> keys = new ArrayList<>();
+    Optional<KeyRing> ring = tables.keyRing();
+    for (RingKey key : ring.map(KeyRing::keys).orElse(List.of())) {
+      keys.add(
+          new KeyUsage(
+              key,
+              ring.orElseThrow().stateOf(key),
+              versions.getOrDefault(key.id(), 0L),
+              tables.writers(key.id())));
+    }
+    return new Listing(generator.keys().keystore().cluster(), keys);
+  }
+
+  /** Generates a key and makes it the active one for its purpose. */
+  public Operation<RingKey> rotate(Purpose purpose) {
+    return Operation.write(
+            "key.rotate",
+            Permission.OPERATOR,
+            context ->
+                context
+                    .blocking(() -> generator.rotate(purpose, context.tables()))
+                    .thenCompose(context::propose)
+                    .thenCompose(result -> addedBy(result.orThrow(), context)))
+        .about(Ascii.toLowerCase(purpose.name()));
+  }
+
+  /** Looks the key up, because a retry must return the key of the attempt that took effect. */
+  private static CompletableFuture<RingKey> addedBy(Done rotation, Context context) {
+    return context
+        .barrier()
+        .thenApply(
+            applied ->
+                context.tables().keyRing().orElseThrow().keys().stream()
+                    .filter(key -> key.revision() == rotation.revision())
+                    .findFirst()
+                    .orElseThrow());
+  }
+
+  /** Wraps every key with this member's KEK, provided that all members have that KEK. */
+  public Operation<Rewrapped> rewrap() {
+    return Operation.readThenWrite(
+        "key.rewrap",
+        Permission.OPERATOR,
+        context ->
+            context
+                .resume(cluster.survey())
+                .thenAccept(members -> members.forEach(this::requireKek))
+                .thenCompose(ready -> context.blocking(() -> generator.rewrap(context.tables())))
+                .thenCompose(
+                    command ->
+                        command.isPresent()
+                            ? rewrap(command.get(), context)
+                            : completedFuture(new Rewrapped(context.tables().revision(), 0))));
+  }
+
+  private static CompletableFuture<Rewrapped> rewrap(Command.Rewrap command, Context context) {
+    return context
+        .propose(command)
+        .thenApply(result -> new Rewrapped(result.orThrow().revision(), command.keys().size()));
+  }
+
+  private void requireKek(ClusterView.Report report) {
+    String node = report.member().node();
+    MemberStatus status =
+        report
+            .status()
+            .orElseThrow(() -> new Fault(Sentinel.MEMBERS_NOT_READY, node + " is unreachable."));
+    if (!status.kekIds().contains(generator.keys().kekIds().get(0))) {
+      throw new Fault(Sentinel.MEMBERS_NOT_READY, node + " has a different KEK.");
+    }
+  }
+}

@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.service.keys;
+
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.key.RingKey;
+import io.pawl.domain.seal.KeyBinding;
+import io.pawl.domain.seal.Keystore;
+import io.pawl.domain.seal.SecretBytes;
+import io.pawl.ports.Kek;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The cluster's keys on this node, unwrapped in memory.
+ *
+ * <p>A KEK may live in a slow device, so {@link #refresh} must not run on a thread of the network
+ * or the log.
+ */
+public final class Keys implements AutoCloseable {
+  private final Kek kek;
+  private final Keystore keystore;
+  private final List<String> kekIds;
+
+  private List<RingKey> unwrapped = List.of();
+  private volatile Optional<Fault> problem = Optional.empty();
+
+  public Keys(Kek kek, Keystore keystore) {
+    this.kek = kek;
+    this.keystore = keystore;
+    this.kekIds = kek.all().stream().map(Kek::id).toList();
+  }
+
+  public String kekKind() {
+    return kek.kind();
+  }
+
+  /** The KEKs that this node can unwrap keys with, starting with the one for new keys. */
+  public List<String> kekIds() {
+    return kekIds;
+  }
+
+  public Keystore keystore() {
+    return keystore;
+  }
+
+  /** Why this node cannot unwrap every key of the cluster. It must not lead while there is one. */
+  public Optional<Fault> problem() {
+    return problem;
+  }
+
+  /** Unwraps the keys that are new or were rewrapped. A failure becomes the {@link #problem}. */
+  public synchronized void refresh(KeyRing ring) {
+    if (ring.keys().equals(unwrapped)) {
+      return;
+    }
+    try {
+      for (RingKey key : ring.keys()) {
+        if (!unwrapped.contains(key)) {
+          try (SecretBytes dek = unwrap(key)) {
+            keystore.add(binding(key), dek);
+          }
+        }
+      }
+      unwrapped = ring.keys();
+      problem = Optional.empty();
+    } catch (Fault fault) {
+      problem = Optional.of(fault);
+    }
+  }
+
+  /**
+   * Unwraps every key of the ring.
+   *
+   * @throws Fault if the KEK is unavailable, or is not the one that wrapped them
+   */
+  public void load(KeyRing ring) {
+    refresh(ring);
+    Optional<Fault> failure = problem;
+    if (failure.isPresent()) {
+      throw failure.get();
+    }
+  }
+
+  Kek kek() {
+    return kek;
+  }
+
+  SecretBytes unwrap(RingKey key) {
+    return kek.unwrap(binding(key), key.wrapped())
+        .orElseThrow(() -> new Fault(Sentinel.KEK_MISMATCH, "It is key %s.".formatted(key.id())));
+  }
+
+  KeyBinding binding(RingKey key) {
+    return new KeyBinding(key.origin().orElse(keystore.cluster()), key.id(), key.purpose());
+  }
+
+  /** Zeroes the keys in memory. */
+  @Override
+  public void close() {
+    keystore.close();
+  }
+}

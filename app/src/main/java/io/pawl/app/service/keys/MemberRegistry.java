@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.service.keys;
+
+import io.pawl.app.vault.Registry;
+import io.pawl.domain.Command;
+import io.pawl.domain.OrderedBytes;
+import io.pawl.domain.Proposal;
+import io.pawl.domain.RequestId;
+import io.pawl.domain.Result;
+import io.pawl.domain.Tables;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.writer.Registration;
+import io.pawl.domain.writer.WriterKey;
+import io.pawl.domain.writer.WriterRow;
+import io.pawl.ports.Entropy;
+import io.pawl.ports.ReplicatedLog;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** The writer registry as a member uses it for its own epochs: directly through the log. */
+public record MemberRegistry(ReplicatedLog log, OrderedBytes state, Entropy entropy)
+    implements Registry {
+
+  @Override
+  public CompletableFuture<Optional<WriterRow>> row(WriterKey key) {
+    return log.readBarrier()
+        .thenApply(
+            isCurrent -> {
+              if (!isCurrent) {
+                throw unavailable();
+              }
+              return new Tables(state).writer(key);
+            });
+  }
+
+  /**
+   * Makes a single attempt. An unknown outcome is reported as {@code NO_LEADER}, because the write
+   * that is waiting for this epoch has not been proposed. Its retry registers a later epoch.
+   */
+  @Override
+  public CompletableFuture<Result> register(Registration registration) {
+    return propose(new Command.Register(registration))
+        .thenApply(
+            result -> {
+              if (result instanceof Result.Unknown) {
+                throw unavailable();
+              }
+              return result;
+            });
+  }
+
+  /** Proposes the first keys of a new cluster. If it already has keys, nothing changes. */
+  public CompletableFuture<Result> bootstrap(KeyGenerator generator) {
+    return propose(generator.bootstrap(new Tables(state)));
+  }
+
+  private CompletableFuture<Result> propose(Command command) {
+    ByteBuffer random = entropy.draw(2 * Long.BYTES);
+    RequestId id = new RequestId(new Tables(state).revision(), random.getLong(), random.getLong());
+    return log.propose(new Proposal(id, command));
+  }
+
+  private static Fault unavailable() {
+    return new Fault(Sentinel.NO_LEADER, "This member could not register an epoch.");
+  }
+}

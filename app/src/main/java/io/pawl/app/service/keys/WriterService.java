@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.service.keys;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.pawl.app.pipeline.Operation;
+import io.pawl.domain.Command;
+import io.pawl.domain.Result;
+import io.pawl.domain.Result.Done;
+import io.pawl.domain.Tables;
+import io.pawl.domain.access.Permission;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.writer.Incarnation;
+import io.pawl.domain.writer.LocalEpoch;
+import io.pawl.domain.writer.NodeId;
+import io.pawl.domain.writer.NodeName;
+import io.pawl.domain.writer.Registration;
+import io.pawl.domain.writer.StoredRow;
+import io.pawl.domain.writer.WriterKey;
+import java.util.List;
+
+/** The writer registry, for applications that encrypt under the cluster's keys themselves. */
+public final class WriterService {
+
+  public Operation<List<StoredRow>> list(DekId key) {
+    return Operation.read(
+        "writer.list",
+        Permission.OPERATOR,
+        context -> context.blocking(() -> context.tables().writers(key)));
+  }
+
+  /** The row in the writer's slot, even if another writer owns it. */
+  public Operation<StoredRow> get(NodeName writer, DekId dek) {
+    WriterKey key = new WriterKey(dek, NodeId.of(writer).slot());
+    return Operation.read(
+            "writer.get",
+            Permission.readWriter(writer),
+            context -> completedFuture(rowOf(key, context.tables())))
+        .about(writer.value());
+  }
+
+  private static StoredRow rowOf(WriterKey key, Tables tables) {
+    return tables
+        .writer(key)
+        .map(row -> new StoredRow(key, row))
+        .orElseThrow(() -> new Fault(Sentinel.WRITER_UNKNOWN, "No row for %s.".formatted(key)));
+  }
+
+  public Operation<Done> register(
+      NodeName writer, DekId key, LocalEpoch epoch, Incarnation.Drawn incarnation) {
+    Command command =
+        new Command.Register(new Registration(key, NodeId.of(writer), epoch, incarnation));
+    // A replayed acceptance of a different registration would license nonces that are in use.
+    return Operation.write(
+            "writer.register",
+            Permission.registerWriter(writer),
+            context -> context.propose(command).thenApply(Result::orThrow))
+        .about(writer.value(), "%s/%s/%s".formatted(key, epoch, incarnation));
+  }
+}

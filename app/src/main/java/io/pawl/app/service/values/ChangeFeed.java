@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.service.values;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.pawl.app.pipeline.Context;
+import io.pawl.domain.Retries;
+import io.pawl.domain.Tables;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.value.ChangedValue;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * The changes of values, as this member applies them. The caller is authorized again for every
+ * batch, and a read barrier once a second ends the feed if this member has lost the quorum.
+ */
+public final class ChangeFeed {
+  private static final int REVISIONS_PER_BATCH = 100;
+  private static final Duration HEARTBEAT = Duration.ofSeconds(1);
+
+  private final Context context;
+  private final Supplier<CompletableFuture<?>> nextCommit;
+  private final String prefix;
+
+  private long delivered;
+  private CompletableFuture<Void> heartbeat;
+
+  /** A change, and the revision that made it. */
+  public record Event(long revision, ChangedValue value) {}
+
+  /** All changes up to a revision that earlier batches did not have. Empty for a heartbeat. */
+  public record Batch(List<Event> events, long revision) {}
+
+  ChangeFeed(
+      Context context, Supplier<CompletableFuture<?>> nextCommit, String prefix, long after) {
+    this.context = context;
+    this.nextCommit = nextCommit;
+    this.prefix = prefix;
+    this.delivered = after;
+    requireRetained(context.tables());
+    this.heartbeat = context.after(HEARTBEAT);
+  }
+
+  /** Waits for the next batch. A failure ends the feed. Call it again only after it completes. */
+  public CompletableFuture<Batch> next() {
+    // Taken before the read, so that a commit during the read is not missed.
+    CompletableFuture<?> commit = nextCommit.get();
+    return context.blocking(this::read).thenCompose(batch -> deliver(batch, commit));
+  }
+
+  private CompletableFuture<Batch> deliver(Batch batch, CompletableFuture<?> commit) {
+    // Authorizing after the read ensures that the batch has nothing that followed a revocation.
+    context.authorize();
+    delivered = batch.revision();
+    if (heartbeat.isDone()) {
+      heartbeat = context.after(HEARTBEAT);
+      return context.barrier().thenApply(confirmed -> batch);
+    }
+    if (!batch.events().isEmpty()) {
+      return completedFuture(batch);
+    }
+    return delivered < context.tables().revision()
+        ? next()
+        : context.resume(CompletableFuture.anyOf(commit, heartbeat)).thenCompose(woken -> next());
+  }
+
+  private Batch read() {
+    Tables tables = context.tables();
+    // Read before the scan, which therefore sees every change up to it.
+    long revision = Math.max(delivered, tables.revision());
+    List<Tables.Changed> changes = tables.changesAfter(delivered, REVISIONS_PER_BATCH);
+    requireRetained(tables);
+    List<Event> events = new ArrayList<>();
+    long last = delivered;
+    for (Tables.Changed change : changes) {
+      last = change.revision();
+      change.values().stream()
+          .filter(value -> value.name().text().startsWith(prefix))
+          .forEach(value -> events.add(new Event(change.revision(), value)));
+    }
+    return new Batch(
+        events, changes.size() < REVISIONS_PER_BATCH ? Math.max(last, revision) : last);
+  }
+
+  /** A client that reads more slowly than others write must be told, not miss changes. */
+  private void requireRetained(Tables tables) {
+    long newest = tables.revision();
+    if (delivered < newest - Retries.CHANGES_KEPT) {
+      throw new Fault(
+          Sentinel.CHANGES_FORGOTTEN, "Requested: %s. Newest: %s.".formatted(delivered, newest));
+    }
+  }
+}

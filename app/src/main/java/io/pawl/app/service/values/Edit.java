@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.service.values;
+
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.value.ValueChange.Condition;
+import io.pawl.domain.value.ValueChange.Put;
+import io.pawl.domain.value.ValueName;
+import io.pawl.domain.wire.Bytes;
+
+/** A change of one value as a client requests it, before encryption. */
+public sealed interface Edit {
+  ValueName name();
+
+  /**
+   * Stores a new version.
+   *
+   * @param type the media type that reads return
+   */
+  record Store(ValueName name, Condition condition, String type, Bytes plaintext) implements Edit {
+    public Store {
+      if (plaintext.length() > Put.LENGTH_MAX) {
+        throw new Fault(Sentinel.VALUE_TOO_LARGE, "It has %s bytes.".formatted(plaintext.length()));
+      }
+    }
+  }
+
+  /** Deletes the current version, which can be undone. */
+  record Remove(ValueName name, Condition condition) implements Edit {}
+}

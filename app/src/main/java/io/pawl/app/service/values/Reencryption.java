@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.service.values;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.pawl.app.pipeline.Context;
+import io.pawl.app.pipeline.Operation;
+import io.pawl.domain.Command;
+import io.pawl.domain.Result;
+import io.pawl.domain.Tables;
+import io.pawl.domain.access.Permission;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.value.ValueChange;
+import io.pawl.domain.value.ValueChange.Reseal;
+import io.pawl.domain.value.ValueName;
+import io.pawl.domain.value.ValueVersion;
+import io.pawl.domain.wire.Bytes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+
+/** Encrypts values under the active key again, one log entry's worth at a time. */
+public record Reencryption(ValueCipher cipher) {
+  private static final int NAMES_MAX = 100;
+  private static final int BYTES_MAX = 1 << 20;
+
+  /**
+   * What one step has done.
+   *
+   * @param damaged the values with a version that fails authentication, and stays as it is
+   * @param next the name after which the next step starts; empty when all values are done
+   */
+  public record Progress(int versions, List<String> damaged, Optional<String> next) {}
+
+  private record Outdated(ValueName name, ValueVersion version, Bytes plaintext) {}
+
+  private record Step(List<Outdated> versions, Set<String> damaged, Optional<String> next) {
+    Progress progress() {
+      return new Progress(versions.size(), List.copyOf(damaged), next);
+    }
+  }
+
+  /** Re-encrypts some of the values that follow a name. */
+  public Operation<Progress> step(String after) {
+    return Operation.readThenWrite(
+        "value.reencrypt",
+        Permission.OPERATOR,
+        context ->
+            context
+                .blocking(() -> collect(context.tables(), after))
+                .thenCompose(step -> reencrypt(step, after, context)));
+  }
+
+  private CompletableFuture<Progress> reencrypt(Step step, String after, Context context) {
+    if (context.earlierResult().map(Result::orThrow).isPresent()) {
+      // The earlier attempt covered other versions than this one has found.
+      return completedFuture(new Progress(0, List.of(), Optional.of(after)));
+    }
+    if (step.versions().isEmpty()) {
+      return completedFuture(step.progress());
+    }
+    return cipher
+        .encryptor(context)
+        .thenApply(encryptor -> step.versions().stream().map(v -> reseal(v, encryptor)).toList())
+        .thenCompose(changes -> context.propose(new Command.Write(context.now(), changes)))
+        .thenApply(Result::orThrow)
+        .thenApply(done -> step.progress());
+  }
+
+  private static ValueChange reseal(Outdated outdated, ValueCipher.Encryptor encryptor) {
+    return new Reseal(
+        outdated.name(),
+        outdated.version().number(),
+        outdated.version().revision(),
+        encryptor.encrypt(outdated.name(), outdated.plaintext()));
+  }
+
+  private Step collect(Tables tables, String after) {
+    tables.keyRing().ifPresent(cipher.keys()::load);
+    Optional<DekId> active = tables.activeStorageKey();
+    List<Outdated> outdated = new ArrayList<>();
+    Set<String> damaged = new TreeSet<>();
+    String done = after;
+    int bytes = 0;
+    List<Tables.Listed> values = tables.values("", after, NAMES_MAX);
+    for (Tables.Listed value : values) {
+      for (ValueVersion version : value.history().versions()) {
+        if (Optional.of(version.key()).equals(active)) {
+          continue;
+        }
+        if (bytes > 0 && bytes + version.length() > BYTES_MAX) {
+          return new Step(outdated, damaged, Optional.of(done));
+        }
+        Optional<Bytes> plaintext =
+            tables
+                .text(value.name(), version)
+                .flatMap(envelope -> decrypt(value.name(), envelope, damaged));
+        // Damaged versions do not count, or they could hide the ones after them forever.
+        if (plaintext.isPresent()) {
+          outdated.add(new Outdated(value.name(), version, plaintext.get()));
+          bytes += version.length() + 1;
+        }
+      }
+      done = value.name().text();
+    }
+    return new Step(
+        outdated, damaged, values.size() < NAMES_MAX ? Optional.empty() : Optional.of(done));
+  }
+
+  private Optional<Bytes> decrypt(ValueName name, Bytes envelope, Set<String> damaged) {
+    try {
+      return Optional.of(ValueCipher.decrypt(cipher.keys().keystore(), name, envelope));
+    } catch (Fault fault) {
+      if (fault.sentinel() != Sentinel.INTEGRITY) {
+        throw fault;
+      }
+      damaged.add(name.text());
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.service.values;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.pawl.app.pipeline.Context;
+import io.pawl.app.service.keys.Keys;
+import io.pawl.app.vault.Sessions;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.seal.Keystore;
+import io.pawl.domain.seal.Opener;
+import io.pawl.domain.seal.Sealer;
+import io.pawl.domain.value.ValueName;
+import io.pawl.domain.wire.Bytes;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Encrypts values under this member's own registered epoch, and decrypts them. An envelope is bound
+ * to the name of its value.
+ */
+public record ValueCipher(Keys keys, Sessions sessions) {
+
+  /** Encrypts the plaintexts of one command under one key. */
+  record Encryptor(Sealer sealer) {
+    Bytes encrypt(ValueName name, Bytes plaintext) {
+      return Bytes.owning(sealer.seal(plaintext.toArray(), name.utf8().toArray()));
+    }
+  }
+
+  /** An encryptor for the active key. If that key is outdated, apply refuses the envelope. */
+  CompletableFuture<Encryptor> encryptor(Context context) {
+    DekId key =
+        context
+            .tables()
+            .activeStorageKey()
+            .orElseThrow(() -> new Fault(Sentinel.NO_LEADER, "The cluster has no keys yet."));
+    return load(key, context)
+        .thenCompose(loaded -> context.resume(sessions.sealer(key)))
+        .thenApply(Encryptor::new);
+  }
+
+  CompletableFuture<Bytes> decrypt(ValueName name, DekId key, Bytes envelope, Context context) {
+    return load(key, context).thenApply(loaded -> decrypt(keys.keystore(), name, envelope));
+  }
+
+  /** Decrypts an envelope whose key is in the keystore. */
+  public static Bytes decrypt(Keystore keystore, ValueName name, Bytes envelope) {
+    return Bytes.owning(new Opener(keystore).open(envelope.toArray(), name.utf8().toArray()));
+  }
+
+  /** Unwraps a key that was added since the last refresh. */
+  private CompletableFuture<?> load(DekId key, Context context) {
+    return keys.keystore().holds(key)
+        ? completedFuture(key)
+        : context.blocking(
+            () -> {
+              keys.load(context.tables().keyRing().orElseThrow());
+              return key;
+            });
+  }
+}

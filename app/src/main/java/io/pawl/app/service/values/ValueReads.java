@@ -1,0 +1,164 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.service.values;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.pawl.app.pipeline.Context;
+import io.pawl.app.pipeline.Operation;
+import io.pawl.domain.Tables;
+import io.pawl.domain.access.Permission;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.seal.Envelope;
+import io.pawl.domain.value.ValueHistory;
+import io.pawl.domain.value.ValueName;
+import io.pawl.domain.value.ValueVersion;
+import io.pawl.domain.wire.Bytes;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** Reads values, their histories and their changes. Every read is linearizable. */
+public record ValueReads(ValueCipher cipher, Supplier<CompletableFuture<?>> nextCommit) {
+  /** In place of a version number: the newest version. */
+  public static final long LATEST = 0;
+
+  /**
+   * A version of a value.
+   *
+   * @param plaintext empty if the version is withheld because it is deleted
+   */
+  public record Value(ValueVersion version, Optional<Bytes> plaintext) {}
+
+  /** The current version of a value. */
+  public record Entry(ValueName name, ValueVersion version) {}
+
+  /**
+   * A part of a listing.
+   *
+   * @param next the name after which the listing continues
+   */
+  public record Page(List<Entry> entries, Optional<String> next) {}
+
+  /** Reads a value. A deleted version can still be read by its number, until it is destroyed. */
+  public Operation<Value> get(ValueName name, long number) {
+    Predicate<ValueVersion> isReadable =
+        version -> number == LATEST ? !version.deleted() : !version.destroyed();
+    return Operation.read(
+        "value.get",
+        Permission.readValues(name.text()),
+        context ->
+            read(name, number, isReadable, context)
+                .thenApply(
+                    found ->
+                        found
+                            .filter(value -> value.plaintext().isPresent())
+                            .orElseThrow(() -> unknown(name, number))));
+  }
+
+  /** Reads a value, or only the metadata of a version that is deleted. */
+  public Operation<Value> getUnlessDeleted(ValueName name, long number) {
+    return Operation.read(
+        "value.get",
+        Permission.readValues(name.text()),
+        context ->
+            read(name, number, version -> !version.deleted(), context)
+                .thenApply(found -> found.orElseThrow(() -> unknown(name, LATEST))));
+  }
+
+  CompletableFuture<Optional<Value>> read(
+      ValueName name, long number, Predicate<ValueVersion> isReadable, Context context) {
+    Tables tables = context.tables();
+    Optional<ValueVersion> found =
+        tables
+            .history(name)
+            .flatMap(all -> number == LATEST ? Optional.of(all.newest()) : all.version(number));
+    if (found.filter(isReadable).isEmpty()) {
+      return completedFuture(found.map(version -> new Value(version, Optional.empty())));
+    }
+    ValueVersion version = found.get();
+    Optional<Bytes> envelope = tables.text(name, version);
+    if (envelope.isEmpty()) {
+      // Either a commit came between the two reads, or the store has lost a row.
+      if (tables.history(name).flatMap(all -> all.version(version.number())).equals(found)) {
+        throw new Fault(Sentinel.STORE_CORRUPTED, "The ciphertext of %s is lost.".formatted(name));
+      }
+      return read(name, number, isReadable, context);
+    }
+    context.accessed(version.number());
+    // Re-encryption may have replaced the envelope since the history was read.
+    DekId key = Envelope.key(envelope.get()).orElseThrow();
+    return cipher
+        .decrypt(name, key, envelope.get(), context)
+        .thenApply(plaintext -> Optional.of(new Value(version, Optional.of(plaintext))));
+  }
+
+  public Operation<ValueHistory> history(ValueName name) {
+    return Operation.read(
+        "value.history",
+        Permission.readValues(name.text()),
+        context ->
+            completedFuture(
+                context.tables().history(name).orElseThrow(() -> unknown(name, LATEST))));
+  }
+
+  /** Lists the values whose names start with the prefix and follow {@code after}, in order. */
+  public Operation<Page> list(String prefix, String after, int limit) {
+    return Operation.read(
+        "value.list",
+        Permission.readValues(prefix),
+        context ->
+            context.blocking(() -> page(context.tables().values(prefix, after, limit), limit)));
+  }
+
+  private static Page page(List<Tables.Listed> scanned, int limit) {
+    return new Page(
+        scanned.stream()
+            .filter(value -> value.history().current().isPresent())
+            .map(value -> new Entry(value.name(), value.history().newest()))
+            .toList(),
+        scanned.size() < limit
+            ? Optional.empty()
+            : Optional.of(scanned.get(limit - 1).name().text()));
+  }
+
+  /** Lists the direct children of a directory. Subdirectories have a trailing slash. */
+  public Operation<List<String>> children(String directory) {
+    return Operation.read(
+        "value.list",
+        Permission.readValues(directory),
+        context -> context.blocking(() -> children(directory, context.tables())));
+  }
+
+  private static List<String> children(String directory, Tables tables) {
+    List<String> children = tables.children(directory);
+    if (children.isEmpty()) {
+      throw new Fault(Sentinel.VALUE_UNKNOWN, "Directory: %s.".formatted(directory));
+    }
+    return children;
+  }
+
+  /**
+   * Follows the changes of the values whose names start with the prefix.
+   *
+   * @param after the revision after which the feed starts; empty for the current one
+   */
+  public Operation<ChangeFeed> watch(String prefix, Optional<Long> after) {
+    return Operation.read(
+        "value.watch",
+        Permission.readValues(prefix),
+        context -> {
+          long start = after.orElseGet(context.tables()::revision);
+          return completedFuture(new ChangeFeed(context, nextCommit, prefix, start));
+        });
+  }
+
+  static Fault unknown(ValueName name, long number) {
+    return number == LATEST
+        ? new Fault(Sentinel.VALUE_UNKNOWN, "Name: %s.".formatted(name))
+        : new Fault(Sentinel.VERSION_UNKNOWN, "%s has no version %s.".formatted(name, number));
+  }
+}

@@ -1,0 +1,284 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import com.google.common.base.Splitter;
+import com.google.common.collect.Lists;
+import com.google.common.io.MoreFiles;
+import com.google.common.io.Resources;
+import io.pawl.app.client.Api;
+import io.pawl.app.client.PawlClient;
+import io.pawl.app.http.v1.NativeApi;
+import io.pawl.app.http.vault.VaultApi;
+import io.pawl.app.json.Json;
+import io.pawl.app.serve.Cluster;
+import io.pawl.app.serve.Http;
+import io.pawl.app.service.Services;
+import io.pawl.app.service.cluster.InitService;
+import io.pawl.app.tls.Credentials;
+import io.pawl.app.tls.TestCa;
+import io.pawl.ports.AuditRecord;
+import io.pawl.ports.Member;
+import java.io.IOException;
+import java.lang.reflect.Constructor;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Tries every route as every kind of principal, on the leader and on a follower. The routes come
+ * from the route tables; what should happen is written down separately, in {@code routes.txt}.
+ */
+final class RouteAccessTest {
+  @TempDir static Path directory;
+  private static Cluster cluster;
+  private static PawlClient operator;
+  private static String revokedToken;
+  private static final Map<Sender, String> TOKENS = new HashMap<>();
+  private static final Map<String, Http> CONNECTIONS = new HashMap<>();
+
+  /** Who sends a request: the name it should be audited under, and its certificate if any. */
+  private enum Sender {
+    ANONYMOUS("", false),
+    INVALID_TOKEN("", false),
+    REVOKED_TOKEN("", false),
+    DENIED_OPERATOR("oscar", true),
+    DENIED_TOKEN("oscar", false),
+    UNPRIVILEGED("eve", true),
+    UNPRIVILEGED_TOKEN("eve", false),
+    OWNER("app", true),
+    OWNER_TOKEN("app", false),
+    // A member certificate must not inherit the permissions of a client of the same name.
+    MEMBER("app", true),
+    OPERATOR("ops", true),
+    OPERATOR_TOKEN("ops", false);
+
+    private final String principal;
+    private final boolean hasCertificate;
+
+    Sender(String principal, boolean hasCertificate) {
+      this.principal = principal;
+      this.hasCertificate = hasCertificate;
+    }
+  }
+
+  /** The audiences in {@code routes.txt}, with the senders that each one admits. */
+  private static final Map<String, String> AUDIENCES =
+      Map.of(
+          "anyone", ".*",
+          "known", "UNPRIVILEGED.*|OWNER.*|OPERATOR.*|MEMBER",
+          "client", "UNPRIVILEGED.*|OWNER.*|OPERATOR.*",
+          "client-cert", "UNPRIVILEGED|OWNER|OPERATOR",
+          "owner", "OWNER.*|OPERATOR.*",
+          "operator", "OPERATOR.*",
+          "operator-cert", "OPERATOR",
+          "member", "MEMBER");
+
+  /** A line of {@code routes.txt}, which explains the columns. */
+  private record Expectation(
+      String route,
+      String audience,
+      String audit,
+      String operation,
+      String result,
+      String target,
+      String body) {
+    static Expectation parse(String line) {
+      List<String> columns = Splitter.on('|').trimResults().splitToList(line);
+      return new Expectation(
+          columns.get(0),
+          columns.get(1),
+          columns.get(2),
+          columns.get(3),
+          columns.get(4),
+          columns.get(5),
+          columns.get(6));
+    }
+
+    String method() {
+      return route.substring(0, route.indexOf(' '));
+    }
+  }
+
+  @BeforeAll
+  static void start() throws IOException {
+    cluster = new Cluster(directory, Cluster.Kind.AUDITED, "mvstore", "mvstore");
+    operator = cluster.client(0);
+    Api.CreatedToken revoked = operator.access().createToken("ops", true, Optional.empty());
+    revokedToken = revoked.token();
+    operator.access().revoke(revoked.id());
+    operator.access().deny("oscar");
+  }
+
+  @AfterAll
+  static void stop() throws IOException {
+    operator.close();
+    cluster.close();
+  }
+
+  @Test
+  void every_route_has_an_expectation() throws Exception {
+    // Declaring routes calls no service.
+    Constructor<?> constructor = Services.class.getDeclaredConstructors()[0];
+    Services none = (Services) constructor.newInstance(new Object[constructor.getParameterCount()]);
+    InitService init =
+        InitService.class.getConstructor(InitService.Initializer.class).newInstance((Object) null);
+    Set<String> declared = new HashSet<>();
+    declared.addAll(NativeApi.ofMember(none, init).declared());
+    declared.addAll(NativeApi.ofUninitialized(init, () -> "").declared());
+    declared.addAll(VaultApi.ofMember(none, Member::http).declared());
+    declared.addAll(VaultApi.ofUninitialized(() -> "").declared());
+
+    assertThat(expectations().map(Expectation::route))
+        .containsExactlyInAnyOrderElementsOf(declared);
+  }
+
+  @TestFactory
+  Stream<DynamicTest> every_route_admits_its_audience_and_audits_everyone_else()
+      throws IOException {
+    return expectations()
+        .map(
+            expected ->
+                dynamicTest(
+                    expected.route(),
+                    () -> {
+                      for (int member = 0; member < cluster.size(); member++) {
+                        for (Sender sender : Sender.values()) {
+                          check(expected, member, sender);
+                        }
+                      }
+                    }));
+  }
+
+  private static Stream<Expectation> expectations() throws IOException {
+    return Resources.readLines(Resources.getResource("routes.txt"), UTF_8).stream()
+        .filter(line -> !line.isBlank() && !line.startsWith("#"))
+        .map(Expectation::parse);
+  }
+
+  private static void check(Expectation expected, int member, Sender sender) throws IOException {
+    boolean isAdmitted = sender.name().matches(requireNonNull(AUDIENCES.get(expected.audience())));
+    boolean ignoresTokens = expected.audience().endsWith("-cert");
+    if (isAdmitted && expected.audience().equals("owner")) {
+      operator.put("app/a", "1").orThrow();
+      operator.put("app/a", "2").orThrow();
+    }
+    String[] headers = headers(sender, expected);
+    Path auditLog = requireNonNull(cluster.node(member).trail);
+    long auditedBefore = Files.size(auditLog);
+
+    HttpResponse<?> response =
+        connection(member, sender)
+            .open(expected.method(), expected.target(), expected.body(), headers);
+
+    String principal = ignoresTokens && !sender.hasCertificate ? "" : sender.principal;
+    List<String> result =
+        isAdmitted ? result(expected, member, sender) : denial(expected, sender, principal);
+    List<String> outcomes = new ArrayList<>();
+    if (isAdmitted && expected.audit().equals("write")) {
+      outcomes.add("started");
+    }
+    if (!isAdmitted || !expected.audit().equals("denials")) {
+      outcomes.add(result.get(1));
+    }
+    String description = "%s as %s on member %s".formatted(expected.route(), sender, member);
+    assertThat(response.statusCode()).as(description).hasToString(result.get(0));
+    assertThat(response.headers().allValues("Cache-Control"))
+        .as(description)
+        .containsExactly("no-store");
+    assertThat(recordsAfter(auditLog, auditedBefore))
+        .as(description)
+        .map(record -> List.of(record.principal(), record.operation(), record.outcome()))
+        .isEqualTo(
+            Lists.transform(
+                outcomes, outcome -> List.of(principal, expected.operation(), outcome)));
+  }
+
+  /** The status and the audited outcome for a sender that is admitted. */
+  private static List<String> result(Expectation expected, int member, Sender sender) {
+    List<String> result = Splitter.on(' ').splitToList(expected.result() + " ok");
+    return switch (result.get(0)) {
+      case "standby" -> List.of(member == cluster.leader() ? "200" : "429", "ok");
+      case "token" ->
+          sender.hasCertificate ? List.of("404", "TOKEN_NOT_FOUND") : List.of("204", "ok");
+      default -> result;
+    };
+  }
+
+  private static List<String> denial(Expectation expected, Sender sender, String principal) {
+    if (!principal.isEmpty()) {
+      return List.of("403", "NOT_PERMITTED");
+    }
+    boolean isVault = expected.target().matches("/v1/(secret|auth|sys)/.*");
+    boolean hasNoCredential = sender == Sender.ANONYMOUS || expected.audience().endsWith("-cert");
+    return List.of(
+        isVault ? "403" : "401", hasNoCredential ? "NOT_AUTHENTICATED" : "TOKEN_UNKNOWN");
+  }
+
+  private static String[] headers(Sender sender, Expectation expected) {
+    if (sender.hasCertificate || sender == Sender.ANONYMOUS) {
+      return new String[0];
+    }
+    String token =
+        switch (sender) {
+          case INVALID_TOKEN -> "pawl_invalid";
+          case REVOKED_TOKEN -> revokedToken;
+          default ->
+              expected.result().equals("token")
+                  ? issue(sender)
+                  : TOKENS.computeIfAbsent(sender, RouteAccessTest::issue);
+        };
+    return new String[] {"Authorization", "Bearer " + token};
+  }
+
+  private static String issue(Sender sender) {
+    boolean isOperator = sender == Sender.OPERATOR_TOKEN || sender == Sender.DENIED_TOKEN;
+    return operator.access().createToken(sender.principal, isOperator, Optional.empty()).token();
+  }
+
+  private static Http connection(int member, Sender sender) {
+    return CONNECTIONS.computeIfAbsent(
+        member + " " + (sender.hasCertificate ? sender : "no certificate"),
+        any -> new Http(cluster.node(member).port(), tls(sender)));
+  }
+
+  private static SSLContext tls(Sender sender) {
+    if (!sender.hasCertificate) {
+      return Credentials.trusting(cluster.membersCa().file());
+    }
+    TestCa ca = sender == Sender.MEMBER ? cluster.membersCa() : cluster.clientsCa();
+    return Credentials.of(ca.issue(sender.principal).accepting(cluster.membersCa().file()))
+        .context();
+  }
+
+  private static List<AuditRecord> recordsAfter(Path auditLog, long offset) throws IOException {
+    return MoreFiles.asByteSource(auditLog)
+        .slice(offset, Long.MAX_VALUE)
+        .asCharSource(UTF_8)
+        .readLines()
+        .stream()
+        .map(line -> Json.read(line, AuditRecord.class))
+        // The second node may still be completing its join.
+        .filter(record -> !record.principal().equals("n2"))
+        .toList();
+  }
+}

@@ -1,0 +1,287 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.pipeline;
+
+import static io.pawl.app.service.InMemoryMember.certificate;
+import static io.pawl.app.service.InMemoryMember.resultOf;
+import static io.pawl.app.service.InMemoryMember.token;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.pawl.app.service.InMemoryMember;
+import io.pawl.app.service.values.Edit;
+import io.pawl.app.service.values.ValueWrites;
+import io.pawl.domain.Command.ChangeAccess;
+import io.pawl.domain.Result;
+import io.pawl.domain.access.AccessChange;
+import io.pawl.domain.access.Permission;
+import io.pawl.domain.access.Token;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.value.ValueChange.Condition;
+import io.pawl.domain.value.ValueName;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.AuditRecord;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
+
+/** The pipeline on a follower that knows nothing of a commit until it passes a barrier. */
+final class PipelineTest {
+  private static final ValueName NAME = new ValueName("app/db");
+  private static final Caller APP = token("app's token");
+  private static final Caller ANONYMOUS =
+      new Caller("10.0.0.7", Optional.empty(), Optional.empty());
+  private static final Optional<String> KEY = Optional.of("1-0123456789");
+
+  private final InMemoryMember member = new InMemoryMember();
+
+  PipelineTest() {
+    createToken("app's token");
+    member.succeed(put("first"));
+    member.catchUp();
+    member.auditLog.clear();
+    member.barriers = 0;
+  }
+
+  @Test
+  void a_write_costs_no_barrier_and_is_audited_before_and_after() {
+    assertThat(resultOf(member.run(APP, put("second"))).version()).isEqualTo(2);
+
+    assertThat(member.barriers).isZero();
+    assertThat(outcomes()).containsExactly("started", "ok");
+  }
+
+  @Test
+  void a_read_sees_a_write_that_this_member_has_not_applied() {
+    member.succeed(put("second"));
+
+    assertThat(read()).isEqualTo("second");
+  }
+
+  @Test
+  void a_revoked_token_neither_reads_nor_writes() {
+    revoke();
+    assertFails(member.run(APP, put("second")), Sentinel.TOKEN_UNKNOWN);
+    assertFails(member.run(APP, member.reads.get(NAME, 0)), Sentinel.TOKEN_UNKNOWN);
+
+    assertThat(read()).isEqualTo("first");
+  }
+
+  @Test
+  void a_denied_principal_does_not_write() {
+    member.commitElsewhere(new ChangeAccess(new AccessChange.Deny("app")));
+
+    assertFails(member.run(certificate("app"), put("second")), Sentinel.NOT_PERMITTED);
+    assertThat(read()).isEqualTo("first");
+  }
+
+  @Test
+  void a_write_that_proposes_nothing_is_still_confirmed() {
+    revoke();
+    Operation<String> idle =
+        Operation.write("idle", Permission.writeValue(NAME), context -> completedFuture("done"));
+
+    assertFails(member.run(APP, idle), Sentinel.TOKEN_UNKNOWN);
+  }
+
+  @Test
+  void a_read_is_withheld_if_the_token_is_revoked_while_it_runs() {
+    Operation<String> racing =
+        member
+            .reads
+            .history(NAME)
+            .map(
+                history -> {
+                  revoke();
+                  member.catchUp();
+                  return "secret";
+                });
+
+    assertFails(member.run(APP, racing), Sentinel.TOKEN_UNKNOWN);
+  }
+
+  @Test
+  void a_change_to_unrelated_rules_only_delays_a_write() {
+    member.commitElsewhere(new ChangeAccess(new AccessChange.Deny("other")));
+
+    assertThat(resultOf(member.run(APP, put("second"))).version()).isEqualTo(2);
+    assertThat(outcomes()).containsExactly("started", "ok");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1 << 20})
+  void a_new_token_works_at_once(int bodyLength) {
+    createToken("new");
+
+    assertThat(member.run(token("new"), KEY, bodyLength, () -> put("second")))
+        .isInstanceOf(Outcome.Success.class);
+  }
+
+  @Test
+  void a_write_is_encrypted_again_after_a_rotation() {
+    member.script.add(
+        proposal -> {
+          member.succeed(member.keys.rotate(Purpose.STORAGE));
+          return member.commit(proposal);
+        });
+
+    assertThat(member.succeed(put("second")).version()).isEqualTo(2);
+    assertThat(read()).isEqualTo("second");
+  }
+
+  @Test
+  void a_write_whose_response_is_lost_takes_effect_once() {
+    loseNextResponse(() -> {});
+    assertThat(member.succeed(put("second")).version()).isEqualTo(2);
+
+    loseNextResponse(() -> {});
+    Bytes third = Bytes.utf8("third");
+    assertThat(member.succeed(member.writes.putIfVersion(NAME, 2, "", third)).version())
+        .isEqualTo(3);
+
+    loseNextResponse(() -> {});
+    member.succeed(
+        member.writes.update(NAME, Optional.empty(), "", old -> old.and(Bytes.utf8("!"))));
+    assertThat(read()).isEqualTo("third!");
+  }
+
+  @Test
+  void a_token_whose_response_is_lost_is_the_one_that_was_stored() {
+    loseNextResponse(() -> {});
+    String secret = member.succeed(member.tokens.create("app", false, Duration.ZERO)).secret();
+
+    assertThat(member.run(token(secret), put("second"))).isInstanceOf(Outcome.Success.class);
+    assertThat(member.succeed(member.tokens.list())).hasSize(2);
+  }
+
+  @Test
+  void a_denial_after_a_lost_response_is_an_unknown_outcome() {
+    loseNextResponse(this::revoke);
+
+    assertFails(member.run(APP, put("second")), Sentinel.OUTCOME_UNKNOWN);
+    assertThat(read()).isEqualTo("second");
+  }
+
+  @Test
+  void an_unknown_outcome_names_the_key_under_which_a_retry_is_safe() {
+    loseNextResponse(() -> member.hasQuorum = false);
+    Outcome<?> unknown = member.run(APP, put("second"));
+    assertFails(unknown, Sentinel.OUTCOME_UNKNOWN);
+    member.hasQuorum = true;
+
+    Optional<String> key = ((Outcome.Failure<?>) unknown).idempotencyKey();
+    assertThat(resultOf(member.run(APP, key, 0, () -> put("second"))).version()).isEqualTo(2);
+  }
+
+  @Test
+  void a_key_that_is_reused_for_another_name_is_another_request() {
+    ValueName other = new ValueName("app/other");
+    Edit.Store edit = new Edit.Store(other, Condition.NONE, "", Bytes.utf8("x"));
+    var unused = resultOf(member.run(APP, KEY, 0, () -> put("second")));
+    unused = resultOf(member.run(APP, KEY, 0, () -> member.writes.put(edit)));
+
+    assertThat(member.succeed(member.reads.get(other, 0)).plaintext()).contains(Bytes.utf8("x"));
+  }
+
+  @Test
+  void without_a_quorum_only_local_operations_work_and_local_denials_stand() {
+    member.commitElsewhere(new ChangeAccess(new AccessChange.Deny("eve")));
+    member.catchUp();
+    member.hasQuorum = false;
+    Operation<String> local =
+        Operation.localRead("local", Permission.CLUSTER_STATUS, context -> completedFuture("up"));
+
+    assertFails(member.run(APP, member.reads.get(NAME, 0)), Sentinel.NO_LEADER);
+    assertFails(member.run(APP, put("second")), Sentinel.NO_LEADER);
+    assertThat(resultOf(member.run(APP, local))).isEqualTo("up");
+    assertFails(member.run(certificate("eve"), local), Sentinel.NOT_PERMITTED);
+  }
+
+  @Test
+  void an_anonymous_caller_costs_no_barrier_and_its_large_body_is_not_parsed() {
+    Supplier<Operation<String>> parser =
+        () -> {
+          throw new AssertionError("Parsed.");
+        };
+
+    assertFails(member.run(ANONYMOUS, member.reads.get(NAME, 0)), Sentinel.NOT_AUTHENTICATED);
+    assertFails(member.run(ANONYMOUS, KEY, 1 << 20, parser), Sentinel.NOT_AUTHENTICATED);
+    assertThat(member.barriers).isZero();
+    assertFails(member.run(token("wrong"), KEY, 1 << 20, parser), Sentinel.TOKEN_UNKNOWN);
+    assertThat(outcomes())
+        .containsExactly("NOT_AUTHENTICATED", "NOT_AUTHENTICATED", "TOKEN_UNKNOWN");
+  }
+
+  @Test
+  void a_bug_is_reported_and_logged_without_its_message() {
+    ListAppender<ILoggingEvent> lines = new ListAppender<>();
+    lines.start();
+    ch.qos.logback.classic.Logger log =
+        (ch.qos.logback.classic.Logger) LoggerFactory.getLogger(Pipeline.class);
+    log.addAppender(lines);
+    try {
+      Outcome<String> outcome =
+          member.run(
+              APP,
+              KEY,
+              0,
+              () -> {
+                throw new StringIndexOutOfBoundsException("s3cret");
+              });
+
+      assertFails(outcome, Sentinel.INTERNAL_ERROR);
+      assertThat(outcome.toString()).doesNotContain("s3cret");
+      assertThat(lines.list).hasSize(1);
+      assertThat(lines.list.get(0).getFormattedMessage())
+          .contains("StringIndexOutOfBounds", "PipelineTest")
+          .doesNotContain("s3cret");
+      assertThat(lines.list.get(0).getThrowableProxy()).isNull();
+    } finally {
+      log.detachAppender(lines);
+    }
+  }
+
+  private Operation<ValueWrites.Written> put(String plaintext) {
+    return member.writes.put(new Edit.Store(NAME, Condition.NONE, "", Bytes.utf8(plaintext)));
+  }
+
+  private String read() {
+    return member.succeed(member.reads.get(NAME, 0)).plaintext().flatMap(Bytes::text).orElseThrow();
+  }
+
+  private void createToken(String secret) {
+    Token token = new Token(Token.digestOf(secret), "app", false, 0, 0);
+    member.commitElsewhere(new ChangeAccess(new AccessChange.Create(token, List.of())));
+  }
+
+  private void revoke() {
+    member.commitElsewhere(new ChangeAccess(new AccessChange.Revoke(APP.token().orElseThrow())));
+  }
+
+  private void loseNextResponse(Runnable afterCommit) {
+    member.script.add(
+        proposal -> {
+          member.commit(proposal).orThrow();
+          afterCommit.run();
+          return new Result.Unknown();
+        });
+  }
+
+  private List<String> outcomes() {
+    return member.auditLog.stream().map(AuditRecord::outcome).toList();
+  }
+
+  private static void assertFails(Outcome<?> outcome, Sentinel expected) {
+    assertThat(outcome)
+        .isInstanceOfSatisfying(
+            Outcome.Failure.class,
+            failure -> assertThat(failure.fault().sentinel()).isEqualTo(expected));
+  }
+}

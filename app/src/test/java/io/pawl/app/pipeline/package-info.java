@@ -1,0 +1,6 @@
+// SPDX-License-Identifier: Apache-2.0
+/** Tests of the pipeline on a member that lags. */
+@NullMarked
+package io.pawl.app.pipeline;
+
+import org.jspecify.annotations.NullMarked;

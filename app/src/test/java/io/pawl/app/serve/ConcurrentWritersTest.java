@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.serve;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.adapters.rocksdb.RocksEngine;
+import io.pawl.app.cli.offline.Audit;
+import io.pawl.app.client.PawlClient;
+import io.pawl.domain.Tables;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.seal.Envelope;
+import io.pawl.ports.WriterRegistryStore;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Every member encrypts under the same key, so each needs its own registered epochs. */
+final class ConcurrentWritersTest {
+  private static final int WRITES_PER_PHASE = 20;
+
+  @TempDir Path directory;
+
+  @Test
+  void three_members_write_through_restarts_and_rotations_without_repeating_a_nonce()
+      throws IOException {
+    try (Cluster cluster =
+        new Cluster(directory, Cluster.Kind.IN_THIS_PROCESS, "rocksdb", "mvstore", "rocksdb")) {
+      PawlClient operator = cluster.client(0);
+      for (int restarted = 0; restarted < cluster.size(); restarted++) {
+        writeOnAllMembers(
+            cluster,
+            "during-" + restarted,
+            () -> assertThat(operator.rotate(Purpose.STORAGE).key()).isPositive());
+        writeOnAllMembers(cluster, "before-" + restarted, () -> {});
+        cluster.stop(restarted);
+        cluster.start(restarted);
+        cluster.awaitReady();
+        writeOnAllMembers(cluster, "after-" + restarted, () -> {});
+      }
+      List<Path> data =
+          IntStream.range(0, cluster.size()).mapToObj(i -> cluster.node(i).data).toList();
+      IntStream.range(0, cluster.size()).forEach(cluster::stop);
+
+      Audit check = Audit.of(data);
+      assertThat(check.repeated()).isZero();
+      assertThat(check.envelopes()).isGreaterThanOrEqualTo(9L * cluster.size() * WRITES_PER_PHASE);
+      assertNoncesAreUniqueWithoutSalts(cluster.node(0));
+    }
+  }
+
+  /** Random salts would hide a reused epoch from the check above. */
+  private static void assertNoncesAreUniqueWithoutSalts(TestNode node) throws IOException {
+    List<Envelope> envelopes = new ArrayList<>();
+    try (WriterRegistryStore store =
+        new RocksEngine().open(node.member().resolve("store-rocksdb"))) {
+      Tables tables = new Tables(store);
+      for (Tables.Listed value : tables.values("", "", Integer.MAX_VALUE)) {
+        envelopes.add(
+            Envelope.decode(tables.text(value.name(), value.history().newest()).orElseThrow())
+                .orElseThrow());
+      }
+    }
+    assertThat(envelopes)
+        .map(envelope -> List.of(envelope.dek(), envelope.nonce()))
+        .doesNotHaveDuplicates();
+    assertThat(envelopes.stream().map(envelope -> envelope.nonce().slot()).distinct()).hasSize(3);
+  }
+
+  private static void writeOnAllMembers(Cluster cluster, String phase, Runnable meanwhile) {
+    List<CompletableFuture<Void>> writers = new ArrayList<>();
+    for (int i = 0; i < cluster.size(); i++) {
+      Http member = cluster.member(i);
+      String prefix = phase + "/" + i + "/";
+      Runnable writer =
+          () -> {
+            for (int n = 0; n < WRITES_PER_PHASE; n++) {
+              assertThat(member.put(prefix + n, Cluster.SECRET + n).statusCode()).isEqualTo(204);
+            }
+          };
+      writers.add(CompletableFuture.runAsync(writer, task -> new Thread(task, "writer").start()));
+    }
+    meanwhile.run();
+    writers.forEach(CompletableFuture::join);
+  }
+}

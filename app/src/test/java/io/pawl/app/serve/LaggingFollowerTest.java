@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.serve;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.app.client.Api;
+import io.pawl.app.client.PawlClient;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A follower that can reach the leader, but receives no log entries. */
+final class LaggingFollowerTest {
+  @TempDir Path directory;
+
+  @Test
+  void it_returns_no_stale_value_accepts_no_revoked_token_and_rejects_no_new_one()
+      throws IOException {
+    try (Cluster cluster =
+        new Cluster(directory, Cluster.Kind.NETWORK, "mvstore", "mvstore", "mvstore")) {
+      int leader = cluster.leader();
+      int lagging = (leader + 1) % 3;
+      Http follower = cluster.member(lagging);
+      PawlClient operator = cluster.client(leader);
+      Api.CreatedToken revoked = operator.access().createToken("app", false, Optional.empty());
+      assertThat(
+              follower
+                  .put("app/a", Cluster.SECRET + "old", "X-Vault-Token", revoked.token())
+                  .statusCode())
+          .isEqualTo(204);
+      assertThat(follower.get("/v1/values/app/a").body()).endsWith("old");
+
+      cluster.network().hold(flow -> flow.initiator() != lagging && flow.receiver() == lagging);
+      operator.put("app/a", Cluster.SECRET + "new").orThrow();
+      operator.access().revoke(revoked.id());
+      String fresh = operator.access().createToken("app", false, Optional.empty()).token();
+      var read = async(() -> follower.get("/v1/values/app/a"));
+      var freshRead =
+          async(() -> follower.send("GET", "/v1/values/app/a", "", "X-Vault-Token", fresh));
+      var freshWrite = async(() -> follower.put("app/b", "x", "X-Vault-Token", fresh));
+      var revokedRead =
+          async(
+              () -> follower.send("GET", "/v1/values/app/a", "", "X-Vault-Token", revoked.token()));
+      var revokedWrite =
+          async(() -> follower.put("app/evil", "x", "X-Vault-Token", revoked.token()));
+      Http.await(
+          () -> "the follower has authorized the write against its stale state",
+          () -> audited(cluster.node(lagging), "app/evil"));
+      Http.await(
+          () -> "the follower has lost the leader",
+          () -> follower.status().leader().orElse("").isEmpty());
+      assertThat(follower.status().revision().orElseThrow())
+          .isLessThan(operator.status().revision().orElseThrow());
+      cluster.network().release();
+
+      assertThat(read.join().body()).endsWith("new");
+      assertThat(freshRead.join().body()).endsWith("new");
+      assertThat(freshWrite.join().statusCode()).isEqualTo(204);
+      assertThat(revokedRead.join().statusCode()).isEqualTo(401);
+      // If the link stalled with the proposal in flight, the follower cannot know its fate.
+      assertThat(revokedWrite.join().body()).containsAnyOf("TOKEN_UNKNOWN", "OUTCOME_UNKNOWN");
+      assertThat(operator.get("app/evil")).isEmpty();
+    }
+  }
+
+  private static CompletableFuture<HttpResponse<String>> async(
+      Supplier<HttpResponse<String>> request) {
+    return CompletableFuture.supplyAsync(request, task -> new Thread(task, "client").start());
+  }
+
+  private static boolean audited(TestNode node, String name) {
+    try {
+      return Files.readString(requireNonNull(node.trail)).contains(name);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

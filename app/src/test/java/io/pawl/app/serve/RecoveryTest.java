@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.serve;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.app.tls.Credentials;
+import io.pawl.app.tls.TlsFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Who may force a recovery, and when. */
+final class RecoveryTest {
+  private static final String RECOVER = "/v1/cluster?from=data";
+
+  @TempDir Path directory;
+
+  @Test
+  void a_majority_that_is_electing_a_leader_is_not_recovered_and_a_denied_operator_never_recovers()
+      throws IOException {
+    try (Cluster cluster =
+        new Cluster(directory, Cluster.Kind.AUDITED, "mvstore", "mvstore", "mvstore")) {
+      int leader = cluster.leader();
+      int survivor = (leader + 1) % 3;
+      TestNode node = cluster.node(survivor);
+      TlsFiles certificate =
+          cluster.clientsCa().issue("oscar").accepting(cluster.membersCa().file());
+      Http oscar = new Http(node.port(), Credentials.of(certificate).context());
+      assertThat(node.http().send("DELETE", "/v1/access/oscar", "").statusCode()).isEqualTo(200);
+      assertThat(oscar.send("PUT", "/v1/cluster/backup?from=0", "x").statusCode()).isEqualTo(403);
+
+      // From the loss of the leader until the next one is known, including the election.
+      String oldLeader = cluster.node(leader).name;
+      cluster.stop(leader);
+      Http.await(
+          () -> "another member leads",
+          () -> {
+            assertThat(node.http().send("POST", RECOVER, "").body()).contains("RECOVERY_REFUSED");
+            return !List.of("", oldLeader).contains(node.http().status().leader().orElse(""));
+          });
+
+      cluster.stop((leader + 2) % 3);
+      Http.await(
+          () -> "there is no leader", () -> node.http().status().leader().orElse("").isEmpty());
+      assertThat(oscar.send("POST", RECOVER, "").statusCode()).isEqualTo(403);
+
+      // A copied directory serves no state, but its store still holds the denial.
+      node.stop();
+      Folders.copy(node.data, directory.resolve("copy"));
+      node.data = directory.resolve("copy");
+      cluster.start(survivor);
+      assertThat(node.http().get("/v1/status").body()).contains("NOT_INITIALIZED");
+      assertThat(oscar.send("POST", RECOVER, "").statusCode()).isEqualTo(403);
+      assertThat(node.http().send("POST", RECOVER, "").statusCode()).isEqualTo(200);
+    }
+  }
+}

@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.pawl.app.service.values.ChangeFeed;
+import io.pawl.app.service.values.Edit;
+import io.pawl.domain.Command;
+import io.pawl.domain.Command.ChangeAccess;
+import io.pawl.domain.Proposal;
+import io.pawl.domain.RequestId;
+import io.pawl.domain.Retries;
+import io.pawl.domain.access.AccessChange;
+import io.pawl.domain.access.Rule;
+import io.pawl.domain.access.Rule.Right;
+import io.pawl.domain.value.ValueChange.Condition;
+import io.pawl.domain.value.ValueChange.Delete;
+import io.pawl.domain.value.ValueName;
+import io.pawl.domain.wire.Bytes;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+final class ChangeFeedTest {
+  private final InMemoryMember member = new InMemoryMember();
+  private final ChangeFeed feed;
+
+  ChangeFeedTest() {
+    member.commitElsewhere(
+        new ChangeAccess(new AccessChange.Allow("bob", new Rule(Right.READ, "app/"))));
+    feed =
+        InMemoryMember.resultOf(
+            member.run(
+                InMemoryMember.certificate("bob"), member.reads.watch("app/", Optional.empty())));
+  }
+
+  @Test
+  void a_batch_has_only_the_changes_under_the_prefix() {
+    put("app/a");
+    put("other/a");
+
+    assertThat(feed.next().join().events())
+        .extracting(event -> event.value().name().text())
+        .containsExactly("app/a");
+    assertThat(feed.next().join().events()).isEmpty();
+  }
+
+  @Test
+  void no_change_that_follows_a_denial_is_delivered() {
+    member.commitElsewhere(new ChangeAccess(new AccessChange.Deny("bob")));
+    put("app/a");
+
+    assertThatThrownBy(feed.next()::join).hasMessageContaining("NOT_PERMITTED");
+  }
+
+  @Test
+  void a_feed_ends_when_its_member_loses_the_quorum() {
+    member.hasQuorum = false;
+
+    assertThatThrownBy(feed.next()::join).hasMessageContaining("NO_LEADER");
+  }
+
+  @Test
+  void a_client_that_reads_too_slowly_is_told_instead_of_missing_changes() {
+    Command refused =
+        new Command.Write(0, List.of(new Delete(new ValueName("none"), Condition.NONE, false)));
+    member.commit(
+        LongStream.rangeClosed(0, Retries.CHANGES_KEPT)
+            .mapToObj(i -> new Proposal(new RequestId(0, 0, i), refused))
+            .toList());
+    member.catchUp();
+
+    assertThatThrownBy(feed.next()::join).hasMessageContaining("CHANGES_FORGOTTEN");
+  }
+
+  private void put(String name) {
+    member.succeed(
+        member.writes.put(new Edit.Store(new ValueName(name), Condition.NONE, "", Bytes.EMPTY)));
+    member.catchUp();
+  }
+}

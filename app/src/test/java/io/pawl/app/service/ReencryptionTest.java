@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.app.service.values.Edit;
+import io.pawl.app.service.values.Reencryption.Progress;
+import io.pawl.domain.Command;
+import io.pawl.domain.Tables;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.value.ValueChange.Condition;
+import io.pawl.domain.value.ValueChange.Delete;
+import io.pawl.domain.value.ValueChange.Put;
+import io.pawl.domain.value.ValueName;
+import io.pawl.domain.wire.Bytes;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+final class ReencryptionTest {
+  private final InMemoryMember member = new InMemoryMember();
+
+  @Test
+  void a_damaged_value_is_named_and_the_others_are_reencrypted() {
+    putDamaged("damaged", 9);
+    put("sound", 9);
+    rotate();
+
+    assertThat(step()).isEqualTo(new Progress(1, List.of("damaged"), Optional.empty()));
+    assertThat(step()).isEqualTo(new Progress(0, List.of("damaged"), Optional.empty()));
+  }
+
+  @Test
+  void damaged_versions_do_not_hide_later_ones() {
+    for (int i = 0; i < 2; i++) {
+      putDamaged("value", 1 << 20);
+      put("value", 1 << 20);
+    }
+    rotate();
+
+    assertThat(step()).isEqualTo(new Progress(1, List.of("value"), Optional.of("")));
+    assertThat(step()).isEqualTo(new Progress(1, List.of("value"), Optional.empty()));
+  }
+
+  @Test
+  void a_retried_step_skips_no_value() {
+    put("a", 1 << 20);
+    put("b", 1 << 20);
+    rotate();
+    Optional<String> key = Optional.of("1-0123456789");
+
+    assertThat(step(key)).isEqualTo(new Progress(1, List.of(), Optional.of("a")));
+    assertThat(step(key)).isEqualTo(new Progress(0, List.of(), Optional.of("")));
+    assertThat(step()).isEqualTo(new Progress(1, List.of(), Optional.empty()));
+  }
+
+  private Progress step() {
+    return step(Optional.empty());
+  }
+
+  private Progress step(Optional<String> key) {
+    return InMemoryMember.resultOf(
+        member.run(InMemoryMember.certificate("ops"), key, 0, () -> member.reencryption.step("")));
+  }
+
+  private void rotate() {
+    member.succeed(member.keys.rotate(Purpose.STORAGE));
+  }
+
+  private void put(String name, int length) {
+    Bytes plaintext = Bytes.owning(new byte[length]);
+    member.succeed(
+        member.writes.put(new Edit.Store(new ValueName(name), Condition.NONE, "", plaintext)));
+  }
+
+  /** Stores an envelope that was encrypted for another name, so that it fails authentication. */
+  private void putDamaged(String name, int length) {
+    ValueName source = new ValueName("source");
+    put(source.text(), length);
+    Tables tables = new Tables(member.leaderStore);
+    Bytes envelope =
+        tables.text(source, tables.history(source).orElseThrow().newest()).orElseThrow();
+    member.commitElsewhere(
+        new Command.Write(
+            0,
+            List.of(
+                new Put(new ValueName(name), Condition.NONE, "", envelope),
+                new Delete(source, Condition.NONE, true))));
+  }
+}

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.ports;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+
+/** The record of the requests that this member has served. Thread-safe. */
+public interface AuditLog {
+  /** Discards every record. */
+  AuditLog DISABLED = (record, executor) -> CompletableFuture.completedFuture(null);
+
+  /**
+   * Appends a record. The future completes once the record would survive a crash of this process,
+   * and fails with {@code TRAIL_FAILED} if it cannot be written.
+   *
+   * @param executor may be used to defer the write, so that the records of the tasks that are
+   *     already queued there share it
+   */
+  CompletableFuture<Void> append(AuditRecord record, Executor executor);
+}

@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.ports;
+
+import io.pawl.domain.seal.SaltSource;
+import io.pawl.domain.writer.Incarnation;
+import java.nio.ByteBuffer;
+
+/** Random bytes for keys, tokens, salts and ids. Thread-safe. */
+public interface Entropy extends SaltSource {
+
+  default ByteBuffer draw(int length) {
+    byte[] bytes = new byte[length];
+    fill(bytes);
+    return ByteBuffer.wrap(bytes);
+  }
+
+  default Incarnation.Drawn incarnation() {
+    ByteBuffer drawn = draw(2 * Long.BYTES);
+    return new Incarnation.Drawn(drawn.getLong(), drawn.getLong());
+  }
+}

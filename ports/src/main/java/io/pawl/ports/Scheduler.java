@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.ports;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/** Time and threads, so that use cases need neither a system clock nor a pool. Thread-safe. */
+public interface Scheduler {
+
+  /** The wall clock, in Unix milliseconds. It differs between members and may go backwards. */
+  long millis();
+
+  /** A monotonic clock in nanoseconds, for durations only. */
+  long nanos();
+
+  /** Completes after the delay, on a thread that must not be blocked. */
+  CompletableFuture<Void> after(Duration delay);
+
+  /** Runs a task that may block, for example on a disk or a KEK. */
+  <T> CompletableFuture<T> blocking(Supplier<T> task);
+}
