@@ -34,7 +34,7 @@ import io.pawl.domain.writer.Registration;
 import java.util.stream.Stream;
 
 /**
- * The bytes of commands. {@code [ ]} is in version 2 only, which leaders write. Both are read.
+ * The bytes of commands. {@code [ ]} is in version 2 only, which members write. Both are read.
  *
  * <pre>
  * 01 write      version u8 = 2 | at_ms u64 | changes, each:
