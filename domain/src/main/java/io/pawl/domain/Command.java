@@ -129,7 +129,8 @@ public sealed interface Command {
     public Write {
       changes = List.copyOf(changes);
       checkArgument(isCount(changes.size()), "A request has 1 to %s changes.", CHANGES_MAX);
-      checkArgument(areOfDifferentValues(changes), "Two changes have the same name.");
+      checkArgument(
+          changes.size() == 1 || areOfDifferentValues(changes), "Two changes have the same name.");
       checkArgument(
           changes.size() == 1 || changes.stream().noneMatch(ValueChange.Undo.class::isInstance),
           "An undo is the only change of a request.");

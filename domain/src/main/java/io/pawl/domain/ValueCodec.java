@@ -23,10 +23,12 @@ import java.util.List;
  * </pre>
  */
 final class ValueCodec {
+  private static final int TYPICAL_VERSION_BYTES = 72;
+
   private ValueCodec() {}
 
   static Bytes encode(ValueHistory history) {
-    ByteTape tape = new ByteTape();
+    ByteTape tape = new ByteTape(history.versions().size() * TYPICAL_VERSION_BYTES);
     for (ValueVersion version : history.versions()) {
       tape.u64(version.number())
           .u64(version.revision())

@@ -122,10 +122,10 @@ final class Values {
             type);
     ValueHistory after =
         history.map(known -> known.with(added)).orElseGet(() -> new ValueHistory(List.of(added)));
-    history.stream()
-        .flatMap(known -> known.versions().stream())
-        .filter(version -> !version.destroyed() && !after.versions().contains(version))
-        .forEach(version -> tables.removeText(name, version));
+    history
+        .map(known -> known.versions().get(0))
+        .filter(oldest -> !oldest.destroyed() && oldest.number() < after.versions().get(0).number())
+        .ifPresent(evicted -> tables.removeText(name, evicted));
     tables.putText(name, added, envelope);
     tables.putHistory(name, after);
     return changed(name, after);

@@ -77,9 +77,15 @@ public final class ByteCursor {
   /** Reads a text that has exactly these bytes in the charset. */
   public String text(int length, Charset charset, String field) {
     Bytes bytes = take(length, field);
-    String text = new String(bytes.toArray(), charset);
-    require(
-        Bytes.owning(text.getBytes(charset)).equals(bytes), "Field %s is not %s.", field, charset);
+    String text = bytes.decode(charset);
+    // Malformed bytes decode to U+FFFD, so only a string that contains it needs the round trip.
+    if (text.indexOf('\uFFFD') >= 0) {
+      require(
+          Bytes.owning(text.getBytes(charset)).equals(bytes),
+          "Field %s is not %s.",
+          field,
+          charset);
+    }
     return text;
   }
 

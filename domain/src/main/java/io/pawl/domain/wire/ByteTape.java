@@ -8,7 +8,16 @@ import java.util.Arrays;
 
 /** Writes what a {@link ByteCursor} reads. Refuses numbers that do not fit into their fields. */
 public final class ByteTape {
-  private ByteBuffer buffer = ByteBuffer.allocate(64);
+  private ByteBuffer buffer;
+
+  public ByteTape() {
+    this(64);
+  }
+
+  /** Starts with room for this many bytes, and grows as needed. */
+  public ByteTape(int capacity) {
+    buffer = ByteBuffer.allocate(capacity);
+  }
 
   public ByteTape u8(int value) {
     room(1).put((byte) fitting(value, 0xFF));

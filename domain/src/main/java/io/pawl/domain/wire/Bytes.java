@@ -3,6 +3,7 @@ package io.pawl.domain.wire;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -17,6 +18,9 @@ public final class Bytes implements Comparable<Bytes> {
   public static final Bytes EMPTY = new Bytes(new byte[0]);
 
   private final byte[] array;
+
+  /** Cached, as in {@link String}: the key of a row passes through several maps. */
+  private int hash;
 
   private Bytes(byte[] array) {
     this.array = array;
@@ -91,6 +95,10 @@ public final class Bytes implements Comparable<Bytes> {
     return crc.getValue();
   }
 
+  String decode(Charset charset) {
+    return new String(array, charset);
+  }
+
   byte at(int index) {
     return array[index];
   }
@@ -115,7 +123,12 @@ public final class Bytes implements Comparable<Bytes> {
 
   @Override
   public int hashCode() {
-    return Arrays.hashCode(array);
+    int known = hash;
+    if (known == 0) {
+      known = Arrays.hashCode(array);
+      hash = known;
+    }
+    return known;
   }
 
   @Override
