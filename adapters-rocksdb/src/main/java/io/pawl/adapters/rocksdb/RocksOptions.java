@@ -25,7 +25,7 @@ final class RocksOptions implements AutoCloseable {
   private static final boolean REFUSES_WHEN_FULL = false;
 
   private final Cache blocks =
-      new HyperClockCache(64 * MIB, ANY_BLOCK_SIZE, DEFAULT_SHARDS, REFUSES_WHEN_FULL);
+      new HyperClockCache(32 * MIB, ANY_BLOCK_SIZE, DEFAULT_SHARDS, REFUSES_WHEN_FULL);
   private final Filter bloom = new BloomFilter();
   private final Options database;
 
@@ -45,7 +45,14 @@ final class RocksOptions implements AutoCloseable {
             .setMaxBackgroundJobs(2)
             // Values are encrypted, and most other rows are short.
             .setCompressionType(CompressionType.NO_COMPRESSION)
-            .setWriteBufferSize(64 * MIB)
+            .setWriteBufferSize(32 * MIB)
+            // One thread commits. Without this, RocksDB would not keep its position between
+            // insertions.
+            .setAllowConcurrentMemtableWrite(false)
+            // Small write buffers save memory, but should not cause more compactions.
+            .setLevel0FileNumCompactionTrigger(8)
+            // Writes tables out gradually. One large sync would stall the syncs of the log.
+            .setBytesPerSync(MIB)
             // Most reads are of rows that were just written, or do not exist.
             .setMemtableWholeKeyFiltering(true)
             .setMemtablePrefixBloomSizeRatio(0.05)

@@ -10,6 +10,7 @@ import io.pawl.ports.file.ResourceStack;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.RocksDB;
@@ -67,7 +68,8 @@ final class RocksStore implements WriterRegistryStore {
   @Override
   public void commit(Map<Bytes, Optional<Bytes>> changes) {
     try (WriteBatch batch = new WriteBatch()) {
-      for (Map.Entry<Bytes, Optional<Bytes>> change : changes.entrySet()) {
+      // In key order, each insertion into the memtable starts near the previous one.
+      for (Map.Entry<Bytes, Optional<Bytes>> change : new TreeMap<>(changes).entrySet()) {
         byte[] key = change.getKey().toArray();
         if (change.getValue().isPresent()) {
           batch.put(key, change.getValue().get().toArray());
