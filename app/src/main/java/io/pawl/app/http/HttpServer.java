@@ -30,6 +30,9 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import java.net.InetSocketAddress;
 import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
@@ -85,6 +88,10 @@ public final class HttpServer implements AutoCloseable {
     EventLoopGroup threads =
         new MultiThreadIoEventLoopGroup(
             loops, epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
+    // A handshake takes milliseconds of CPU time, which would stall every open connection.
+    ExecutorService handshakes =
+        Executors.newFixedThreadPool(loops, task -> new Thread(task, "pawl-handshake"));
+    threads.terminationFuture().addListener(terminated -> handshakes.shutdownNow());
     Connections connections = new Connections();
     threads.scheduleWithFixedDelay(
         () -> connections.closeSlow(System.nanoTime()), 1, 1, TimeUnit.SECONDS);
@@ -97,7 +104,7 @@ public final class HttpServer implements AutoCloseable {
             .childOption(ChannelOption.SO_SNDBUF, UNREAD_MAX)
             .childOption(
                 ChannelOption.WRITE_BUFFER_WATER_MARK, new WriteBufferWaterMark(1 << 15, 1 << 16))
-            .childHandler(pipeline(tls, connections, router));
+            .childHandler(pipeline(tls, handshakes, connections, router));
     try {
       server.bind(address).syncUninterruptibly();
       return new HttpServer(threads);
@@ -110,7 +117,7 @@ public final class HttpServer implements AutoCloseable {
   }
 
   private static ChannelHandler pipeline(
-      @Nullable Tls tls, Connections connections, Supplier<Router> router) {
+      @Nullable Tls tls, Executor handshakes, Connections connections, Supplier<Router> router) {
     return new ChannelInitializer<SocketChannel>() {
       @Override
       protected void initChannel(SocketChannel channel) {
@@ -121,7 +128,7 @@ public final class HttpServer implements AutoCloseable {
           SSLEngine engine = tls.context().createSSLEngine();
           engine.setUseClientMode(false);
           engine.setWantClientAuth(true);
-          channel.pipeline().addLast(new SslHandler(engine));
+          channel.pipeline().addLast(new SslHandler(engine, handshakes));
           certificate = () -> tls.peer(engine.getSession());
         }
         String address = InetAddresses.toAddrString(watched.host());
