@@ -56,6 +56,7 @@
     <google-java-format.version>1.28.0</google-java-format.version>
     <nullaway.version>0.14.3</nullaway.version>
 
+    <pawl.app.forks>2</pawl.app.forks>
     <!-- Tests with the tag "faults" take long, and run with -Pfaults. -->
     <pawl.excluded.tags>faults</pawl.excluded.tags>
     <pawl.included.tags/>
@@ -418,6 +419,7 @@
     <profile>
       <id>faults</id>
       <properties>
+        <pawl.app.forks>1</pawl.app.forks>
         <pawl.excluded.tags/>
         <pawl.included.tags>faults</pawl.included.tags>
       </properties>

@@ -116,6 +116,17 @@
 
   <build>
     <plugins>
+      <!-- These tests mostly wait for elections and for nodes to stop, so two JVMs share them. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <forkCount>${pawl.app.forks}</forkCount>
+          <systemPropertyVariables>
+            <pawl.fork>0${surefire.forkNumber}</pawl.fork>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
       <!-- Applications that others wrote, for the tests of SealedLog. Their jar also has copies of
            Ratis, so it cannot be a dependency. -->
       <plugin>

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -34,7 +35,12 @@ public final class Http {
   /** Systems give higher ports to outgoing connections, also while a member is down. */
   private static final int PORT_MIN = 10_000;
 
-  private static final int PORT_MAX = 32_000;
+  /** Each of the two test JVMs takes its ports in turn from a range of its own. */
+  private static final int PORTS_PER_FORK = 10_000;
+
+  private static final int FORK = Integer.getInteger("pawl.fork", 0) % 2;
+  private static final AtomicInteger NEXT_PORT =
+      new AtomicInteger(ThreadLocalRandom.current().nextInt(PORTS_PER_FORK));
 
   private final int port;
   private final String url;
@@ -53,7 +59,7 @@ public final class Http {
   /** A port of this machine that nothing uses. */
   public static int freePort() {
     while (true) {
-      int port = ThreadLocalRandom.current().nextInt(PORT_MIN, PORT_MAX);
+      int port = PORT_MIN + FORK * PORTS_PER_FORK + NEXT_PORT.incrementAndGet() % PORTS_PER_FORK;
       try (ServerSocket free = new ServerSocket(port)) {
         return free.getLocalPort();
       } catch (IOException taken) {
