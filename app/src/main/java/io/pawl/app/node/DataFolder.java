@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
@@ -224,7 +225,6 @@ final class DataFolder implements AutoCloseable {
         String id = String.valueOf(entry.getFileName());
         if (!id.equals(kept.id())) {
           deleteMember(id);
-          Files.delete(entry);
         }
       }
     } catch (IOException e) {
@@ -232,16 +232,29 @@ final class DataFolder implements AutoCloseable {
     }
   }
 
-  private void deleteMember(String id) throws IOException {
-    deleteTree(log(id));
-    for (Engine engine : installedEngines()) {
-      deleteTree(store(id, engine));
-    }
+  /** Deletes a member from {@link #next} that was never adopted. */
+  void discard(Identity unadopted) {
     try {
-      Files.deleteIfExists(folder.resolve(id));
-    } catch (DirectoryNotEmptyException e) {
-      LOG.info("Keeping {}: it contains files that Pawl did not create.", folder.resolve(id));
+      deleteMember(unadopted.id());
+    } catch (IOException e) {
+      throw failure(folder, e);
     }
+  }
+
+  private void deleteMember(String id) throws IOException {
+    // Pawl creates no links, and one could lead anywhere.
+    if (Files.isDirectory(folder.resolve(id), LinkOption.NOFOLLOW_LINKS)) {
+      deleteTree(log(id));
+      for (Engine engine : installedEngines()) {
+        deleteTree(store(id, engine));
+      }
+      try {
+        Files.delete(folder.resolve(id));
+      } catch (DirectoryNotEmptyException e) {
+        LOG.info("Keeping {}: it contains files that Pawl did not create.", folder.resolve(id));
+      }
+    }
+    Files.delete(folder.resolve(CREATED).resolve(id));
   }
 
   /** Tries the folder, or the nearest one above it that exists. */

@@ -67,14 +67,8 @@ record Founding(NodeResources node) {
     }
   }
 
-  /**
-   * Checks a recovery from a copied data directory. Its member is not running, so the access rules
-   * come from its store, and the members from the nodes of {@code --join}.
-   */
-  void requireRecoverableCopy(Identity member, Consumer<Tables> authorization) {
-    try (WriterRegistryStore store = node.folder().openStore(member, node.engine())) {
-      authorization.accept(new Tables(store));
-    }
+  /** For a copied data directory, whose member is not running: asks the nodes of {@code --join}. */
+  void requireMajorityLost(Identity member) {
     for (String address : node.settings().others()) {
       List<Api.Member> members =
           node.peers()
@@ -109,16 +103,33 @@ record Founding(NodeResources node) {
     }
   }
 
-  /** Writes everything that the member has, including what its log has and its store has not. */
-  void writeBackup(Identity member) {
+  /**
+   * Writes a backup of everything that a stopped member has, including the entries that are only in
+   * its log. They are replayed into a scratch store: some may be uncommitted, and must not reach
+   * the member's own store in case the recovery does not go ahead.
+   *
+   * @param authorization must accept the replayed state. After a crash, the store alone may lack a
+   *     denial
+   */
+  void writeBackup(Identity member, Consumer<Tables> authorization) {
     DataFolder folder = node.folder();
-    try (WriterRegistryStore store = folder.openStore(member, node.engine())) {
-      StoreApplier applier = new StoreApplier(member.clusterId(), store);
-      RatisLog.applyRest(folder.log(member), member.clusterId(), applier);
-      Files.deleteIfExists(folder.backup());
-      var unused = applier.writeSnapshot(folder.backup());
+    Identity scratch = folder.next(member.clusterId(), false);
+    try (WriterRegistryStore own = folder.openStore(member, node.engine());
+        WriterRegistryStore replayed = folder.openStore(scratch, node.engine())) {
+      StoreApplier source = new StoreApplier(member.clusterId(), own);
+      StoreApplier replay = new StoreApplier(member.clusterId(), replayed);
+      if (source.applied().index() > 0) {
+        var unused = source.writeSnapshot(folder.backup());
+        replay.readSnapshot(folder.backup());
+        Files.delete(folder.backup());
+      }
+      RatisLog.applyRest(folder.log(member), member.clusterId(), replay);
+      authorization.accept(new Tables(replayed));
+      var unused = replay.writeSnapshot(folder.backup());
     } catch (IOException e) {
       throw new Fault(Sentinel.STORE_UNAVAILABLE, "%s: %s.".formatted(folder.backup(), e), e);
+    } finally {
+      folder.discard(scratch);
     }
   }
 

@@ -343,14 +343,14 @@ final class Membership implements InitService.Initializer, AutoCloseable {
     Founding founding = new Founding(node);
     boolean wasRunning = replica != null;
     if (replica == null) {
-      founding.requireRecoverableCopy(before, authorization);
+      founding.requireMajorityLost(before);
     } else {
       Founding.requireMajorityLost(
           replica.cluster().survey().join().stream().map(ClusterView.Report::status).toList());
     }
     try {
       leave();
-      founding.writeBackup(before);
+      founding.writeBackup(before, authorization);
       return startFromBackup();
     } catch (RuntimeException e) {
       if (wasRunning && replica == null) {

@@ -91,6 +91,18 @@ final class DataFolderTest {
   }
 
   @Test
+  void a_link_in_place_of_a_previous_member_is_not_followed() throws IOException {
+    Path victim = write(data.resolve("elsewhere/log/syslog"));
+    try (DataFolder folder = open()) {
+      Files.createSymbolicLink(directoryOf(folder.next(CLUSTER, false)), data.resolve("elsewhere"));
+
+      folder.joined(createMember(folder));
+    }
+
+    assertThat(victim).hasContent(CONTENT);
+  }
+
+  @Test
   void leftovers_of_failed_joins_and_restores_are_deleted_after_a_restart() throws IOException {
     Identity failedJoin;
     Identity failedRestore;

@@ -21,7 +21,7 @@ final class RecoveryTest {
   void a_majority_that_is_electing_a_leader_is_not_recovered_and_a_denied_operator_never_recovers()
       throws IOException {
     try (Cluster cluster =
-        new Cluster(directory, Cluster.Kind.AUDITED, "mvstore", "mvstore", "mvstore")) {
+        new Cluster(directory, Cluster.Kind.AUDITED, "rocksdb", "rocksdb", "rocksdb")) {
       int leader = cluster.leader();
       int survivor = (leader + 1) % 3;
       TestNode node = cluster.node(survivor);
@@ -46,7 +46,18 @@ final class RecoveryTest {
           () -> "there is no leader", () -> node.http().status().leader().orElse("").isEmpty());
       assertThat(oscar.send("POST", RECOVER, "").statusCode()).isEqualTo(403);
 
-      // A copied directory serves no state, but its store still holds the denial.
+      // A crash loses the store's last commits, so only the log still holds the denial.
+      Folders.copy(node.member(), directory.resolve("crashed"));
+      node.stop();
+      Folders.copy(directory.resolve("crashed"), node.member());
+      cluster.start(survivor);
+      assertThat(node.http().status().revision()).contains(0L);
+      assertThat(oscar.send("POST", RECOVER, "").statusCode()).isEqualTo(403);
+      assertThat(node.http().status().revision())
+          .as("nothing uncommitted was applied")
+          .contains(0L);
+
+      // A copied directory serves no state at all.
       node.stop();
       Folders.copy(node.data, directory.resolve("copy"));
       node.data = directory.resolve("copy");
