@@ -24,8 +24,8 @@ public sealed interface Result {
   record Refused(Sentinel sentinel, String detail) implements Result {}
 
   /**
-   * The request may take effect or not, because this member lost the leadership or never had it.
-   * Send it again with the same id, to any member.
+   * The request may take effect or not, because the leader changed or its response was lost. Send
+   * it again with the same id, to any member.
    */
   record Unknown() implements Result {}
 

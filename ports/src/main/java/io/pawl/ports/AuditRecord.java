@@ -11,7 +11,7 @@ import java.util.Optional;
 /**
  * One entry of the {@link AuditLog}. It never contains a plaintext or a token.
  *
- * @param principal empty if the request was anonymous, or needed no credential
+ * @param principal empty if the request had no valid credential
  * @param address the client's IP address
  * @param operation a stable name, such as {@code value.put}
  * @param request the method and the path, without the query

@@ -34,7 +34,10 @@ import org.slf4j.LoggerFactory;
 final class RelayService {
   private static final Logger LOG = LoggerFactory.getLogger(RelayService.class);
 
-  /** Ratis' own calls and membership changes may block. Idle threads exit by themselves. */
+  /**
+   * Ratis' own calls may block, and membership changes take its locks. Idle threads exit by
+   * themselves.
+   */
   private static final Executor BLOCKING =
       Executors.newCachedThreadPool(
           new ThreadFactoryBuilder().setNameFormat("pawl-member-call-%d").setDaemon(true).build());

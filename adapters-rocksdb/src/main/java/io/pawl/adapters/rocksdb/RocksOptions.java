@@ -14,7 +14,7 @@ import org.rocksdb.ReadOptions;
 import org.rocksdb.WriteOptions;
 
 /**
- * The settings of a database. Together, its cache and its buffers take about 100 MB, however large
+ * The settings of a database. Together, its cache and its buffers take about 64 MB, however large
  * the database is. RocksDB verifies the checksum of everything that it reads.
  */
 final class RocksOptions implements AutoCloseable {

@@ -72,7 +72,10 @@ final class TrailCommand extends PawlCommand {
   }
 
   private boolean concerns(AuditRecord line) {
-    return line.resources().stream().anyMatch(each -> each.startsWith(name));
+    // A request that was refused before it was parsed has only its path.
+    return line.resources().isEmpty()
+        ? line.request().contains("/" + name)
+        : line.resources().stream().anyMatch(each -> each.startsWith(name));
   }
 
   /** A full disk can have torn a line. */

@@ -17,6 +17,7 @@ import io.pawl.domain.value.ValueName;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** An HTTP request, as a route reads it. Its accessors throw if that part is malformed. */
 public final class Call {
@@ -79,7 +80,7 @@ public final class Call {
   /** The part of the path that the route's wildcard matched, decoded. */
   public String wildcard() {
     String encoded = path().substring(wildcardStart);
-    String decoded = decoder(encoded).path();
+    String decoded = decode(decoder(encoded)::path);
     // Every malformed byte decodes to U+FFFD, so different names would become the same one.
     if (decoded.indexOf('\uFFFD') >= 0
         && CharMatcher.is('\uFFFD').countIn(decoded)
@@ -87,6 +88,15 @@ public final class Call {
       throw new Fault(Sentinel.NAME_MALFORMED, "The name is not valid UTF-8.");
     }
     return decoded;
+  }
+
+  /** Netty's message would quote the request. */
+  private static <T> T decode(Supplier<T> decoder) {
+    try {
+      return decoder.get();
+    } catch (IllegalArgumentException e) {
+      throw new Fault(Sentinel.INPUT_MALFORMED, "The URL has an invalid percent-encoding.");
+    }
   }
 
   /** The wildcard as the name of a value. */
@@ -103,12 +113,12 @@ public final class Call {
   }
 
   public boolean hasParameters() {
-    return !target.parameters().isEmpty();
+    return !decode(target::parameters).isEmpty();
   }
 
   /** A query parameter. One that is present but empty is not the same as a missing one. */
   public Optional<String> parameter(String name) {
-    return Optional.ofNullable(target.parameters().get(name)).map(values -> values.get(0));
+    return Optional.ofNullable(decode(target::parameters).get(name)).map(values -> values.get(0));
   }
 
   /** A numeric query parameter. Some of Vault's clients send an empty one to mean none. */

@@ -22,6 +22,10 @@ public record OriginCheck(Optional<String> localName) {
     if (localName.isPresent() && !hosts.stream().allMatch(this::cannotBeRebound)) {
       return Optional.of("The Host header does not name this node.");
     }
+    // A browser sends no Origin when a page embeds or links to a resource.
+    if (call.header("Sec-Fetch-Site").filter(site -> site.endsWith("-site")).isPresent()) {
+      return Optional.of("The browser reports that another site made the request.");
+    }
     for (String origin : call.headers("Origin")) {
       if (hosts.size() != 1 || !origin.endsWith("://" + hosts.get(0))) {
         return Optional.of("The Origin header names another site.");

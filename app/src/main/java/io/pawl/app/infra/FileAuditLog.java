@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An audit log with one JSON object per line. The records of one pass of an event loop share a
- * write. Another program may rotate the file by moving it: a new one is created within moments.
+ * write, which only reaches the page cache and so runs on that loop. Another program may rotate the
+ * file by moving it: a new one is created within moments.
  */
 public final class FileAuditLog implements AuditLog, AutoCloseable {
   /** Longer than any valid name. */

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.infra;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.pawl.ports.Metrics;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
@@ -10,6 +12,9 @@ import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.prometheus.metrics.model.snapshots.Unit;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 
 /** Request latencies and JVM metrics, kept by the Prometheus client. */
@@ -47,6 +52,12 @@ public final class PrometheusMetrics implements Metrics {
               .dataPoint(GaugeDataPointSnapshot.builder().value(gauge.value()).build())
               .build());
     }
-    return PrometheusTextFormatWriter.create().toDebugString(all.build());
+    ByteArrayOutputStream text = new ByteArrayOutputStream();
+    try {
+      PrometheusTextFormatWriter.create().write(text, all.build());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return text.toString(UTF_8);
   }
 }

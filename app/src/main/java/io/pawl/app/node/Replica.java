@@ -155,9 +155,10 @@ final class Replica implements AutoCloseable {
         new ValueWrites(cipher, reads),
         new Reencryption(cipher),
         new KeyService(node.keyGenerator(keys), cluster),
-        new WriterService(),
+        new WriterService(log),
         new TokenService(environment.entropy()),
         new AccessService(),
+        // The raw store: probes must respond while a snapshot is being installed.
         new StatusService(
             cluster, store, () -> keys.problem().isEmpty(), disk, environment.metrics()),
         new MembershipService(keys.keystore().cluster(), log),

@@ -6,11 +6,11 @@ import io.pawl.domain.access.Principal;
 import io.pawl.domain.access.Token;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
-import java.util.Optional;
+import io.pawl.domain.wire.Bytes;
 import java.util.Set;
 
 /**
- * Turns credentials into a principal. A token takes precedence over a certificate.
+ * Verifies credentials.
  *
  * @param hasTls without TLS, a caller without a token is {@linkplain Principal#UNRESTRICTED
  *     unrestricted}
@@ -18,30 +18,15 @@ import java.util.Set;
  */
 public record Authenticator(boolean hasTls, Set<String> operators) {
 
-  /** A principal, and the token that established it, if any. */
-  record Identity(Principal principal, Optional<Token> token) {
-    static final Identity ANONYMOUS = new Identity(Principal.ANONYMOUS, Optional.empty());
+  /** The token with this digest. Throws {@code TOKEN_UNKNOWN}, which a later state may revise. */
+  Token byToken(Bytes digest, Tables tables, long now) {
+    return tables
+        .token(digest)
+        .filter(known -> !known.isExpiredAt(now))
+        .orElseThrow(() -> new Fault(Sentinel.TOKEN_UNKNOWN, ""));
   }
 
-  /**
-   * Authenticates a caller.
-   *
-   * @throws Fault {@code TOKEN_UNKNOWN}, which depends on the state, or {@code NOT_AUTHENTICATED},
-   *     which does not
-   */
-  Identity authenticate(Caller caller, Tables tables, long now) {
-    if (caller.token().isEmpty()) {
-      return new Identity(byConnection(caller, now), Optional.empty());
-    }
-    Token token =
-        tables
-            .token(caller.token().get())
-            .filter(known -> !known.isExpiredAt(now))
-            .orElseThrow(() -> new Fault(Sentinel.TOKEN_UNKNOWN, ""));
-    return new Identity(Principal.client(token.name(), token.operator()), Optional.of(token));
-  }
-
-  /** The principal that the connection alone establishes. */
+  /** The principal of the connection. Throws {@code NOT_AUTHENTICATED}, which is final. */
   Principal byConnection(Caller caller, long now) {
     if (!hasTls) {
       return Principal.UNRESTRICTED;

@@ -2,13 +2,10 @@
 package io.pawl.app.pipeline;
 
 import static com.google.common.base.Preconditions.checkState;
-import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.pawl.app.pipeline.Authenticator.Identity;
 import io.pawl.app.pipeline.Operation.Trait;
 import io.pawl.domain.Command;
-import io.pawl.domain.Guard;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.RequestId;
 import io.pawl.domain.Result;
@@ -16,10 +13,7 @@ import io.pawl.domain.Result.Done;
 import io.pawl.domain.Result.Refused;
 import io.pawl.domain.Retries;
 import io.pawl.domain.Tables;
-import io.pawl.domain.access.Permission;
-import io.pawl.domain.access.Policy;
 import io.pawl.domain.access.Principal;
-import io.pawl.domain.access.Rights;
 import io.pawl.domain.access.Token;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
@@ -28,6 +22,7 @@ import io.pawl.ports.ReplicatedLog;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.Set;
@@ -36,8 +31,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One operation in progress, and its only access to the replicated state. The futures complete on
- * the thread of the request. Not thread-safe: the steps of an operation run one after another.
+ * One operation in progress, and its only access to the replicated state. The futures complete on a
+ * thread that serves requests, never on one of the log. Not thread-safe: the steps of an operation
+ * run one after another.
  */
 public final class Context {
   private static final int KEY_RANDOM_BYTES = 16;
@@ -52,37 +48,43 @@ public final class Context {
           Sentinel.KEY_REPLACED,
           Sentinel.REQUEST_FORGOTTEN);
 
+  private static final Set<Sentinel> UNFINISHED =
+      EnumSet.of(Sentinel.NO_LEADER, Sentinel.MEMBERS_CHANGING);
+
   private final Environment environment;
   private final Request request;
   private final Operation<?> operation;
-  private final Caller caller;
+  private final Authorization authorization;
   private final long deadline;
 
-  private Identity identity = Identity.ANONYMOUS;
-  private @Nullable Guard guard;
   private @Nullable String generatedKey;
   private Optional<Long> version = Optional.empty();
-  private boolean isDenied;
+
   private boolean isConfirmed;
   private boolean isIntentAudited;
-  private boolean mayHaveTakenEffect;
+  private boolean mayHaveApplied;
+
+  /** The proposals that may still commit. */
+  private final Set<RequestId> unresolved = new HashSet<>();
 
   Context(Environment environment, Request request, Operation<?> operation, long deadline) {
     this.environment = environment;
     this.request = request;
     this.operation = operation;
-    this.caller =
+    Caller caller =
         operation.is(Trait.CERTIFICATE_ONLY) ? request.caller().withoutToken() : request.caller();
+    this.authorization =
+        new Authorization(environment.authenticator(), caller, operation.permissions());
     this.deadline = deadline;
   }
 
   public Principal principal() {
-    return identity.principal();
+    return authorization.principal();
   }
 
   /** The token that the request was authenticated with. */
   public Optional<Token> token() {
-    return identity.token();
+    return authorization.token();
   }
 
   /** This member's wall clock, in Unix milliseconds. */
@@ -126,6 +128,9 @@ public final class Context {
    * again. Fails with {@code NO_LEADER} if that takes too long.
    */
   public CompletableFuture<Void> barrier() {
+    if (environment.log().isEmpty()) {
+      throw new Fault(Sentinel.NOT_INITIALIZED, "It cannot verify tokens yet.");
+    }
     return catchUp()
         .thenAccept(
             isCurrent -> {
@@ -145,33 +150,14 @@ public final class Context {
     authorize(tables());
   }
 
-  /** Authorizes the request against a state that this node stores but does not serve. */
+  /** Authorizes the request against a state that this node does not serve. */
   public void authorize(Tables tables) {
-    if (operation.permissions().stream().allMatch(Permission.PUBLIC::equals)) {
-      return;
-    }
-    if (caller.token().isPresent() && environment.log().isEmpty()) {
-      throw new Fault(Sentinel.NOT_INITIALIZED, "It cannot verify tokens yet.");
-    }
-    long now = now();
+    authorization.check(tables, now());
+  }
 
-    isDenied = true;
-    identity = environment.authenticator().authenticate(caller, tables, now);
-    Principal principal = identity.principal();
-    // Read before the rules: if they change in between, the guard is stale rather than wrong.
-    long rulesVersion = principal.isClient() ? tables.rulesVersion() : 0;
-    Rights rules = principal.isClient() ? tables.rights(principal.name()) : Rights.NONE;
-    for (Permission permission : operation.permissions()) {
-      if (!Policy.permits(principal, rules, permission)) {
-        throw new Fault(Sentinel.NOT_PERMITTED, Policy.explainDenial(principal, rules, permission));
-      }
-    }
-    isDenied = false;
-    if (identity.token().isPresent()) {
-      guard = new Guard.ByToken(rulesVersion, identity.token().get().digest(), now);
-    } else {
-      guard = principal.isClient() ? new Guard.ByCertificate(rulesVersion) : Guard.NONE;
-    }
+  /** Tells the pipeline that a stream has ended, long after its operation returned. */
+  public void streamEnded() {
+    authorization.denial().ifPresent(denial -> audit(denial.sentinel().name()));
   }
 
   /** Proposes a command. However often the request is retried, it takes effect at most once. */
@@ -195,26 +181,41 @@ public final class Context {
 
   /** The result of an earlier attempt at this request. Only meaningful after a barrier. */
   public Optional<Result> earlierResult() {
-    return Retries.earlier(tables(), requestId(idempotencyKey())).map(this::observe);
+    RequestId id = requestId(idempotencyKey());
+    return Retries.earlier(tables(), id).map(result -> observe(id, result));
+  }
+
+  /**
+   * Waits for a step of a change that is not a proposal, such as removing a member. If it fails for
+   * lack of a leader or is still under way, the change may yet take effect.
+   */
+  public <T> CompletableFuture<T> stepOutsideLog(CompletableFuture<T> step) {
+    return resume(step)
+        .whenComplete(
+            (value, thrown) ->
+                mayHaveApplied =
+                    thrown == null || UNFINISHED.contains(Pipeline.faultOf(thrown).sentinel()));
   }
 
   private CompletableFuture<Result> propose(RequestId id, Command command) {
-    checkState(operation.writes() && guard != null, "%s may not propose.", operation.name());
-    Proposal proposal = new Proposal(id, command, requireNonNull(guard));
-    return resume(environment.log().orElseThrow().propose(proposal)).thenApply(this::observe);
+    checkState(operation.writes(), "%s may not propose.", operation.name());
+    Proposal proposal = new Proposal(id, command, authorization.guard());
+    return resume(environment.log().orElseThrow().propose(proposal))
+        .thenApply(result -> observe(id, result));
   }
 
-  private Result observe(Result result) {
+  private Result observe(RequestId id, Result result) {
     if (result instanceof Result.Unknown) {
-      mayHaveTakenEffect = true;
+      unresolved.add(id);
     } else if (result instanceof Refused refused && UNDECIDED.contains(refused.sentinel())) {
-      if (refused.sentinel() == Sentinel.REQUEST_FORGOTTEN && !mayHaveTakenEffect) {
+      if (refused.sentinel() == Sentinel.REQUEST_FORGOTTEN && !mayHaveTakenEffect()) {
         // This member lagged so far behind that the revision in its key was already too old.
         generatedKey = null;
       }
     } else {
       isConfirmed = true;
-      mayHaveTakenEffect = result instanceof Done;
+      unresolved.remove(id);
+      mayHaveApplied |= result instanceof Done;
     }
     return result;
   }
@@ -248,13 +249,8 @@ public final class Context {
             });
   }
 
-  /** Refuses a caller that no state could authenticate, so that it costs no barrier. */
-  void requireCredential() {
-    if (caller.token().isEmpty()) {
-      isDenied = true;
-      var unused = environment.authenticator().byConnection(caller, now());
-      isDenied = false;
-    }
+  void checkConnection() {
+    authorization.checkConnection(now());
   }
 
   /** Audits that a write is about to start, once for all attempts. */
@@ -267,14 +263,14 @@ public final class Context {
   }
 
   CompletableFuture<Void> audit(String outcome) {
-    if (operation.is(Trait.ROUTINE) && !isDenied) {
+    if (operation.is(Trait.ROUTINE) && !isDenied()) {
       return completedFuture(null);
     }
     AuditRecord record =
         new AuditRecord(
             Instant.ofEpochMilli(now()),
             principal().name(),
-            caller.address(),
+            request.caller().address(),
             operation.name(),
             request.line(),
             operation.resources(),
@@ -285,7 +281,7 @@ public final class Context {
 
   /** Whether the last authorization failed. */
   boolean isDenied() {
-    return isDenied;
+    return authorization.denial().isPresent();
   }
 
   /** Whether a barrier or a decided proposal has ruled out that the request saw a stale state. */
@@ -294,6 +290,6 @@ public final class Context {
   }
 
   boolean mayHaveTakenEffect() {
-    return mayHaveTakenEffect;
+    return mayHaveApplied || !unresolved.isEmpty();
   }
 }

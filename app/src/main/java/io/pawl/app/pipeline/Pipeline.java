@@ -106,7 +106,7 @@ public final class Pipeline {
   private static CompletableFuture<Void> authorize(Context context, boolean withBarrier) {
     try {
       if (withBarrier) {
-        context.requireCredential();
+        context.checkConnection();
         return context.barrier();
       }
       context.authorize();
@@ -192,7 +192,7 @@ public final class Pipeline {
         : AuditRecord.OK;
   }
 
-  private static Fault faultOf(Throwable thrown) {
+  static Fault faultOf(Throwable thrown) {
     Throwable cause = thrown;
     while (cause instanceof CompletionException && cause.getCause() != null) {
       cause = cause.getCause();

@@ -11,7 +11,8 @@ import java.util.concurrent.Executor;
  * @param line the method and the path, for the audit log
  * @param idempotencyKey identifies a write across the client's retries, see {@link RequestId}
  * @param length of the body, in bytes
- * @param executor the thread that serves the request. It must not be blocked
+ * @param executor the thread that serves the request. It must not wait for a network, a KEK or a
+ *     sync
  */
 public record Request(
     Caller caller, String line, Optional<String> idempotencyKey, int length, Executor executor) {}

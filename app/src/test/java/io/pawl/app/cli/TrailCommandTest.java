@@ -56,6 +56,15 @@ final class TrailCommandTest {
     assertThat(Output.of("trail", one.toString(), "--since", "2026-12-25").out()).isEmpty();
   }
 
+  @Test
+  void a_request_that_was_denied_before_it_was_parsed_is_found_by_its_path() throws IOException {
+    String record = line(Instant.EPOCH, "", "app/db", ",\"outcome\":\"TOKEN_UNKNOWN\"");
+    String file = trail("one", record.replace("[\"app/db\"]", "[]")).toString();
+
+    assertThat(Output.of("trail", file, "--name", "app/").out()).contains("GET /v1/values/app/db");
+    assertThat(Output.of("trail", file, "--name", "other/").out()).isEmpty();
+  }
+
   @ParameterizedTest
   @CsvSource({
     "today, 2026-12-23T23:00:00Z",

@@ -186,12 +186,12 @@ final class AccessTest {
 
   @Test
   void an_open_connection_does_not_outlive_its_certificate() throws IOException {
-    TlsFiles expiring = ca.issue("billing", Duration.ofSeconds(4)).accepting(members.file());
+    TlsFiles expiring = ca.issue("billing", Duration.ofSeconds(6)).accepting(members.file());
     Http client = new Http(node.port(), Credentials.of(expiring).context());
     Http watcher = new Http(node.port(), Credentials.of(expiring).context());
     assertThat(client.get("/v1/values/billing/a").statusCode()).isEqualTo(200);
 
-    // The stream is open until the certificate expires.
+    // Returns when the stream ends. The refusal below shows that it lasted until the expiry.
     assertThatThrownBy(() -> watcher.get("/v1/changes?prefix=billing/"))
         .isInstanceOf(UncheckedIOException.class);
 

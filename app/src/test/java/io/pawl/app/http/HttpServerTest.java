@@ -165,6 +165,45 @@ final class HttpServerTest {
   }
 
   @Test
+  void a_browser_neither_runs_a_value_as_a_page_nor_embeds_it_in_another_site() {
+    assertThat(http.put("page", "<script></script>", "Content-Type", "text/html").statusCode())
+        .isEqualTo(204);
+
+    assertThat(http.get("/v1/values/page").headers().firstValue("Content-Security-Policy"))
+        .contains("sandbox; default-src 'none'");
+    assertThat(http.send("GET", "/v1/values/page", "", "Sec-Fetch-Site", "cross-site").statusCode())
+        .isEqualTo(403);
+    assertThat(http.send("GET", "/v1/values/page", "", "Sec-Fetch-Site", "none").statusCode())
+        .isEqualTo(200);
+  }
+
+  @Test
+  void a_write_that_could_not_be_read_back_or_has_malformed_options_is_refused() {
+    String padded = "{\"changes\": [{\"put\": \"b\", \"text\": \"\", \"type\": \" a \"}]}";
+    String options = "{\"data\": {}, \"options\": \"cas=1\"}";
+
+    assertThat(http.send("POST", "/v1/transactions", padded).statusCode()).isEqualTo(400);
+    assertThat(http.send("POST", "/v1/secret/data/b", options).statusCode()).isEqualTo(400);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "DELETE, /v1/members/n1, ''",
+    "DELETE, /v1/values/a?history=1, ''",
+    "GET, /v1/changes?after=999999999, ''",
+    "GET, /v1/values?prefix=s3cret%zz, ''",
+    "POST, /v1/tokens, '{\"name\": \"a\", \"operator\": false, \"seconds\": 0}'",
+  })
+  void input_that_does_not_mean_what_it_seems_to_is_refused(
+      String method, String target, String body) throws IOException {
+    String request =
+        "%s %s HTTP/1.1\r\nConnection: close\r\nContent-Length: %s\r\n\r\n%s"
+            .formatted(method, target, body.length(), body);
+
+    assertThat(http.raw(request)).startsWith("HTTP/1.1 400").doesNotContain("s3cret");
+  }
+
+  @Test
   void a_directory_with_the_highest_code_point_is_listed() {
     assertThat(http.put("list/a/%F4%8F%BF%BFz", "x").statusCode()).isEqualTo(204);
 

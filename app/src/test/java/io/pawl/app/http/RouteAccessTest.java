@@ -184,6 +184,8 @@ final class RouteAccessTest {
     }
     String[] headers = headers(sender, expected);
     Path auditLog = requireNonNull(cluster.node(member).trail);
+    boolean mustChangeNothing = !isAdmitted && expected.audit().equals("write");
+    long revisionBefore = mustChangeNothing ? revision() : 0;
     long auditedBefore = Files.size(auditLog);
 
     HttpResponse<?> response =
@@ -205,12 +207,26 @@ final class RouteAccessTest {
     assertThat(response.headers().allValues("Cache-Control"))
         .as(description)
         .containsExactly("no-store");
-    assertThat(recordsAfter(auditLog, auditedBefore))
+    if (mustChangeNothing) {
+      assertThat(revision()).as(description).isEqualTo(revisionBefore);
+    }
+    List<AuditRecord> records = recordsAfter(auditLog, auditedBefore);
+    if (expected.audience().equals("owner")) {
+      assertThat(records)
+          .as(description)
+          .allMatch(record -> record.resources().get(0).startsWith("app"));
+    }
+    assertThat(records)
         .as(description)
         .map(record -> List.of(record.principal(), record.operation(), record.outcome()))
         .isEqualTo(
             Lists.transform(
                 outcomes, outcome -> List.of(principal, expected.operation(), outcome)));
+  }
+
+  private static long revision() {
+    return Json.read(cluster.node(0).http().get("/v1/revision").body(), Api.Changed.class)
+        .revision();
   }
 
   /** The status and the audited outcome for a sender that is admitted. */

@@ -10,18 +10,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.pawl.app.service.InMemoryMember;
+import io.pawl.app.service.cluster.MembershipService;
+import io.pawl.app.service.keys.WriterService;
 import io.pawl.app.service.values.Edit;
 import io.pawl.app.service.values.ValueWrites;
 import io.pawl.domain.Command.ChangeAccess;
 import io.pawl.domain.Result;
+import io.pawl.domain.Result.Done;
+import io.pawl.domain.Tables;
 import io.pawl.domain.access.AccessChange;
 import io.pawl.domain.access.Permission;
 import io.pawl.domain.access.Token;
+import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.value.ValueChange.Condition;
 import io.pawl.domain.value.ValueName;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.domain.writer.Incarnation;
+import io.pawl.domain.writer.LocalEpoch;
+import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.AuditRecord;
 import java.time.Duration;
 import java.util.List;
@@ -178,6 +187,64 @@ final class PipelineTest {
 
     Optional<String> key = ((Outcome.Failure<?>) unknown).idempotencyKey();
     assertThat(resultOf(member.run(APP, key, 0, () -> put("second"))).version()).isEqualTo(2);
+  }
+
+  @Test
+  void a_replayed_conflict_does_not_hide_that_a_later_alternative_may_have_committed() {
+    member.script.add(
+        proposal -> {
+          member.succeed(put("second"));
+          return member.commit(proposal);
+        });
+    member.script.add(member::commit);
+    loseNextResponse(() -> {});
+    member.script.add(
+        replay -> {
+          member.hasQuorum = false;
+          return member.commit(replay);
+        });
+
+    assertFails(
+        member.run(APP, member.writes.update(NAME, Optional.empty(), "", old -> old)),
+        Sentinel.OUTCOME_UNKNOWN);
+  }
+
+  @Test
+  void a_removal_that_has_started_is_not_reported_as_having_changed_nothing() {
+    Operation<Long> removal = new MembershipService(InMemoryMember.CLUSTER, member).remove("n2-1");
+
+    assertFails(member.run(certificate("ops"), removal), Sentinel.OUTCOME_UNKNOWN);
+  }
+
+  @Test
+  void two_tokens_of_a_principal_that_revoke_themselves_under_one_key_are_both_revoked() {
+    createToken("other");
+    for (Caller caller : List.of(APP, token("other"))) {
+      var unused = resultOf(member.run(caller, KEY, 0, member.tokens::revokeSelf));
+    }
+
+    assertThat(member.succeed(member.tokens.list())).isEmpty();
+  }
+
+  @Test
+  void a_client_that_is_named_like_a_member_cannot_use_up_its_epochs() {
+    DekId key = new Tables(member.leaderStore).activeStorageKey().orElseThrow();
+    Operation<Done> last =
+        new WriterService(member)
+            .register(
+                new NodeName("n1"),
+                key,
+                new LocalEpoch(LocalEpoch.MAX),
+                new Incarnation.Drawn(1, 1));
+
+    assertFails(member.run(certificate("n1"), last), Sentinel.NAME_IN_USE);
+  }
+
+  @Test
+  void a_refusal_that_needs_no_credential_is_still_audited_with_the_principal() {
+    member.run(APP, Operation.refused(Permission.PUBLIC, new Fault(Sentinel.ORIGIN_REFUSED, "")));
+
+    assertThat(member.auditLog).map(AuditRecord::principal).containsExactly("app");
   }
 
   @Test

@@ -22,7 +22,7 @@ final class ProofsPageTest {
 
     assertThat(tests).isNotEmpty();
     for (MatchResult test : tests) {
-      assertThat(DOCS.resolve(test.group(2))).content().contains("void " + test.group(1) + "(");
+      assertThat(DOCS.resolve(test.group(2))).content().contains(" " + test.group(1) + "(");
     }
   }
 }

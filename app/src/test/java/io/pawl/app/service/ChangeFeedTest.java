@@ -53,6 +53,9 @@ final class ChangeFeedTest {
     put("app/a");
 
     assertThatThrownBy(feed.next()::join).hasMessageContaining("NOT_PERMITTED");
+    assertThat(member.auditLog)
+        .map(record -> record.operation() + " " + record.outcome())
+        .endsWith("value.watch NOT_PERMITTED");
   }
 
   @Test

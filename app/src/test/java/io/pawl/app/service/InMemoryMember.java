@@ -2,6 +2,7 @@
 package io.pawl.app.service;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.pawl.app.infra.HttpPeers;
 import io.pawl.app.infra.PrometheusMetrics;
@@ -32,6 +33,7 @@ import io.pawl.domain.RequestId;
 import io.pawl.domain.Result;
 import io.pawl.domain.Result.Refused;
 import io.pawl.domain.access.Token;
+import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.seal.Keystore;
@@ -217,9 +219,11 @@ public final class InMemoryMember implements ReplicatedLog, Scheduler {
     throw new UnsupportedOperationException();
   }
 
+  /** Starts the change, and then loses the quorum. */
   @Override
   public CompletableFuture<Void> remove(String id) {
-    throw new UnsupportedOperationException();
+    hasQuorum = false;
+    return failedFuture(new Fault(Sentinel.MEMBERS_CHANGING, ""));
   }
 
   @Override

@@ -191,8 +191,8 @@ public enum Sentinel {
           + " node with an empty folder and without --join."),
   RECOVERY_REFUSED(
       ExitClass.REFUSED,
-      "A majority of the members is running, so recovery would split the cluster in two.",
-      "Wait for them to elect a leader, and check that they can reach each other's --listen. To recover anyway, stop the others first."),
+      "The cluster has a leader or can elect one, so recovery could split it in two.",
+      "If the leader has only just failed, retry in a few seconds. Otherwise, check that the running members reach each other's --listen, or stop them first."),
   MEMBERS_CHANGING(
       ExitClass.NO_QUORUM,
       "The members are changing, one at a time.",
@@ -336,7 +336,7 @@ public enum Sentinel {
   KEY_SIZE(
       ExitClass.REFUSED,
       "A key has the wrong size.",
-      "A DEK has 32 bytes, and a wrapped one 1 to 4096. Let the leader make the keys."),
+      "A DEK has 32 bytes, and a wrapped one 1 to 4096. Let the cluster generate the keys."),
   KEY_RING_FULL(
       ExitClass.REFUSED,
       "The key ring has the maximum number of keys.",

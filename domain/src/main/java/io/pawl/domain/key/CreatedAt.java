@@ -2,8 +2,8 @@
 package io.pawl.domain.key;
 
 /**
- * The time at which the leader made a key. Replicas read it from the log entry and never from their
- * own clock. Entries of version 1 do not have it.
+ * The time at which a member generated a key. Replicas read it from the log entry and never from
+ * their own clock. Entries of version 1 do not have it.
  */
 public sealed interface CreatedAt {
 

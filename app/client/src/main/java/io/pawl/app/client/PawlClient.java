@@ -217,7 +217,7 @@ public final class PawlClient implements AutoCloseable {
     return read(Api.Rotated.class, Call.of("POST", KEYS, new Api.Rotation(purpose)));
   }
 
-  /** Wraps all keys with the KEK that the leader has now. */
+  /** Wraps all keys with the KEK of the member that serves the call. */
   public Api.Rewrapped rewrap() {
     return read(Api.Rewrapped.class, Call.of("POST", KEYS + "/rewrap"));
   }

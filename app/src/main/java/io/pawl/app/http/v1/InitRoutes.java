@@ -18,7 +18,7 @@ record InitRoutes(InitService init) {
         "/v1/cluster/backup",
         call ->
             init.uploadBackup(call.number("from").orElse(0L), call.body())
-                .map(received -> Response.json(new Api.Changed(0))));
+                .map(stored -> Response.json(new Api.Changed(0))));
   }
 
   private static Response started(ClusterId cluster) {

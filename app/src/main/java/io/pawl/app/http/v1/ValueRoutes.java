@@ -58,7 +58,12 @@ record ValueRoutes(ValueReads reads, ValueWrites writes) {
                   call.header("If-None-Match").equals(Optional.of(etag))
                       ? Response.of(304)
                       : Response.of(200, version.type(), value.plaintext().orElseThrow());
-              return response.with("etag", etag).with(VERSION, version.number());
+              // The writer chose the media type, so a browser must never run the value as a page.
+              return response
+                  .with("content-security-policy", "sandbox; default-src 'none'")
+                  .with("x-content-type-options", "nosniff")
+                  .with("etag", etag)
+                  .with(VERSION, version.number());
             });
   }
 
@@ -90,6 +95,9 @@ record ValueRoutes(ValueReads reads, ValueWrites writes) {
   }
 
   private Operation<Response> delete(Call call, boolean withHistory) {
+    checkArgument(
+        withHistory || call.parameter("history").orElse("false").equals("false"),
+        "?history is true or false.");
     return writes.delete(call.valueName(), condition(call), withHistory).map(ValueRoutes::written);
   }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.http.vault;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import com.google.common.primitives.Longs;
 import io.pawl.app.http.Call;
 import io.pawl.app.http.Response;
@@ -141,8 +143,11 @@ record KvRoutes(ValueReads reads, ValueWrites writes) {
   }
 
   private static Optional<Long> expectedVersion(Map<?, ?> body) {
-    return body.get("options") instanceof Map<?, ?> options
-        ? Optional.ofNullable(options.get("cas")).map(KvRoutes::version)
+    Object options = body.get("options");
+    // Ignoring malformed options would silently make the write unconditional.
+    checkArgument(options == null || options instanceof Map, "options must be an object.");
+    return options instanceof Map<?, ?> fields
+        ? Optional.ofNullable(fields.get("cas")).map(KvRoutes::version)
         : Optional.empty();
   }
 

@@ -7,6 +7,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import com.google.common.io.BaseEncoding;
 import io.pawl.app.pipeline.Context;
 import io.pawl.app.pipeline.Operation;
+import io.pawl.domain.Command;
 import io.pawl.domain.Command.ChangeAccess;
 import io.pawl.domain.Result;
 import io.pawl.domain.Result.Done;
@@ -146,7 +147,14 @@ public record TokenService(Entropy entropy) {
   /** Revokes the token that the request presents. */
   public Operation<Done> revokeSelf() {
     return Operation.write(
-        "token.revoke-self", Permission.SELF_SERVICE, context -> revoke(context.token(), context));
+        "token.revoke-self",
+        Permission.SELF_SERVICE,
+        context -> {
+          Token token = context.token().orElseThrow(() -> new Fault(Sentinel.TOKEN_NOT_FOUND, ""));
+          // A principal's tokens share one scope, so the client's key could replay another
+          // revocation.
+          return context.proposeFresh(revocation(token)).thenApply(Result::orThrow);
+        });
   }
 
   private static CompletableFuture<Done> revoke(Optional<Token> token, Context context) {
@@ -156,9 +164,11 @@ public record TokenService(Entropy entropy) {
           context.earlierResult().orElseThrow(() -> new Fault(Sentinel.TOKEN_NOT_FOUND, ""));
       return completedFuture(earlier.orThrow());
     }
-    return context
-        .propose(new ChangeAccess(new AccessChange.Revoke(token.get().digest())))
-        .thenApply(Result::orThrow);
+    return context.propose(revocation(token.get())).thenApply(Result::orThrow);
+  }
+
+  private static Command revocation(Token token) {
+    return new ChangeAccess(new AccessChange.Revoke(token.digest()));
   }
 
   public Operation<Self> lookupSelf() {

@@ -30,7 +30,7 @@ public record InitService(Initializer node) {
     /**
      * Starts a cluster from this node's own data, unless its cluster can still elect a leader.
      *
-     * @param authorization must accept the stored state, which the node may not be serving
+     * @param authorization must accept the state that would be recovered
      */
     ClusterId recover(Consumer<Tables> authorization);
   }
@@ -39,13 +39,12 @@ public record InitService(Initializer node) {
     return operation("cluster.init", context -> node.initialize());
   }
 
-  /** Returns the number of bytes received so far. */
-  public Operation<Long> uploadBackup(long offset, Bytes part) {
+  public Operation<Void> uploadBackup(long offset, Bytes part) {
     return operation(
         "backup.upload",
         context -> {
           node.receiveBackup(offset, part);
-          return offset + part.length();
+          return null;
         });
   }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.service.cluster;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import io.pawl.app.pipeline.Operation;
 import io.pawl.domain.access.Permission;
 import io.pawl.domain.fault.Fault;
@@ -42,8 +44,12 @@ public record MembershipService(ClusterId cluster, ReplicatedLog log) {
             "member.remove",
             Permission.OPERATOR,
             context -> {
+              checkArgument(
+                  log.members().stream().noneMatch(member -> member.node().equals(id)),
+                  "%s is a name. Use the id of the member.",
+                  id);
               long revision = context.tables().revision();
-              return context.resume(log.remove(id)).thenApply(removed -> revision);
+              return context.stepOutsideLog(log.remove(id)).thenApply(removed -> revision);
             })
         .about(id);
   }

@@ -9,6 +9,7 @@ import io.pawl.domain.Result;
 import io.pawl.domain.Result.Done;
 import io.pawl.domain.Tables;
 import io.pawl.domain.access.Permission;
+import io.pawl.domain.access.Principal;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
@@ -19,10 +20,11 @@ import io.pawl.domain.writer.NodeName;
 import io.pawl.domain.writer.Registration;
 import io.pawl.domain.writer.StoredRow;
 import io.pawl.domain.writer.WriterKey;
+import io.pawl.ports.ReplicatedLog;
 import java.util.List;
 
 /** The writer registry, for applications that encrypt under the cluster's keys themselves. */
-public final class WriterService {
+public record WriterService(ReplicatedLog log) {
 
   public Operation<List<StoredRow>> list(DekId key) {
     return Operation.read(
@@ -56,7 +58,20 @@ public final class WriterService {
     return Operation.write(
             "writer.register",
             Permission.registerWriter(writer),
-            context -> context.propose(command).thenApply(Result::orThrow))
+            context -> {
+              requireNoMember(writer, context.principal());
+              return context.propose(command).thenApply(Result::orThrow);
+            })
         .about(writer.value(), "%s/%s/%s".formatted(key, epoch, incarnation));
+  }
+
+  /** A client that is named like a member could otherwise use up that member's epochs. */
+  private void requireNoMember(NodeName writer, Principal principal) {
+    NodeId id = NodeId.of(writer);
+    if (principal.kind() == Principal.Kind.CLIENT
+        && log.members().stream().anyMatch(member -> member.name().owns(id))) {
+      throw new Fault(
+          Sentinel.NAME_IN_USE, "A client cannot register as %s.".formatted(writer.value()));
+    }
   }
 }

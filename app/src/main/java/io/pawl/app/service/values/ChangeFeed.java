@@ -48,6 +48,16 @@ public final class ChangeFeed {
 
   /** Waits for the next batch. A failure ends the feed. Call it again only after it completes. */
   public CompletableFuture<Batch> next() {
+    return poll()
+        .whenComplete(
+            (batch, failure) -> {
+              if (failure != null) {
+                context.streamEnded();
+              }
+            });
+  }
+
+  private CompletableFuture<Batch> poll() {
     // Taken before the read, so that a commit during the read is not missed.
     CompletableFuture<?> commit = nextCommit.get();
     return context.blocking(this::read).thenCompose(batch -> deliver(batch, commit));
@@ -65,8 +75,8 @@ public final class ChangeFeed {
       return completedFuture(batch);
     }
     return delivered < context.tables().revision()
-        ? next()
-        : context.resume(CompletableFuture.anyOf(commit, heartbeat)).thenCompose(woken -> next());
+        ? poll()
+        : context.resume(CompletableFuture.anyOf(commit, heartbeat)).thenCompose(woken -> poll());
   }
 
   private Batch read() {

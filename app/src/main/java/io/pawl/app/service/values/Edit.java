@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.service.values;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.value.ValueChange.Condition;
@@ -19,6 +21,7 @@ public sealed interface Edit {
    */
   record Store(ValueName name, Condition condition, String type, Bytes plaintext) implements Edit {
     public Store {
+      checkArgument(type.equals(type.strip()), "A media type has no surrounding spaces.");
       if (plaintext.length() > Put.LENGTH_MAX) {
         throw new Fault(Sentinel.VALUE_TOO_LARGE, "It has %s bytes.".formatted(plaintext.length()));
       }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.service.values;
 
+import static com.google.common.base.Preconditions.checkArgument;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.app.pipeline.Context;
@@ -151,7 +152,10 @@ public record ValueReads(ValueCipher cipher, Supplier<CompletableFuture<?>> next
         "value.watch",
         Permission.readValues(prefix),
         context -> {
-          long start = after.orElseGet(context.tables()::revision);
+          long newest = context.tables().revision();
+          long start = after.orElse(newest);
+          checkArgument(
+              start <= newest, "Revision %s is in the future. The newest is %s.", start, newest);
           return completedFuture(new ChangeFeed(context, nextCommit, prefix, start));
         });
   }
