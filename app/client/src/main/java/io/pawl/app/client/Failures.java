@@ -9,6 +9,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
+import java.net.SocketException;
 import java.net.URI;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpResponse;
@@ -50,7 +51,10 @@ public final class Failures {
   /** Why there is no response. The member may have received the request. */
   static Fault of(URI member, IOException failure, boolean isRead) {
     // A member that ends during the handshake refuses no certificate.
-    boolean hasEnded = cause(failure, EOFException.class).isPresent();
+    boolean hasEnded =
+        cause(failure, EOFException.class)
+            .or(() -> cause(failure, SocketException.class))
+            .isPresent();
     Optional<Throwable> tls = hasEnded ? Optional.empty() : cause(failure, SSLException.class);
     if (tls.isPresent()) {
       Throwable reason = cause(failure, CertificateException.class).orElse(tls.get());

@@ -15,6 +15,8 @@ import io.pawl.domain.value.ValueChange.Condition;
 import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
 import java.net.ServerSocket;
+import java.net.SocketException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,6 +25,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLHandshakeException;
 import org.assertj.core.api.AbstractThrowableAssert;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
@@ -230,6 +233,15 @@ class PawlClientTest {
           .hasMessageContaining(Sentinel.TLS_REQUIRED.name());
       assertThat(ClientSettings.insecure(other).members()).hasSize(1);
     }
+  }
+
+  @Test
+  void a_connection_reset_during_the_handshake_is_not_a_refused_certificate() {
+    IOException reset = new SSLHandshakeException("Remote host terminated the handshake");
+    reset.initCause(new SocketException("Connection reset"));
+
+    assertThat(Failures.isLasting(Failures.of(URI.create("https://127.0.0.1:1"), reset, true)))
+        .isFalse();
   }
 
   @Test
