@@ -192,6 +192,9 @@ final class SealingStepsTest {
         () -> {
           for (RaftPeerId member : members.keySet()) {
             try {
+              // Ratis purges only what every member has committed, and only after a new snapshot,
+              // which needs a new entry.
+              assign("b", 2);
               var unused = client.getSnapshotManagementApi(member).create(1, 10_000);
             } catch (IOException e) {
               throw new UncheckedIOException(e);
