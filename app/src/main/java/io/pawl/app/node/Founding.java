@@ -60,8 +60,7 @@ record Founding(NodeResources node) {
   static void requireMajorityLost(List<Optional<MemberStatus>> members) {
     List<MemberStatus> running = members.stream().flatMap(Optional::stream).toList();
     boolean hasCandidate = running.stream().anyMatch(member -> member.obstacle().isEmpty());
-    if (running.stream().anyMatch(member -> member.leader().isPresent())
-        || (2 * running.size() > members.size() && hasCandidate)) {
+    if (2 * running.size() > members.size() && hasCandidate) {
       String names = running.stream().map(it -> it.member().node()).collect(joining(", "));
       throw new Fault(Sentinel.RECOVERY_REFUSED, "Running: %s.".formatted(names));
     }

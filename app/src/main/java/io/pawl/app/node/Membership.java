@@ -344,6 +344,9 @@ final class Membership implements InitService.Initializer, AutoCloseable {
     boolean wasRunning = replica != null;
     if (replica == null) {
       founding.requireMajorityLost(before);
+    } else if (replica.log().readBarrier().join()) {
+      // Knowing a leader proves less: a member remembers one for a second after it has died.
+      throw new Fault(Sentinel.RECOVERY_REFUSED, "A quorum has just confirmed the leader.");
     } else {
       Founding.requireMajorityLost(
           replica.cluster().survey().join().stream().map(ClusterView.Report::status).toList());

@@ -17,19 +17,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class FoundingTest {
 
-  /** Each member is up, down, up without usable keys, or up and following a leader. */
+  /** Each member is up, down, up without usable keys, or up and remembering a dead leader. */
   @ParameterizedTest
   @CsvSource({
     "up, true",
     "up up down, true",
     "up keyless down, true",
-    "following down down, true",
+    "following down down, false",
     "up down down, false",
     "up down, false",
     "up up down down, false",
     "keyless keyless down, false",
   })
-  void recovery_is_refused_while_the_cluster_can_have_a_leader(String members, boolean isRefused) {
+  void recovery_is_refused_while_a_majority_can_elect_a_leader(String members, boolean isRefused) {
     List<Optional<MemberStatus>> statuses =
         Splitter.on(' ').splitToStream(members).map(FoundingTest::status).toList();
 

@@ -192,7 +192,7 @@ public enum Sentinel {
   RECOVERY_REFUSED(
       ExitClass.REFUSED,
       "The cluster has a leader or can elect one, so recovery could split it in two.",
-      "If the leader has only just failed, retry in a few seconds. Otherwise, check that the running members reach each other's --listen, or stop them first."),
+      "Wait for the election, and check that the running members reach each other's --listen. To recover anyway, stop the others first."),
   MEMBERS_CHANGING(
       ExitClass.NO_QUORUM,
       "The members are changing, one at a time.",
