@@ -107,7 +107,7 @@ final class NodeCommands {
         description = "Names that may do everything. Default: none.")
     private Set<String> operators = Set.of();
 
-    @Option(names = "--audit", description = "Record who reads and changes which value here.")
+    @Option(names = "--audit-log", description = "Record who reads and changes which value here.")
     private @Nullable Path trail;
 
     @Option(names = "--insecure", description = "Serve a network without TLS, to anyone.")

@@ -9,7 +9,7 @@ import io.pawl.adapters.ratis.RatisLog;
 import io.pawl.app.cli.certs.CertsCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.PawlCommand;
-import io.pawl.app.cli.offline.AuditCommand;
+import io.pawl.app.cli.offline.CheckNoncesCommand;
 import io.pawl.app.cli.offline.InspectCommand;
 import io.pawl.app.cli.offline.LogCommand;
 import io.pawl.app.node.Node;
@@ -57,7 +57,7 @@ public final class Pawl extends PawlCommand {
           .put("allow", AccessCommands.Allow.class)
           .put("deny", AccessCommands.Deny.class)
           .put("access", AccessCommands.ListAccess.class)
-          .put("trail", TrailCommand.class)
+          .put("audit", AuditCommand.class)
           .put("init", MemberCommands.Init.class)
           .put("members", MemberCommands.Members.class)
           .put("backup", BackupCommand.class)
@@ -74,7 +74,7 @@ public final class Pawl extends PawlCommand {
           .put("serve", NodeCommands.Serve.class)
           .put("certs", CertsCommand.class)
           .put("kek", KekCommand.class)
-          .put("audit", AuditCommand.class)
+          .put("check-nonces", CheckNoncesCommand.class)
           .put("inspect", InspectCommand.class)
           .put("log", LogCommand.class)
           .put("generate-completion", Completion.class)

@@ -135,7 +135,7 @@ public final class Demo {
     checkState(!isOnDisk(SECRET), "The text of a value is on a disk.");
     tell("No file of the nodes has the text of a value.");
 
-    String audit = run("", "KEY", "audit", cluster.home().toString());
+    String audit = run("", "KEY", "check-nonces", cluster.home().toString());
     checkState(audit.lines().count() == 3, "Expected a line for each of two keys: %s", audit);
     tell("No nonce was used twice.");
   }
@@ -153,7 +153,7 @@ public final class Demo {
     String source =
         input.isEmpty() ? "" : input.startsWith("{") ? "cat changes.json | " : "cat password | ";
     outcome.add("$ %spawl %s".formatted(source, String.join(" ", arguments)));
-    if (!arguments.contains("audit")) {
+    if (!arguments.contains("check-nonces")) {
       arguments.addAll(List.of("--addr", cluster.addresses()));
     }
     String output = shell.run(input, arguments);

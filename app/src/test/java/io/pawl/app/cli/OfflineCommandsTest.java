@@ -43,7 +43,7 @@ final class OfflineCommandsTest {
       pawl.put("app/b", SECRET).orThrow();
       assertThat(pawl.snapshot().index()).isPositive();
       pawl.put("app/c", SECRET).orThrow();
-      whileRunning = Output.of("audit", data.toString());
+      whileRunning = Output.of("check-nonces", data.toString());
     }
   }
 
@@ -51,12 +51,12 @@ final class OfflineCommandsTest {
   void an_audit_counts_each_text_once_and_changes_nothing() throws IOException {
     Map<Path, String> before = contents();
 
-    Output audit = Output.of("audit", data.toString(), "--json");
+    Output audit = Output.of("check-nonces", data.toString(), "--json");
 
     assertThat(audit.out()).startsWith("{\"schema\":\"pawl.audit/1\",\"envelopes\":4,");
     assertThat(audit.out()).endsWith("\"repeated\":0,\"repetitions\":[],\"problems\":[]}\n");
     assertThat(audit.code()).isZero();
-    assertThat(Output.of("audit", snapshot().toString()).out()).matches("(?s).*\\d+ +3\n");
+    assertThat(Output.of("check-nonces", snapshot().toString()).out()).matches("(?s).*\\d+ +3\n");
     assertThat(contents()).isEqualTo(before);
   }
 
@@ -68,7 +68,7 @@ final class OfflineCommandsTest {
     Files.write(folder.resolve("envelope"), other);
     Folders.copy(snapshot().resolveSibling(""), copy);
 
-    Output repeated = Output.of("audit", folder.toString());
+    Output repeated = Output.of("check-nonces", folder.toString());
 
     assertThat(repeated.code()).isEqualTo(14);
     assertThat(repeated.out())
@@ -87,7 +87,7 @@ final class OfflineCommandsTest {
     Folders.copy(data, folder.resolve("copy"));
     Folders.damage(folder.resolve("copy").resolve(data.relativize(snapshot())));
 
-    Output audit = Output.of("audit", folder.toString());
+    Output audit = Output.of("check-nonces", folder.toString());
 
     assertThat(audit.code()).isEqualTo(14);
     assertThat(audit.out()).contains(" 4\n", "SNAPSHOT_MALFORMED: ");

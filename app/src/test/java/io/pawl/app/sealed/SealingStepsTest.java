@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pawl.adapters.ratis.sealed.LogVisitor;
 import io.pawl.adapters.ratis.sealed.SealedLog.Mode;
 import io.pawl.adapters.ratis.sealed.StoredLog;
-import io.pawl.app.cli.offline.Audit;
+import io.pawl.app.cli.offline.NonceReport;
 import io.pawl.app.serve.Folders;
 import io.pawl.app.serve.Http;
 import io.pawl.app.serve.TestNode;
@@ -93,7 +93,7 @@ final class SealingStepsTest {
           .containsExactly(1.0, 2.0, (double) SECRETS);
       List.copyOf(members.keySet()).forEach(this::kill);
       assertThat(Folders.containing(SECRET, home.resolve("calculator"))).isEmpty();
-      Audit audit = Audit.of(List.of(home.resolve("calculator")));
+      NonceReport audit = NonceReport.of(List.of(home.resolve("calculator")));
       assertThat(audit.problems()).isEmpty();
       assertThat(audit.repeated()).isZero();
       assertThat(audit.envelopes()).isGreaterThan(SECRETS);

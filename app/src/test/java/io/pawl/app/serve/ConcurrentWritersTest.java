@@ -4,7 +4,7 @@ package io.pawl.app.serve;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.adapters.rocksdb.RocksEngine;
-import io.pawl.app.cli.offline.Audit;
+import io.pawl.app.cli.offline.NonceReport;
 import io.pawl.app.client.PawlClient;
 import io.pawl.domain.Tables;
 import io.pawl.domain.key.Purpose;
@@ -46,7 +46,7 @@ final class ConcurrentWritersTest {
           IntStream.range(0, cluster.size()).mapToObj(i -> cluster.node(i).data).toList();
       IntStream.range(0, cluster.size()).forEach(cluster::stop);
 
-      Audit check = Audit.of(data);
+      NonceReport check = NonceReport.of(data);
       assertThat(check.repeated()).isZero();
       assertThat(check.envelopes()).isGreaterThanOrEqualTo(9L * cluster.size() * WRITES_PER_PHASE);
       assertNoncesAreUniqueWithoutSalts(cluster.node(0));

@@ -138,7 +138,7 @@ public final class TestNode implements AutoCloseable {
     }
     command.addAll(List.of("--kek-file", kek.toString(), "--snapshot-every", "500"));
     if (trail != null) {
-      command.addAll(List.of("--audit", trail.toString()));
+      command.addAll(List.of("--audit-log", trail.toString()));
     }
     TlsFiles tls = security.tls();
     if (tls != null) {

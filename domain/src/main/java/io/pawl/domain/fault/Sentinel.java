@@ -96,7 +96,7 @@ public enum Sentinel {
   TRAIL_FAILED(
       ExitClass.REFUSED,
       "This member cannot write its audit log, so it refuses requests.",
-      "Check the file of `pawl serve --audit` on this member, and the free space of its disk."),
+      "Check the file of `pawl serve --audit-log` on this member, and the free space of its disk."),
   REQUEST_MALFORMED(
       ExitClass.INTEGRITY,
       "The node does not know this kind of request.",

@@ -26,11 +26,11 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     description = {
-      "Show who has read or changed which value, from the files of `pawl serve --audit`.",
+      "Show who has read or changed which value, from the files of `pawl serve --audit-log`.",
       "Name the files of all members: each has the requests that it answered."
     },
-    footer = "pawl trail audit-*.log --name app/db --since yesterday")
-final class TrailCommand extends PawlCommand {
+    footer = "pawl audit audit-*.log --name app/db --since yesterday")
+final class AuditCommand extends PawlCommand {
   @Parameters(arity = "1..*", paramLabel = "FILE", description = "One or more audit trails.")
   private List<Path> files = List.of();
 

@@ -28,7 +28,7 @@ import picocli.CommandLine.IExitCodeGenerator;
  * @param repetitions the first of them
  * @param problems also why envelopes may be missing
  */
-public record Audit(
+public record NonceReport(
     long envelopes,
     List<Key> keys,
     int repeated,
@@ -64,7 +64,7 @@ public record Audit(
   }
 
   /** Searches files and folders. Needs about 150 bytes of memory for each envelope. */
-  public static Audit of(List<Path> paths) {
+  public static NonceReport of(List<Path> paths) {
     SortedMap<DekId, Long> keys = new TreeMap<>();
     Map<Bytes, Long> digests = new HashMap<>();
     Set<Bytes> repeated = new HashSet<>();
@@ -86,7 +86,7 @@ public record Audit(
           new Problem(
               Sentinel.NONCE_REPEATED.name(), "Repeated nonces: %s.".formatted(repeated.size())));
     }
-    return new Audit(
+    return new NonceReport(
         digests.size(),
         keys.entrySet().stream().map(key -> new Key(key.getKey().value(), key.getValue())).toList(),
         repeated.size(),

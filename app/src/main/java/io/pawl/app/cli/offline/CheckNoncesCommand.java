@@ -13,14 +13,14 @@ import picocli.CommandLine.Parameters;
 
 /** Looks for texts that were sealed with one nonce. */
 @Command(
-    name = "audit",
+    name = "check-nonces",
     description = {
       "Check that no nonce was used for two texts. Exits with 14 if one was.",
       "Searches the folders of stopped nodes, other Ratis logs, snapshots and sealed files. Needs"
           + " no key."
     },
-    footer = "pawl audit /var/lib/pawl/data /var/backups/pawl")
-public final class AuditCommand extends PawlCommand {
+    footer = "pawl check-nonces /var/lib/pawl/data /var/backups/pawl")
+public final class CheckNoncesCommand extends PawlCommand {
   @Parameters(
       arity = "1..*",
       paramLabel = "FOLDER",
@@ -28,12 +28,12 @@ public final class AuditCommand extends PawlCommand {
   private List<Path> paths = new ArrayList<>();
 
   @Override
-  protected Stream<Audit> run(Console console) {
+  protected Stream<NonceReport> run(Console console) {
     for (Path path : paths) {
       if (!Files.exists(path)) {
         throw unusable("%s does not exist.".formatted(path));
       }
     }
-    return Stream.of(Audit.of(paths));
+    return Stream.of(NonceReport.of(paths));
   }
 }

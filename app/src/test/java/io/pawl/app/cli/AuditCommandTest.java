@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-final class TrailCommandTest {
+final class AuditCommandTest {
   @TempDir Path folder;
 
   private Path trail(String name, String... lines) throws IOException {
@@ -43,7 +43,7 @@ final class TrailCommandTest {
             "other",
             line(now.minusSeconds(60), "alice", "app/db", ",\"outcome\":\"NOT_PERMITTED\""));
 
-    Output found = Output.of("trail", one.toString(), other.toString(), "--name", "app/");
+    Output found = Output.of("audit", one.toString(), other.toString(), "--name", "app/");
 
     assertThat(found.out())
         .isEqualTo(
@@ -52,8 +52,8 @@ final class TrailCommandTest {
             2026-12-24T08:00:00Z  ok  billing  10.0.0.7  value.get  app/db  version 3
             """);
     assertThat(found.err()).contains("has a line that is not whole");
-    assertThat(Output.of("trail", one.toString(), "--caller", "alice").out()).isEmpty();
-    assertThat(Output.of("trail", one.toString(), "--since", "2026-12-25").out()).isEmpty();
+    assertThat(Output.of("audit", one.toString(), "--caller", "alice").out()).isEmpty();
+    assertThat(Output.of("audit", one.toString(), "--since", "2026-12-25").out()).isEmpty();
   }
 
   @Test
@@ -61,8 +61,8 @@ final class TrailCommandTest {
     String record = line(Instant.EPOCH, "", "app/db", ",\"outcome\":\"TOKEN_UNKNOWN\"");
     String file = trail("one", record.replace("[\"app/db\"]", "[]")).toString();
 
-    assertThat(Output.of("trail", file, "--name", "app/").out()).contains("GET /v1/values/app/db");
-    assertThat(Output.of("trail", file, "--name", "other/").out()).isEmpty();
+    assertThat(Output.of("audit", file, "--name", "app/").out()).contains("GET /v1/values/app/db");
+    assertThat(Output.of("audit", file, "--name", "other/").out()).isEmpty();
   }
 
   @ParameterizedTest
@@ -82,7 +82,7 @@ final class TrailCommandTest {
   @Test
   void a_malformed_time_is_refused_with_an_example() {
     assertThat(TimeArguments.duration("30d")).isEqualTo(Duration.ofDays(30));
-    assertThat(Output.of("trail", "file", "--since", "soon").err()).contains("neither yesterday");
-    assertThat(Output.of("trail", "file", "--since", "2026-13-01").err()).contains("yesterday");
+    assertThat(Output.of("audit", "file", "--since", "soon").err()).contains("neither yesterday");
+    assertThat(Output.of("audit", "file", "--since", "2026-13-01").err()).contains("yesterday");
   }
 }
