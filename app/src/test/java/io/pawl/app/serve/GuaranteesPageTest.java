@@ -11,14 +11,14 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-final class ProofsPageTest {
+final class GuaranteesPageTest {
   private static final Path DOCS = Path.of("..", "docs");
   private static final Pattern LINK = Pattern.compile("\\[`(\\w+)`]\\((\\S+\\.java)\\)");
 
   @Test
-  void the_page_about_proofs_names_tests_that_exist() throws IOException {
+  void the_page_about_guarantees_names_tests_that_exist() throws IOException {
     List<MatchResult> tests =
-        LINK.matcher(Files.readString(DOCS.resolve("proofs.md"))).results().toList();
+        LINK.matcher(Files.readString(DOCS.resolve("guarantees.md"))).results().toList();
 
     assertThat(tests).isNotEmpty();
     for (MatchResult test : tests) {
