@@ -27,7 +27,7 @@ import io.pawl.app.vault.SystemRandom;
 import io.pawl.domain.Command;
 import io.pawl.domain.OrderedBytes;
 import io.pawl.domain.Proposal;
-import io.pawl.domain.Tables;
+import io.pawl.domain.State;
 import io.pawl.domain.access.Policy;
 import io.pawl.domain.access.Rights;
 import io.pawl.domain.seal.NonceSequence;
@@ -181,7 +181,7 @@ class ArchitectureTest {
           .should()
           .dependOnClassesThat(
               belongToAnyOf(
-                  Tables.class,
+                  State.class,
                   OrderedBytes.class,
                   WriterRegistryStore.class,
                   Applier.class,

@@ -18,19 +18,21 @@ import java.util.List;
  * CommandCodec} has their bytes.
  *
  * <p>Every member decides on every command, in the order of the log. A decision reads nothing but
- * the command and the {@link Tables}: no clock, no random number, no setting. So all members come
- * to the same result.
+ * the command and the {@link State}: no clock, no random number, no setting. So all members come to
+ * the same result.
  */
 public sealed interface Command {
 
-  /** Changes the tables, or refuses. {@link Retries#decide} calls this once for each request. */
-  StoredResult decide(Tables tables, long revision);
+  /**
+   * Changes the tables, or refuses. {@link StateMachine#decide} calls this once for each request.
+   */
+  StoredResult decide(State state, long revision);
 
   /** A process asks for an epoch in which it may seal. */
   record Register(Registration registration) implements Command {
     @Override
-    public StoredResult decide(Tables tables, long revision) {
-      return Registrations.register(tables, registration, revision);
+    public StoredResult decide(State state, long revision) {
+      return WriterRules.register(state, registration, revision);
     }
   }
 
@@ -46,8 +48,8 @@ public sealed interface Command {
     }
 
     @Override
-    public StoredResult decide(Tables tables, long revision) {
-      return KeyChanges.bootstrap(tables, this, revision);
+    public StoredResult decide(State state, long revision) {
+      return KeyRules.bootstrap(state, this, revision);
     }
   }
 
@@ -84,8 +86,8 @@ public sealed interface Command {
     }
 
     @Override
-    public StoredResult decide(Tables tables, long revision) {
-      return KeyChanges.rotate(tables, this, revision);
+    public StoredResult decide(State state, long revision) {
+      return KeyRules.rotate(state, this, revision);
     }
   }
 
@@ -105,16 +107,16 @@ public sealed interface Command {
     }
 
     @Override
-    public StoredResult decide(Tables tables, long revision) {
-      return KeyChanges.rewrap(tables, this, revision);
+    public StoredResult decide(State state, long revision) {
+      return KeyRules.rewrap(state, this, revision);
     }
   }
 
   /** Changes who may do what. */
   record ChangeAccess(AccessChange change) implements Command {
     @Override
-    public StoredResult decide(Tables tables, long revision) {
-      return AccessChanges.decide(tables, change, revision);
+    public StoredResult decide(State state, long revision) {
+      return AccessRules.decide(state, change, revision);
     }
   }
 
@@ -151,8 +153,8 @@ public sealed interface Command {
     }
 
     @Override
-    public StoredResult decide(Tables tables, long revision) {
-      return Values.write(tables, this, revision);
+    public StoredResult decide(State state, long revision) {
+      return ValueRules.write(state, this, revision);
     }
   }
 }

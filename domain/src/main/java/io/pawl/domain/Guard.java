@@ -24,14 +24,14 @@ public sealed interface Guard {
   Guard NONE = new None();
 
   /** Whether the authorization is still valid in this state. */
-  boolean holdsIn(Tables tables);
+  boolean holdsIn(State state);
 
   ByteTape writeTo(ByteTape tape);
 
   /** For proposals that no access rule applies to, such as a member's own. */
   record None() implements Guard {
     @Override
-    public boolean holdsIn(Tables tables) {
+    public boolean holdsIn(State state) {
       return true;
     }
 
@@ -44,8 +44,8 @@ public sealed interface Guard {
   /** For a principal that its connection identifies, so that only the rules are replicated. */
   record ByCertificate(long rulesVersion) implements Guard {
     @Override
-    public boolean holdsIn(Tables tables) {
-      return tables.rulesVersion() == rulesVersion;
+    public boolean holdsIn(State state) {
+      return state.rulesVersion() == rulesVersion;
     }
 
     @Override
@@ -65,9 +65,9 @@ public sealed interface Guard {
     }
 
     @Override
-    public boolean holdsIn(Tables tables) {
-      return tables.rulesVersion() == rulesVersion
-          && tables.token(digest).filter(token -> !token.isExpiredAt(at)).isPresent();
+    public boolean holdsIn(State state) {
+      return state.rulesVersion() == rulesVersion
+          && state.token(digest).filter(token -> !token.isExpiredAt(at)).isPresent();
     }
 
     @Override

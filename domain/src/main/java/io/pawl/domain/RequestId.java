@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  * example {@code 17-f81d4fae}. Requests of different callers never have the same id.
  *
  * @param seen a revision that the caller had seen before the first attempt. It shows whether the
- *     cluster may have forgotten an earlier attempt, see {@link Retries}
+ *     cluster may have forgotten an earlier attempt, see {@link StateMachine}
  * @param high the first half of a digest of the scope and the random characters
  * @param low the second half
  */

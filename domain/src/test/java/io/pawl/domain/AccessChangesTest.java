@@ -25,14 +25,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class AccessChangesTest {
-  private final State state = State.founded();
+  private final TestState state = TestState.founded();
 
   private Result make(AccessChange change) {
     return state.make(new ChangeAccess(change));
   }
 
   private boolean may(String name, Right right, String prefix) {
-    return state.tables().rights(name).permit(name, right, prefix);
+    return state.view().rights(name).permit(name, right, prefix);
   }
 
   @ParameterizedTest
@@ -87,7 +87,7 @@ class AccessChangesTest {
 
     assertThat(make(new Remove("billing", "shared/"))).isInstanceOf(Done.class);
 
-    assertThat(state.tables().rights()).isEmpty();
+    assertThat(state.view().rights()).isEmpty();
     assertThat(make(new Remove("billing", "shared/")))
         .isEqualTo(new Refused(Sentinel.RULE_UNKNOWN, "billing has no rule for prefix 'shared/'."));
   }
@@ -107,14 +107,14 @@ class AccessChangesTest {
   void a_token_is_there_until_it_is_revoked_or_replaced() {
     make(new Create(token(1, 0), List.of()));
     make(new Create(token(2, 10), List.of()));
-    assertThat(state.tables().tokens()).containsExactly(token(1, 0), token(2, 10));
+    assertThat(state.view().tokens()).containsExactly(token(1, 0), token(2, 10));
 
     make(new Create(token(3, 11), List.of(token(2, 10).digest())));
 
-    assertThat(state.tables().tokens()).containsExactly(token(1, 0), token(3, 11));
+    assertThat(state.view().tokens()).containsExactly(token(1, 0), token(3, 11));
     Revoke revocation = new Revoke(token(1, 0).digest());
     assertThat(make(revocation)).isInstanceOf(Done.class);
-    assertThat(state.tables().token(token(1, 0).digest())).isEmpty();
+    assertThat(state.view().token(token(1, 0).digest())).isEmpty();
     assertThat(make(revocation))
         .isEqualTo(new Refused(Sentinel.TOKEN_UNKNOWN, "The token has already been revoked."));
   }

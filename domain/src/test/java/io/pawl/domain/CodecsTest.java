@@ -57,9 +57,13 @@ class CodecsTest {
   @Test
   void a_key_change_with_a_time_but_no_incarnation_is_not_encoded() {
     Registration old =
-        new Registration(State.STORAGE, new NodeId(1), new LocalEpoch(0), Incarnation.ABSENT);
+        new Registration(TestState.STORAGE, new NodeId(1), new LocalEpoch(0), Incarnation.ABSENT);
     Command change =
-        new Bootstrap(State.TIME, State.key(State.STORAGE), State.key(State.RAFT), List.of(old));
+        new Bootstrap(
+            TestState.TIME,
+            TestState.key(TestState.STORAGE),
+            TestState.key(TestState.RAFT),
+            List.of(old));
 
     assertThatIllegalArgumentException().isThrownBy(() -> CommandCodec.encode(change));
   }
@@ -111,7 +115,7 @@ class CodecsTest {
   @Property
   void a_damaged_row_is_a_fault_or_another_row(
       @ForAll @Size(20) List<Command> commands, @ForAll @IntRange(min = 1, max = 255) int mask) {
-    State state = State.founded();
+    TestState state = TestState.founded();
     commands.forEach(state::make);
     for (Map.Entry<Bytes, Bytes> row : state.rows().entrySet()) {
       assertThat(readAgain(state, row.getKey(), row.getValue())).isEqualTo(row.getValue());
@@ -129,8 +133,8 @@ class CodecsTest {
   }
 
   /** Reads this row in the place of the stored one, and encodes it again. */
-  private static Bytes readAgain(State state, Bytes key, Bytes row) {
-    Tables tables = new Tables(new Replaced(state, key, row));
+  private static Bytes readAgain(TestState state, Bytes key, Bytes row) {
+    State tables = new State(new Replaced(state, key, row));
     String table = new String(key.toArray(), StandardCharsets.ISO_8859_1).replaceAll("\\|.*", "");
     return switch (table) {
       case "!encryption" ->

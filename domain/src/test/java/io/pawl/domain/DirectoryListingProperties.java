@@ -21,14 +21,14 @@ class DirectoryListingProperties {
 
   @Property
   void a_listing_has_each_child_once_and_in_order(@ForAll("names") List<String> names) {
-    State state = State.founded();
-    Bytes envelope = PlainEnvelope.of(State.STORAGE, Bytes.EMPTY);
+    TestState state = TestState.founded();
+    Bytes envelope = PlainEnvelope.of(TestState.STORAGE, Bytes.EMPTY);
     for (String name : names) {
       state.write(new Put(new ValueName("dir/" + name), Condition.NONE, "", envelope));
     }
     state.write(new Put(new ValueName("dir0"), Condition.NONE, "", envelope));
 
-    assertThat(state.tables().children("dir/"))
+    assertThat(state.view().children("dir/"))
         .isEqualTo(
             names.stream()
                 .map(name -> name.replaceFirst("/.*", "/"))

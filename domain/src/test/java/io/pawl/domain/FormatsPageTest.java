@@ -48,21 +48,22 @@ class FormatsPageTest {
 
   @Test
   void the_page_has_all_tables_and_no_others() throws IOException {
-    State state = State.founded();
-    state.make(new Register(State.registration(State.STORAGE, 1)));
-    Bytes envelope = PlainEnvelope.of(State.STORAGE, Bytes.EMPTY);
+    TestState state = TestState.founded();
+    state.make(new Register(TestState.registration(TestState.STORAGE, 1)));
+    Bytes envelope = PlainEnvelope.of(TestState.STORAGE, Bytes.EMPTY);
     state.write(new Put(new ValueName("a"), Condition.NONE, "", envelope));
     state.make(new ChangeAccess(new AccessChange.Deny("a")));
     Token token = new Token(Bytes.ofHex("00".repeat(32)), "a", false, 5, 0);
     state.make(new ChangeAccess(new AccessChange.Create(token, List.of())));
     state.change(tables -> tables.putApplied(new LogPosition(1, 1)));
-    state.continueAt(Retries.REMEMBERED + 999);
+    state.continueAt(StateMachine.RESULT_RETENTION + 999);
     state.change(
         tables ->
-            Retries.decide(
+            StateMachine.decide(
                 tables,
                 new Proposal(
-                    new RequestId(999, 0, 0), new Register(State.registration(State.STORAGE, 2)))));
+                    new RequestId(999, 0, 0),
+                    new Register(TestState.registration(TestState.STORAGE, 2)))));
 
     assertThat(new TreeSet<>(all("(?m)^\"(![a-z|-]+)\"", page())))
         .isEqualTo(

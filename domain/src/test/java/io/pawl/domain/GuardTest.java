@@ -21,7 +21,7 @@ class GuardTest {
   private static final Bytes OTHER = Bytes.ofHex("02".repeat(Token.DIGEST_LENGTH));
   private static final long EXPIRY = 100;
 
-  private final State state = State.founded();
+  private final TestState state = TestState.founded();
 
   GuardTest() {
     create(DIGEST);
@@ -49,7 +49,7 @@ class GuardTest {
             new AccessChange.Deny("a"),
             new AccessChange.Restore("a"))) {
       Guard byToken = byToken(0);
-      Guard byCertificate = new Guard.ByCertificate(state.tables().rulesVersion());
+      Guard byCertificate = new Guard.ByCertificate(state.view().rulesVersion());
       change(change);
 
       assertRejected(byToken);
@@ -76,7 +76,7 @@ class GuardTest {
   }
 
   private Guard byToken(long at) {
-    return new Guard.ByToken(state.tables().rulesVersion(), DIGEST, at);
+    return new Guard.ByToken(state.view().rulesVersion(), DIGEST, at);
   }
 
   private void create(Bytes digest) {
@@ -88,7 +88,7 @@ class GuardTest {
   }
 
   private Result propose(Guard guard) {
-    Command command = new Command.Register(State.registration(State.STORAGE, 1));
+    Command command = new Command.Register(TestState.registration(TestState.STORAGE, 1));
     return state.apply(List.of(new Proposal(new RequestId(0, 0, 1), command, guard))).get(0);
   }
 

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain;
 
-import static io.pawl.domain.State.RAFT;
-import static io.pawl.domain.State.STORAGE;
-import static io.pawl.domain.State.TIME;
-import static io.pawl.domain.State.key;
-import static io.pawl.domain.State.registration;
-import static io.pawl.domain.State.rotation;
+import static io.pawl.domain.TestState.RAFT;
+import static io.pawl.domain.TestState.STORAGE;
+import static io.pawl.domain.TestState.TIME;
+import static io.pawl.domain.TestState.key;
+import static io.pawl.domain.TestState.registration;
+import static io.pawl.domain.TestState.rotation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.domain.Command.Bootstrap;
@@ -37,7 +37,7 @@ class KeyChangesTest {
 
   @Test
   void the_first_keys_are_stored_with_their_writers() {
-    State state = new State();
+    TestState state = new TestState();
     Registration writer = registration(STORAGE, 0);
 
     assertThat(state.make(new Bootstrap(TIME, key(STORAGE), key(RAFT), List.of(writer))))
@@ -45,26 +45,26 @@ class KeyChangesTest {
 
     RingKey storage = new RingKey(key(STORAGE), Purpose.STORAGE, TIME, 1);
     RingKey raft = new RingKey(key(RAFT), Purpose.RAFT, TIME, 1);
-    assertThat(state.tables().keyRing()).contains(KeyRing.ofFirst(storage, raft));
-    assertThat(state.tables().activeStorageKey()).contains(STORAGE);
-    assertThat(state.tables().writers(STORAGE)).extracting("key").containsExactly(writer.key());
-    assertThat(state.tables().writers(RAFT)).isEmpty();
+    assertThat(state.view().keyRing()).contains(KeyRing.ofFirst(storage, raft));
+    assertThat(state.view().activeStorageKey()).contains(STORAGE);
+    assertThat(state.view().writers(STORAGE)).extracting("key").containsExactly(writer.key());
+    assertThat(state.view().writers(RAFT)).isEmpty();
   }
 
   @Test
   void a_rotation_registers_its_proposer_under_the_new_key_and_keeps_the_old_one() {
-    State state = State.founded();
+    TestState state = TestState.founded();
 
     assertThat(state.make(rotation(Purpose.STORAGE, NEXT))).isEqualTo(new Done(2, 0));
 
     assertThat(keys(state)).extracting(RingKey::id).containsExactly(STORAGE, RAFT, NEXT);
-    assertThat(state.tables().activeStorageKey()).contains(NEXT);
-    assertThat(state.tables().writer(registration(NEXT, 1).key())).isPresent();
+    assertThat(state.view().activeStorageKey()).contains(NEXT);
+    assertThat(state.view().writer(registration(NEXT, 1).key())).isPresent();
   }
 
   @Test
   void a_new_kek_changes_only_the_wrapped_bytes() {
-    State state = State.founded();
+    TestState state = TestState.founded();
     List<RingKey> before = keys(state);
     WrappedKey storage = new WrappedKey(STORAGE, new WrappedDek(Bytes.ofHex("01")));
     WrappedKey raft = new WrappedKey(RAFT, new WrappedDek(Bytes.ofHex("02")));
@@ -80,26 +80,26 @@ class KeyChangesTest {
   /** The backup may not know the last epochs under the old keys. */
   @Test
   void a_cluster_that_is_founded_from_a_backup_only_opens_with_the_old_keys() {
-    State state = State.founded();
+    TestState state = TestState.founded();
     ClusterId first = new ClusterId(1, 2);
     DekId raft = new DekId(10);
 
     state.change(tables -> tables.found(bootstrap(key(NEXT), key(raft)), first));
 
-    assertThat(state.tables().activeStorageKey()).contains(NEXT);
-    assertThat(state.tables().key(STORAGE).orElseThrow().origin()).contains(first);
-    assertThat(state.tables().revision()).isGreaterThan(1L << 32);
-    assertThat(new Register(registration(STORAGE, 1)).decide(state.tables(), 0).toResult())
+    assertThat(state.view().activeStorageKey()).contains(NEXT);
+    assertThat(state.view().key(STORAGE).orElseThrow().origin()).contains(first);
+    assertThat(state.view().revision()).isGreaterThan(1L << 32);
+    assertThat(new Register(registration(STORAGE, 1)).decide(state.view(), 0).toResult())
         .hasFieldOrPropertyWithValue("sentinel", Sentinel.KEY_UNKNOWN);
-    assertThat(new Register(registration(NEXT, 1)).decide(state.tables(), 0))
+    assertThat(new Register(registration(NEXT, 1)).decide(state.view(), 0))
         .isInstanceOf(Done.class);
 
     ClusterId second = new ClusterId(3, 4);
     state.change(tables -> tables.found(bootstrap(key(new DekId(11)), key(new DekId(12))), second));
 
-    assertThat(state.tables().key(STORAGE).orElseThrow().origin()).contains(first);
-    assertThat(state.tables().key(NEXT).orElseThrow().origin()).contains(second);
-    KeyRing ring = state.tables().keyRing().orElseThrow();
+    assertThat(state.view().key(STORAGE).orElseThrow().origin()).contains(first);
+    assertThat(state.view().key(NEXT).orElseThrow().origin()).contains(second);
+    KeyRing ring = state.view().keyRing().orElseThrow();
     assertThat(KeyRingCodec.decode(KeyRingCodec.encode(ring)).orElseThrow()).isEqualTo(ring);
   }
 
@@ -109,25 +109,27 @@ class KeyChangesTest {
     WrappedKey sameBytes = new WrappedKey(RAFT, key(STORAGE).wrapped());
     Registration writer = registration(STORAGE, 1);
 
-    assertRefused(new State(), bootstrap(none, key(RAFT)), Sentinel.KEY_SIZE);
-    assertRefused(new State(), bootstrap(key(STORAGE), key(STORAGE)), Sentinel.KEY_CONFLICT);
-    assertRefused(new State(), bootstrap(key(STORAGE), sameBytes), Sentinel.KEY_CONFLICT);
+    assertRefused(new TestState(), bootstrap(none, key(RAFT)), Sentinel.KEY_SIZE);
+    assertRefused(new TestState(), bootstrap(key(STORAGE), key(STORAGE)), Sentinel.KEY_CONFLICT);
+    assertRefused(new TestState(), bootstrap(key(STORAGE), sameBytes), Sentinel.KEY_CONFLICT);
     assertRefused(
-        new State(),
+        new TestState(),
         bootstrap(key(STORAGE), key(RAFT), registration(NEXT, 1)),
         Sentinel.KEY_UNKNOWN);
     assertRefused(
-        new State(),
+        new TestState(),
         bootstrap(key(STORAGE), key(RAFT), writer, registration(STORAGE, 0)),
         Sentinel.EPOCH_ROLLBACK);
-    assertRefused(new State(), rotation(Purpose.RAFT, NEXT), Sentinel.NOT_BOOTSTRAPPED);
+    assertRefused(new TestState(), rotation(Purpose.RAFT, NEXT), Sentinel.NOT_BOOTSTRAPPED);
     assertRefused(
-        new State(), new Rewrap(TIME, List.of(key(STORAGE), key(RAFT))), Sentinel.NOT_BOOTSTRAPPED);
+        new TestState(),
+        new Rewrap(TIME, List.of(key(STORAGE), key(RAFT))),
+        Sentinel.NOT_BOOTSTRAPPED);
   }
 
   @Test
   void a_ring_refuses_keys_that_conflict_with_it() {
-    State state = State.founded();
+    TestState state = TestState.founded();
     WrappedKey sameBytes = new WrappedKey(NEXT, key(STORAGE).wrapped());
     WrappedKey none = new WrappedKey(RAFT, WrappedDek.NONE);
 
@@ -157,7 +159,7 @@ class KeyChangesTest {
 
   @Test
   void a_ring_has_4096_keys_at_most() {
-    State state = new State();
+    TestState state = new TestState();
     List<RingKey> keys =
         LongStream.rangeClosed(1, 4096)
             .mapToObj(DekId::new)
@@ -172,26 +174,26 @@ class KeyChangesTest {
 
   @Test
   void a_writer_registers_under_the_keys_of_the_cluster() {
-    State state = State.founded();
+    TestState state = TestState.founded();
     Registration writer = registration(STORAGE, 3);
 
     assertThat(state.make(new Register(writer))).isEqualTo(new Done(2, 0));
     assertRefused(state, new Register(registration(NEXT, 3)), Sentinel.KEY_UNKNOWN);
     assertRefused(state, new Register(registration(STORAGE, 2)), Sentinel.EPOCH_ROLLBACK);
-    assertThat(state.tables().writer(writer.key()))
+    assertThat(state.view().writer(writer.key()))
         .contains(
             new WriterRow(writer.node(), writer.epoch(), writer.epoch(), writer.incarnation()));
   }
 
-  private static List<RingKey> keys(State state) {
-    return state.tables().keyRing().orElseThrow().keys();
+  private static List<RingKey> keys(TestState state) {
+    return state.view().keyRing().orElseThrow().keys();
   }
 
   private static Bootstrap bootstrap(WrappedKey storage, WrappedKey raft, Registration... cohort) {
     return new Bootstrap(TIME, storage, raft, List.of(cohort));
   }
 
-  private static void assertRefused(State state, Command command, Sentinel sentinel) {
+  private static void assertRefused(TestState state, Command command, Sentinel sentinel) {
     assertThat(state.make(command))
         .isInstanceOfSatisfying(
             Refused.class, refused -> assertThat(refused.sentinel()).isEqualTo(sentinel));

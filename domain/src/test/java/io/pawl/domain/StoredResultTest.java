@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain;
 
-import static io.pawl.domain.State.RAFT;
-import static io.pawl.domain.State.STORAGE;
-import static io.pawl.domain.State.TIME;
-import static io.pawl.domain.State.key;
-import static io.pawl.domain.State.registration;
-import static io.pawl.domain.State.rotation;
+import static io.pawl.domain.TestState.RAFT;
+import static io.pawl.domain.TestState.STORAGE;
+import static io.pawl.domain.TestState.TIME;
+import static io.pawl.domain.TestState.key;
+import static io.pawl.domain.TestState.registration;
+import static io.pawl.domain.TestState.rotation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.domain.Command.Bootstrap;
@@ -55,7 +55,7 @@ class StoredResultTest {
   private static final DekId NEXT = new DekId(9);
 
   /** The last of the commands is refused, with these bytes. */
-  private record Sample(State state, List<Command> commands, Bytes bytes) {}
+  private record Sample(TestState state, List<Command> commands, Bytes bytes) {}
 
   /** Has no default case, so a code without a sample does not compile. */
   private static Sample sample(RefusalCode code) {
@@ -134,7 +134,7 @@ class StoredResultTest {
     int last = sample.commands().size() - 1;
     sample.commands().subList(0, last).forEach(sample.state()::make);
 
-    StoredResult refusal = sample.commands().get(last).decide(sample.state().tables(), 1000);
+    StoredResult refusal = sample.commands().get(last).decide(sample.state().view(), 1000);
 
     assertThat(StoredResult.encode(refusal)).isEqualTo(sample.bytes());
     assertThat(sample.bytes().toHex()).startsWith("02%04x".formatted(code.code()));
@@ -157,14 +157,14 @@ class StoredResultTest {
   }
 
   private static Sample founded(String refusal, Command... commands) {
-    return sample(State.founded(), refusal, commands);
+    return sample(TestState.founded(), refusal, commands);
   }
 
   private static Sample empty(String refusal, Command... commands) {
-    return sample(new State(), refusal, commands);
+    return sample(new TestState(), refusal, commands);
   }
 
-  private static Sample sample(State state, String refusal, Command... commands) {
+  private static Sample sample(TestState state, String refusal, Command... commands) {
     return new Sample(state, List.of(commands), hex("02" + refusal));
   }
 
@@ -207,15 +207,15 @@ class StoredResultTest {
     return new WrappedKey(id, key(STORAGE).wrapped());
   }
 
-  private static State withFullRules() {
-    State state = State.founded();
+  private static TestState withFullRules() {
+    TestState state = TestState.founded();
     for (int i = 0; i < Rights.RULES_MAX; i++) {
       state.make(allow(i + "/"));
     }
     return state;
   }
 
-  private static State withFullRing() {
+  private static TestState withFullRing() {
     List<RingKey> keys =
         LongStream.rangeClosed(1, KeyRing.KEYS_MAX)
             .mapToObj(DekId::new)
@@ -223,7 +223,7 @@ class StoredResultTest {
                 id ->
                     new RingKey(key(id), id.equals(RAFT) ? Purpose.RAFT : Purpose.STORAGE, TIME, 1))
             .toList();
-    State state = new State();
+    TestState state = new TestState();
     state.change(tables -> tables.putKeyRing(new KeyRing(STORAGE, RAFT, keys)));
     return state;
   }

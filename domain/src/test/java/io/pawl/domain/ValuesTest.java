@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import com.google.common.base.Strings;
 import io.pawl.domain.Result.Done;
 import io.pawl.domain.Result.Refused;
-import io.pawl.domain.Tables.Changed;
+import io.pawl.domain.State.Changed;
 import io.pawl.domain.ValuesModel.Version;
 import io.pawl.domain.arbitrary.PlainEnvelope;
 import io.pawl.domain.fault.Sentinel;
@@ -73,14 +73,14 @@ class ValuesTest {
   @Property
   @StatisticsReport(StatisticsReportMode.OFF)
   void values_are_lists_of_versions(@ForAll("requests") List<List<Step>> requests) {
-    State state = State.founded();
-    ValuesModel model = new ValuesModel(State.STORAGE);
+    TestState state = TestState.founded();
+    ValuesModel model = new ValuesModel(TestState.STORAGE);
     for (List<Step> request : requests) {
-      long revision = state.tables().revision() + 1;
+      long revision = state.view().revision() + 1;
       Result result;
       if (request.get(0).kind() == Kind.ROTATE) {
         DekId next = new DekId(100 + revision);
-        result = state.make(State.rotation(Purpose.STORAGE, next));
+        result = state.make(TestState.rotation(Purpose.STORAGE, next));
         model.rotate(next);
       } else {
         List<ValueChange> changes = request.stream().map(step -> change(step, model)).toList();
@@ -88,8 +88,8 @@ class ValuesTest {
         assertThat(kindOf(result)).isEqualTo(model.change(changes, revision));
       }
 
-      assertThat(valuesOf(state.tables())).isEqualTo(model.values());
-      assertThat(state.tables().textsByKey()).isEqualTo(model.textsByKey());
+      assertThat(valuesOf(state.view())).isEqualTo(model.values());
+      assertThat(state.view().textsByKey()).isEqualTo(model.textsByKey());
       assertThat(state.rows("!text|"))
           .hasSize((int) model.versions().filter(Version::hasText).count());
       Statistics.label("result").collect(result instanceof Done);
@@ -138,7 +138,7 @@ class ValuesTest {
             : step.condition() == 1 ? Condition.ABSENT : Condition.NONE;
     return switch (step.kind()) {
       case PUT_UNDER_FIRST_KEY ->
-          new Put(step.name(), condition, "", sealed(State.STORAGE, "text " + step.number()));
+          new Put(step.name(), condition, "", sealed(TestState.STORAGE, "text " + step.number()));
       case DELETE, DELETE_WITH_HISTORY ->
           new Delete(step.name(), condition, step.kind() == Kind.DELETE_WITH_HISTORY);
       case UNDO -> new Undo(step.name(), condition);
@@ -155,7 +155,7 @@ class ValuesTest {
       case RESEAL -> {
         Version version =
             versions.isEmpty()
-                ? new Version(1, 1, "", false, State.STORAGE)
+                ? new Version(1, 1, "", false, TestState.STORAGE)
                 : versions.get(step.number() % versions.size());
         long revision = version.revision() - (step.number() == 9 ? 1 : 0);
         yield new Reseal(
@@ -175,11 +175,11 @@ class ValuesTest {
         : "version " + ((Done) result).version();
   }
 
-  private static Map<ValueName, List<Version>> valuesOf(Tables tables) {
+  private static Map<ValueName, List<Version>> valuesOf(State tables) {
     return tables.values("", "", 100).stream()
         .collect(
             Collectors.toMap(
-                Tables.Listed::name,
+                State.Listed::name,
                 listed ->
                     listed.history().versions().stream()
                         .map(
@@ -195,7 +195,7 @@ class ValuesTest {
                 TreeMap::new));
   }
 
-  private static @Nullable String text(Tables tables, ValueName name, ValueVersion version) {
+  private static @Nullable String text(State tables, ValueName name, ValueVersion version) {
     Optional<Bytes> text = tables.text(name, version).map(PlainEnvelope::textOf);
     text.ifPresent(bytes -> assertThat(version.length()).isEqualTo(bytes.length()));
     assertThat(text.isPresent()).isNotEqualTo(version.destroyed());
@@ -204,12 +204,12 @@ class ValuesTest {
 
   @Test
   void a_value_keeps_ten_versions_and_frees_all_when_it_is_removed() {
-    State state = State.founded();
+    TestState state = TestState.founded();
     Map<Bytes, Bytes> before = withoutBookkeeping(state);
     for (int i = 0; i < 12; i++) {
       assertThat(state.write(put("a", "text"))).isEqualTo(new Done(2 + i, 1 + i));
     }
-    assertThat(state.tables().history(A).map(ValueHistory::versions))
+    assertThat(state.view().history(A).map(ValueHistory::versions))
         .hasValueSatisfying(versions -> assertThat(versions).hasSize(10));
     assertThat(state.rows("!text|")).hasSize(10);
 
@@ -220,7 +220,7 @@ class ValuesTest {
   }
 
   /** The bookkeeping is limited by the number of requests, and not by their size. */
-  private static Map<Bytes, Bytes> withoutBookkeeping(State state) {
+  private static Map<Bytes, Bytes> withoutBookkeeping(TestState state) {
     Map<Bytes, Bytes> rows = state.rows();
     Stream.of("!result|", "!change|", "!revision")
         .forEach(table -> rows.keySet().removeAll(state.rows(table).keySet()));
@@ -229,7 +229,7 @@ class ValuesTest {
 
   @Test
   void a_refusal_names_the_value_and_both_etags() {
-    State state = State.founded();
+    TestState state = TestState.founded();
     state.write(put("a", "text"));
 
     assertThat(state.write(put("b", "text"), new Delete(A, new Condition(1), false)))
@@ -255,9 +255,9 @@ class ValuesTest {
 
   @Test
   void changes_can_be_read_for_100_000_requests() {
-    State state = State.founded();
+    TestState state = TestState.founded();
     state.write(put("a", "text"), put("b", "text"));
-    state.write(new Reseal(A, 1, 2, sealed(State.STORAGE, "text")));
+    state.write(new Reseal(A, 1, 2, sealed(TestState.STORAGE, "text")));
     state.write(new Delete(A, Condition.NONE, false));
     Changed stored =
         new Changed(
@@ -265,20 +265,20 @@ class ValuesTest {
             List.of(new ChangedValue(A, 1, false), new ChangedValue(new ValueName("b"), 1, false)));
     Changed deleted = new Changed(4, List.of(new ChangedValue(A, 1, true)));
 
-    assertThat(state.tables().changesAfter(0, 9)).containsExactly(stored, deleted);
-    assertThat(state.tables().changesAfter(0, 1)).containsExactly(stored);
-    assertThat(state.tables().changesAfter(2, 9)).containsExactly(deleted);
-    state.continueAt(Retries.CHANGES_KEPT + 1);
+    assertThat(state.view().changesAfter(0, 9)).containsExactly(stored, deleted);
+    assertThat(state.view().changesAfter(0, 1)).containsExactly(stored);
+    assertThat(state.view().changesAfter(2, 9)).containsExactly(deleted);
+    state.continueAt(StateMachine.CHANGE_RETENTION + 1);
     state.write(put("b", "text"));
-    assertThat(state.tables().changesAfter(1, 9)).contains(stored, deleted);
-    state.continueAt(Retries.CHANGES_KEPT + 999);
+    assertThat(state.view().changesAfter(1, 9)).contains(stored, deleted);
+    state.continueAt(StateMachine.CHANGE_RETENTION + 999);
     state.write(put("b", "text"));
     assertThat(state.rows("!change|")).hasSize(2);
   }
 
   @Test
   void values_are_listed_in_the_order_of_their_bytes() {
-    State state = State.founded();
+    TestState state = TestState.founded();
     for (String name : List.of("b", "\ud83d\ude00", "a/\uffff", "a/b", "a", "a/\ud83d\ude00")) {
       state.write(put(name, ""));
     }
@@ -290,14 +290,14 @@ class ValuesTest {
     assertThat(names(state, "", "a/c", 1)).containsExactly("a/\uffff");
   }
 
-  private static List<String> names(State state, String prefix, String after, int limit) {
-    return state.tables().values(prefix, after, limit).stream()
+  private static List<String> names(TestState state, String prefix, String after, int limit) {
+    return state.view().values(prefix, after, limit).stream()
         .map(listed -> listed.name().text())
         .toList();
   }
 
   private static Put put(String name, String text) {
-    return new Put(new ValueName(name), Condition.NONE, "", sealed(State.STORAGE, text));
+    return new Put(new ValueName(name), Condition.NONE, "", sealed(TestState.STORAGE, text));
   }
 
   private static Bytes sealed(DekId key, String text) {

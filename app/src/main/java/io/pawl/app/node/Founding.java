@@ -9,7 +9,7 @@ import io.pawl.app.client.Api;
 import io.pawl.app.node.DataFolder.Identity;
 import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.service.keys.Keys;
-import io.pawl.domain.Tables;
+import io.pawl.domain.State;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.seal.Keystore;
@@ -110,7 +110,7 @@ record Founding(NodeResources node) {
    * @param authorization must accept the replayed state. After a crash, the store alone may lack a
    *     denial
    */
-  void writeBackup(Identity member, Consumer<Tables> authorization) {
+  void writeBackup(Identity member, Consumer<State> authorization) {
     DataFolder folder = node.folder();
     Identity scratch = folder.next(member.clusterId(), false);
     try (WriterRegistryStore own = folder.openStore(member, node.engine());
@@ -123,7 +123,7 @@ record Founding(NodeResources node) {
         Files.delete(folder.backup());
       }
       RatisLog.applyRest(folder.log(member), member.clusterId(), replay);
-      authorization.accept(new Tables(replayed));
+      authorization.accept(new State(replayed));
       var unused = replay.writeSnapshot(folder.backup());
     } catch (IOException e) {
       throw new Fault(Sentinel.STORE_UNAVAILABLE, "%s: %s.".formatted(folder.backup(), e), e);
@@ -138,8 +138,8 @@ record Founding(NodeResources node) {
     try (WriterRegistryStore store = folder.openStore(founder, node.engine());
         Keys keys = new Keys(node.kek(), new Keystore(founder.clusterId()))) {
       new StoreApplier(founder.clusterId(), store)
-          .found(folder.backup(), () -> node.keyGenerator(keys).bootstrap(new Tables(store)));
-      keys.load(new Tables(store).keyRing().orElseThrow());
+          .found(folder.backup(), () -> node.keyGenerator(keys).bootstrap(new State(store)));
+      keys.load(new State(store).keyRing().orElseThrow());
       Files.delete(folder.backup());
     } catch (IOException e) {
       throw new Fault(Sentinel.STORE_UNAVAILABLE, "%s: %s.".formatted(folder.backup(), e), e);

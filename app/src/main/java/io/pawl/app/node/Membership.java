@@ -12,7 +12,7 @@ import io.pawl.app.pipeline.Pipeline;
 import io.pawl.app.service.cluster.ClusterView;
 import io.pawl.app.service.cluster.InitService;
 import io.pawl.app.service.keys.Keys;
-import io.pawl.domain.Tables;
+import io.pawl.domain.State;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
@@ -335,7 +335,7 @@ final class Membership implements InitService.Initializer, AutoCloseable {
   }
 
   @Override
-  public synchronized ClusterId recover(Consumer<Tables> authorization) {
+  public synchronized ClusterId recover(Consumer<State> authorization) {
     Identity before =
         node.folder()
             .identity()

@@ -34,7 +34,7 @@ import io.pawl.app.service.values.ValueReads;
 import io.pawl.app.service.values.ValueWrites;
 import io.pawl.app.tls.Credentials;
 import io.pawl.app.vault.Sessions;
-import io.pawl.domain.Tables;
+import io.pawl.domain.State;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.seal.Keystore;
@@ -102,7 +102,7 @@ final class Replica implements AutoCloseable {
     self = settings.self(identity.id());
     store = parts.add(new CachedStore(node.folder().openStore(identity, node.engine())));
     keys = parts.add(new Keys(node.kek(), new Keystore(identity.clusterId())));
-    new Tables(store).keyRing().ifPresent(keys::load);
+    new State(store).keyRing().ifPresent(keys::load);
     disk = diskReserve(settings);
     applier = new StoreApplier(identity.clusterId(), store, disk.bytes() / 2);
     RatisSettings ratis =
@@ -117,7 +117,7 @@ final class Replica implements AutoCloseable {
             proposal -> disk.admit(proposal, store));
     log = parts.add(RatisLog.start(ratis, applier, halt));
     node.folder().deleteOtherStores(identity, node.engine());
-    registry = new MemberRegistry(log, applier.state(), node.environment().entropy());
+    registry = new MemberRegistry(log, applier.readableState(), node.environment().entropy());
     cluster = new ClusterView(log, node.peers(), this::status, applier::digestAt);
     parts.add(node.scheduler().repeat(this::maintainKeys, KEY_CHECK_INTERVAL));
   }
@@ -136,7 +136,7 @@ final class Replica implements AutoCloseable {
     Supplier<String> addresses =
         Suppliers.memoizeWithExpiration(this::addresses, ADDRESS_CHECK_INTERVAL);
     return new Router(
-        new Pipeline(node.environment().with(log, applier.state())),
+        new Pipeline(node.environment().with(log, applier.readableState())),
         List.of(VaultApi.ofMember(services, node.peers()::url), NativeApi.ofMember(services, init)),
         node.settings().originCheck(),
         response ->
@@ -193,7 +193,7 @@ final class Replica implements AutoCloseable {
   /** Unwraps new keys. The first leader of a cluster generates its first ones. */
   private void maintainKeys() {
     try {
-      Optional<KeyRing> ring = new Tables(store).keyRing();
+      Optional<KeyRing> ring = new State(store).keyRing();
       if (ring.isPresent()) {
         keys.refresh(ring.get());
       } else if (log.status().role().equals("leader")) {

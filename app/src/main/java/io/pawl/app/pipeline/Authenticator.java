@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.pipeline;
 
-import io.pawl.domain.Tables;
+import io.pawl.domain.State;
 import io.pawl.domain.access.Principal;
 import io.pawl.domain.access.Token;
 import io.pawl.domain.fault.Fault;
@@ -19,8 +19,8 @@ import java.util.Set;
 public record Authenticator(boolean hasTls, Set<String> operators) {
 
   /** The token with this digest. Throws {@code TOKEN_UNKNOWN}, which a later state may revise. */
-  Token byToken(Bytes digest, Tables tables, long now) {
-    return tables
+  Token byToken(Bytes digest, State state, long now) {
+    return state
         .token(digest)
         .filter(known -> !known.isExpiredAt(now))
         .orElseThrow(() -> new Fault(Sentinel.TOKEN_UNKNOWN, ""));

@@ -2,7 +2,7 @@
 package io.pawl.app.pipeline;
 
 import io.pawl.domain.Guard;
-import io.pawl.domain.Tables;
+import io.pawl.domain.State;
 import io.pawl.domain.access.Permission;
 import io.pawl.domain.access.Policy;
 import io.pawl.domain.access.Principal;
@@ -31,10 +31,10 @@ final class Authorization {
   }
 
   /** Checks the request against a state. Throws a {@link Fault} if it is denied. */
-  void check(Tables tables, long now) {
+  void check(State state, long now) {
     try {
-      authenticate(tables, now);
-      guard = Optional.of(authorize(tables, now));
+      authenticate(state, now);
+      guard = Optional.of(authorize(state, now));
       denial = Optional.empty();
     } catch (Fault fault) {
       // A public operation only wants the principal for the audit log.
@@ -56,22 +56,22 @@ final class Authorization {
   }
 
   /** A token takes precedence over the connection's certificate. */
-  private void authenticate(Tables tables, long now) {
-    token = caller.token().map(digest -> authenticator.byToken(digest, tables, now));
+  private void authenticate(State state, long now) {
+    token = caller.token().map(digest -> authenticator.byToken(digest, state, now));
     principal =
         token
             .map(known -> Principal.client(known.name(), known.operator()))
             .orElseGet(() -> authenticator.byConnection(caller, now));
   }
 
-  private Guard authorize(Tables tables, long now) {
+  private Guard authorize(State state, long now) {
     if (!principal.isClient()) {
       requirePermissions(Rights.NONE);
       return Guard.NONE;
     }
     // Read before the rules: if they change in between, the guard is stale rather than wrong.
-    long rulesVersion = tables.rulesVersion();
-    requirePermissions(tables.rights(principal.name()));
+    long rulesVersion = state.rulesVersion();
+    requirePermissions(state.rights(principal.name()));
     return token.isPresent()
         ? new Guard.ByToken(rulesVersion, token.get().digest(), now)
         : new Guard.ByCertificate(rulesVersion);

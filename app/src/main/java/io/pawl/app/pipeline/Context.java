@@ -11,8 +11,8 @@ import io.pawl.domain.RequestId;
 import io.pawl.domain.Result;
 import io.pawl.domain.Result.Done;
 import io.pawl.domain.Result.Refused;
-import io.pawl.domain.Retries;
-import io.pawl.domain.Tables;
+import io.pawl.domain.State;
+import io.pawl.domain.StateMachine;
 import io.pawl.domain.access.Principal;
 import io.pawl.domain.access.Token;
 import io.pawl.domain.fault.Fault;
@@ -93,8 +93,8 @@ public final class Context {
   }
 
   /** What this member has applied. After a barrier, it includes every acknowledged write. */
-  public Tables tables() {
-    return new Tables(environment.state());
+  public State state() {
+    return new State(environment.state());
   }
 
   /** Whether the time for retries is up. */
@@ -147,12 +147,12 @@ public final class Context {
    * @throws Fault if it is denied
    */
   public void authorize() {
-    authorize(tables());
+    authorize(state());
   }
 
   /** Authorizes the request against a state that this node does not serve. */
-  public void authorize(Tables tables) {
-    authorization.check(tables, now());
+  public void authorize(State state) {
+    authorization.check(state, now());
   }
 
   /** Tells the pipeline that a stream has ended, long after its operation returned. */
@@ -182,7 +182,7 @@ public final class Context {
   /** The result of an earlier attempt at this request. Only meaningful after a barrier. */
   public Optional<Result> earlierResult() {
     RequestId id = requestId(idempotencyKey());
-    return Retries.earlier(tables(), id).map(result -> observe(id, result));
+    return StateMachine.earlierResult(state(), id).map(result -> observe(id, result));
   }
 
   /**
@@ -233,7 +233,7 @@ public final class Context {
   private String generatedKey() {
     if (generatedKey == null) {
       byte[] random = environment.entropy().draw(KEY_RANDOM_BYTES).array();
-      generatedKey = tables().revision() + "-" + HexFormat.of().formatHex(random);
+      generatedKey = state().revision() + "-" + HexFormat.of().formatHex(random);
     }
     return generatedKey;
   }

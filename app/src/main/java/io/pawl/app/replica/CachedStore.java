@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
-import io.pawl.domain.Tables;
+import io.pawl.domain.State;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;
 import java.util.ArrayList;
@@ -39,7 +39,7 @@ public final class CachedStore implements WriterRegistryStore {
 
   @Override
   public Optional<Bytes> get(Bytes key) {
-    if (Tables.isReadOnce(key)) {
+    if (State.isReadOnce(key)) {
       return store.get(key);
     }
     Optional<Bytes> cached = rows.getIfPresent(key);

@@ -3,7 +3,7 @@ package io.pawl.app.replica;
 
 import io.pawl.domain.LogPosition;
 import io.pawl.domain.OrderedBytes;
-import io.pawl.domain.Tables;
+import io.pawl.domain.State;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
@@ -92,8 +92,8 @@ public final class SnapshotFile {
       rows.scan(
           Bytes.EMPTY,
           (key, row) -> {
-            if (key.equals(Tables.APPLIED)) {
-              at.set(Tables.readApplied(row));
+            if (key.equals(State.APPLIED)) {
+              at.set(State.readApplied(row));
             }
             write(out, key);
             write(out, row);
@@ -140,7 +140,7 @@ public final class SnapshotFile {
       Bytes last = Bytes.EMPTY;
       for (Bytes key = read(file, in); !key.isEmpty(); key = read(file, in)) {
         require(last.compareTo(key) < 0, file, "The rows are not in order.");
-        require(last.isEmpty() == key.equals(Tables.APPLIED), file, "It has no position.");
+        require(last.isEmpty() == key.equals(State.APPLIED), file, "It has no position.");
         visitor.accept(key, read(file, in));
         last = key;
       }

@@ -8,8 +8,8 @@ import io.pawl.domain.LogPosition;
 import io.pawl.domain.OrderedBytes;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.Result;
-import io.pawl.domain.Retries;
-import io.pawl.domain.Tables;
+import io.pawl.domain.State;
+import io.pawl.domain.StateMachine;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
@@ -43,7 +43,7 @@ public final class StoreApplier implements Applier {
   private final ClusterId cluster;
   private final WriterRegistryStore store;
   private final long spared;
-  private final OrderedBytes state = new WholeState();
+  private final OrderedBytes readableState = new WholeState();
 
   /** Incremented before and after a snapshot is installed, so it is odd during an installation. */
   private final AtomicLong installations = new AtomicLong();
@@ -68,15 +68,15 @@ public final class StoreApplier implements Applier {
     this.cluster = cluster;
     this.store = store;
     this.spared = spared;
-    publish(new Tables(store));
+    publish(new State(store));
   }
 
   /**
    * The state for readers. While a snapshot is being installed, rows are missing from the store,
    * including denials, so reads fail with {@code NO_LEADER} instead.
    */
-  public OrderedBytes state() {
-    return state;
+  public OrderedBytes readableState() {
+    return readableState;
   }
 
   /** The last applied revision. */
@@ -89,10 +89,10 @@ public final class StoreApplier implements Applier {
     return requireNonNull(nextCommit.get());
   }
 
-  private void publish(Tables tables) {
-    long index = tables.applied().index();
-    digests.set((int) (index % DIGESTS), new Digest(index, tables.digest()));
-    revision = tables.revision();
+  private void publish(State state) {
+    long index = state.applied().index();
+    digests.set((int) (index % DIGESTS), new Digest(index, state.digest()));
+    revision = state.revision();
     requireNonNull(nextCommit.getAndSet(new CompletableFuture<>())).complete(null);
   }
 
@@ -105,22 +105,22 @@ public final class StoreApplier implements Applier {
 
   @Override
   public LogPosition applied() {
-    return new Tables(store).applied();
+    return new State(store).applied();
   }
 
   @Override
   public List<Result> apply(LogPosition at, List<Proposal> requests) {
-    Tables tables = new Tables(store);
-    if (!at.isAfter(tables.applied())) {
+    State state = new State(store);
+    if (!at.isAfter(state.applied())) {
       return List.of();
     }
     List<Result> results = new ArrayList<>();
     for (Proposal request : requests) {
-      results.add(Retries.decide(tables, request));
+      results.add(StateMachine.decide(state, request));
     }
-    tables.putApplied(at);
-    store.commit(tables.changes());
-    publish(tables);
+    state.putApplied(at);
+    store.commit(state.changes());
+    publish(state);
     return results;
   }
 
@@ -150,9 +150,9 @@ public final class StoreApplier implements Applier {
   public void found(Path backup, Supplier<Command.Bootstrap> keys) {
     ClusterId before = SnapshotFile.read(backup, (key, row) -> {});
     install(backup);
-    Tables tables = new Tables(store);
-    tables.found(keys.get(), before);
-    store.commit(tables.changes());
+    State state = new State(store);
+    state.found(keys.get(), before);
+    store.commit(state.changes());
     store.sync();
   }
 
@@ -175,7 +175,7 @@ public final class StoreApplier implements Applier {
     SnapshotFile.read(
         file,
         (key, row) -> {
-          if (key.equals(Tables.APPLIED)) {
+          if (key.equals(State.APPLIED)) {
             last.put(key, Optional.of(row));
           } else {
             install.put(key, Optional.of(row));
@@ -185,7 +185,7 @@ public final class StoreApplier implements Applier {
     store.commit(last);
     store.sync();
     installations.incrementAndGet();
-    publish(new Tables(store));
+    publish(new State(store));
   }
 
   private final class WholeState implements OrderedBytes {

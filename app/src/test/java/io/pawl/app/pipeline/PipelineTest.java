@@ -17,7 +17,7 @@ import io.pawl.app.service.values.ValueWrites;
 import io.pawl.domain.Command.ChangeAccess;
 import io.pawl.domain.Result;
 import io.pawl.domain.Result.Done;
-import io.pawl.domain.Tables;
+import io.pawl.domain.State;
 import io.pawl.domain.access.AccessChange;
 import io.pawl.domain.access.Permission;
 import io.pawl.domain.access.Token;
@@ -228,7 +228,7 @@ final class PipelineTest {
 
   @Test
   void a_client_that_is_named_like_a_member_cannot_use_up_its_epochs() {
-    DekId key = new Tables(member.leaderStore).activeStorageKey().orElseThrow();
+    DekId key = new State(member.leaderStore).activeStorageKey().orElseThrow();
     Operation<Done> last =
         new WriterService(member)
             .register(

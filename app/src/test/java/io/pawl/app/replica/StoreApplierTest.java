@@ -10,7 +10,7 @@ import io.pawl.domain.Command.Write;
 import io.pawl.domain.LogPosition;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.RequestId;
-import io.pawl.domain.Tables;
+import io.pawl.domain.State;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.value.ValueChange.Condition;
@@ -160,11 +160,13 @@ final class StoreApplierTest {
     List<Throwable> reads = new ArrayList<>();
     store.afterCommit =
         () ->
-            reads.add(catchThrowableOfType(Fault.class, () -> applier.state().get(Tables.APPLIED)));
+            reads.add(
+                catchThrowableOfType(
+                    Fault.class, () -> applier.readableState().get(State.APPLIED)));
 
     applier.readSnapshot(snapshot);
 
     assertThat(reads).hasSizeGreaterThan(2).doesNotContainNull();
-    assertThat(new Tables(applier.state()).applied()).isEqualTo(new LogPosition(1, 2));
+    assertThat(new State(applier.readableState()).applied()).isEqualTo(new LogPosition(1, 2));
   }
 }

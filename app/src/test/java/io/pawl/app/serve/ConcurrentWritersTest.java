@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pawl.adapters.rocksdb.RocksEngine;
 import io.pawl.app.cli.offline.NonceReport;
 import io.pawl.app.client.PawlClient;
-import io.pawl.domain.Tables;
+import io.pawl.domain.State;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.ports.WriterRegistryStore;
@@ -58,8 +58,8 @@ final class ConcurrentWritersTest {
     List<Envelope> envelopes = new ArrayList<>();
     try (WriterRegistryStore store =
         new RocksEngine().open(node.member().resolve("store-rocksdb"))) {
-      Tables tables = new Tables(store);
-      for (Tables.Listed value : tables.values("", "", Integer.MAX_VALUE)) {
+      State tables = new State(store);
+      for (State.Listed value : tables.values("", "", Integer.MAX_VALUE)) {
         envelopes.add(
             Envelope.decode(tables.text(value.name(), value.history().newest()).orElseThrow())
                 .orElseThrow());

@@ -10,7 +10,7 @@ import io.pawl.domain.Command;
 import io.pawl.domain.Command.ChangeAccess;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.RequestId;
-import io.pawl.domain.Retries;
+import io.pawl.domain.StateMachine;
 import io.pawl.domain.access.AccessChange;
 import io.pawl.domain.access.Rule;
 import io.pawl.domain.access.Rule.Right;
@@ -70,7 +70,7 @@ final class ChangeFeedTest {
     Command refused =
         new Command.Write(0, List.of(new Delete(new ValueName("none"), Condition.NONE, false)));
     member.commit(
-        LongStream.rangeClosed(0, Retries.CHANGES_KEPT)
+        LongStream.rangeClosed(0, StateMachine.CHANGE_RETENTION)
             .mapToObj(i -> new Proposal(new RequestId(0, 0, i), refused))
             .toList());
     member.catchUp();

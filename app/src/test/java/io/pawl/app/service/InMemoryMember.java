@@ -89,7 +89,7 @@ public final class InMemoryMember implements ReplicatedLog, Scheduler {
     Entropy entropy = new SystemRandom();
     Keys unwrapped = new Keys(new InMemoryKek(1), new Keystore(CLUSTER));
     KeyGenerator generator = new KeyGenerator(SELF.name(), unwrapped, entropy, this);
-    MemberRegistry registry = new MemberRegistry(this, follower.state(), entropy);
+    MemberRegistry registry = new MemberRegistry(this, follower.readableState(), entropy);
     Sessions sessions = new Sessions(SELF.name(), unwrapped.keystore(), registry, entropy);
     ValueCipher cipher = new ValueCipher(unwrapped, sessions);
     reads = new ValueReads(cipher, follower::nextCommit);
@@ -104,7 +104,7 @@ public final class InMemoryMember implements ReplicatedLog, Scheduler {
         new Pipeline(
             new Environment(
                 Optional.of(this),
-                follower.state(),
+                follower.readableState(),
                 new Authenticator(true, Set.of("ops")),
                 (record, executor) ->
                     CompletableFuture.runAsync(() -> auditLog.add(record), executor),

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pawl.app.service.values.Edit;
 import io.pawl.app.service.values.Reencryption.Progress;
 import io.pawl.domain.Command;
-import io.pawl.domain.Tables;
+import io.pawl.domain.State;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.value.ValueChange.Condition;
 import io.pawl.domain.value.ValueChange.Delete;
@@ -77,9 +77,8 @@ final class ReencryptionTest {
   private void putDamaged(String name, int length) {
     ValueName source = new ValueName("source");
     put(source.text(), length);
-    Tables tables = new Tables(member.leaderStore);
-    Bytes envelope =
-        tables.text(source, tables.history(source).orElseThrow().newest()).orElseThrow();
+    State state = new State(member.leaderStore);
+    Bytes envelope = state.text(source, state.history(source).orElseThrow().newest()).orElseThrow();
     member.commitElsewhere(
         new Command.Write(
             0,

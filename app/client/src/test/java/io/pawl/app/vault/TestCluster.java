@@ -8,8 +8,8 @@ import io.pawl.domain.Command.Rotate;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.RequestId;
 import io.pawl.domain.Result;
-import io.pawl.domain.Retries;
-import io.pawl.domain.Tables;
+import io.pawl.domain.State;
+import io.pawl.domain.StateMachine;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
@@ -68,9 +68,9 @@ final class TestCluster implements Vault.Cluster {
   }
 
   synchronized Result decide(Command command) {
-    Tables tables = new Tables(store);
+    State tables = new State(store);
     Result result =
-        Retries.decide(
+        StateMachine.decide(
             tables, new Proposal(new RequestId(tables.revision(), 0, ++requests), command));
     store.commit(tables.changes());
     return result;
@@ -114,8 +114,8 @@ final class TestCluster implements Vault.Cluster {
     meanwhile = action;
   }
 
-  Tables tables() {
-    return new Tables(store);
+  State tables() {
+    return new State(store);
   }
 
   @Override

@@ -6,8 +6,8 @@ import io.pawl.adapters.ratis.sealed.StoredLog;
 import io.pawl.app.replica.SnapshotFile;
 import io.pawl.domain.OrderedBytes;
 import io.pawl.domain.Proposal;
+import io.pawl.domain.State;
 import io.pawl.domain.StoredResult;
-import io.pawl.domain.Tables;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
@@ -36,7 +36,7 @@ final class StoredFile {
   /**
    * A part of a file. Its text has neither texts of values nor keys.
    *
-   * @param content {@link Proposal}, {@link Envelope}, {@link Tables.Text}, or anything else
+   * @param content {@link Proposal}, {@link Envelope}, {@link State.Text}, or anything else
    */
   record Part(String place, Object content) {}
 
@@ -84,7 +84,7 @@ final class StoredFile {
 
   /** Reads a row as a node does, in tables that have no other row. */
   static Part row(Bytes key, Bytes row) {
-    Tables tables = new Tables(new OneRow(key, row));
+    State tables = new State(new OneRow(key, row));
     String name = name(key);
     Object content =
         switch (name) {
@@ -100,7 +100,7 @@ final class StoredFile {
           case "!rights" -> tables.rights();
           case "!token" -> tables.tokens();
           case "!revision" -> tables.revision();
-          case "!text" -> Tables.textIn(key, row);
+          case "!text" -> State.textIn(key, row);
           case "!value" -> tables.values("", "", 1);
           default -> row;
         };

@@ -23,7 +23,7 @@ public final class AccessService {
     return Operation.read(
         "access.list",
         Permission.OPERATOR,
-        context -> context.blocking(() -> context.tables().rights()));
+        context -> context.blocking(() -> context.state().rights()));
   }
 
   public Operation<Done> allow(String principal, Rule rule) {

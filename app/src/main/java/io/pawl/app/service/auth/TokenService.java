@@ -11,7 +11,7 @@ import io.pawl.domain.Command;
 import io.pawl.domain.Command.ChangeAccess;
 import io.pawl.domain.Result;
 import io.pawl.domain.Result.Done;
-import io.pawl.domain.Tables;
+import io.pawl.domain.State;
 import io.pawl.domain.access.AccessChange;
 import io.pawl.domain.access.Permission;
 import io.pawl.domain.access.Principal;
@@ -100,7 +100,7 @@ public record TokenService(Entropy entropy) {
             now,
             ttl.isZero() ? 0 : now + ttl.toMillis());
     return context
-        .blocking(() -> new AccessChange.Create(token, replaced(context.tables().tokens(), token)))
+        .blocking(() -> new AccessChange.Create(token, replaced(context.state().tokens(), token)))
         // The secret is never stored, so a client's retry must not replay an earlier result.
         .thenCompose(creation -> context.proposeFresh(new ChangeAccess(creation)))
         .thenApply(Result::orThrow)
@@ -126,7 +126,7 @@ public record TokenService(Entropy entropy) {
 
   public Operation<List<Token>> list() {
     return Operation.read(
-        "token.list", Permission.OPERATOR, context -> context.blocking(context.tables()::tokens));
+        "token.list", Permission.OPERATOR, context -> context.blocking(context.state()::tokens));
   }
 
   public Operation<Done> revoke(String id) {
@@ -135,13 +135,13 @@ public record TokenService(Entropy entropy) {
             Permission.OPERATOR,
             context ->
                 context
-                    .blocking(() -> find(id, context.tables()))
+                    .blocking(() -> find(id, context.state()))
                     .thenCompose(token -> revoke(token, context)))
         .about(id);
   }
 
-  private static Optional<Token> find(String id, Tables tables) {
-    return tables.tokens().stream().filter(token -> token.id().equals(id)).findFirst();
+  private static Optional<Token> find(String id, State state) {
+    return state.tokens().stream().filter(token -> token.id().equals(id)).findFirst();
   }
 
   /** Revokes the token that the request presents. */

@@ -6,8 +6,8 @@ import io.pawl.domain.Command;
 import io.pawl.domain.OrderedBytes;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.Result;
-import io.pawl.domain.Retries;
-import io.pawl.domain.Tables;
+import io.pawl.domain.State;
+import io.pawl.domain.StateMachine;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.value.ValueChange.Delete;
 import io.pawl.domain.value.ValueChange.Mark;
@@ -40,7 +40,7 @@ public record DiskReserve(long bytes, LongSupplier free) {
     }
     String detail = "Free: %s bytes. Reserve: %s.".formatted(free.getAsLong(), bytes);
     // An earlier attempt may have taken effect while there was more space.
-    return Retries.settled(new Tables(state), proposal)
+    return StateMachine.settled(new State(state), proposal)
         .or(() -> Optional.of(new Result.Refused(Sentinel.DISK_SPACE_LOW, detail)));
   }
 

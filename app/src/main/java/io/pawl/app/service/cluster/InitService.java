@@ -3,7 +3,7 @@ package io.pawl.app.service.cluster;
 
 import io.pawl.app.pipeline.Context;
 import io.pawl.app.pipeline.Operation;
-import io.pawl.domain.Tables;
+import io.pawl.domain.State;
 import io.pawl.domain.access.Permission;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.wire.Bytes;
@@ -32,7 +32,7 @@ public record InitService(Initializer node) {
      *
      * @param authorization must accept the state that would be recovered
      */
-    ClusterId recover(Consumer<Tables> authorization);
+    ClusterId recover(Consumer<State> authorization);
   }
 
   public Operation<ClusterId> initialize() {

@@ -48,7 +48,7 @@ public record MembershipService(ClusterId cluster, ReplicatedLog log) {
                   log.members().stream().noneMatch(member -> member.node().equals(id)),
                   "%s is a name. Use the id of the member.",
                   id);
-              long revision = context.tables().revision();
+              long revision = context.state().revision();
               return context.stepOutsideLog(log.remove(id)).thenApply(removed -> revision);
             })
         .about(id);

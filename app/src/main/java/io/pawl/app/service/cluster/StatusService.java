@@ -5,7 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.app.pipeline.Operation;
 import io.pawl.domain.OrderedBytes;
-import io.pawl.domain.Tables;
+import io.pawl.domain.State;
 import io.pawl.domain.access.Permission;
 import io.pawl.ports.Member;
 import io.pawl.ports.MemberStatus;
@@ -63,7 +63,7 @@ public record StatusService(
     return Operation.read(
             "revision",
             Permission.CLUSTER_STATUS,
-            context -> completedFuture(context.tables().revision()))
+            context -> completedFuture(context.state().revision()))
         .routine();
   }
 
@@ -88,7 +88,7 @@ public record StatusService(
     if (status.leader().isEmpty()) {
       problems.add("No leader is known: see `pawl members`.");
     }
-    if (new Tables(state).activeStorageKey().isEmpty()) {
+    if (new State(state).activeStorageKey().isEmpty()) {
       problems.add("The cluster has no keys yet.");
     }
     if (log.applied() + LAG_MAX < log.committed()) {

@@ -4,7 +4,7 @@ package io.pawl.app.service.keys;
 import io.pawl.domain.Command.Bootstrap;
 import io.pawl.domain.Command.Rewrap;
 import io.pawl.domain.Command.Rotate;
-import io.pawl.domain.Tables;
+import io.pawl.domain.State;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.CreatedAt;
@@ -30,13 +30,13 @@ import java.util.Optional;
 public record KeyGenerator(NodeName self, Keys keys, Entropy entropy, Scheduler scheduler) {
 
   /** The first keys of a cluster. The tables may already hold others, from a backup. */
-  public Bootstrap bootstrap(Tables tables) {
+  public Bootstrap bootstrap(State state) {
     return new Bootstrap(
-        now(), generate(Purpose.STORAGE, tables), generate(Purpose.RAFT, tables), List.of());
+        now(), generate(Purpose.STORAGE, state), generate(Purpose.RAFT, state), List.of());
   }
 
-  Rotate rotate(Purpose purpose, Tables tables) {
-    WrappedKey key = generate(purpose, tables);
+  Rotate rotate(Purpose purpose, State state) {
+    WrappedKey key = generate(purpose, state);
     // This epoch is never used: the member registers the next one when it first encrypts.
     Registration proposer =
         new Registration(key.id(), NodeId.of(self), new LocalEpoch(0), entropy.incarnation());
@@ -44,8 +44,8 @@ public record KeyGenerator(NodeName self, Keys keys, Entropy entropy, Scheduler 
   }
 
   /** Wraps every key with this node's current KEK; empty if they all are already. */
-  Optional<Rewrap> rewrap(Tables tables) {
-    List<RingKey> ring = tables.keyRing().map(KeyRing::keys).orElse(List.of());
+  Optional<Rewrap> rewrap(State state) {
+    List<RingKey> ring = state.keyRing().map(KeyRing::keys).orElse(List.of());
     Kek current = keys.kek().all().get(0);
     return ring.stream().allMatch(key -> current.unwraps(keys.binding(key), key.wrapped()))
         ? Optional.empty()
@@ -58,8 +58,8 @@ public record KeyGenerator(NodeName self, Keys keys, Entropy entropy, Scheduler 
     }
   }
 
-  private WrappedKey generate(Purpose purpose, Tables tables) {
-    DekId id = unusedId(tables);
+  private WrappedKey generate(Purpose purpose, State state) {
+    DekId id = unusedId(state);
     KeyBinding binding = new KeyBinding(keys.keystore().cluster(), id, purpose);
     try (SecretBytes dek = SecretBytes.filledBy(entropy::fill)) {
       WrappedDek wrapped = keys.kek().wrap(binding, dek);
@@ -71,11 +71,11 @@ public record KeyGenerator(NodeName self, Keys keys, Entropy entropy, Scheduler 
   }
 
   /** Random, so that envelopes from different clusters rarely name the same key. */
-  private DekId unusedId(Tables tables) {
+  private DekId unusedId(State state) {
     long id;
     do {
       id = Integer.toUnsignedLong(entropy.draw(Integer.BYTES).getInt());
-    } while (DekId.isReserved(id) || tables.key(new DekId(id)).isPresent());
+    } while (DekId.isReserved(id) || state.key(new DekId(id)).isPresent());
     return new DekId(id);
   }
 

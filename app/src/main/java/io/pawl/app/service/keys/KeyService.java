@@ -9,7 +9,7 @@ import io.pawl.app.pipeline.Operation;
 import io.pawl.app.service.cluster.ClusterView;
 import io.pawl.domain.Command;
 import io.pawl.domain.Result.Done;
-import io.pawl.domain.Tables;
+import io.pawl.domain.State;
 import io.pawl.domain.access.Permission;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
@@ -56,20 +56,20 @@ public record KeyService(KeyGenerator generator, ClusterView cluster) {
     return Operation.read(
         "key.list",
         Permission.CLUSTER_STATUS,
-        context -> context.blocking(() -> list(context.tables())));
+        context -> context.blocking(() -> list(context.state())));
   }
 
-  private Listing list(Tables tables) {
-    Map<DekId, Long> versions = tables.textsByKey();
+  private Listing list(State state) {
+    Map<DekId, Long> versions = state.textsByKey();
     List<KeyUsage> keys = new ArrayList<>();
-    Optional<KeyRing> ring = tables.keyRing();
+    Optional<KeyRing> ring = state.keyRing();
     for (RingKey key : ring.map(KeyRing::keys).orElse(List.of())) {
       keys.add(
           new KeyUsage(
               key,
               ring.orElseThrow().stateOf(key),
               versions.getOrDefault(key.id(), 0L),
-              tables.writers(key.id())));
+              state.writers(key.id())));
     }
     return new Listing(generator.keys().keystore().cluster(), keys);
   }
@@ -81,7 +81,7 @@ public record KeyService(KeyGenerator generator, ClusterView cluster) {
             Permission.OPERATOR,
             context ->
                 context
-                    .blocking(() -> generator.rotate(purpose, context.tables()))
+                    .blocking(() -> generator.rotate(purpose, context.state()))
                     .thenCompose(context::propose)
                     .thenCompose(result -> addedBy(result.orThrow(), context)))
         .about(Ascii.toLowerCase(purpose.name()));
@@ -93,7 +93,7 @@ public record KeyService(KeyGenerator generator, ClusterView cluster) {
         .barrier()
         .thenApply(
             applied ->
-                context.tables().keyRing().orElseThrow().keys().stream()
+                context.state().keyRing().orElseThrow().keys().stream()
                     .filter(key -> key.revision() == rotation.revision())
                     .findFirst()
                     .orElseThrow());
@@ -108,12 +108,12 @@ public record KeyService(KeyGenerator generator, ClusterView cluster) {
             context
                 .resume(cluster.survey())
                 .thenAccept(members -> members.forEach(this::requireKek))
-                .thenCompose(ready -> context.blocking(() -> generator.rewrap(context.tables())))
+                .thenCompose(ready -> context.blocking(() -> generator.rewrap(context.state())))
                 .thenCompose(
                     command ->
                         command.isPresent()
                             ? rewrap(command.get(), context)
-                            : completedFuture(new Rewrapped(context.tables().revision(), 0))));
+                            : completedFuture(new Rewrapped(context.state().revision(), 0))));
   }
 
   private static CompletableFuture<Rewrapped> rewrap(Command.Rewrap command, Context context) {

@@ -7,7 +7,7 @@ import io.pawl.domain.OrderedBytes;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.RequestId;
 import io.pawl.domain.Result;
-import io.pawl.domain.Tables;
+import io.pawl.domain.State;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.writer.Registration;
@@ -31,7 +31,7 @@ public record MemberRegistry(ReplicatedLog log, OrderedBytes state, Entropy entr
               if (!isCurrent) {
                 throw unavailable();
               }
-              return new Tables(state).writer(key);
+              return new State(state).writer(key);
             });
   }
 
@@ -53,12 +53,12 @@ public record MemberRegistry(ReplicatedLog log, OrderedBytes state, Entropy entr
 
   /** Proposes the first keys of a new cluster. If it already has keys, nothing changes. */
   public CompletableFuture<Result> bootstrap(KeyGenerator generator) {
-    return propose(generator.bootstrap(new Tables(state)));
+    return propose(generator.bootstrap(new State(state)));
   }
 
   private CompletableFuture<Result> propose(Command command) {
     ByteBuffer random = entropy.draw(2 * Long.BYTES);
-    RequestId id = new RequestId(new Tables(state).revision(), random.getLong(), random.getLong());
+    RequestId id = new RequestId(new State(state).revision(), random.getLong(), random.getLong());
     return log.propose(new Proposal(id, command));
   }
 

@@ -7,7 +7,7 @@ import io.pawl.app.pipeline.Operation;
 import io.pawl.domain.Command;
 import io.pawl.domain.Result;
 import io.pawl.domain.Result.Done;
-import io.pawl.domain.Tables;
+import io.pawl.domain.State;
 import io.pawl.domain.access.Permission;
 import io.pawl.domain.access.Principal;
 import io.pawl.domain.fault.Fault;
@@ -30,7 +30,7 @@ public record WriterService(ReplicatedLog log) {
     return Operation.read(
         "writer.list",
         Permission.OPERATOR,
-        context -> context.blocking(() -> context.tables().writers(key)));
+        context -> context.blocking(() -> context.state().writers(key)));
   }
 
   /** The row in the writer's slot, even if another writer owns it. */
@@ -39,12 +39,12 @@ public record WriterService(ReplicatedLog log) {
     return Operation.read(
             "writer.get",
             Permission.readWriter(writer),
-            context -> completedFuture(rowOf(key, context.tables())))
+            context -> completedFuture(rowOf(key, context.state())))
         .about(writer.value());
   }
 
-  private static StoredRow rowOf(WriterKey key, Tables tables) {
-    return tables
+  private static StoredRow rowOf(WriterKey key, State state) {
+    return state
         .writer(key)
         .map(row -> new StoredRow(key, row))
         .orElseThrow(() -> new Fault(Sentinel.WRITER_UNKNOWN, "No row for %s.".formatted(key)));

@@ -4,8 +4,8 @@ package io.pawl.app.service.values;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.app.pipeline.Context;
-import io.pawl.domain.Retries;
-import io.pawl.domain.Tables;
+import io.pawl.domain.State;
+import io.pawl.domain.StateMachine;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.value.ChangedValue;
@@ -42,7 +42,7 @@ public final class ChangeFeed {
     this.nextCommit = nextCommit;
     this.prefix = prefix;
     this.delivered = after;
-    requireRetained(context.tables());
+    requireRetained(context.state());
     this.heartbeat = context.after(HEARTBEAT);
   }
 
@@ -74,20 +74,20 @@ public final class ChangeFeed {
     if (!batch.events().isEmpty()) {
       return completedFuture(batch);
     }
-    return delivered < context.tables().revision()
+    return delivered < context.state().revision()
         ? poll()
         : context.resume(CompletableFuture.anyOf(commit, heartbeat)).thenCompose(woken -> poll());
   }
 
   private Batch read() {
-    Tables tables = context.tables();
+    State state = context.state();
     // Read before the scan, which therefore sees every change up to it.
-    long revision = Math.max(delivered, tables.revision());
-    List<Tables.Changed> changes = tables.changesAfter(delivered, REVISIONS_PER_BATCH);
-    requireRetained(tables);
+    long revision = Math.max(delivered, state.revision());
+    List<State.Changed> changes = state.changesAfter(delivered, REVISIONS_PER_BATCH);
+    requireRetained(state);
     List<Event> events = new ArrayList<>();
     long last = delivered;
-    for (Tables.Changed change : changes) {
+    for (State.Changed change : changes) {
       last = change.revision();
       change.values().stream()
           .filter(value -> value.name().text().startsWith(prefix))
@@ -98,9 +98,9 @@ public final class ChangeFeed {
   }
 
   /** A client that reads more slowly than others write must be told, not miss changes. */
-  private void requireRetained(Tables tables) {
-    long newest = tables.revision();
-    if (delivered < newest - Retries.CHANGES_KEPT) {
+  private void requireRetained(State state) {
+    long newest = state.revision();
+    if (delivered < newest - StateMachine.CHANGE_RETENTION) {
       throw new Fault(
           Sentinel.CHANGES_FORGOTTEN, "Requested: %s. Newest: %s.".formatted(delivered, newest));
     }

@@ -7,7 +7,7 @@ import io.pawl.app.pipeline.Context;
 import io.pawl.app.pipeline.Operation;
 import io.pawl.domain.Command;
 import io.pawl.domain.Result;
-import io.pawl.domain.Tables;
+import io.pawl.domain.State;
 import io.pawl.domain.access.Permission;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
@@ -52,7 +52,7 @@ public record Reencryption(ValueCipher cipher) {
         Permission.OPERATOR,
         context ->
             context
-                .blocking(() -> collect(context.tables(), after))
+                .blocking(() -> collect(context.state(), after))
                 .thenCompose(step -> reencrypt(step, after, context)));
   }
 
@@ -80,15 +80,15 @@ public record Reencryption(ValueCipher cipher) {
         encryptor.encrypt(outdated.name(), outdated.plaintext()));
   }
 
-  private Step collect(Tables tables, String after) {
-    tables.keyRing().ifPresent(cipher.keys()::load);
-    Optional<DekId> active = tables.activeStorageKey();
+  private Step collect(State state, String after) {
+    state.keyRing().ifPresent(cipher.keys()::load);
+    Optional<DekId> active = state.activeStorageKey();
     List<Outdated> outdated = new ArrayList<>();
     Set<String> damaged = new TreeSet<>();
     String done = after;
     int bytes = 0;
-    List<Tables.Listed> values = tables.values("", after, NAMES_MAX);
-    for (Tables.Listed value : values) {
+    List<State.Listed> values = state.values("", after, NAMES_MAX);
+    for (State.Listed value : values) {
       for (ValueVersion version : value.history().versions()) {
         if (Optional.of(version.key()).equals(active)) {
           continue;
@@ -97,7 +97,7 @@ public record Reencryption(ValueCipher cipher) {
           return new Step(outdated, damaged, Optional.of(done));
         }
         Optional<Bytes> plaintext =
-            tables
+            state
                 .text(value.name(), version)
                 .flatMap(envelope -> decrypt(value.name(), envelope, damaged));
         // Damaged versions do not count, or they could hide the ones after them forever.

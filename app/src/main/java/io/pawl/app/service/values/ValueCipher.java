@@ -33,7 +33,7 @@ public record ValueCipher(Keys keys, Sessions sessions) {
   CompletableFuture<Encryptor> encryptor(Context context) {
     DekId key =
         context
-            .tables()
+            .state()
             .activeStorageKey()
             .orElseThrow(() -> new Fault(Sentinel.NO_LEADER, "The cluster has no keys yet."));
     return load(key, context)
@@ -56,7 +56,7 @@ public record ValueCipher(Keys keys, Sessions sessions) {
         ? completedFuture(key)
         : context.blocking(
             () -> {
-              keys.load(context.tables().keyRing().orElseThrow());
+              keys.load(context.state().keyRing().orElseThrow());
               return key;
             });
   }

@@ -6,7 +6,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.app.pipeline.Context;
 import io.pawl.app.pipeline.Operation;
-import io.pawl.domain.Tables;
+import io.pawl.domain.State;
 import io.pawl.domain.access.Permission;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
@@ -72,19 +72,19 @@ public record ValueReads(ValueCipher cipher, Supplier<CompletableFuture<?>> next
 
   CompletableFuture<Optional<Value>> read(
       ValueName name, long number, Predicate<ValueVersion> isReadable, Context context) {
-    Tables tables = context.tables();
+    State state = context.state();
     Optional<ValueVersion> found =
-        tables
+        state
             .history(name)
             .flatMap(all -> number == LATEST ? Optional.of(all.newest()) : all.version(number));
     if (found.filter(isReadable).isEmpty()) {
       return completedFuture(found.map(version -> new Value(version, Optional.empty())));
     }
     ValueVersion version = found.get();
-    Optional<Bytes> envelope = tables.text(name, version);
+    Optional<Bytes> envelope = state.text(name, version);
     if (envelope.isEmpty()) {
       // Either a commit came between the two reads, or the store has lost a row.
-      if (tables.history(name).flatMap(all -> all.version(version.number())).equals(found)) {
+      if (state.history(name).flatMap(all -> all.version(version.number())).equals(found)) {
         throw new Fault(Sentinel.STORE_CORRUPTED, "The ciphertext of %s is lost.".formatted(name));
       }
       return read(name, number, isReadable, context);
@@ -103,7 +103,7 @@ public record ValueReads(ValueCipher cipher, Supplier<CompletableFuture<?>> next
         Permission.readValues(name.text()),
         context ->
             completedFuture(
-                context.tables().history(name).orElseThrow(() -> unknown(name, LATEST))));
+                context.state().history(name).orElseThrow(() -> unknown(name, LATEST))));
   }
 
   /** Lists the values whose names start with the prefix and follow {@code after}, in order. */
@@ -112,10 +112,10 @@ public record ValueReads(ValueCipher cipher, Supplier<CompletableFuture<?>> next
         "value.list",
         Permission.readValues(prefix),
         context ->
-            context.blocking(() -> page(context.tables().values(prefix, after, limit), limit)));
+            context.blocking(() -> page(context.state().values(prefix, after, limit), limit)));
   }
 
-  private static Page page(List<Tables.Listed> scanned, int limit) {
+  private static Page page(List<State.Listed> scanned, int limit) {
     return new Page(
         scanned.stream()
             .filter(value -> value.history().current().isPresent())
@@ -131,11 +131,11 @@ public record ValueReads(ValueCipher cipher, Supplier<CompletableFuture<?>> next
     return Operation.read(
         "value.list",
         Permission.readValues(directory),
-        context -> context.blocking(() -> children(directory, context.tables())));
+        context -> context.blocking(() -> children(directory, context.state())));
   }
 
-  private static List<String> children(String directory, Tables tables) {
-    List<String> children = tables.children(directory);
+  private static List<String> children(String directory, State state) {
+    List<String> children = state.children(directory);
     if (children.isEmpty()) {
       throw new Fault(Sentinel.VALUE_UNKNOWN, "Directory: %s.".formatted(directory));
     }
@@ -152,7 +152,7 @@ public record ValueReads(ValueCipher cipher, Supplier<CompletableFuture<?>> next
         "value.watch",
         Permission.readValues(prefix),
         context -> {
-          long newest = context.tables().revision();
+          long newest = context.state().revision();
           long start = after.orElse(newest);
           checkArgument(
               start <= newest, "Revision %s is in the future. The newest is %s.", start, newest);

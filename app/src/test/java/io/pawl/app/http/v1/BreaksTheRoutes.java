@@ -2,14 +2,14 @@
 package io.pawl.app.http.v1;
 
 import io.pawl.app.http.vault.VaultApi;
-import io.pawl.domain.Tables;
+import io.pawl.domain.State;
 import java.util.List;
 
 /** Breaks three rules: it reads the tables, uses the other API, and reaches into Ratis. */
 public final class BreaksTheRoutes {
   private BreaksTheRoutes() {}
 
-  static List<Object> leak(Tables tables, org.apache.ratis.server.leader.LogAppender appender) {
+  static List<Object> leak(State tables, org.apache.ratis.server.leader.LogAppender appender) {
     return List.of(tables.revision(), VaultApi.ofUninitialized(() -> ""), appender.getCallId());
   }
 }

@@ -20,13 +20,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Decides on changes of the key ring. The order of the checks is part of the rule. */
-final class KeyChanges {
+final class KeyRules {
   private static final long SKIPPED_REVISIONS = 1L << 32;
 
-  private KeyChanges() {}
+  private KeyRules() {}
 
-  static StoredResult bootstrap(Tables tables, Bootstrap command, long revision) {
-    Optional<KeyRing> held = tables.keyRing();
+  static StoredResult bootstrap(State state, Bootstrap command, long revision) {
+    Optional<KeyRing> held = state.keyRing();
     if (held.isPresent()) {
       return Refusal.of(
           RefusalCode.ALREADY_BOOTSTRAPPED,
@@ -44,8 +44,8 @@ final class KeyChanges {
     if (storage.conflictsWith(raft)) {
       return conflict(storage, raft);
     }
-    tables.putKeyRing(KeyRing.ofFirst(storage, raft));
-    return register(tables, List.of(storage.id(), raft.id()), command.cohort(), revision);
+    state.putKeyRing(KeyRing.ofFirst(storage, raft));
+    return register(state, List.of(storage.id(), raft.id()), command.cohort(), revision);
   }
 
   /**
@@ -53,27 +53,27 @@ final class KeyChanges {
    * revisions and epochs than the backup has. So the revision skips many, and new keys replace the
    * old ones.
    */
-  static void found(Tables tables, Bootstrap command, ClusterId before) {
-    long known = tables.revision();
+  static void found(State state, Bootstrap command, ClusterId before) {
+    long known = state.revision();
     long revision = known + SKIPPED_REVISIONS;
     RingKey storage =
         new RingKey(command.storage(), Purpose.STORAGE, command.createdAt(), revision);
     RingKey raft = new RingKey(command.raft(), Purpose.RAFT, command.createdAt(), revision);
-    tables.putKeyRing(
-        tables
+    state.putKeyRing(
+        state
             .keyRing()
             .map(ring -> ring.from(before).rotatedTo(storage).rotatedTo(raft))
             .orElseGet(() -> KeyRing.ofFirst(storage, raft)));
-    tables.removeChanges(known - 2 * Retries.CHANGES_KEPT, known);
-    tables.putRevision(revision);
+    state.removeChanges(known - 2 * StateMachine.CHANGE_RETENTION, known);
+    state.putRevision(revision);
   }
 
-  static StoredResult rotate(Tables tables, Rotate command, long revision) {
+  static StoredResult rotate(State state, Rotate command, long revision) {
     DekId id = command.key().id();
     if (command.kind() != Rotate.Kind.ROTATE) {
       return Refusal.of(RefusalCode.ROTATION_UNSUPPORTED, command.kind().subtag(), id.value());
     }
-    Optional<KeyRing> ring = tables.keyRing();
+    Optional<KeyRing> ring = state.keyRing();
     if (ring.isEmpty()) {
       return Refusal.of(RefusalCode.NOT_BOOTSTRAPPED);
     }
@@ -86,13 +86,13 @@ final class KeyChanges {
     if (held.isFull()) {
       return Refusal.of(RefusalCode.KEY_RING_FULL, held.keys().size());
     }
-    tables.putKeyRing(held.rotatedTo(added));
-    return register(tables, List.of(id), List.of(command.proposer()), revision);
+    state.putKeyRing(held.rotatedTo(added));
+    return register(state, List.of(id), List.of(command.proposer()), revision);
   }
 
-  static StoredResult rewrap(Tables tables, Rewrap command, long revision) {
+  static StoredResult rewrap(State state, Rewrap command, long revision) {
     List<WrappedDek> wrapped = Lists.transform(command.keys(), WrappedKey::wrapped);
-    Optional<KeyRing> ring = tables.keyRing();
+    Optional<KeyRing> ring = state.keyRing();
     if (ring.isEmpty()) {
       return Refusal.of(RefusalCode.NOT_BOOTSTRAPPED);
     }
@@ -109,17 +109,17 @@ final class KeyChanges {
     if (Set.copyOf(wrapped).size() < wrapped.size()) {
       return Refusal.of(RefusalCode.REWRAP_DUPLICATE);
     }
-    tables.putKeyRing(held.rewrapped(wrapped));
+    state.putKeyRing(held.rewrapped(wrapped));
     return new Done(revision, 0);
   }
 
   /** A change of keys may register writers only under the keys that it adds. */
   private static StoredResult register(
-      Tables tables, List<DekId> added, List<Registration> writers, long revision) {
+      State state, List<DekId> added, List<Registration> writers, long revision) {
     for (Registration writer : writers) {
       StoredResult result =
           added.contains(writer.dek())
-              ? Registrations.register(tables, writer, revision)
+              ? WriterRules.register(state, writer, revision)
               : Refusal.of(
                   RefusalCode.WRITER_KEY_NOT_ADDED, writer.node().bits(), writer.dek().value());
       if (result instanceof Refusal) {

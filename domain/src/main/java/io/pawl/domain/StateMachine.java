@@ -11,23 +11,23 @@ import java.util.Optional;
  * state, so they survive restarts, snapshots and changes of the leader.
  *
  * <p>The state counts its requests: each new one gets the next revision. It remembers a result as
- * long as at most {@value #REMEMBERED} requests have followed the revision in the id. A later
+ * long as at most {@value #RESULT_RETENTION} requests have followed the revision in the id. A later
  * attempt is refused, because an earlier one may have taken effect, and newer changes may have
  * followed it.
  */
-public final class Retries {
-  public static final long REMEMBERED = 1_000_000;
+public final class StateMachine {
+  public static final long RESULT_RETENTION = 1_000_000;
 
   /** How many revisions a stream of changes can go back. */
-  public static final long CHANGES_KEPT = 100_000;
+  public static final long CHANGE_RETENTION = 100_000;
 
-  private static final int CLEANED_EVERY = 1000;
+  private static final int CLEANUP_INTERVAL = 1000;
 
-  private Retries() {}
+  private StateMachine() {}
 
   /** Returns the result of the earlier attempt if there was one. Otherwise, decides now. */
-  public static Result decide(Tables tables, Proposal request) {
-    return settled(tables, request).orElseGet(() -> decide(tables, request, tables.revision() + 1));
+  public static Result decide(State state, Proposal proposal) {
+    return settled(state, proposal).orElseGet(() -> decide(state, proposal, state.revision() + 1));
   }
 
   /**
@@ -35,15 +35,15 @@ public final class Retries {
    * earlier attempt was decided. A rejected guard is not remembered, so the member can authorize
    * the request again and propose it under the same id.
    */
-  public static Optional<Result> settled(Tables tables, Proposal proposal) {
-    return proposal.guard().holdsIn(tables)
-        ? earlier(tables, proposal.id())
+  public static Optional<Result> settled(State state, Proposal proposal) {
+    return proposal.guard().holdsIn(state)
+        ? earlierResult(state, proposal.id())
         : Optional.of(new Refused(Sentinel.AUTHORIZATION_STALE, ""));
   }
 
   /** Returns the result of an earlier attempt, or why it is not known. Empty if there was none. */
-  public static Optional<Result> earlier(Tables tables, RequestId id) {
-    long revision = tables.revision();
+  public static Optional<Result> earlierResult(State state, RequestId id) {
+    long revision = state.revision();
     if (id.seen() > revision) {
       return Optional.of(
           new Refused(
@@ -51,32 +51,33 @@ public final class Retries {
               "The request names revision %s, and the newest is %s."
                   .formatted(id.seen(), revision)));
     }
-    if (id.seen() < revision - REMEMBERED) {
+    if (id.seen() < revision - RESULT_RETENTION) {
       return Optional.of(
           new Refused(
               Sentinel.REQUEST_FORGOTTEN,
               "Requests that name revision %s are forgotten.".formatted(id.seen())));
     }
-    return tables.result(id).map(StoredResult::toResult);
+    return state.result(id).map(StoredResult::toResult);
   }
 
-  private static Result decide(Tables tables, Proposal request, long revision) {
-    Tables attempt = new Tables(tables);
-    StoredResult stored = request.command().decide(attempt, revision);
+  private static Result decide(State state, Proposal proposal, long revision) {
+    State scratch = new State(state);
+    StoredResult stored = proposal.command().decide(scratch, revision);
     Result result = stored.toResult();
     if (result instanceof Refused refused && refused.sentinel() == Sentinel.KEY_REPLACED) {
       // The member encrypts the value under the new key, and retries with the same id.
       return result;
     }
     if (result instanceof Done) {
-      tables.putAll(attempt);
+      state.putAll(scratch);
     }
-    tables.putResult(request.id(), stored);
-    tables.putRevision(revision);
-    if (revision % CLEANED_EVERY == 0) {
-      tables.removeChanges(revision - CHANGES_KEPT - CLEANED_EVERY, revision - CHANGES_KEPT);
+    state.putResult(proposal.id(), stored);
+    state.putRevision(revision);
+    if (revision % CLEANUP_INTERVAL == 0) {
+      state.removeChanges(
+          revision - CHANGE_RETENTION - CLEANUP_INTERVAL, revision - CHANGE_RETENTION);
       // More than are added until the next time, so the table stays small.
-      tables.removeResults(REMEMBERED, 2 * CLEANED_EVERY);
+      state.removeResults(RESULT_RETENTION, 2 * CLEANUP_INTERVAL);
     }
     return result;
   }

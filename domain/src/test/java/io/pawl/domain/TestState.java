@@ -25,7 +25,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 
 /** The replicated state of a member, in memory. */
-final class State implements OrderedBytes {
+final class TestState implements OrderedBytes {
   static final DekId STORAGE = new DekId(7);
   static final DekId RAFT = new DekId(8);
   static final CreatedAt.Recorded TIME = new CreatedAt.Recorded(5);
@@ -34,15 +34,15 @@ final class State implements OrderedBytes {
   private long requests;
 
   /** With the first pair of keys, at revision 1. */
-  static State founded() {
-    State state = new State();
+  static TestState founded() {
+    TestState state = new TestState();
     state.make(new Bootstrap(TIME, key(STORAGE), key(RAFT), List.of()));
     return state;
   }
 
   /** Of a member that has read a snapshot of this one. */
-  State copy() {
-    State copy = new State();
+  TestState copy() {
+    TestState copy = new TestState();
     copy.rows.putAll(rows);
     return copy;
   }
@@ -63,15 +63,15 @@ final class State implements OrderedBytes {
 
   /** Applies an entry of the log. */
   List<Result> apply(List<Proposal> entry) {
-    Tables tables = tables();
-    List<Result> results = entry.stream().map(request -> Retries.decide(tables, request)).toList();
-    commit(tables);
+    State view = view();
+    List<Result> results =
+        entry.stream().map(request -> StateMachine.decide(view, request)).toList();
+    commit(view);
     return results;
   }
 
-  private void commit(Tables tables) {
-    tables
-        .changes()
+  private void commit(State view) {
+    view.changes()
         .forEach(
             (key, row) -> row.ifPresentOrElse(it -> rows.put(key, it), () -> rows.remove(key)));
   }
@@ -87,17 +87,17 @@ final class State implements OrderedBytes {
 
   /** As if other requests had followed. */
   void continueAt(long revision) {
-    change(tables -> tables.putRevision(revision));
+    change(view -> view.putRevision(revision));
   }
 
-  void change(Consumer<Tables> change) {
-    Tables tables = tables();
-    change.accept(tables);
-    commit(tables);
+  void change(Consumer<State> change) {
+    State view = view();
+    change.accept(view);
+    commit(view);
   }
 
-  Tables tables() {
-    return new Tables(this);
+  State view() {
+    return new State(this);
   }
 
   Map<Bytes, Bytes> rows() {

@@ -54,7 +54,7 @@ import java.util.function.Function;
  * <p>Changes are collected here, and later reads of single rows see them. The caller commits {@link
  * #changes} as one atomic step. Not thread-safe; each reader makes its own object.
  */
-public final class Tables implements OrderedBytes {
+public final class State implements OrderedBytes {
   /** The first of all keys. Without this row, a store counts as empty. */
   public static final Bytes APPLIED = Bytes.utf8("!applied");
 
@@ -83,7 +83,7 @@ public final class Tables implements OrderedBytes {
   /** The values that a request has changed. */
   public record Changed(long revision, List<ChangedValue> values) {}
 
-  public Tables(OrderedBytes committed) {
+  public State(OrderedBytes committed) {
     this.committed = committed;
   }
 
@@ -109,7 +109,7 @@ public final class Tables implements OrderedBytes {
     committed.scan(from, visitor);
   }
 
-  void putAll(Tables others) {
+  void putAll(State others) {
     changes.putAll(others.changes);
   }
 
@@ -123,7 +123,7 @@ public final class Tables implements OrderedBytes {
 
   /** The last entry whose changes the tables contain; (0, 0) if there is none. */
   public LogPosition applied() {
-    return get(APPLIED).map(Tables::readApplied).orElse(new LogPosition(0, 0));
+    return get(APPLIED).map(State::readApplied).orElse(new LogPosition(0, 0));
   }
 
   /** Reads the row that {@link #APPLIED} is the key of. */
@@ -145,7 +145,7 @@ public final class Tables implements OrderedBytes {
 
   /** Makes the state of a backup the first one of a new cluster. */
   public void found(Command.Bootstrap keys, ClusterId before) {
-    KeyChanges.found(this, keys, before);
+    KeyRules.found(this, keys, before);
     putApplied(new LogPosition(1, 1));
   }
 
@@ -229,7 +229,7 @@ public final class Tables implements OrderedBytes {
   }
 
   public List<Token> tokens() {
-    return rows(TOKENS, Tables::token);
+    return rows(TOKENS, State::token);
   }
 
   private static Token token(Bytes digest, Bytes row) {
@@ -417,7 +417,7 @@ public final class Tables implements OrderedBytes {
   }
 
   private static long number(Optional<Bytes> found) {
-    return found.map(Tables::number).orElse(0L);
+    return found.map(State::number).orElse(0L);
   }
 
   private static long number(Bytes row) {

@@ -23,21 +23,21 @@ import java.util.List;
 import java.util.Optional;
 
 /** Decides on changes of values. It reads texts only to restore them, and never opens them. */
-final class Values {
-  private final Tables tables;
+final class ValueRules {
+  private final State state;
   private final long at;
   private final long revision;
   private final List<ChangedValue> changed = new ArrayList<>();
 
-  private Values(Tables tables, long at, long revision) {
-    this.tables = tables;
+  private ValueRules(State state, long at, long revision) {
+    this.state = state;
     this.at = at;
     this.revision = revision;
   }
 
   /** Makes all changes. If one is refused, so are the others. */
-  static StoredResult write(Tables tables, Write command, long revision) {
-    Values values = new Values(tables, command.at(), revision);
+  static StoredResult write(State state, Write command, long revision) {
+    ValueRules values = new ValueRules(state, command.at(), revision);
     StoredResult last = new Done(revision, 0);
     for (ValueChange change : command.changes()) {
       last = values.decide(change);
@@ -46,7 +46,7 @@ final class Values {
       }
     }
     if (!values.changed.isEmpty()) {
-      tables.putChanges(revision, values.changed);
+      state.putChanges(revision, values.changed);
     }
     return last;
   }
@@ -59,7 +59,7 @@ final class Values {
   }
 
   private StoredResult decide(ValueChange change) {
-    Optional<ValueHistory> history = tables.history(change.name());
+    Optional<ValueHistory> history = state.history(change.name());
     if (change instanceof Put put) {
       return refusal(put.name(), history, put.condition())
           .or(() -> refusal(put.envelope()))
@@ -95,7 +95,7 @@ final class Values {
   /** After a rotation, the member encrypts the value again under the new key. */
   private Optional<StoredResult> refusal(Bytes envelope) {
     DekId key = keyOf(envelope);
-    Optional<DekId> active = tables.activeStorageKey();
+    Optional<DekId> active = state.activeStorageKey();
     if (active.isEmpty()) {
       return Optional.of(Refusal.of(RefusalCode.NO_ACTIVE_KEY, key.value()));
     }
@@ -125,9 +125,9 @@ final class Values {
     history
         .map(known -> known.versions().get(0))
         .filter(oldest -> !oldest.destroyed() && oldest.number() < after.versions().get(0).number())
-        .ifPresent(evicted -> tables.removeText(name, evicted));
-    tables.putText(name, added, envelope);
-    tables.putHistory(name, after);
+        .ifPresent(evicted -> state.removeText(name, evicted));
+    state.putText(name, added, envelope);
+    state.putHistory(name, after);
     return changed(name, after);
   }
 
@@ -142,10 +142,10 @@ final class Values {
     if (delete.withHistory()) {
       known.versions().stream()
           .filter(version -> !version.destroyed())
-          .forEach(version -> tables.removeText(delete.name(), version));
-      tables.removeHistory(delete.name());
+          .forEach(version -> state.removeText(delete.name(), version));
+      state.removeHistory(delete.name());
     } else {
-      tables.putHistory(delete.name(), after);
+      state.putHistory(delete.name(), after);
     }
     return changed(delete.name(), after);
   }
@@ -157,10 +157,10 @@ final class Values {
     if (mark.kind() == Mark.Kind.DESTROY) {
       history.get().versions().stream()
           .filter(each -> !each.destroyed() && mark.versions().contains(each.number()))
-          .forEach(each -> tables.removeText(mark.name(), each));
+          .forEach(each -> state.removeText(mark.name(), each));
     }
     ValueHistory after = history.get().marked(mark.kind(), mark.versions(), at);
-    tables.putHistory(mark.name(), after);
+    state.putHistory(mark.name(), after);
     return changed(mark.name(), after);
   }
 
@@ -179,7 +179,7 @@ final class Values {
         .get()
         .version(number)
         .filter(before -> !before.destroyed())
-        .map(before -> store(name, history, before.type(), tables.text(name, before).orElseThrow()))
+        .map(before -> store(name, history, before.type(), state.text(name, before).orElseThrow()))
         .orElseGet(() -> Refusal.of(RefusalCode.NO_EARLIER_VERSION, name, newest.number()));
   }
 
@@ -192,10 +192,10 @@ final class Values {
     if (held.isPresent() && refusal.isEmpty()) {
       DekId key = keyOf(reseal.envelope());
       ValueHistory after = history.orElseThrow().sealedUnder(key, held.get());
-      tables.removeText(reseal.name(), held.get());
-      tables.putText(
+      state.removeText(reseal.name(), held.get());
+      state.putText(
           reseal.name(), after.version(reseal.version()).orElseThrow(), reseal.envelope());
-      tables.putHistory(reseal.name(), after);
+      state.putHistory(reseal.name(), after);
     }
     return refusal.orElse(new Done(revision, 0));
   }

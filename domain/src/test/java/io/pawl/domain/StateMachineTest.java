@@ -30,15 +30,15 @@ import net.jqwik.api.statistics.StatisticsReport.StatisticsReportMode;
 import org.junit.jupiter.api.Test;
 
 @Domain(EncryptionDomain.class)
-class RetriesTest {
+class StateMachineTest {
   private static final int REQUESTS = 40;
 
   /** A retry may share an entry with the first attempt, or come after a snapshot. */
   @Property
   void a_request_takes_effect_once_however_often_and_in_whatever_entries_it_arrives(
       @ForAll @Size(REQUESTS) List<Command> commands, @ForAll @Size(REQUESTS) List<Byte> numbers) {
-    State once = State.founded();
-    State often = State.founded();
+    TestState once = TestState.founded();
+    TestState often = TestState.founded();
     List<Proposal> requests = new ArrayList<>();
     List<Result> results = new ArrayList<>();
     List<Proposal> entry = new ArrayList<>();
@@ -67,16 +67,16 @@ class RetriesTest {
   @StatisticsReport(StatisticsReportMode.OFF)
   void a_refused_request_changes_only_its_result_and_the_revision(
       @ForAll @Size(REQUESTS) List<Command> commands) {
-    State state = State.founded();
+    TestState state = TestState.founded();
     for (Command command : commands) {
       Map<Bytes, Bytes> before = withoutBookkeeping(state);
-      long revision = state.tables().revision();
+      long revision = state.view().revision();
       int results = state.rows("!result|").size();
 
       Result result = state.make(command);
 
       int remembered = isRemembered(result) ? 1 : 0;
-      assertThat(state.tables().revision()).isEqualTo(revision + remembered);
+      assertThat(state.view().revision()).isEqualTo(revision + remembered);
       assertThat(state.rows("!result|")).hasSize(results + remembered);
       if (result instanceof Refused) {
         assertThat(withoutBookkeeping(state)).isEqualTo(before);
@@ -95,7 +95,7 @@ class RetriesTest {
     return !(result instanceof Refused refused && refused.sentinel() == Sentinel.KEY_REPLACED);
   }
 
-  private static Map<Bytes, Bytes> withoutBookkeeping(State state) {
+  private static Map<Bytes, Bytes> withoutBookkeeping(TestState state) {
     Map<Bytes, Bytes> rows = state.rows();
     rows.keySet().removeAll(state.rows("!result|").keySet());
     rows.keySet().removeAll(state.rows("!revision").keySet());
@@ -122,24 +122,24 @@ class RetriesTest {
   }
 
   private static Map<Bytes, Bytes> rowsAfter(List<Command> commands) {
-    State state = State.founded();
+    TestState state = TestState.founded();
     commands.forEach(state::make);
     return state.rows();
   }
 
   @Test
   void a_request_is_remembered_for_a_million_others_and_then_refused() {
-    State state = State.founded();
-    Proposal request = put(new RequestId(1, 2, 3), State.STORAGE);
+    TestState state = TestState.founded();
+    Proposal request = put(new RequestId(1, 2, 3), TestState.STORAGE);
     List<Result> first = state.apply(List.of(request));
     assertThat(first).containsExactly(new Done(2, 1));
 
-    state.continueAt(1 + Retries.REMEMBERED);
+    state.continueAt(1 + StateMachine.RESULT_RETENTION);
     assertThat(state.apply(List.of(request))).isEqualTo(first);
 
-    state.continueAt(2 + Retries.REMEMBERED);
+    state.continueAt(2 + StateMachine.RESULT_RETENTION);
     Map<Bytes, Bytes> before = state.rows();
-    for (Proposal late : List.of(request, put(new RequestId(1, 2, 4), State.STORAGE))) {
+    for (Proposal late : List.of(request, put(new RequestId(1, 2, 4), TestState.STORAGE))) {
       assertThat(state.apply(List.of(late)))
           .containsExactly(
               new Refused(
@@ -150,10 +150,10 @@ class RetriesTest {
 
   @Test
   void a_request_cannot_name_a_revision_that_does_not_exist_yet() {
-    State state = State.founded();
+    TestState state = TestState.founded();
     Map<Bytes, Bytes> before = state.rows();
 
-    assertThat(state.apply(List.of(put(new RequestId(2, 2, 3), State.STORAGE))))
+    assertThat(state.apply(List.of(put(new RequestId(2, 2, 3), TestState.STORAGE))))
         .containsExactly(
             new Refused(
                 Sentinel.INPUT_MALFORMED, "The request names revision 2, and the newest is 1."));
@@ -163,12 +163,12 @@ class RetriesTest {
   /** The leader seals the value again, and the caller's retry still counts as the same request. */
   @Test
   void a_value_that_was_sealed_under_a_replaced_key_can_be_sent_again_with_the_same_id() {
-    State state = State.founded();
-    state.make(State.rotation(Purpose.STORAGE, new DekId(9)));
+    TestState state = TestState.founded();
+    state.make(TestState.rotation(Purpose.STORAGE, new DekId(9)));
     RequestId id = new RequestId(0, 2, 3);
     Map<Bytes, Bytes> before = state.rows();
 
-    assertThat(state.apply(List.of(put(id, State.STORAGE))))
+    assertThat(state.apply(List.of(put(id, TestState.STORAGE))))
         .containsExactly(
             new Refused(Sentinel.KEY_REPLACED, "Encrypted under key 7, but key 9 is active."));
     assertThat(state.rows()).isEqualTo(before);
@@ -178,9 +178,9 @@ class RetriesTest {
   /** The worst case: a thousand ids name the same revision, until it is forgotten. */
   @Test
   void results_are_removed_when_no_retry_can_ask_for_them() {
-    State state = new State();
-    state.continueAt(Retries.REMEMBERED);
-    Command refused = new Command.Register(State.registration(State.STORAGE, 1));
+    TestState state = new TestState();
+    state.continueAt(StateMachine.RESULT_RETENTION);
+    Command refused = new Command.Register(TestState.registration(TestState.STORAGE, 1));
     long requests = 0;
     while (requests < 20_000) {
       List<Proposal> entry = new ArrayList<>();

@@ -9,17 +9,17 @@ import io.pawl.domain.writer.RegistrationOutcome.Accepted;
 import io.pawl.domain.writer.WriterRegistry;
 
 /** Stores what the {@link WriterRegistry} decides. */
-final class Registrations {
-  private Registrations() {}
+final class WriterRules {
+  private WriterRules() {}
 
   /** Writers can register under all keys that this cluster has made, and under no others. */
-  static StoredResult register(Tables tables, Registration registration, long revision) {
-    if (tables.key(registration.dek()).filter(key -> key.origin().isEmpty()).isEmpty()) {
+  static StoredResult register(State state, Registration registration, long revision) {
+    if (state.key(registration.dek()).filter(key -> key.origin().isEmpty()).isEmpty()) {
       return Refusal.of(
           RefusalCode.WRITER_KEY_UNKNOWN, registration.node().bits(), registration.dek().value());
     }
     RegistrationOutcome outcome =
-        WriterRegistry.decide(tables.writer(registration.key()), registration);
+        WriterRegistry.decide(state.writer(registration.key()), registration);
     if (outcome instanceof RegistrationOutcome.Refused refused) {
       return Refusal.of(
           refused.code(),
@@ -29,7 +29,7 @@ final class Registrations {
           refused.held().owner().bits(),
           refused.held().lastSeen().value());
     }
-    tables.putWriter(registration.key(), ((Accepted) outcome).row());
+    state.putWriter(registration.key(), ((Accepted) outcome).row());
     return new Done(revision, 0);
   }
 }

@@ -13,36 +13,36 @@ import io.pawl.domain.access.Rights;
 import io.pawl.domain.fault.RefusalCode;
 
 /** Decides on changes of tokens and rules. */
-final class AccessChanges {
-  private AccessChanges() {}
+final class AccessRules {
+  private AccessRules() {}
 
-  static StoredResult decide(Tables tables, AccessChange change, long revision) {
+  static StoredResult decide(State state, AccessChange change, long revision) {
     if (change instanceof Create create) {
-      create.replaced().forEach(tables::removeToken);
-      tables.putToken(create.token());
+      create.replaced().forEach(state::removeToken);
+      state.putToken(create.token());
     } else if (change instanceof Revoke revoke) {
-      if (tables.token(revoke.digest()).isEmpty()) {
+      if (state.token(revoke.digest()).isEmpty()) {
         return Refusal.of(RefusalCode.TOKEN_UNKNOWN);
       }
-      tables.removeToken(revoke.digest());
+      state.removeToken(revoke.digest());
     } else if (change instanceof Allow allow) {
-      Rights after = tables.rights(allow.name()).with(allow.rule());
+      Rights after = state.rights(allow.name()).with(allow.rule());
       if (after.rules().size() > Rights.RULES_MAX) {
         return Refusal.rulesFull(allow, Rights.RULES_MAX);
       }
-      tables.putRights(allow.name(), after, revision);
+      state.putRights(allow.name(), after, revision);
     } else if (change instanceof Remove remove) {
-      Rights before = tables.rights(remove.name());
+      Rights before = state.rights(remove.name());
       Rights after = before.without(remove.prefix());
       if (after.equals(before)) {
         return Refusal.ruleUnknown(remove);
       }
-      tables.putRights(remove.name(), after, revision);
+      state.putRights(remove.name(), after, revision);
     } else if (change instanceof Deny deny) {
-      tables.putRights(deny.name(), Rights.DENIED, revision);
+      state.putRights(deny.name(), Rights.DENIED, revision);
     } else if (change instanceof Restore restore) {
-      tables.putRights(
-          restore.name(), new Rights(false, tables.rights(restore.name()).rules()), revision);
+      state.putRights(
+          restore.name(), new Rights(false, state.rights(restore.name()).rules()), revision);
     }
     return new Done(revision, 0);
   }
