@@ -18,31 +18,35 @@ final class AccessRules {
 
   static StoredResult decide(State state, AccessChange change, long revision) {
     if (change instanceof Create create) {
-      create.replaced().forEach(state::removeToken);
-      state.putToken(create.token());
+      create.replaced().forEach(state.access()::removeToken);
+      state.access().putToken(create.token());
     } else if (change instanceof Revoke revoke) {
-      if (state.token(revoke.digest()).isEmpty()) {
+      if (state.access().token(revoke.digest()).isEmpty()) {
         return Refusal.of(RefusalCode.TOKEN_UNKNOWN);
       }
-      state.removeToken(revoke.digest());
+      state.access().removeToken(revoke.digest());
     } else if (change instanceof Allow allow) {
-      Rights after = state.rights(allow.name()).with(allow.rule());
+      Rights after = state.access().grants(allow.name()).with(allow.rule());
       if (after.rules().size() > Rights.RULES_MAX) {
         return Refusal.rulesFull(allow, Rights.RULES_MAX);
       }
-      state.putRights(allow.name(), after, revision);
+      state.access().putGrants(allow.name(), after, revision);
     } else if (change instanceof Remove remove) {
-      Rights before = state.rights(remove.name());
+      Rights before = state.access().grants(remove.name());
       Rights after = before.without(remove.prefix());
       if (after.equals(before)) {
         return Refusal.ruleUnknown(remove);
       }
-      state.putRights(remove.name(), after, revision);
+      state.access().putGrants(remove.name(), after, revision);
     } else if (change instanceof Deny deny) {
-      state.putRights(deny.name(), Rights.DENIED, revision);
+      state.access().putGrants(deny.name(), Rights.DENIED, revision);
     } else if (change instanceof Restore restore) {
-      state.putRights(
-          restore.name(), new Rights(false, state.rights(restore.name()).rules()), revision);
+      state
+          .access()
+          .putGrants(
+              restore.name(),
+              new Rights(false, state.access().grants(restore.name()).rules()),
+              revision);
     }
     return new Done(revision, 0);
   }

@@ -23,9 +23,7 @@ import java.util.List;
  */
 public sealed interface Command {
 
-  /**
-   * Changes the tables, or refuses. {@link StateMachine#decide} calls this once for each request.
-   */
+  /** Changes the tables, or refuses. The {@link StateMachine} calls this once for each request. */
   StoredResult decide(State state, long revision);
 
   /** A process asks for an epoch in which it may seal. */

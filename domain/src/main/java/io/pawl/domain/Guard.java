@@ -45,7 +45,7 @@ public sealed interface Guard {
   record ByCertificate(long rulesVersion) implements Guard {
     @Override
     public boolean holdsIn(State state) {
-      return state.rulesVersion() == rulesVersion;
+      return state.access().rulesVersion() == rulesVersion;
     }
 
     @Override
@@ -66,8 +66,8 @@ public sealed interface Guard {
 
     @Override
     public boolean holdsIn(State state) {
-      return state.rulesVersion() == rulesVersion
-          && state.token(digest).filter(token -> !token.isExpiredAt(at)).isPresent();
+      return state.access().rulesVersion() == rulesVersion
+          && state.access().token(digest).filter(token -> !token.isExpiredAt(at)).isPresent();
     }
 
     @Override

@@ -21,12 +21,11 @@ import java.util.Set;
 
 /** Decides on changes of the key ring. The order of the checks is part of the rule. */
 final class KeyRules {
-  private static final long SKIPPED_REVISIONS = 1L << 32;
 
   private KeyRules() {}
 
   static StoredResult bootstrap(State state, Bootstrap command, long revision) {
-    Optional<KeyRing> held = state.keyRing();
+    Optional<KeyRing> held = state.keys().ring();
     if (held.isPresent()) {
       return Refusal.of(
           RefusalCode.ALREADY_BOOTSTRAPPED,
@@ -44,28 +43,23 @@ final class KeyRules {
     if (storage.conflictsWith(raft)) {
       return conflict(storage, raft);
     }
-    state.putKeyRing(KeyRing.ofFirst(storage, raft));
+    state.keys().put(KeyRing.ofFirst(storage, raft));
     return register(state, List.of(storage.id(), raft.id()), command.cohort(), revision);
   }
 
-  /**
-   * Makes the state of a backup the first one of a new cluster. Programs may have seen later
-   * revisions and epochs than the backup has. So the revision skips many, and new keys replace the
-   * old ones.
-   */
-  static void found(State state, Bootstrap command, ClusterId before) {
-    long known = state.revision();
-    long revision = known + SKIPPED_REVISIONS;
+  /** Makes the keys of a backup decrypt-only, because it may lack their latest epochs. */
+  static void restore(State state, Bootstrap command, ClusterId before, long revision) {
     RingKey storage =
         new RingKey(command.storage(), Purpose.STORAGE, command.createdAt(), revision);
     RingKey raft = new RingKey(command.raft(), Purpose.RAFT, command.createdAt(), revision);
-    state.putKeyRing(
-        state
-            .keyRing()
-            .map(ring -> ring.from(before).rotatedTo(storage).rotatedTo(raft))
-            .orElseGet(() -> KeyRing.ofFirst(storage, raft)));
-    state.removeChanges(known - 2 * StateMachine.CHANGE_RETENTION, known);
-    state.putRevision(revision);
+    state
+        .keys()
+        .put(
+            state
+                .keys()
+                .ring()
+                .map(ring -> ring.from(before).rotatedTo(storage).rotatedTo(raft))
+                .orElseGet(() -> KeyRing.ofFirst(storage, raft)));
   }
 
   static StoredResult rotate(State state, Rotate command, long revision) {
@@ -73,7 +67,7 @@ final class KeyRules {
     if (command.kind() != Rotate.Kind.ROTATE) {
       return Refusal.of(RefusalCode.ROTATION_UNSUPPORTED, command.kind().subtag(), id.value());
     }
-    Optional<KeyRing> ring = state.keyRing();
+    Optional<KeyRing> ring = state.keys().ring();
     if (ring.isEmpty()) {
       return Refusal.of(RefusalCode.NOT_BOOTSTRAPPED);
     }
@@ -86,13 +80,13 @@ final class KeyRules {
     if (held.isFull()) {
       return Refusal.of(RefusalCode.KEY_RING_FULL, held.keys().size());
     }
-    state.putKeyRing(held.rotatedTo(added));
+    state.keys().put(held.rotatedTo(added));
     return register(state, List.of(id), List.of(command.proposer()), revision);
   }
 
   static StoredResult rewrap(State state, Rewrap command, long revision) {
     List<WrappedDek> wrapped = Lists.transform(command.keys(), WrappedKey::wrapped);
-    Optional<KeyRing> ring = state.keyRing();
+    Optional<KeyRing> ring = state.keys().ring();
     if (ring.isEmpty()) {
       return Refusal.of(RefusalCode.NOT_BOOTSTRAPPED);
     }
@@ -109,7 +103,7 @@ final class KeyRules {
     if (Set.copyOf(wrapped).size() < wrapped.size()) {
       return Refusal.of(RefusalCode.REWRAP_DUPLICATE);
     }
-    state.putKeyRing(held.rewrapped(wrapped));
+    state.keys().put(held.rewrapped(wrapped));
     return new Done(revision, 0);
   }
 

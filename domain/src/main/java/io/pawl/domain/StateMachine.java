@@ -4,30 +4,62 @@ package io.pawl.domain;
 import io.pawl.domain.Result.Done;
 import io.pawl.domain.Result.Refused;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.ClusterId;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides on each request once, however often it arrives. The results are part of the replicated
- * state, so they survive restarts, snapshots and changes of the leader.
+ * The replicated state machine: a pure function from a {@link State} and a log entry to results and
+ * pending writes.
  *
- * <p>The state counts its requests: each new one gets the next revision. It remembers a result as
- * long as at most {@value #RESULT_RETENTION} requests have followed the revision in the id. A later
- * attempt is refused, because an earlier one may have taken effect, and newer changes may have
- * followed it.
+ * <p>Each new proposal gets the next revision, and takes effect at most once however often it is
+ * retried. Its result is part of the state, so deduplication survives restarts, snapshots and
+ * leader changes. A result is retained for {@value #RESULT_RETENTION} revisions after the one in
+ * its {@link RequestId}. A later retry is refused, because it can no longer be told from a first
+ * attempt.
  */
 public final class StateMachine {
   public static final long RESULT_RETENTION = 1_000_000;
 
-  /** How many revisions a stream of changes can go back. */
+  /** How many revisions a watch can go back. */
   public static final long CHANGE_RETENTION = 100_000;
 
   private static final int CLEANUP_INTERVAL = 1000;
 
+  /** Far more than a cluster is likely to commit between a backup and its restore. */
+  private static final long REVISIONS_SKIPPED_BY_RESTORE = 1L << 32;
+
   private StateMachine() {}
 
-  /** Returns the result of the earlier attempt if there was one. Otherwise, decides now. */
-  public static Result decide(State state, Proposal proposal) {
-    return settled(state, proposal).orElseGet(() -> decide(state, proposal, state.revision() + 1));
+  /**
+   * Applies a log entry. Each proposal sees the effects of those before it.
+   *
+   * @return one result per proposal
+   */
+  public static List<Result> apply(State state, LogPosition position, List<Proposal> entry) {
+    List<Result> results = new ArrayList<>();
+    for (Proposal proposal : entry) {
+      results.add(settled(state, proposal).orElseGet(() -> decide(state, proposal)));
+    }
+    state.putApplied(position);
+    return results;
+  }
+
+  /**
+   * Turns the state of a backup into the initial state of a new cluster. Clients may have seen
+   * later revisions and epochs than the backup contains, so the revision jumps ahead and new keys
+   * become active.
+   *
+   * @param origin the cluster that the backup was taken from
+   */
+  public static void restore(State state, Command.Bootstrap keys, ClusterId origin) {
+    long last = state.revision();
+    long revision = last + REVISIONS_SKIPPED_BY_RESTORE;
+    KeyRules.restore(state, keys, origin, revision);
+    state.changes().remove(last - 2 * CHANGE_RETENTION, last);
+    state.putRevision(revision);
+    state.putApplied(new LogPosition(1, 1));
   }
 
   /**
@@ -41,44 +73,55 @@ public final class StateMachine {
         : Optional.of(new Refused(Sentinel.AUTHORIZATION_STALE, ""));
   }
 
-  /** Returns the result of an earlier attempt, or why it is not known. Empty if there was none. */
+  /**
+   * Returns the result of an earlier attempt, or a refusal if the id is outside the retained range.
+   * Empty if there certainly was no earlier attempt.
+   */
   public static Optional<Result> earlierResult(State state, RequestId id) {
     long revision = state.revision();
     if (id.seen() > revision) {
       return Optional.of(
           new Refused(
               Sentinel.INPUT_MALFORMED,
-              "The request names revision %s, and the newest is %s."
+              "The idempotency key refers to revision %s, but the latest is %s."
                   .formatted(id.seen(), revision)));
     }
     if (id.seen() < revision - RESULT_RETENTION) {
       return Optional.of(
           new Refused(
               Sentinel.REQUEST_FORGOTTEN,
-              "Requests that name revision %s are forgotten.".formatted(id.seen())));
+              "Results from revision %s are no longer retained.".formatted(id.seen())));
     }
-    return state.result(id).map(StoredResult::toResult);
+    return state.results().get(id).map(StoredResult::toResult);
   }
 
-  private static Result decide(State state, Proposal proposal, long revision) {
-    State scratch = new State(state);
+  private static Result decide(State state, Proposal proposal) {
+    long revision = state.revision() + 1;
+    State scratch = state.fork();
     StoredResult stored = proposal.command().decide(scratch, revision);
     Result result = stored.toResult();
     if (result instanceof Refused refused && refused.sentinel() == Sentinel.KEY_REPLACED) {
-      // The member encrypts the value under the new key, and retries with the same id.
+      // Not remembered: the member encrypts the value under the new key, and retries with this id.
       return result;
     }
     if (result instanceof Done) {
-      state.putAll(scratch);
+      state.merge(scratch);
     }
-    state.putResult(proposal.id(), stored);
+    state.results().put(proposal.id(), stored);
     state.putRevision(revision);
     if (revision % CLEANUP_INTERVAL == 0) {
-      state.removeChanges(
-          revision - CHANGE_RETENTION - CLEANUP_INTERVAL, revision - CHANGE_RETENTION);
-      // More than are added until the next time, so the table stays small.
-      state.removeResults(RESULT_RETENTION, 2 * CLEANUP_INTERVAL);
+      cleanUp(state, revision);
     }
     return result;
+  }
+
+  private static void cleanUp(State state, long revision) {
+    long expired = revision - CHANGE_RETENTION;
+    state.changes().remove(expired - CLEANUP_INTERVAL, expired);
+    // A scan misses the results of the current entry, so the bound must exclude them too.
+    // Removing more results than an interval adds lets the cleanup catch up with a backlog.
+    state
+        .results()
+        .removeBefore(state.committedRevision() - RESULT_RETENTION, 2 * CLEANUP_INTERVAL);
   }
 }

@@ -25,12 +25,14 @@ import java.util.Optional;
 /** Decides on changes of values. It reads texts only to restore them, and never opens them. */
 final class ValueRules {
   private final State state;
+  private final ValueTable table;
   private final long at;
   private final long revision;
   private final List<ChangedValue> changed = new ArrayList<>();
 
   private ValueRules(State state, long at, long revision) {
     this.state = state;
+    this.table = state.values();
     this.at = at;
     this.revision = revision;
   }
@@ -46,7 +48,7 @@ final class ValueRules {
       }
     }
     if (!values.changed.isEmpty()) {
-      state.putChanges(revision, values.changed);
+      state.changes().put(revision, values.changed);
     }
     return last;
   }
@@ -59,7 +61,7 @@ final class ValueRules {
   }
 
   private StoredResult decide(ValueChange change) {
-    Optional<ValueHistory> history = state.history(change.name());
+    Optional<ValueHistory> history = table.history(change.name());
     if (change instanceof Put put) {
       return refusal(put.name(), history, put.condition())
           .or(() -> refusal(put.envelope()))
@@ -95,7 +97,7 @@ final class ValueRules {
   /** After a rotation, the member encrypts the value again under the new key. */
   private Optional<StoredResult> refusal(Bytes envelope) {
     DekId key = keyOf(envelope);
-    Optional<DekId> active = state.activeStorageKey();
+    Optional<DekId> active = state.keys().activeStorageKey();
     if (active.isEmpty()) {
       return Optional.of(Refusal.of(RefusalCode.NO_ACTIVE_KEY, key.value()));
     }
@@ -125,9 +127,9 @@ final class ValueRules {
     history
         .map(known -> known.versions().get(0))
         .filter(oldest -> !oldest.destroyed() && oldest.number() < after.versions().get(0).number())
-        .ifPresent(evicted -> state.removeText(name, evicted));
-    state.putText(name, added, envelope);
-    state.putHistory(name, after);
+        .ifPresent(evicted -> table.removeEnvelope(name, evicted));
+    table.putEnvelope(name, added, envelope);
+    table.putHistory(name, after);
     return changed(name, after);
   }
 
@@ -142,10 +144,10 @@ final class ValueRules {
     if (delete.withHistory()) {
       known.versions().stream()
           .filter(version -> !version.destroyed())
-          .forEach(version -> state.removeText(delete.name(), version));
-      state.removeHistory(delete.name());
+          .forEach(version -> table.removeEnvelope(delete.name(), version));
+      table.removeHistory(delete.name());
     } else {
-      state.putHistory(delete.name(), after);
+      table.putHistory(delete.name(), after);
     }
     return changed(delete.name(), after);
   }
@@ -157,10 +159,10 @@ final class ValueRules {
     if (mark.kind() == Mark.Kind.DESTROY) {
       history.get().versions().stream()
           .filter(each -> !each.destroyed() && mark.versions().contains(each.number()))
-          .forEach(each -> state.removeText(mark.name(), each));
+          .forEach(each -> table.removeEnvelope(mark.name(), each));
     }
     ValueHistory after = history.get().marked(mark.kind(), mark.versions(), at);
-    state.putHistory(mark.name(), after);
+    table.putHistory(mark.name(), after);
     return changed(mark.name(), after);
   }
 
@@ -179,7 +181,9 @@ final class ValueRules {
         .get()
         .version(number)
         .filter(before -> !before.destroyed())
-        .map(before -> store(name, history, before.type(), state.text(name, before).orElseThrow()))
+        .map(
+            before ->
+                store(name, history, before.type(), table.envelope(name, before).orElseThrow()))
         .orElseGet(() -> Refusal.of(RefusalCode.NO_EARLIER_VERSION, name, newest.number()));
   }
 
@@ -192,10 +196,10 @@ final class ValueRules {
     if (held.isPresent() && refusal.isEmpty()) {
       DekId key = keyOf(reseal.envelope());
       ValueHistory after = history.orElseThrow().sealedUnder(key, held.get());
-      state.removeText(reseal.name(), held.get());
-      state.putText(
+      table.removeEnvelope(reseal.name(), held.get());
+      table.putEnvelope(
           reseal.name(), after.version(reseal.version()).orElseThrow(), reseal.envelope());
-      state.putHistory(reseal.name(), after);
+      table.putHistory(reseal.name(), after);
     }
     return refusal.orElse(new Done(revision, 0));
   }

@@ -14,12 +14,12 @@ final class WriterRules {
 
   /** Writers can register under all keys that this cluster has made, and under no others. */
   static StoredResult register(State state, Registration registration, long revision) {
-    if (state.key(registration.dek()).filter(key -> key.origin().isEmpty()).isEmpty()) {
+    if (state.keys().get(registration.dek()).filter(key -> key.origin().isEmpty()).isEmpty()) {
       return Refusal.of(
           RefusalCode.WRITER_KEY_UNKNOWN, registration.node().bits(), registration.dek().value());
     }
     RegistrationOutcome outcome =
-        WriterRegistry.decide(state.writer(registration.key()), registration);
+        WriterRegistry.decide(state.writers().get(registration.key()), registration);
     if (outcome instanceof RegistrationOutcome.Refused refused) {
       return Refusal.of(
           refused.code(),
@@ -29,7 +29,7 @@ final class WriterRules {
           refused.held().owner().bits(),
           refused.held().lastSeen().value());
     }
-    state.putWriter(registration.key(), ((Accepted) outcome).row());
+    state.writers().put(registration.key(), ((Accepted) outcome).row());
     return new Done(revision, 0);
   }
 }

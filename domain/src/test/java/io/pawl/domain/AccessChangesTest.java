@@ -32,7 +32,7 @@ class AccessChangesTest {
   }
 
   private boolean may(String name, Right right, String prefix) {
-    return state.view().rights(name).permit(name, right, prefix);
+    return state.view().access().grants(name).permit(name, right, prefix);
   }
 
   @ParameterizedTest
@@ -87,7 +87,7 @@ class AccessChangesTest {
 
     assertThat(make(new Remove("billing", "shared/"))).isInstanceOf(Done.class);
 
-    assertThat(state.view().rights()).isEmpty();
+    assertThat(state.view().access().grants()).isEmpty();
     assertThat(make(new Remove("billing", "shared/")))
         .isEqualTo(new Refused(Sentinel.RULE_UNKNOWN, "billing has no rule for prefix 'shared/'."));
   }
@@ -107,14 +107,14 @@ class AccessChangesTest {
   void a_token_is_there_until_it_is_revoked_or_replaced() {
     make(new Create(token(1, 0), List.of()));
     make(new Create(token(2, 10), List.of()));
-    assertThat(state.view().tokens()).containsExactly(token(1, 0), token(2, 10));
+    assertThat(state.view().access().tokens()).containsExactly(token(1, 0), token(2, 10));
 
     make(new Create(token(3, 11), List.of(token(2, 10).digest())));
 
-    assertThat(state.view().tokens()).containsExactly(token(1, 0), token(3, 11));
+    assertThat(state.view().access().tokens()).containsExactly(token(1, 0), token(3, 11));
     Revoke revocation = new Revoke(token(1, 0).digest());
     assertThat(make(revocation)).isInstanceOf(Done.class);
-    assertThat(state.view().token(token(1, 0).digest())).isEmpty();
+    assertThat(state.view().access().token(token(1, 0).digest())).isEmpty();
     assertThat(make(revocation))
         .isEqualTo(new Refused(Sentinel.TOKEN_UNKNOWN, "The token has already been revoked."));
   }

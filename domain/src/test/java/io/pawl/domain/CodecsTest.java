@@ -139,19 +139,21 @@ class CodecsTest {
     return switch (table) {
       case "!encryption" ->
           key.equals(KeyRingCodec.KEY)
-              ? KeyRingCodec.encode(tables.keyRing().orElseThrow())
+              ? KeyRingCodec.encode(tables.keys().ring().orElseThrow())
               : StoredRowCodec.encodeValue(
-                  tables.writer(StoredRowCodec.decodeKey(key).orElseThrow()).orElseThrow());
-      case "!value" -> ValueCodec.encode(tables.history(name(key.suffix(7))).orElseThrow());
+                  tables.writers().get(StoredRowCodec.decodeKey(key).orElseThrow()).orElseThrow());
+      case "!value" ->
+          ValueCodec.encode(tables.values().history(name(key.suffix(7))).orElseThrow());
       case "!change" ->
-          ValueCodec.encode(tables.changesAfter(number(key.suffix(8)) - 1, 1).get(0).values());
+          ValueCodec.encode(tables.changes().after(number(key.suffix(8)) - 1, 1).get(0).values());
       case "!rights" ->
-          AccessCodec.write(new ByteTape(), tables.rights(text(key.suffix(8)))).bytes();
+          AccessCodec.write(new ByteTape(), tables.access().grants(text(key.suffix(8)))).bytes();
       case "!token" ->
-          AccessCodec.write(new ByteTape(), tables.token(key.suffix(7)).orElseThrow()).bytes();
+          AccessCodec.write(new ByteTape(), tables.access().token(key.suffix(7)).orElseThrow())
+              .bytes();
       case "!result" -> {
         RequestId id = parse(key.suffix(8), RequestId::read);
-        yield StoredResult.encode(tables.result(id).orElseThrow());
+        yield StoredResult.encode(tables.results().get(id).orElseThrow());
       }
       default -> row;
     };

@@ -28,7 +28,7 @@ class DirectoryListingProperties {
     }
     state.write(new Put(new ValueName("dir0"), Condition.NONE, "", envelope));
 
-    assertThat(state.view().children("dir/"))
+    assertThat(state.view().values().children("dir/"))
         .isEqualTo(
             names.stream()
                 .map(name -> name.replaceFirst("/.*", "/"))

@@ -55,21 +55,22 @@ class FormatsPageTest {
     state.make(new ChangeAccess(new AccessChange.Deny("a")));
     Token token = new Token(Bytes.ofHex("00".repeat(32)), "a", false, 5, 0);
     state.make(new ChangeAccess(new AccessChange.Create(token, List.of())));
-    state.change(tables -> tables.putApplied(new LogPosition(1, 1)));
+
+    state.change(view -> view.putApplied(new LogPosition(1, 1)));
     state.continueAt(StateMachine.RESULT_RETENTION + 999);
-    state.change(
-        tables ->
-            StateMachine.decide(
-                tables,
-                new Proposal(
-                    new RequestId(999, 0, 0),
-                    new Register(TestState.registration(TestState.STORAGE, 2)))));
+    state.apply(
+        List.of(
+            new Proposal(
+                new RequestId(999, 0, 0),
+                new Register(TestState.registration(TestState.STORAGE, 2)))));
 
     assertThat(new TreeSet<>(all("(?m)^\"(![a-z|-]+)\"", page())))
         .isEqualTo(
             state.rows().keySet().stream()
                 .map(key -> new String(key.toArray(), StandardCharsets.ISO_8859_1))
-                .map(key -> all("^(!encryption\\|[a-z]+\\|?|![a-z-]+\\|?)", key).get(0))
+                .map(key -> all("^(![a-z-]+\\|?)", key).get(0))
+                // The key ring and the writers have codecs of their own.
+                .filter(table -> !table.equals("!encryption|"))
                 .collect(Collectors.toCollection(TreeSet::new)));
   }
 

@@ -49,7 +49,7 @@ class GuardTest {
             new AccessChange.Deny("a"),
             new AccessChange.Restore("a"))) {
       Guard byToken = byToken(0);
-      Guard byCertificate = new Guard.ByCertificate(state.view().rulesVersion());
+      Guard byCertificate = new Guard.ByCertificate(state.view().access().rulesVersion());
       change(change);
 
       assertRejected(byToken);
@@ -76,7 +76,7 @@ class GuardTest {
   }
 
   private Guard byToken(long at) {
-    return new Guard.ByToken(state.view().rulesVersion(), DIGEST, at);
+    return new Guard.ByToken(state.view().access().rulesVersion(), DIGEST, at);
   }
 
   private void create(Bytes digest) {

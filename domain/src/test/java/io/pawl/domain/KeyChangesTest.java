@@ -45,10 +45,12 @@ class KeyChangesTest {
 
     RingKey storage = new RingKey(key(STORAGE), Purpose.STORAGE, TIME, 1);
     RingKey raft = new RingKey(key(RAFT), Purpose.RAFT, TIME, 1);
-    assertThat(state.view().keyRing()).contains(KeyRing.ofFirst(storage, raft));
-    assertThat(state.view().activeStorageKey()).contains(STORAGE);
-    assertThat(state.view().writers(STORAGE)).extracting("key").containsExactly(writer.key());
-    assertThat(state.view().writers(RAFT)).isEmpty();
+    assertThat(state.view().keys().ring()).contains(KeyRing.ofFirst(storage, raft));
+    assertThat(state.view().keys().activeStorageKey()).contains(STORAGE);
+    assertThat(state.view().writers().list(STORAGE))
+        .extracting("key")
+        .containsExactly(writer.key());
+    assertThat(state.view().writers().list(RAFT)).isEmpty();
   }
 
   @Test
@@ -58,8 +60,8 @@ class KeyChangesTest {
     assertThat(state.make(rotation(Purpose.STORAGE, NEXT))).isEqualTo(new Done(2, 0));
 
     assertThat(keys(state)).extracting(RingKey::id).containsExactly(STORAGE, RAFT, NEXT);
-    assertThat(state.view().activeStorageKey()).contains(NEXT);
-    assertThat(state.view().writer(registration(NEXT, 1).key())).isPresent();
+    assertThat(state.view().keys().activeStorageKey()).contains(NEXT);
+    assertThat(state.view().writers().get(registration(NEXT, 1).key())).isPresent();
   }
 
   @Test
@@ -84,10 +86,10 @@ class KeyChangesTest {
     ClusterId first = new ClusterId(1, 2);
     DekId raft = new DekId(10);
 
-    state.change(tables -> tables.found(bootstrap(key(NEXT), key(raft)), first));
+    state.change(tables -> StateMachine.restore(tables, bootstrap(key(NEXT), key(raft)), first));
 
-    assertThat(state.view().activeStorageKey()).contains(NEXT);
-    assertThat(state.view().key(STORAGE).orElseThrow().origin()).contains(first);
+    assertThat(state.view().keys().activeStorageKey()).contains(NEXT);
+    assertThat(state.view().keys().get(STORAGE).orElseThrow().origin()).contains(first);
     assertThat(state.view().revision()).isGreaterThan(1L << 32);
     assertThat(new Register(registration(STORAGE, 1)).decide(state.view(), 0).toResult())
         .hasFieldOrPropertyWithValue("sentinel", Sentinel.KEY_UNKNOWN);
@@ -95,11 +97,14 @@ class KeyChangesTest {
         .isInstanceOf(Done.class);
 
     ClusterId second = new ClusterId(3, 4);
-    state.change(tables -> tables.found(bootstrap(key(new DekId(11)), key(new DekId(12))), second));
+    state.change(
+        tables ->
+            StateMachine.restore(
+                tables, bootstrap(key(new DekId(11)), key(new DekId(12))), second));
 
-    assertThat(state.view().key(STORAGE).orElseThrow().origin()).contains(first);
-    assertThat(state.view().key(NEXT).orElseThrow().origin()).contains(second);
-    KeyRing ring = state.view().keyRing().orElseThrow();
+    assertThat(state.view().keys().get(STORAGE).orElseThrow().origin()).contains(first);
+    assertThat(state.view().keys().get(NEXT).orElseThrow().origin()).contains(second);
+    KeyRing ring = state.view().keys().ring().orElseThrow();
     assertThat(KeyRingCodec.decode(KeyRingCodec.encode(ring)).orElseThrow()).isEqualTo(ring);
   }
 
@@ -167,7 +172,7 @@ class KeyChangesTest {
                 id ->
                     new RingKey(key(id), id.value() == 1 ? Purpose.RAFT : Purpose.STORAGE, TIME, 1))
             .toList();
-    state.change(tables -> tables.putKeyRing(new KeyRing(new DekId(2), new DekId(1), keys)));
+    state.change(tables -> tables.keys().put(new KeyRing(new DekId(2), new DekId(1), keys)));
 
     assertRefused(state, rotation(Purpose.STORAGE, new DekId(5000)), Sentinel.KEY_RING_FULL);
   }
@@ -180,13 +185,13 @@ class KeyChangesTest {
     assertThat(state.make(new Register(writer))).isEqualTo(new Done(2, 0));
     assertRefused(state, new Register(registration(NEXT, 3)), Sentinel.KEY_UNKNOWN);
     assertRefused(state, new Register(registration(STORAGE, 2)), Sentinel.EPOCH_ROLLBACK);
-    assertThat(state.view().writer(writer.key()))
+    assertThat(state.view().writers().get(writer.key()))
         .contains(
             new WriterRow(writer.node(), writer.epoch(), writer.epoch(), writer.incarnation()));
   }
 
   private static List<RingKey> keys(TestState state) {
-    return state.view().keyRing().orElseThrow().keys();
+    return state.view().keys().ring().orElseThrow().keys();
   }
 
   private static Bootstrap bootstrap(WrappedKey storage, WrappedKey raft, Registration... cohort) {

@@ -143,7 +143,7 @@ class StateMachineTest {
       assertThat(state.apply(List.of(late)))
           .containsExactly(
               new Refused(
-                  Sentinel.REQUEST_FORGOTTEN, "Requests that name revision 1 are forgotten."));
+                  Sentinel.REQUEST_FORGOTTEN, "Results from revision 1 are no longer retained."));
     }
     assertThat(state.rows()).isEqualTo(before);
   }
@@ -156,7 +156,8 @@ class StateMachineTest {
     assertThat(state.apply(List.of(put(new RequestId(2, 2, 3), TestState.STORAGE))))
         .containsExactly(
             new Refused(
-                Sentinel.INPUT_MALFORMED, "The request names revision 2, and the newest is 1."));
+                Sentinel.INPUT_MALFORMED,
+                "The idempotency key refers to revision 2, but the latest is 1."));
     assertThat(state.rows()).isEqualTo(before);
   }
 

@@ -224,7 +224,7 @@ class StoredResultTest {
                     new RingKey(key(id), id.equals(RAFT) ? Purpose.RAFT : Purpose.STORAGE, TIME, 1))
             .toList();
     TestState state = new TestState();
-    state.change(tables -> tables.putKeyRing(new KeyRing(STORAGE, RAFT, keys)));
+    state.change(tables -> tables.keys().put(new KeyRing(STORAGE, RAFT, keys)));
     return state;
   }
 }

@@ -64,14 +64,15 @@ final class TestState implements OrderedBytes {
   /** Applies an entry of the log. */
   List<Result> apply(List<Proposal> entry) {
     State view = view();
-    List<Result> results =
-        entry.stream().map(request -> StateMachine.decide(view, request)).toList();
+    List<Result> results = StateMachine.apply(view, new LogPosition(1, 1), entry);
+    // Without the position, states are equal however their proposals were batched.
+    view.pendingWrites().remove(State.APPLIED);
     commit(view);
     return results;
   }
 
   private void commit(State view) {
-    view.changes()
+    view.pendingWrites()
         .forEach(
             (key, row) -> row.ifPresentOrElse(it -> rows.put(key, it), () -> rows.remove(key)));
   }

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import com.google.common.base.Strings;
+import io.pawl.domain.ChangeTable.ChangeSet;
 import io.pawl.domain.Result.Done;
 import io.pawl.domain.Result.Refused;
-import io.pawl.domain.State.Changed;
 import io.pawl.domain.ValuesModel.Version;
 import io.pawl.domain.arbitrary.PlainEnvelope;
 import io.pawl.domain.fault.Sentinel;
@@ -89,7 +89,7 @@ class ValuesTest {
       }
 
       assertThat(valuesOf(state.view())).isEqualTo(model.values());
-      assertThat(state.view().textsByKey()).isEqualTo(model.textsByKey());
+      assertThat(state.view().values().versionsByKey()).isEqualTo(model.textsByKey());
       assertThat(state.rows("!text|"))
           .hasSize((int) model.versions().filter(Version::hasText).count());
       Statistics.label("result").collect(result instanceof Done);
@@ -176,10 +176,10 @@ class ValuesTest {
   }
 
   private static Map<ValueName, List<Version>> valuesOf(State tables) {
-    return tables.values("", "", 100).stream()
+    return tables.values().list("", "", 100).stream()
         .collect(
             Collectors.toMap(
-                State.Listed::name,
+                ValueTable.Listed::name,
                 listed ->
                     listed.history().versions().stream()
                         .map(
@@ -196,7 +196,7 @@ class ValuesTest {
   }
 
   private static @Nullable String text(State tables, ValueName name, ValueVersion version) {
-    Optional<Bytes> text = tables.text(name, version).map(PlainEnvelope::textOf);
+    Optional<Bytes> text = tables.values().envelope(name, version).map(PlainEnvelope::textOf);
     text.ifPresent(bytes -> assertThat(version.length()).isEqualTo(bytes.length()));
     assertThat(text.isPresent()).isNotEqualTo(version.destroyed());
     return text.map(bytes -> new String(bytes.toArray(), StandardCharsets.UTF_8)).orElse(null);
@@ -209,7 +209,7 @@ class ValuesTest {
     for (int i = 0; i < 12; i++) {
       assertThat(state.write(put("a", "text"))).isEqualTo(new Done(2 + i, 1 + i));
     }
-    assertThat(state.view().history(A).map(ValueHistory::versions))
+    assertThat(state.view().values().history(A).map(ValueHistory::versions))
         .hasValueSatisfying(versions -> assertThat(versions).hasSize(10));
     assertThat(state.rows("!text|")).hasSize(10);
 
@@ -259,18 +259,18 @@ class ValuesTest {
     state.write(put("a", "text"), put("b", "text"));
     state.write(new Reseal(A, 1, 2, sealed(TestState.STORAGE, "text")));
     state.write(new Delete(A, Condition.NONE, false));
-    Changed stored =
-        new Changed(
+    ChangeSet stored =
+        new ChangeSet(
             2,
             List.of(new ChangedValue(A, 1, false), new ChangedValue(new ValueName("b"), 1, false)));
-    Changed deleted = new Changed(4, List.of(new ChangedValue(A, 1, true)));
+    ChangeSet deleted = new ChangeSet(4, List.of(new ChangedValue(A, 1, true)));
 
-    assertThat(state.view().changesAfter(0, 9)).containsExactly(stored, deleted);
-    assertThat(state.view().changesAfter(0, 1)).containsExactly(stored);
-    assertThat(state.view().changesAfter(2, 9)).containsExactly(deleted);
+    assertThat(state.view().changes().after(0, 9)).containsExactly(stored, deleted);
+    assertThat(state.view().changes().after(0, 1)).containsExactly(stored);
+    assertThat(state.view().changes().after(2, 9)).containsExactly(deleted);
     state.continueAt(StateMachine.CHANGE_RETENTION + 1);
     state.write(put("b", "text"));
-    assertThat(state.view().changesAfter(1, 9)).contains(stored, deleted);
+    assertThat(state.view().changes().after(1, 9)).contains(stored, deleted);
     state.continueAt(StateMachine.CHANGE_RETENTION + 999);
     state.write(put("b", "text"));
     assertThat(state.rows("!change|")).hasSize(2);
@@ -291,7 +291,7 @@ class ValuesTest {
   }
 
   private static List<String> names(TestState state, String prefix, String after, int limit) {
-    return state.view().values(prefix, after, limit).stream()
+    return state.view().values().list(prefix, after, limit).stream()
         .map(listed -> listed.name().text())
         .toList();
   }

@@ -139,7 +139,7 @@ record Founding(NodeResources node) {
         Keys keys = new Keys(node.kek(), new Keystore(founder.clusterId()))) {
       new StoreApplier(founder.clusterId(), store)
           .found(folder.backup(), () -> node.keyGenerator(keys).bootstrap(new State(store)));
-      keys.load(new State(store).keyRing().orElseThrow());
+      keys.load(new State(store).keys().ring().orElseThrow());
       Files.delete(folder.backup());
     } catch (IOException e) {
       throw new Fault(Sentinel.STORE_UNAVAILABLE, "%s: %s.".formatted(folder.backup(), e), e);

@@ -102,7 +102,7 @@ final class Replica implements AutoCloseable {
     self = settings.self(identity.id());
     store = parts.add(new CachedStore(node.folder().openStore(identity, node.engine())));
     keys = parts.add(new Keys(node.kek(), new Keystore(identity.clusterId())));
-    new State(store).keyRing().ifPresent(keys::load);
+    new State(store).keys().ring().ifPresent(keys::load);
     disk = diskReserve(settings);
     applier = new StoreApplier(identity.clusterId(), store, disk.bytes() / 2);
     RatisSettings ratis =
@@ -193,7 +193,7 @@ final class Replica implements AutoCloseable {
   /** Unwraps new keys. The first leader of a cluster generates its first ones. */
   private void maintainKeys() {
     try {
-      Optional<KeyRing> ring = new State(store).keyRing();
+      Optional<KeyRing> ring = new State(store).keys().ring();
       if (ring.isPresent()) {
         keys.refresh(ring.get());
       } else if (log.status().role().equals("leader")) {

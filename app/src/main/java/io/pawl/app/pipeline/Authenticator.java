@@ -21,6 +21,7 @@ public record Authenticator(boolean hasTls, Set<String> operators) {
   /** The token with this digest. Throws {@code TOKEN_UNKNOWN}, which a later state may revise. */
   Token byToken(Bytes digest, State state, long now) {
     return state
+        .access()
         .token(digest)
         .filter(known -> !known.isExpiredAt(now))
         .orElseThrow(() -> new Fault(Sentinel.TOKEN_UNKNOWN, ""));

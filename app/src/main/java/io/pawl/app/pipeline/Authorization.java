@@ -70,8 +70,8 @@ final class Authorization {
       return Guard.NONE;
     }
     // Read before the rules: if they change in between, the guard is stale rather than wrong.
-    long rulesVersion = state.rulesVersion();
-    requirePermissions(state.rights(principal.name()));
+    long rulesVersion = state.access().rulesVersion();
+    requirePermissions(state.access().grants(principal.name()));
     return token.isPresent()
         ? new Guard.ByToken(rulesVersion, token.get().digest(), now)
         : new Guard.ByCertificate(rulesVersion);

@@ -17,7 +17,6 @@ import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Applier;
 import io.pawl.ports.WriterRegistryStore;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -114,12 +113,8 @@ public final class StoreApplier implements Applier {
     if (!at.isAfter(state.applied())) {
       return List.of();
     }
-    List<Result> results = new ArrayList<>();
-    for (Proposal request : requests) {
-      results.add(StateMachine.decide(state, request));
-    }
-    state.putApplied(at);
-    store.commit(state.changes());
+    List<Result> results = StateMachine.apply(state, at, requests);
+    store.commit(state.pendingWrites());
     publish(state);
     return results;
   }
@@ -151,8 +146,8 @@ public final class StoreApplier implements Applier {
     ClusterId before = SnapshotFile.read(backup, (key, row) -> {});
     install(backup);
     State state = new State(store);
-    state.found(keys.get(), before);
-    store.commit(state.changes());
+    StateMachine.restore(state, keys.get(), before);
+    store.commit(state.pendingWrites());
     store.sync();
   }
 

@@ -228,7 +228,7 @@ final class PipelineTest {
 
   @Test
   void a_client_that_is_named_like_a_member_cannot_use_up_its_epochs() {
-    DekId key = new State(member.leaderStore).activeStorageKey().orElseThrow();
+    DekId key = new State(member.leaderStore).keys().activeStorageKey().orElseThrow();
     Operation<Done> last =
         new WriterService(member)
             .register(

@@ -7,6 +7,7 @@ import io.pawl.adapters.rocksdb.RocksEngine;
 import io.pawl.app.cli.offline.NonceReport;
 import io.pawl.app.client.PawlClient;
 import io.pawl.domain.State;
+import io.pawl.domain.ValueTable;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.ports.WriterRegistryStore;
@@ -59,9 +60,10 @@ final class ConcurrentWritersTest {
     try (WriterRegistryStore store =
         new RocksEngine().open(node.member().resolve("store-rocksdb"))) {
       State tables = new State(store);
-      for (State.Listed value : tables.values("", "", Integer.MAX_VALUE)) {
+      for (ValueTable.Listed value : tables.values().list("", "", Integer.MAX_VALUE)) {
         envelopes.add(
-            Envelope.decode(tables.text(value.name(), value.history().newest()).orElseThrow())
+            Envelope.decode(
+                    tables.values().envelope(value.name(), value.history().newest()).orElseThrow())
                 .orElseThrow());
       }
     }

@@ -78,7 +78,11 @@ final class ReencryptionTest {
     ValueName source = new ValueName("source");
     put(source.text(), length);
     State state = new State(member.leaderStore);
-    Bytes envelope = state.text(source, state.history(source).orElseThrow().newest()).orElseThrow();
+    Bytes envelope =
+        state
+            .values()
+            .envelope(source, state.values().history(source).orElseThrow().newest())
+            .orElseThrow();
     member.commitElsewhere(
         new Command.Write(
             0,

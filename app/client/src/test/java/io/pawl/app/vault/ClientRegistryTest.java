@@ -49,7 +49,11 @@ final class ClientRegistryTest {
         PawlClient pawl = PawlClient.connect(member.address());
         Vault vault = Vault.open(pawl, NAME.value(), kek, folder.resolve("keys"))) {
       assertThat(vault.open(vault.seal(new byte[9], new byte[1]), new byte[1])).hasSize(9);
-      assertThat(cluster.tables().writers(cluster.tables().activeStorageKey().orElseThrow()))
+      assertThat(
+              cluster
+                  .tables()
+                  .writers()
+                  .list(cluster.tables().keys().activeStorageKey().orElseThrow()))
           .extracting(row -> row.row().owner())
           .containsExactlyInAnyOrder(NodeId.of(other), NodeId.of(NAME.nameAfter(1)));
     }
@@ -58,7 +62,8 @@ final class ClientRegistryTest {
   private void answer(HttpExchange request) throws IOException {
     String path = request.getRequestURI().getPath();
     if (path.equals("/v1/keys")) {
-      ScriptedMember.json(request, 200, Json.write(keys(cluster.tables().keyRing().orElseThrow())));
+      ScriptedMember.json(
+          request, 200, Json.write(keys(cluster.tables().keys().ring().orElseThrow())));
       return;
     }
     NodeId node = NodeId.of(new NodeName(path.substring(WRITERS.length())));
@@ -75,7 +80,8 @@ final class ClientRegistryTest {
       return;
     }
     long key = Long.parseLong(request.getRequestURI().getQuery().substring("key=".length()));
-    Optional<WriterRow> row = cluster.tables().writer(new WriterKey(new DekId(key), node.slot()));
+    Optional<WriterRow> row =
+        cluster.tables().writers().get(new WriterKey(new DekId(key), node.slot()));
     if (row.isPresent()) {
       ScriptedMember.json(request, 200, Json.write(writer(key, row.get())));
     } else {

@@ -5,6 +5,7 @@ import io.pawl.domain.Command;
 import io.pawl.domain.Command.Bootstrap;
 import io.pawl.domain.Command.Rewrap;
 import io.pawl.domain.Command.Rotate;
+import io.pawl.domain.LogPosition;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.RequestId;
 import io.pawl.domain.Result;
@@ -70,9 +71,12 @@ final class TestCluster implements Vault.Cluster {
   synchronized Result decide(Command command) {
     State tables = new State(store);
     Result result =
-        StateMachine.decide(
-            tables, new Proposal(new RequestId(tables.revision(), 0, ++requests), command));
-    store.commit(tables.changes());
+        StateMachine.apply(
+                tables,
+                new LogPosition(1, tables.applied().index() + 1),
+                List.of(new Proposal(new RequestId(tables.revision(), 0, ++requests), command)))
+            .get(0);
+    store.commit(tables.pendingWrites());
     return result;
   }
 
@@ -121,7 +125,7 @@ final class TestCluster implements Vault.Cluster {
   @Override
   public WrappedKeys keys() {
     requireThere();
-    return new WrappedKeys(ID, tables().keyRing().orElseThrow());
+    return new WrappedKeys(ID, tables().keys().ring().orElseThrow());
   }
 
   private void requireThere() {
@@ -134,7 +138,7 @@ final class TestCluster implements Vault.Cluster {
   public CompletableFuture<Optional<WriterRow>> row(WriterKey key) {
     return answer(
         () -> {
-          Optional<WriterRow> row = tables().writer(key);
+          Optional<WriterRow> row = tables().writers().get(key);
           Runnable action = meanwhile;
           meanwhile = () -> {};
           action.run();

@@ -95,7 +95,7 @@ final class VaultTest {
         Vault reader = vault(kek)) {
       byte[] old = vault.seal(TEXT, CONTEXT);
       cluster.rotate(Purpose.STORAGE);
-      DekId active = cluster.tables().activeStorageKey().orElseThrow();
+      DekId active = cluster.tables().keys().activeStorageKey().orElseThrow();
       vault.renewAfter(0);
       await(() -> envelope(vault.seal(TEXT, CONTEXT)).dek().equals(active));
 

@@ -4,7 +4,7 @@ package io.pawl.app.cli.offline;
 import io.pawl.app.replica.SnapshotFile;
 import io.pawl.app.service.keys.Keys;
 import io.pawl.app.service.values.ValueCipher;
-import io.pawl.domain.State;
+import io.pawl.domain.ValueTable;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.KeyRing;
@@ -82,7 +82,7 @@ public record BackupCheck(
         }
       } else if (content instanceof Long number) {
         revision = number;
-      } else if (content instanceof State.Text text) {
+      } else if (content instanceof ValueTable.StoredEnvelope text) {
         texts++;
         if (kek != null) {
           var unused = ValueCipher.decrypt(keystore, text.name(), text.envelope());

@@ -4,7 +4,7 @@ package io.pawl.app.cli.offline;
 import io.pawl.adapters.ratis.sealed.StoredLog;
 import io.pawl.domain.Command.Write;
 import io.pawl.domain.Proposal;
-import io.pawl.domain.State;
+import io.pawl.domain.ValueTable;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.seal.Envelope;
@@ -91,7 +91,7 @@ record EnvelopeSearch(
   private void search(StoredFile.Part part, Path file) {
     if (part.content() instanceof Envelope envelope) {
       found.accept(envelope, "%s in %s".formatted(part.place(), file));
-    } else if (part.content() instanceof State.Text text) {
+    } else if (part.content() instanceof ValueTable.StoredEnvelope text) {
       found(text.envelope(), "value %s in %s".formatted(text.name(), file));
     } else if (part.content() instanceof Proposal request
         && request.command() instanceof Write write) {

@@ -8,6 +8,7 @@ import io.pawl.domain.OrderedBytes;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.State;
 import io.pawl.domain.StoredResult;
+import io.pawl.domain.ValueTable;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
@@ -36,7 +37,8 @@ final class StoredFile {
   /**
    * A part of a file. Its text has neither texts of values nor keys.
    *
-   * @param content {@link Proposal}, {@link Envelope}, {@link State.Text}, or anything else
+   * @param content {@link Proposal}, {@link Envelope}, {@link ValueTable.StoredEnvelope}, or
+   *     anything else
    */
   record Part(String place, Object content) {}
 
@@ -89,19 +91,19 @@ final class StoredFile {
     Object content =
         switch (name) {
           case "!applied" -> tables.applied();
-          case "!change" -> tables.changesAfter(-1, 1);
-          case "!count" -> tables.textsByKey();
+          case "!change" -> tables.changes().after(-1, 1);
+          case "!count" -> tables.values().versionsByKey();
           case "!encryption" ->
               key.equals(KeyRingCodec.KEY)
-                  ? tables.keyRing().orElseThrow()
+                  ? tables.keys().ring().orElseThrow()
                   : StoredRowCodec.decode(key, row).orElseThrow();
           case "!forgotten" -> "the result " + row.suffix("!result|".length()).toHex();
           case "!result" -> StoredResult.decode(row).orElseThrow().toResult();
-          case "!rights" -> tables.rights();
-          case "!token" -> tables.tokens();
+          case "!rights" -> tables.access().grants();
+          case "!token" -> tables.access().tokens();
           case "!revision" -> tables.revision();
-          case "!text" -> State.textIn(key, row);
-          case "!value" -> tables.values("", "", 1);
+          case "!text" -> ValueTable.decodeEnvelopeRow(key, row);
+          case "!value" -> tables.values().list("", "", 1);
           default -> row;
         };
     return new Part(name, content);

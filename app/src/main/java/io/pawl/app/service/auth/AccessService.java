@@ -23,7 +23,7 @@ public final class AccessService {
     return Operation.read(
         "access.list",
         Permission.OPERATOR,
-        context -> context.blocking(() -> context.state().rights()));
+        context -> context.blocking(() -> context.state().access().grants()));
   }
 
   public Operation<Done> allow(String principal, Rule rule) {

@@ -100,7 +100,9 @@ public record TokenService(Entropy entropy) {
             now,
             ttl.isZero() ? 0 : now + ttl.toMillis());
     return context
-        .blocking(() -> new AccessChange.Create(token, replaced(context.state().tokens(), token)))
+        .blocking(
+            () ->
+                new AccessChange.Create(token, replaced(context.state().access().tokens(), token)))
         // The secret is never stored, so a client's retry must not replay an earlier result.
         .thenCompose(creation -> context.proposeFresh(new ChangeAccess(creation)))
         .thenApply(Result::orThrow)
@@ -126,7 +128,9 @@ public record TokenService(Entropy entropy) {
 
   public Operation<List<Token>> list() {
     return Operation.read(
-        "token.list", Permission.OPERATOR, context -> context.blocking(context.state()::tokens));
+        "token.list",
+        Permission.OPERATOR,
+        context -> context.blocking(context.state().access()::tokens));
   }
 
   public Operation<Done> revoke(String id) {
@@ -141,7 +145,7 @@ public record TokenService(Entropy entropy) {
   }
 
   private static Optional<Token> find(String id, State state) {
-    return state.tokens().stream().filter(token -> token.id().equals(id)).findFirst();
+    return state.access().tokens().stream().filter(token -> token.id().equals(id)).findFirst();
   }
 
   /** Revokes the token that the request presents. */

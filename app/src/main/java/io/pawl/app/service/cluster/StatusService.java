@@ -88,7 +88,7 @@ public record StatusService(
     if (status.leader().isEmpty()) {
       problems.add("No leader is known: see `pawl members`.");
     }
-    if (new State(state).activeStorageKey().isEmpty()) {
+    if (new State(state).keys().activeStorageKey().isEmpty()) {
       problems.add("The cluster has no keys yet.");
     }
     if (log.applied() + LAG_MAX < log.committed()) {

@@ -45,7 +45,7 @@ public record KeyGenerator(NodeName self, Keys keys, Entropy entropy, Scheduler 
 
   /** Wraps every key with this node's current KEK; empty if they all are already. */
   Optional<Rewrap> rewrap(State state) {
-    List<RingKey> ring = state.keyRing().map(KeyRing::keys).orElse(List.of());
+    List<RingKey> ring = state.keys().ring().map(KeyRing::keys).orElse(List.of());
     Kek current = keys.kek().all().get(0);
     return ring.stream().allMatch(key -> current.unwraps(keys.binding(key), key.wrapped()))
         ? Optional.empty()
@@ -75,7 +75,7 @@ public record KeyGenerator(NodeName self, Keys keys, Entropy entropy, Scheduler 
     long id;
     do {
       id = Integer.toUnsignedLong(entropy.draw(Integer.BYTES).getInt());
-    } while (DekId.isReserved(id) || state.key(new DekId(id)).isPresent());
+    } while (DekId.isReserved(id) || state.keys().get(new DekId(id)).isPresent());
     return new DekId(id);
   }
 

@@ -60,16 +60,16 @@ public record KeyService(KeyGenerator generator, ClusterView cluster) {
   }
 
   private Listing list(State state) {
-    Map<DekId, Long> versions = state.textsByKey();
+    Map<DekId, Long> versions = state.values().versionsByKey();
     List<KeyUsage> keys = new ArrayList<>();
-    Optional<KeyRing> ring = state.keyRing();
+    Optional<KeyRing> ring = state.keys().ring();
     for (RingKey key : ring.map(KeyRing::keys).orElse(List.of())) {
       keys.add(
           new KeyUsage(
               key,
               ring.orElseThrow().stateOf(key),
               versions.getOrDefault(key.id(), 0L),
-              state.writers(key.id())));
+              state.writers().list(key.id())));
     }
     return new Listing(generator.keys().keystore().cluster(), keys);
   }
@@ -93,7 +93,7 @@ public record KeyService(KeyGenerator generator, ClusterView cluster) {
         .barrier()
         .thenApply(
             applied ->
-                context.state().keyRing().orElseThrow().keys().stream()
+                context.state().keys().ring().orElseThrow().keys().stream()
                     .filter(key -> key.revision() == rotation.revision())
                     .findFirst()
                     .orElseThrow());

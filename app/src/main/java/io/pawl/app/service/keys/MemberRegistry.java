@@ -31,7 +31,7 @@ public record MemberRegistry(ReplicatedLog log, OrderedBytes state, Entropy entr
               if (!isCurrent) {
                 throw unavailable();
               }
-              return new State(state).writer(key);
+              return new State(state).writers().get(key);
             });
   }
 

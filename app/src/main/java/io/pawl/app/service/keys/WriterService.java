@@ -30,7 +30,7 @@ public record WriterService(ReplicatedLog log) {
     return Operation.read(
         "writer.list",
         Permission.OPERATOR,
-        context -> context.blocking(() -> context.state().writers(key)));
+        context -> context.blocking(() -> context.state().writers().list(key)));
   }
 
   /** The row in the writer's slot, even if another writer owns it. */
@@ -45,7 +45,8 @@ public record WriterService(ReplicatedLog log) {
 
   private static StoredRow rowOf(WriterKey key, State state) {
     return state
-        .writer(key)
+        .writers()
+        .get(key)
         .map(row -> new StoredRow(key, row))
         .orElseThrow(() -> new Fault(Sentinel.WRITER_UNKNOWN, "No row for %s.".formatted(key)));
   }

@@ -4,6 +4,7 @@ package io.pawl.app.service.values;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.app.pipeline.Context;
+import io.pawl.domain.ChangeTable;
 import io.pawl.domain.State;
 import io.pawl.domain.StateMachine;
 import io.pawl.domain.fault.Fault;
@@ -83,11 +84,11 @@ public final class ChangeFeed {
     State state = context.state();
     // Read before the scan, which therefore sees every change up to it.
     long revision = Math.max(delivered, state.revision());
-    List<State.Changed> changes = state.changesAfter(delivered, REVISIONS_PER_BATCH);
+    List<ChangeTable.ChangeSet> changes = state.changes().after(delivered, REVISIONS_PER_BATCH);
     requireRetained(state);
     List<Event> events = new ArrayList<>();
     long last = delivered;
-    for (State.Changed change : changes) {
+    for (ChangeTable.ChangeSet change : changes) {
       last = change.revision();
       change.values().stream()
           .filter(value -> value.name().text().startsWith(prefix))

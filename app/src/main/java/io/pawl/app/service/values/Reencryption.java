@@ -8,6 +8,7 @@ import io.pawl.app.pipeline.Operation;
 import io.pawl.domain.Command;
 import io.pawl.domain.Result;
 import io.pawl.domain.State;
+import io.pawl.domain.ValueTable;
 import io.pawl.domain.access.Permission;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
@@ -81,14 +82,14 @@ public record Reencryption(ValueCipher cipher) {
   }
 
   private Step collect(State state, String after) {
-    state.keyRing().ifPresent(cipher.keys()::load);
-    Optional<DekId> active = state.activeStorageKey();
+    state.keys().ring().ifPresent(cipher.keys()::load);
+    Optional<DekId> active = state.keys().activeStorageKey();
     List<Outdated> outdated = new ArrayList<>();
     Set<String> damaged = new TreeSet<>();
     String done = after;
     int bytes = 0;
-    List<State.Listed> values = state.values("", after, NAMES_MAX);
-    for (State.Listed value : values) {
+    List<ValueTable.Listed> values = state.values().list("", after, NAMES_MAX);
+    for (ValueTable.Listed value : values) {
       for (ValueVersion version : value.history().versions()) {
         if (Optional.of(version.key()).equals(active)) {
           continue;
@@ -98,7 +99,8 @@ public record Reencryption(ValueCipher cipher) {
         }
         Optional<Bytes> plaintext =
             state
-                .text(value.name(), version)
+                .values()
+                .envelope(value.name(), version)
                 .flatMap(envelope -> decrypt(value.name(), envelope, damaged));
         // Damaged versions do not count, or they could hide the ones after them forever.
         if (plaintext.isPresent()) {

@@ -34,6 +34,7 @@ public record ValueCipher(Keys keys, Sessions sessions) {
     DekId key =
         context
             .state()
+            .keys()
             .activeStorageKey()
             .orElseThrow(() -> new Fault(Sentinel.NO_LEADER, "The cluster has no keys yet."));
     return load(key, context)
@@ -56,7 +57,7 @@ public record ValueCipher(Keys keys, Sessions sessions) {
         ? completedFuture(key)
         : context.blocking(
             () -> {
-              keys.load(context.state().keyRing().orElseThrow());
+              keys.load(context.state().keys().ring().orElseThrow());
               return key;
             });
   }

@@ -7,6 +7,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import io.pawl.app.pipeline.Context;
 import io.pawl.app.pipeline.Operation;
 import io.pawl.domain.State;
+import io.pawl.domain.ValueTable;
 import io.pawl.domain.access.Permission;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
@@ -75,16 +76,21 @@ public record ValueReads(ValueCipher cipher, Supplier<CompletableFuture<?>> next
     State state = context.state();
     Optional<ValueVersion> found =
         state
+            .values()
             .history(name)
             .flatMap(all -> number == LATEST ? Optional.of(all.newest()) : all.version(number));
     if (found.filter(isReadable).isEmpty()) {
       return completedFuture(found.map(version -> new Value(version, Optional.empty())));
     }
     ValueVersion version = found.get();
-    Optional<Bytes> envelope = state.text(name, version);
+    Optional<Bytes> envelope = state.values().envelope(name, version);
     if (envelope.isEmpty()) {
       // Either a commit came between the two reads, or the store has lost a row.
-      if (state.history(name).flatMap(all -> all.version(version.number())).equals(found)) {
+      if (state
+          .values()
+          .history(name)
+          .flatMap(all -> all.version(version.number()))
+          .equals(found)) {
         throw new Fault(Sentinel.STORE_CORRUPTED, "The ciphertext of %s is lost.".formatted(name));
       }
       return read(name, number, isReadable, context);
@@ -103,7 +109,7 @@ public record ValueReads(ValueCipher cipher, Supplier<CompletableFuture<?>> next
         Permission.readValues(name.text()),
         context ->
             completedFuture(
-                context.state().history(name).orElseThrow(() -> unknown(name, LATEST))));
+                context.state().values().history(name).orElseThrow(() -> unknown(name, LATEST))));
   }
 
   /** Lists the values whose names start with the prefix and follow {@code after}, in order. */
@@ -112,10 +118,11 @@ public record ValueReads(ValueCipher cipher, Supplier<CompletableFuture<?>> next
         "value.list",
         Permission.readValues(prefix),
         context ->
-            context.blocking(() -> page(context.state().values(prefix, after, limit), limit)));
+            context.blocking(
+                () -> page(context.state().values().list(prefix, after, limit), limit)));
   }
 
-  private static Page page(List<State.Listed> scanned, int limit) {
+  private static Page page(List<ValueTable.Listed> scanned, int limit) {
     return new Page(
         scanned.stream()
             .filter(value -> value.history().current().isPresent())
@@ -135,7 +142,7 @@ public record ValueReads(ValueCipher cipher, Supplier<CompletableFuture<?>> next
   }
 
   private static List<String> children(String directory, State state) {
-    List<String> children = state.children(directory);
+    List<String> children = state.values().children(directory);
     if (children.isEmpty()) {
       throw new Fault(Sentinel.VALUE_UNKNOWN, "Directory: %s.".formatted(directory));
     }

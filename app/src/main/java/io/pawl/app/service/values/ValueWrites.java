@@ -159,7 +159,7 @@ public record ValueWrites(ValueCipher cipher, ValueReads reads) {
       long expected,
       Context context,
       Function<Condition, CompletableFuture<Written>> write) {
-    Optional<ValueHistory> history = context.state().history(name);
+    Optional<ValueHistory> history = context.state().values().history(name);
     // Checked second: the version just read may be the one that an earlier attempt stored.
     Optional<Result> earlier = context.earlierResult();
     if (earlier.isPresent()) {

@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain;
+
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.wire.ByteCursor;
+import io.pawl.domain.wire.ByteTape;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.domain.wire.Decoded;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+
+/**
+ * A write buffer over the committed rows, shared by the tables of one {@link State}. Point reads
+ * see the buffered writes. Scans do not, so a rule must not depend on a scan: its result would
+ * differ with the way that proposals are batched into entries.
+ */
+final class Rows implements OrderedBytes {
+  private final OrderedBytes committed;
+  private final Map<Bytes, Optional<Bytes>> pending = new HashMap<>();
+
+  Rows(OrderedBytes committed) {
+    this.committed = committed;
+  }
+
+  OrderedBytes committed() {
+    return committed;
+  }
+
+  Map<Bytes, Optional<Bytes>> pending() {
+    return pending;
+  }
+
+  @Override
+  public Optional<Bytes> get(Bytes key) {
+    Optional<Bytes> written = pending.get(key);
+    return written == null ? committed.get(key) : written;
+  }
+
+  /** Reads and decodes a row. */
+  <T> Optional<T> get(Bytes key, Function<ByteCursor, T> parser) {
+    return get(key).map(row -> parse(row, parser));
+  }
+
+  /** Reads a row that holds one number. A missing row counts as 0. */
+  long counter(Bytes key) {
+    return get(key).map(Rows::number).orElse(0L);
+  }
+
+  void put(Bytes key, Bytes row) {
+    pending.put(key, Optional.of(row));
+  }
+
+  void remove(Bytes key) {
+    pending.put(key, Optional.empty());
+  }
+
+  @Override
+  public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
+    committed.scan(from, visitor);
+  }
+
+  /** Decodes all rows with a key prefix. The decoder receives the rest of the key, and the row. */
+  <T> List<T> list(Bytes prefix, BiFunction<Bytes, Bytes, T> decoder) {
+    return list(prefix, prefix, Integer.MAX_VALUE, decoder);
+  }
+
+  /** Like {@link #list(Bytes, BiFunction)}, for at most {@code limit} rows from a key onward. */
+  <T> List<T> list(Bytes prefix, Bytes from, int limit, BiFunction<Bytes, Bytes, T> decoder) {
+    List<T> decoded = new ArrayList<>();
+    scan(
+        from,
+        (key, row) ->
+            key.startsWith(prefix)
+                && decoded.size() < limit
+                && decoded.add(decoder.apply(key.suffix(prefix.length()), row)));
+    return decoded;
+  }
+
+  /** A malformed row means that the store is corrupt. It is never treated as a missing row. */
+  static <T> T parse(Bytes row, Function<ByteCursor, T> parser) {
+    return Decoded.parse(row, Sentinel.STORED_VALUE_MALFORMED, parser).orElseThrow();
+  }
+
+  static String string(Bytes utf8) {
+    return parse(utf8, cursor -> cursor.lastText("name"));
+  }
+
+  static long number(Bytes row) {
+    return parse(row, cursor -> cursor.u64("number"));
+  }
+
+  static Bytes u64(long number) {
+    return new ByteTape().u64(number).bytes();
+  }
+}

@@ -1,0 +1,148 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain;
+
+import com.google.common.collect.Comparators;
+import com.google.common.collect.ImmutableSortedMap;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.value.ValueHistory;
+import io.pawl.domain.value.ValueName;
+import io.pawl.domain.value.ValueVersion;
+import io.pawl.domain.wire.ByteTape;
+import io.pawl.domain.wire.Bytes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/**
+ * Values and their versions. Metadata and ciphertext are separate rows, so that listing values or
+ * adding a version does not read the ciphertext of the others.
+ *
+ * <pre>
+ * "!count|" dek_id u32                  u64, the number of envelopes under the key
+ * "!text|" name | 00 | revision u64     the envelope that the revision stored
+ * "!value|" name                        the value's history, see {@link ValueCodec}
+ * </pre>
+ */
+public final class ValueTable {
+  private static final Bytes COUNTS = Bytes.utf8("!count|");
+  private static final Bytes ENVELOPES = Bytes.utf8("!text|");
+  private static final Bytes HISTORIES = Bytes.utf8("!value|");
+  private static final Bytes ZERO = Bytes.ofHex("00");
+
+  private final Rows rows;
+
+  /** A value in a listing. */
+  public record Listed(ValueName name, ValueHistory history) {}
+
+  /** An envelope, and the name that it is bound to. */
+  public record StoredEnvelope(ValueName name, Bytes envelope) {}
+
+  ValueTable(Rows rows) {
+    this.rows = rows;
+  }
+
+  public Optional<ValueHistory> history(ValueName name) {
+    return rows.get(HISTORIES.and(name.utf8()), ValueCodec::readHistory);
+  }
+
+  void putHistory(ValueName name, ValueHistory history) {
+    rows.put(HISTORIES.and(name.utf8()), ValueCodec.encode(history));
+  }
+
+  void removeHistory(ValueName name) {
+    rows.remove(HISTORIES.and(name.utf8()));
+  }
+
+  /**
+   * Lists values in name order, including deleted ones.
+   *
+   * @param after an exclusive lower bound for the names
+   */
+  public List<Listed> list(String prefix, String after, int limit) {
+    Bytes first = HISTORIES.and(Bytes.utf8(prefix));
+    Bytes successor = HISTORIES.and(Bytes.utf8(after)).and(ZERO);
+    return rows.list(
+        first,
+        Comparators.max(first, successor),
+        limit,
+        (suffix, row) ->
+            new Listed(
+                decodeName(Bytes.utf8(prefix).and(suffix)),
+                Rows.parse(row, ValueCodec::readHistory)));
+  }
+
+  /**
+   * Lists the direct children of a directory in order: names, and subdirectories with a trailing
+   * slash. Deleted values are included.
+   */
+  public List<String> children(String directory) {
+    Bytes prefix = HISTORIES.and(Bytes.utf8(directory));
+    List<String> children = new ArrayList<>();
+    Bytes from = prefix;
+    while (true) {
+      List<String> next = rows.list(prefix, from, 1, (suffix, row) -> Rows.string(suffix));
+      if (next.isEmpty()) {
+        return children;
+      }
+      String name = next.get(0);
+      int slash = name.indexOf('/');
+      children.add(slash < 0 ? name : name.substring(0, slash + 1));
+      // '0' follows '/', so "sub0" is the first possible key after everything in "sub/".
+      from = prefix.and(Bytes.utf8(slash < 0 ? name + '\0' : name.substring(0, slash) + '0'));
+    }
+  }
+
+  /**
+   * The envelope of a version. Empty if a commit has removed it since the history was read, in
+   * which case the caller should read the history again.
+   */
+  public Optional<Bytes> envelope(ValueName name, ValueVersion version) {
+    return rows.get(envelopeKey(name, version));
+  }
+
+  void putEnvelope(ValueName name, ValueVersion version, Bytes envelope) {
+    rows.put(envelopeKey(name, version), envelope);
+    addToCount(version.key(), 1);
+  }
+
+  void removeEnvelope(ValueName name, ValueVersion version) {
+    rows.remove(envelopeKey(name, version));
+    addToCount(version.key(), -1);
+  }
+
+  /** Decodes an envelope row, for tools that read a snapshot row by row. */
+  public static StoredEnvelope decodeEnvelopeRow(Bytes key, Bytes row) {
+    Bytes withoutRevision = key.prefix(key.length() - Long.BYTES - ZERO.length());
+    return new StoredEnvelope(decodeName(withoutRevision.suffix(ENVELOPES.length())), row);
+  }
+
+  /** The number of versions, current or not, that are encrypted under each key. */
+  public SortedMap<DekId, Long> versionsByKey() {
+    return ImmutableSortedMap.copyOf(
+        rows.list(
+            COUNTS,
+            (key, row) ->
+                Map.entry(
+                    Rows.parse(key, cursor -> new DekId(cursor.u32("dek_id"))), Rows.number(row))));
+  }
+
+  private void addToCount(DekId dek, int delta) {
+    Bytes key = new ByteTape().run(COUNTS).u32(dek.value()).bytes();
+    long count = rows.counter(key) + delta;
+    if (count == 0) {
+      rows.remove(key);
+    } else {
+      rows.put(key, Rows.u64(count));
+    }
+  }
+
+  private static Bytes envelopeKey(ValueName name, ValueVersion version) {
+    return new ByteTape().run(ENVELOPES).run(name.utf8()).run(ZERO).u64(version.revision()).bytes();
+  }
+
+  private static ValueName decodeName(Bytes utf8) {
+    return Rows.parse(utf8, cursor -> new ValueName(cursor.lastText("name")));
+  }
+}
