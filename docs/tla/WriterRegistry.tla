@@ -66,10 +66,10 @@ Registration(p) ==
 Decide(r) ==
   CASE row = NoRow           -> "Inserted"
     [] OTHER ->
-       CASE r.node # row.owner  -> "SlotTaken"
+       CASE r.node # row.owner  -> "SlotCollision"
          [] OTHER ->
             CASE r.epoch > row.last -> "Advanced"
-              [] r.epoch < row.last -> "RolledBack"
+              [] r.epoch < row.last -> "EpochRollback"
               [] OTHER              -> IF r.inc = row.inc THEN "Replayed" ELSE "Cloned"
 
 RowAfter(r) ==

@@ -3,6 +3,8 @@ package io.pawl.domain;
 
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.writer.RegistrationOutcome.Accepted;
+import java.util.Optional;
 
 /** How a request ended. Every request ends in one of these three results. */
 public sealed interface Result {
@@ -12,8 +14,18 @@ public sealed interface Result {
    *
    * @param revision the revision of the state since then
    * @param version the version of the value that the request has changed last; 0 if it changed none
+   * @param registration the registry's outcome, if the command was a {@link Command.Register}
    */
-  record Done(long revision, long version) implements Result, StoredResult {
+  record Done(long revision, long version, Optional<Accepted> registration)
+      implements Result, StoredResult {
+    public Done(long revision, long version) {
+      this(revision, version, Optional.empty());
+    }
+
+    public static Done registered(long revision, Accepted outcome) {
+      return new Done(revision, 0, Optional.of(outcome));
+    }
+
     @Override
     public Result toResult() {
       return this;

@@ -3,17 +3,28 @@ package io.pawl.domain;
 
 import io.pawl.domain.Result.Done;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.wire.ByteCursor;
 import io.pawl.domain.wire.ByteTape;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
+import io.pawl.domain.writer.RegistrationOutcome.Accepted;
+import io.pawl.domain.writer.RegistrationOutcome.Advanced;
+import io.pawl.domain.writer.RegistrationOutcome.Inserted;
+import io.pawl.domain.writer.RegistrationOutcome.Replayed;
+import io.pawl.domain.writer.StoredRowCodec;
+import io.pawl.domain.writer.WriterRow;
+import java.util.function.Function;
 
 /**
- * The outcome of a command, in the form that the state keeps for retries. Unlike a {@link Result},
+ * The result of a command, in the form that the state keeps for retries. Unlike a {@link Result},
  * it cannot hold a message, so members that word their errors differently store the same bytes.
  *
  * <pre>
  * done      01 | revision u64 | version u64
  * refused   02 | code u16 | names, each: length u16 | UTF-8 | numbers, each: u64
+ * inserted  03 | revision u64 | the writer's row
+ * advanced  04 | revision u64 | the writer's row
+ * replayed  05 | revision u64 | the writer's row
  * </pre>
  */
 public sealed interface StoredResult permits Done, Refusal {
@@ -22,22 +33,39 @@ public sealed interface StoredResult permits Done, Refusal {
   Result toResult();
 
   static Bytes encode(StoredResult result) {
-    if (result instanceof Done done) {
-      return new ByteTape().u8(1).u64(done.revision()).u64(done.version()).bytes();
+    ByteTape tape = new ByteTape();
+    if (!(result instanceof Done done)) {
+      return ((Refusal) result).writeTo(tape.u8(2)).bytes();
     }
-    return ((Refusal) result).writeTo(new ByteTape().u8(2)).bytes();
+    if (done.registration().isEmpty()) {
+      return tape.u8(1).u64(done.revision()).u64(done.version()).bytes();
+    }
+    Accepted outcome = done.registration().get();
+    int kind = outcome instanceof Inserted ? 3 : outcome instanceof Advanced ? 4 : 5;
+    return tape.u8(kind)
+        .u64(done.revision())
+        .run(StoredRowCodec.encodeValue(outcome.row()))
+        .bytes();
   }
 
   static Decoded<StoredResult> decode(Bytes bytes) {
-    return Decoded.parse(
-        bytes,
-        Sentinel.STORED_VALUE_MALFORMED,
-        cursor -> {
-          int kind = cursor.u8("kind");
-          cursor.require(kind == 1 || kind == 2, "Unknown result kind %s.", kind);
-          return kind == 1
-              ? new Done(cursor.u64("revision"), cursor.u64("version"))
-              : Refusal.read(cursor);
-        });
+    return Decoded.parse(bytes, Sentinel.STORED_VALUE_MALFORMED, StoredResult::read);
+  }
+
+  private static StoredResult read(ByteCursor cursor) {
+    int kind = cursor.u8("kind");
+    return switch (kind) {
+      case 1 -> new Done(cursor.u64("revision"), cursor.u64("version"));
+      case 2 -> Refusal.read(cursor);
+      case 3 -> readRegistered(cursor, Inserted::new);
+      case 4 -> readRegistered(cursor, Advanced::new);
+      case 5 -> readRegistered(cursor, Replayed::new);
+      default ->
+          throw cursor.malformed(Sentinel.STORED_VALUE_MALFORMED, "Unknown result kind %s.", kind);
+    };
+  }
+
+  private static Done readRegistered(ByteCursor cursor, Function<WriterRow, Accepted> outcome) {
+    return Done.registered(cursor.u64("revision"), outcome.apply(StoredRowCodec.readValue(cursor)));
   }
 }

@@ -6,30 +6,35 @@ import io.pawl.domain.fault.RefusalCode;
 import io.pawl.domain.writer.Registration;
 import io.pawl.domain.writer.RegistrationOutcome;
 import io.pawl.domain.writer.RegistrationOutcome.Accepted;
+import io.pawl.domain.writer.RegistrationOutcome.Refused;
+import io.pawl.domain.writer.RegistrationOutcome.Replayed;
 import io.pawl.domain.writer.WriterRegistry;
 
-/** Stores what the {@link WriterRegistry} decides. */
+/** Runs the {@link WriterRegistry} dispatch against the state, and stores its outcome. */
 final class WriterRules {
   private WriterRules() {}
 
-  /** Writers can register under all keys that this cluster has made, and under no others. */
+  /** Only keys that this cluster generated accept writers. Restored keys are decrypt-only. */
   static StoredResult register(State state, Registration registration, long revision) {
     if (state.keys().get(registration.dek()).filter(key -> key.origin().isEmpty()).isEmpty()) {
       return Refusal.of(
           RefusalCode.WRITER_KEY_UNKNOWN, registration.node().bits(), registration.dek().value());
     }
+    WriterTable writers = state.writers();
     RegistrationOutcome outcome =
-        WriterRegistry.decide(state.writers().get(registration.key()), registration);
-    if (outcome instanceof RegistrationOutcome.Refused refused) {
+        WriterRegistry.decide(writers.get(registration.key()), registration);
+    if (outcome instanceof Refused refused) {
       return Refusal.of(
           refused.code(),
           registration.node().bits(),
           registration.dek().value(),
           registration.epoch().value(),
-          refused.held().owner().bits(),
-          refused.held().lastSeen().value());
+          refused.row().owner().bits(),
+          refused.row().lastSeen().value());
     }
-    state.writers().put(registration.key(), ((Accepted) outcome).row());
-    return new Done(revision, 0);
+    if (!(outcome instanceof Replayed)) {
+      writers.put(registration.key(), outcome.row());
+    }
+    return Done.registered(revision, (Accepted) outcome);
   }
 }

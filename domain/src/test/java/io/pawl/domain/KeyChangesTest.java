@@ -26,6 +26,7 @@ import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.key.WrappedKey;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.Registration;
+import io.pawl.domain.writer.RegistrationOutcome;
 import io.pawl.domain.writer.WriterRow;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -182,7 +183,8 @@ class KeyChangesTest {
     TestState state = TestState.founded();
     Registration writer = registration(STORAGE, 3);
 
-    assertThat(state.make(new Register(writer))).isEqualTo(new Done(2, 0));
+    assertThat(state.make(new Register(writer)).orThrow().registration())
+        .containsInstanceOf(RegistrationOutcome.Inserted.class);
     assertRefused(state, new Register(registration(NEXT, 3)), Sentinel.KEY_UNKNOWN);
     assertRefused(state, new Register(registration(STORAGE, 2)), Sentinel.EPOCH_ROLLBACK);
     assertThat(state.view().writers().get(writer.key()))

@@ -2,6 +2,7 @@
 package io.pawl.adapters.ratis;
 
 import io.pawl.domain.Result;
+import io.pawl.domain.StoredResult;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
@@ -118,7 +119,8 @@ final class RelayProtocol {
     ByteTape tape = new ByteTape();
     for (Result result : results) {
       if (result instanceof Result.Done done) {
-        tape.u8(DONE).u64(done.revision()).u64(done.version());
+        Bytes encoded = StoredResult.encode(done);
+        tape.u8(DONE).u16(encoded.length()).run(encoded);
       } else if (result instanceof Result.Refused refused) {
         tape.u8(REFUSED).text(refused.sentinel().name()).text(refused.detail());
       } else {
@@ -131,7 +133,8 @@ final class RelayProtocol {
   static Result readResult(ByteCursor cursor) {
     int kind = cursor.u8("kind");
     return switch (kind) {
-      case DONE -> new Result.Done(cursor.u64("revision"), cursor.u64("version"));
+      case DONE ->
+          StoredResult.decode(cursor.take(cursor.u16("length"), "result")).orElseThrow().toResult();
       case REFUSED ->
           new Result.Refused(Sentinel.valueOf(cursor.text("sentinel")), cursor.text("detail"));
       case UNKNOWN -> new Result.Unknown();

@@ -2,26 +2,57 @@
 package io.pawl.domain.writer;
 
 import io.pawl.domain.fault.RefusalCode;
-import io.pawl.domain.fault.Sentinel;
 
-/** The registry's answer to a {@link Registration}. */
+/**
+ * How the {@link WriterRegistry} classifies a {@link Registration}.
+ *
+ * <p>There are four basic cases: {@link Inserted}, {@link Advanced}, {@link EpochRollback} and
+ * {@link SlotCollision}. An epoch that equals the stored one is a fifth, and the {@link
+ * Incarnation} splits it into {@link Replayed} and {@link Cloned}.
+ */
 public sealed interface RegistrationOutcome {
 
-  /**
-   * The writer may use the epoch that it asked for.
-   *
-   * @param row what the registry holds from now on
-   */
-  record Accepted(WriterRow row) implements RegistrationOutcome {}
+  /** The slot's row after the decision. */
+  WriterRow row();
 
-  /**
-   * The writer may not use the epoch: this could repeat a nonce. The registry does not change.
-   *
-   * @param held the row that the registration conflicts with
-   */
-  record Refused(RefusalCode code, WriterRow held) implements RegistrationOutcome {
-    public Sentinel sentinel() {
-      return code.sentinel();
+  /** The writer may use the epoch. */
+  sealed interface Accepted extends RegistrationOutcome {}
+
+  /** Using the epoch could repeat a nonce. The row is unchanged. */
+  sealed interface Refused extends RegistrationOutcome {
+    RefusalCode code();
+  }
+
+  /** The slot was free under this key, and now belongs to the node. */
+  record Inserted(WriterRow row) implements Accepted {}
+
+  /** The slot's owner registered a higher epoch, typically after a restart. */
+  record Advanced(WriterRow row) implements Accepted {}
+
+  /** The process that registered the latest epoch retried its registration. */
+  record Replayed(WriterRow row) implements Accepted {}
+
+  /** The slot's owner requested an epoch below its latest, typically after a restore. */
+  record EpochRollback(WriterRow row) implements Refused {
+    @Override
+    public RefusalCode code() {
+      return RefusalCode.EPOCH_ROLLBACK;
+    }
+  }
+
+  /** The slot belongs to another node, whose id has the same low 16 bits. */
+  record SlotCollision(WriterRow row) implements Refused {
+    @Override
+    public RefusalCode code() {
+      return RefusalCode.SLOT_TAKEN;
+    }
+  }
+
+  /** Another process with the same node id has already registered this epoch. */
+  record Cloned(WriterRow row) implements Refused {
+    @Override
+    public RefusalCode code() {
+      return RefusalCode.WRITER_CLONED;
     }
   }
 }

@@ -70,7 +70,8 @@ public final class StoredRowCodec {
         cursor -> new StoredRow(decodeKey(key).orElseThrow(), readValue(cursor)));
   }
 
-  private static WriterRow readValue(ByteCursor cursor) {
+  /** Reads a row, which must be the last field because its length varies. */
+  public static WriterRow readValue(ByteCursor cursor) {
     return new WriterRow(
         new NodeId(cursor.u64("node_id")),
         new LocalEpoch(cursor.u16("first_seen")),

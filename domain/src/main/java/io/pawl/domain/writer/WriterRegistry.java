@@ -1,47 +1,47 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.writer;
 
-import io.pawl.domain.fault.RefusalCode;
-import io.pawl.domain.writer.RegistrationOutcome.Accepted;
-import io.pawl.domain.writer.RegistrationOutcome.Refused;
+import io.pawl.domain.writer.RegistrationOutcome.Advanced;
+import io.pawl.domain.writer.RegistrationOutcome.Cloned;
+import io.pawl.domain.writer.RegistrationOutcome.EpochRollback;
+import io.pawl.domain.writer.RegistrationOutcome.Inserted;
+import io.pawl.domain.writer.RegistrationOutcome.Replayed;
+import io.pawl.domain.writer.RegistrationOutcome.SlotCollision;
 import java.util.Optional;
 
 /**
- * Decides whether a writer may use an epoch under a key. For each key and slot, the owner never
- * changes, and an epoch is accepted for one incarnation only. Together with the write count, this
- * makes every nonce unique.
+ * The registry dispatch: decides whether a writer may use an epoch under a key.
  *
- * <p>The decision is a pure function of the stored row and the registration, so the leader and
- * every replica come to the same result.
+ * <p>A nonce is {@code slot | epoch | counter}. Under one key, a slot never changes owner and each
+ * of its epochs is granted to one process, which never repeats a counter. So no nonce is reused.
+ *
+ * <p>The decision is a pure function, so every member reaches the same outcome.
  */
 public final class WriterRegistry {
-
   private WriterRegistry() {}
 
   /**
-   * Decides on a registration.
+   * Classifies a registration. Ownership is checked before epochs, because the epochs of different
+   * nodes are not comparable.
    *
-   * @param held the row for its key and slot; empty if it is the first one there
+   * @param stored the row for the registration's key and slot, if there is one
    */
-  public static RegistrationOutcome decide(Optional<WriterRow> held, Registration registration) {
-    return held.map(row -> decide(row, registration))
-        .orElseGet(() -> new Accepted(WriterRow.first(registration)));
-  }
-
-  /** The order of the checks is part of the rule: ownership comes before epochs. */
-  private static RegistrationOutcome decide(WriterRow held, Registration registration) {
-    if (!held.owner().equals(registration.node())) {
-      return new Refused(RefusalCode.SLOT_TAKEN, held);
+  public static RegistrationOutcome decide(Optional<WriterRow> stored, Registration registration) {
+    if (stored.isEmpty()) {
+      return new Inserted(WriterRow.first(registration));
     }
-    if (registration.epoch().isAfter(held.lastSeen())) {
-      return new Accepted(held.advancedBy(registration));
+    WriterRow row = stored.get();
+    if (!row.owner().equals(registration.node())) {
+      return new SlotCollision(row);
     }
-    if (held.lastSeen().isAfter(registration.epoch())) {
-      return new Refused(RefusalCode.EPOCH_ROLLBACK, held);
+    if (registration.epoch().isAfter(row.lastSeen())) {
+      return new Advanced(row.advancedBy(registration));
     }
-    // The same process may repeat a registration. Another one is a clone.
-    return held.incarnation().equals(registration.incarnation())
-        ? new Accepted(held)
-        : new Refused(RefusalCode.WRITER_CLONED, held);
+    if (row.lastSeen().isAfter(registration.epoch())) {
+      return new EpochRollback(row);
+    }
+    return row.incarnation().equals(registration.incarnation())
+        ? new Replayed(row)
+        : new Cloned(row);
   }
 }

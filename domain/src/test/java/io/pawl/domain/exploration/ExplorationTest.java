@@ -8,7 +8,7 @@ import io.pawl.domain.exploration.Exploration.Violation;
 import io.pawl.domain.exploration.Protocol.Decision;
 import io.pawl.domain.writer.Registration;
 import io.pawl.domain.writer.RegistrationOutcome;
-import io.pawl.domain.writer.RegistrationOutcome.Accepted;
+import io.pawl.domain.writer.RegistrationOutcome.Advanced;
 import io.pawl.domain.writer.WriterRow;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,12 +61,12 @@ class ExplorationTest {
             "Advanced",
             "Cloned",
             "Crash",
+            "EpochRollback",
             "Inserted",
             "Open",
             "Replayed",
             "Revert",
-            "RolledBack",
-            "SlotTaken",
+            "SlotCollision",
             "Unanswered",
             "Write");
   }
@@ -74,10 +74,10 @@ class ExplorationTest {
   @Test
   void each_wrong_decision_is_found() {
     assertFound("safe", "NoNonceReuse", "Cloned", (held, next) -> held);
-    assertFound("safe", "NoNonceReuse", "RolledBack", (held, next) -> held);
+    assertFound("safe", "NoNonceReuse", "EpochRollback", (held, next) -> held);
     assertFound("safe", "OneHolderPerEpoch", "Cloned", ExplorationTest::renewed);
     assertFound("safe", "RowsOnlyAdvance", "Advanced", ExplorationTest::renewed);
-    assertFound("safe_collision", "HoldersOwnTheSlot", "SlotTaken", (held, next) -> held);
+    assertFound("safe_collision", "HoldersOwnTheSlot", "SlotCollision", (held, next) -> held);
   }
 
   /** Instead of one answer, the registry accepts the registration and stores a wrong row. */
@@ -89,8 +89,8 @@ class ExplorationTest {
     Decision wrong =
         (held, next) -> {
           RegistrationOutcome right = Decision.PRODUCTION.decide(held, next);
-          return Protocol.name(held, right).equals(answer)
-              ? new Accepted(stored.apply(held.orElseThrow(), next))
+          return Protocol.name(right).equals(answer)
+              ? new Advanced(stored.apply(held.orElseThrow(), next))
               : right;
         };
     Configuration only = Configuration.named(configuration).only(claim);

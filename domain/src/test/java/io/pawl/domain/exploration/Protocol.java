@@ -13,7 +13,6 @@ import io.pawl.domain.writer.LocalEpoch;
 import io.pawl.domain.writer.Registration;
 import io.pawl.domain.writer.RegistrationOutcome;
 import io.pawl.domain.writer.RegistrationOutcome.Accepted;
-import io.pawl.domain.writer.RegistrationOutcome.Refused;
 import io.pawl.domain.writer.WriterRegistry;
 import io.pawl.domain.writer.WriterRow;
 import java.util.ArrayList;
@@ -87,7 +86,7 @@ record Protocol(Configuration configuration, Decision decision) {
         new Registration(
             DEK, configuration.node(process), new LocalEpoch(session.epoch()), incarnation);
     RegistrationOutcome outcome = decision.decide(world.row(), registration);
-    String answer = name(world.row(), outcome);
+    String answer = name(outcome);
     Optional<WriterRow> row =
         outcome instanceof Accepted accepted ? Optional.of(accepted.row()) : world.row();
     World after = row.equals(world.row()) ? world : world.with(row.orElseThrow());
@@ -110,17 +109,8 @@ record Protocol(Configuration configuration, Decision decision) {
   }
 
   /** The name that the TLA+ module has for an answer. */
-  static String name(Optional<WriterRow> held, RegistrationOutcome outcome) {
-    if (outcome instanceof Refused refused) {
-      return switch (refused.sentinel()) {
-        case SLOT_TAKEN -> "SlotTaken";
-        case WRITER_CLONED -> "Cloned";
-        default -> "RolledBack";
-      };
-    }
-    return held.isEmpty()
-        ? "Inserted"
-        : outcome.equals(new Accepted(held.get())) ? "Replayed" : "Advanced";
+  static String name(RegistrationOutcome outcome) {
+    return outcome.getClass().getSimpleName();
   }
 
   private void write(World world, int process, Session session, List<Step> next) {

@@ -26,7 +26,6 @@ import io.pawl.domain.writer.NodeName;
 import io.pawl.domain.writer.NodeSlot;
 import io.pawl.domain.writer.Registration;
 import io.pawl.domain.writer.RegistrationOutcome;
-import io.pawl.domain.writer.RegistrationOutcome.Accepted;
 import io.pawl.domain.writer.RegistrationOutcome.Refused;
 import io.pawl.domain.writer.StoredRow;
 import io.pawl.domain.writer.StoredRowCodec;
@@ -261,13 +260,13 @@ class VectorsTest {
     }
     RegistrationOutcome outcome = WriterRegistry.decide(held, incoming);
 
-    assertThat(outcome instanceof Refused refused ? refused.sentinel().name() : "OK")
+    assertThat(outcome instanceof Refused refused ? refused.code().sentinel().name() : "OK")
         .isEqualTo(
             vector.text("name").startsWith("case3")
                 ? "EPOCH_ROLLBACK"
                 : vector.text("name").startsWith("case4") ? "SLOT_TAKEN" : vector.text("expected"));
-    WriterRow after = outcome instanceof Accepted accepted ? accepted.row() : held.orElseThrow();
-    assertThat(StoredRowCodec.encodeValue(after)).isEqualTo(vector.bytes("row_after"));
+
+    assertThat(StoredRowCodec.encodeValue(outcome.row())).isEqualTo(vector.bytes("row_after"));
   }
 
   /** The file has only the payloads of entries, without their opcodes. */

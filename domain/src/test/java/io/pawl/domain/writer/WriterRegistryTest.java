@@ -4,11 +4,13 @@ package io.pawl.domain.writer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.domain.arbitrary.EncryptionDomain;
-import io.pawl.domain.fault.RefusalCode;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.writer.RegistrationOutcome.Accepted;
+import io.pawl.domain.writer.RegistrationOutcome.Advanced;
+import io.pawl.domain.writer.RegistrationOutcome.Inserted;
 import io.pawl.domain.writer.RegistrationOutcome.Refused;
+import io.pawl.domain.writer.RegistrationOutcome.Replayed;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,13 +35,13 @@ class WriterRegistryTest {
   @Test
   void the_first_registration_is_accepted_with_any_epoch() {
     assertThat(WriterRegistry.decide(Optional.empty(), register(NODE, 5, ONE)))
-        .isEqualTo(new Accepted(row(5, 5, ONE)));
+        .isEqualTo(new Inserted(row(5, 5, ONE)));
   }
 
   @Test
   void the_owner_advances_or_repeats_its_last_registration() {
-    assertThat(decide(HELD, register(NODE, 9, OTHER))).isEqualTo(new Accepted(row(3, 9, OTHER)));
-    assertThat(decide(HELD, register(NODE, 5, ONE))).isEqualTo(new Accepted(HELD));
+    assertThat(decide(HELD, register(NODE, 9, OTHER))).isEqualTo(new Advanced(row(3, 9, OTHER)));
+    assertThat(decide(HELD, register(NODE, 5, ONE))).isEqualTo(new Replayed(HELD));
   }
 
   @Test
@@ -66,19 +68,19 @@ class WriterRegistryTest {
     assertRefused(HELD, clone, Sentinel.WRITER_CLONED);
     assertRefused(HELD, without, Sentinel.WRITER_CLONED);
     assertRefused(absent, clone, Sentinel.WRITER_CLONED);
-    assertThat(decide(absent, without)).isEqualTo(new Accepted(absent));
+    assertThat(decide(absent, without)).isEqualTo(new Replayed(absent));
   }
 
   private static void assertRefused(WriterRow held, Registration registration, Sentinel why) {
     assertThat(decide(held, registration))
         .isInstanceOfSatisfying(
-            Refused.class, refused -> assertThat(refused.sentinel()).isEqualTo(why));
+            Refused.class, refused -> assertThat(refused.code().sentinel()).isEqualTo(why));
   }
 
   @Test
   void a_refusal_has_the_conflicting_row() {
     assertThat(decide(HELD, register(NODE, 5, OTHER)))
-        .isEqualTo(new Refused(RefusalCode.WRITER_CLONED, HELD));
+        .isEqualTo(new RegistrationOutcome.Cloned(HELD));
   }
 
   /** So no two sessions share a nonce: it begins with the slot and the epoch. */

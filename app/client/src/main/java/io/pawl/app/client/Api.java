@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.client;
 
+import io.pawl.domain.Result;
 import io.pawl.domain.access.Rule.Right;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
@@ -15,6 +18,10 @@ import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.Incarnation;
 import io.pawl.domain.writer.LocalEpoch;
 import io.pawl.domain.writer.NodeId;
+import io.pawl.domain.writer.RegistrationOutcome.Accepted;
+import io.pawl.domain.writer.RegistrationOutcome.Advanced;
+import io.pawl.domain.writer.RegistrationOutcome.Inserted;
+import io.pawl.domain.writer.RegistrationOutcome.Replayed;
 import io.pawl.domain.writer.WriterRow;
 import io.pawl.ports.MemberStatus;
 import io.pawl.ports.ReplicatedLog;
@@ -248,6 +255,37 @@ public final class Api {
 
   /** Asks for an epoch. */
   public record Epoch(long key, int epoch, String incarnation) {}
+
+  /**
+   * The response to an accepted registration.
+   *
+   * @param outcome {@code inserted}, {@code advanced} or {@code replayed}
+   * @param writer the slot's row after the registration
+   */
+  public record Registered(long revision, String outcome, Writer writer) {
+
+    public static Registered of(Result.Done done, Writer writer) {
+      Accepted outcome = done.registration().orElseThrow();
+      String name =
+          outcome instanceof Inserted
+              ? "inserted"
+              : outcome instanceof Advanced ? "advanced" : "replayed";
+      return new Registered(done.revision(), name, writer);
+    }
+
+    Result.Done toResult() {
+      return Result.Done.registered(
+          revision,
+          switch (outcome) {
+            case "inserted" -> new Inserted(writer.row());
+            case "advanced" -> new Advanced(writer.row());
+            case "replayed" -> new Replayed(writer.row());
+            default ->
+                throw new Fault(
+                    Sentinel.INPUT_MALFORMED, "Unknown outcome '%s'.".formatted(outcome));
+          });
+    }
+  }
 
   /** The members, as each one sees itself. */
   public record Members(List<Member> members) {}

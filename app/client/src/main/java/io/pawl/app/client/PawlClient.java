@@ -253,7 +253,9 @@ public final class PawlClient implements AutoCloseable {
             registration.dek().value(),
             registration.epoch().value(),
             registration.incarnation().toString());
-    return result(Call.of("POST", Call.path(WRITERS, name.value()), epoch), PawlClient::revision);
+    return result(
+        Call.of("POST", Call.path(WRITERS, name.value()), epoch),
+        done -> Json.readAnswer(done.body(), Api.Registered.class).toResult());
   }
 
   /** Who may do what. */

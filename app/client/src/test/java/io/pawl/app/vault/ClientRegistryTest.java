@@ -10,6 +10,7 @@ import io.pawl.app.client.PawlClient;
 import io.pawl.app.client.ScriptedMember;
 import io.pawl.app.json.Json;
 import io.pawl.domain.Command;
+import io.pawl.domain.Result;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
@@ -75,8 +76,9 @@ final class ClientRegistryTest {
               node,
               new LocalEpoch(asked.epoch()),
               Incarnation.Drawn.parse(asked.incarnation()));
-      long revision = cluster.decide(new Command.Register(registration)).orThrow().revision();
-      ScriptedMember.json(request, 200, Json.write(new Api.Changed(revision)));
+      Result.Done done = cluster.decide(new Command.Register(registration)).orThrow();
+      Api.Writer writer = writer(asked.key(), done.registration().orElseThrow().row());
+      ScriptedMember.json(request, 200, Json.write(Api.Registered.of(done, writer)));
       return;
     }
     long key = Long.parseLong(request.getRequestURI().getQuery().substring("key=".length()));

@@ -12,6 +12,7 @@ import io.pawl.app.pipeline.Operation;
 import io.pawl.app.service.keys.KeyService;
 import io.pawl.app.service.keys.WriterService;
 import io.pawl.app.service.values.Reencryption;
+import io.pawl.domain.Result.Done;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
@@ -20,6 +21,7 @@ import io.pawl.domain.writer.Incarnation;
 import io.pawl.domain.writer.LocalEpoch;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.domain.writer.StoredRow;
+import io.pawl.domain.writer.WriterKey;
 import io.pawl.domain.writer.WriterRow;
 import java.time.Instant;
 import java.util.Optional;
@@ -64,13 +66,20 @@ record KeyRoutes(KeyService keys, WriterService writers, Reencryption reencrypti
 
   private Operation<Response> register(Call call) {
     Api.Epoch epoch = call.json(Api.Epoch.class);
+    DekId dek = new DekId(epoch.key());
     return writers
         .register(
             new NodeName(call.wildcard()),
-            new DekId(epoch.key()),
+            dek,
             new LocalEpoch(epoch.epoch()),
             Incarnation.Drawn.parse(epoch.incarnation()))
-        .map(done -> Response.json(new Api.Changed(done.revision())));
+        .map(done -> registered(dek, done));
+  }
+
+  private static Response registered(DekId dek, Done done) {
+    WriterRow row = done.registration().orElseThrow().row();
+    StoredRow stored = new StoredRow(new WriterKey(dek, row.owner().slot()), row);
+    return Response.json(Api.Registered.of(done, writer(stored)));
   }
 
   private static DekId keyId(Call call) {
