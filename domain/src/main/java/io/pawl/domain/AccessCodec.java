@@ -18,7 +18,7 @@ import io.pawl.domain.wire.ByteTape;
 import io.pawl.domain.wire.Bytes;
 
 /**
- * The bytes of tokens and rules, and of their changes.
+ * Encodes tokens, grants and changes to them.
  *
  * <pre>
  * change    create 1  digest 32 | token | count u16 | digests of replaced tokens
@@ -28,8 +28,8 @@ import io.pawl.domain.wire.Bytes;
  *           restore 5 name
  *           remove 6  name | prefix
  * token     name | operator u8 | created_at_ms u64 | expires_at_ms u64
- * rights    denied u8 | rules
- * rule      right u8 (0 read, 1 write) | prefix
+ * grants    denied u8 | rules
+ * rule      level u8 (0 read, 1 write) | prefix
  * name, prefix   length u16 | UTF-8
  * </pre>
  */
@@ -68,8 +68,7 @@ final class AccessCodec {
       case 5 -> new Restore(cursor.text("name"));
       case 6 -> new Remove(cursor.text("name"), cursor.text("prefix"));
       default ->
-          throw cursor.malformed(
-              Sentinel.ENTRY_MALFORMED, "There is no change of access of kind %s.", kind);
+          throw cursor.malformed(Sentinel.ENTRY_MALFORMED, "Unknown access change kind %s.", kind);
     };
   }
 
@@ -77,7 +76,7 @@ final class AccessCodec {
     return cursor.take(Token.DIGEST_LENGTH, "digest");
   }
 
-  /** Without the digest, which is the key of its row. */
+  /** Omits the digest, which is the key of the token's row. */
   static ByteTape write(ByteTape tape, Token token) {
     return tape.text(token.name())
         .flag(token.operator())
@@ -109,6 +108,6 @@ final class AccessCodec {
   }
 
   private static Rule readRule(ByteCursor cursor) {
-    return new Rule(cursor.flag("right") ? Right.WRITE : Right.READ, cursor.text("prefix"));
+    return new Rule(cursor.flag("level") ? Right.WRITE : Right.READ, cursor.text("prefix"));
   }
 }

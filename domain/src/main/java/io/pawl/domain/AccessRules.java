@@ -12,7 +12,7 @@ import io.pawl.domain.access.AccessChange.Revoke;
 import io.pawl.domain.access.Rights;
 import io.pawl.domain.fault.RefusalCode;
 
-/** Decides on changes of tokens and rules. */
+/** Applies changes to tokens and access rules. */
 final class AccessRules {
   private AccessRules() {}
 

@@ -14,19 +14,20 @@ import io.pawl.domain.writer.Registration;
 import java.util.List;
 
 /**
- * What a caller wants to change in the replicated state. These are all kinds of changes. {@link
- * CommandCodec} has their bytes.
+ * A change to the replicated state, encoded by {@link CommandCodec}.
  *
- * <p>Every member decides on every command, in the order of the log. A decision reads nothing but
- * the command and the {@link State}: no clock, no random number, no setting. So all members come to
- * the same result.
+ * <p>Every member decides every command, in log order. A decision reads only the command and the
+ * {@link State}, never a clock, a random number or a setting, so all members reach the same result.
  */
 public sealed interface Command {
 
-  /** Changes the tables, or refuses. The {@link StateMachine} calls this once for each request. */
+  /**
+   * Applies this command or refuses it. The {@link StateMachine} calls this once per request, and
+   * discards the writes of a refused command.
+   */
   StoredResult decide(State state, long revision);
 
-  /** A process asks for an epoch in which it may seal. */
+  /** Registers an epoch, which a writer needs before it can encrypt. */
   record Register(Registration registration) implements Command {
     @Override
     public StoredResult decide(State state, long revision) {
@@ -34,7 +35,7 @@ public sealed interface Command {
     }
   }
 
-  /** Adds the first pair of keys, and registers writers under them. */
+  /** Adds the initial storage and Raft keys, and registers a cohort of writers under them. */
   record Bootstrap(
       CreatedAt createdAt, WrappedKey storage, WrappedKey raft, List<Registration> cohort)
       implements Command {
@@ -42,7 +43,8 @@ public sealed interface Command {
 
     public Bootstrap {
       cohort = List.copyOf(cohort);
-      checkArgument(cohort.size() <= COHORT_MAX, "A cohort has at most %s writers.", COHORT_MAX);
+      checkArgument(
+          cohort.size() <= COHORT_MAX, "A cohort must not exceed %s writers.", COHORT_MAX);
     }
 
     @Override
@@ -51,12 +53,15 @@ public sealed interface Command {
     }
   }
 
-  /** Adds a key, makes it the active one of its purpose, and registers the member that made it. */
+  /** Adds a key, activates it for its purpose, and registers the member that generated it. */
   record Rotate(
       CreatedAt createdAt, Kind kind, Purpose purpose, WrappedKey key, Registration proposer)
       implements Command {
 
-    /** Only the first kind takes effect. The others have no key bytes, and are refused. */
+    /**
+     * Only {@link #ROTATE} takes effect. The other kinds belong to the entry format, carry no key
+     * material, and are always refused.
+     */
     public enum Kind {
       ROTATE(1),
       ENABLE_STORAGE_ENVELOPE(4),
@@ -80,7 +85,7 @@ public sealed interface Command {
     }
 
     public Rotate {
-      checkArgument(kind.admits(purpose, key), "%s does not fit the purpose and the key.", kind);
+      checkArgument(kind.admits(purpose, key), "Wrong purpose or key for %s.", kind);
     }
 
     @Override
@@ -90,14 +95,14 @@ public sealed interface Command {
   }
 
   /**
-   * Wraps every key with another KEK. The keys and all registrations stay the same.
+   * Rewraps every key with a new KEK. The keys themselves and all registrations are unchanged.
    *
-   * @param keys all keys of the ring, in the order of their ids
+   * @param keys every key in the ring, in id order
    */
   record Rewrap(CreatedAt.Recorded createdAt, List<WrappedKey> keys) implements Command {
     public Rewrap {
       keys = List.copyOf(keys);
-      checkArgument(isCount(keys.size()), "A ring has 2 to %s keys.", KeyRing.KEYS_MAX);
+      checkArgument(isCount(keys.size()), "A key ring must have 2 to %s keys.", KeyRing.KEYS_MAX);
     }
 
     static boolean isCount(long keys) {
@@ -110,7 +115,7 @@ public sealed interface Command {
     }
   }
 
-  /** Changes who may do what. */
+  /** Changes a token or a principal's access rules. */
   record ChangeAccess(AccessChange change) implements Command {
     @Override
     public StoredResult decide(State state, long revision) {
@@ -119,28 +124,30 @@ public sealed interface Command {
   }
 
   /**
-   * Changes values: all of them, or none. An undo is alone, because it copies a text.
+   * Changes values atomically. An undo must be the only change, because it copies an envelope and
+   * could otherwise multiply the size of a commit.
    *
-   * @param at the serving member's clock, in milliseconds since 1970
+   * @param at the serving member's clock, in Unix milliseconds
    */
   record Write(long at, List<ValueChange> changes) implements Command {
     public static final int CHANGES_MAX = 1000;
 
     public Write {
       changes = List.copyOf(changes);
-      checkArgument(isCount(changes.size()), "A request has 1 to %s changes.", CHANGES_MAX);
+      checkArgument(isCount(changes.size()), "A request must have 1 to %s changes.", CHANGES_MAX);
       checkArgument(
-          changes.size() == 1 || areOfDifferentValues(changes), "Two changes have the same name.");
+          changes.size() == 1 || areOfDifferentValues(changes),
+          "A request must not change the same value twice.");
       checkArgument(
           changes.size() == 1 || changes.stream().noneMatch(ValueChange.Undo.class::isInstance),
-          "An undo is the only change of a request.");
+          "An undo cannot be combined with other changes.");
     }
 
     static boolean isCount(int changes) {
       return changes >= 1 && changes <= CHANGES_MAX;
     }
 
-    /** Versions are sealed again without a new one, so several of them can have one name. */
+    /** Re-encryption is exempt, because it may change several versions of one value. */
     static boolean areOfDifferentValues(List<ValueChange> changes) {
       List<ValueName> names =
           changes.stream()

@@ -34,7 +34,8 @@ import io.pawl.domain.writer.Registration;
 import java.util.stream.Stream;
 
 /**
- * The bytes of commands. {@code [ ]} is in version 2 only, which members write. Both are read.
+ * Encodes commands. Members write version 2 and read both versions. Fields in brackets exist only
+ * in version 2.
  *
  * <pre>
  * 01 write      version u8 = 2 | at_ms u64 | changes, each:
@@ -57,7 +58,7 @@ import java.util.stream.Stream;
  * </pre>
  *
  * <p>Decoding is strict. A decoder that skipped unknown bytes would let members diverge. Encoding a
- * decoded command gives the same bytes again.
+ * decoded command yields the original bytes.
  */
 public final class CommandCodec {
   private static final int WRITE = 0x01;
@@ -111,8 +112,8 @@ public final class CommandCodec {
         yield new Write(cursor.u64("at_ms"), cursor.all(CommandCodec::readChange));
       }
       case REGISTER -> {
-        // A short one is malformed, whatever its version is.
-        cursor.require(cursor.remaining() >= 15, "A registration has 15 or 31 bytes.");
+        // A truncated registration is malformed regardless of its version.
+        cursor.require(cursor.remaining() >= 15, "A registration must be 15 or 31 bytes long.");
         yield new Register(readWriter(cursor, readVersion(cursor)));
       }
       case BOOTSTRAP -> {
@@ -129,11 +130,11 @@ public final class CommandCodec {
         yield new ChangeAccess(AccessCodec.read(cursor));
       }
       default ->
-          throw cursor.malformed(Sentinel.ENTRY_OPCODE_UNKNOWN, "The opcode is %02x.", opcode);
+          throw cursor.malformed(Sentinel.ENTRY_OPCODE_UNKNOWN, "Unknown opcode %02x.", opcode);
     };
   }
 
-  /** Returns the version that it has written. */
+  /** Writes the header, and returns the format version that it chose. */
   private static int begin(ByteTape tape, int opcode, CreatedAt createdAt) {
     if (createdAt instanceof CreatedAt.Recorded recorded) {
       tape.u8(opcode).u8(2).u64(recorded.unixMillis());
@@ -148,7 +149,7 @@ public final class CommandCodec {
     cursor.require(
         version == 1 || version == 2,
         Sentinel.ENTRY_VERSION_UNKNOWN,
-        "The version is %02x.",
+        "Unknown version %02x.",
         version);
     return version;
   }
@@ -157,7 +158,7 @@ public final class CommandCodec {
     cursor.require(
         readVersion(cursor) == 2,
         Sentinel.ENTRY_VERSION_UNKNOWN,
-        "This kind of entry has no version 1.");
+        "This command does not exist in version 1.");
   }
 
   private static CreatedAt readCreatedAt(ByteCursor cursor, int version) {
@@ -201,8 +202,7 @@ public final class CommandCodec {
               Mark.Kind.ofCode(cursor.u8("mark")),
               cursor.list(cursor.u8("count"), each -> each.u64("version")));
       default ->
-          throw cursor.malformed(
-              Sentinel.ENTRY_MALFORMED, "There is no change of kind %02x.", kind);
+          throw cursor.malformed(Sentinel.ENTRY_MALFORMED, "Unknown value change kind %02x.", kind);
     };
   }
 
@@ -230,7 +230,8 @@ public final class CommandCodec {
             .filter(known -> known.subtag() == subtag)
             .findFirst()
             .orElseThrow(
-                () -> cursor.malformed(Sentinel.ENTRY_SUBTAG_UNKNOWN, "The kind is %02x.", subtag));
+                () ->
+                    cursor.malformed(Sentinel.ENTRY_SUBTAG_UNKNOWN, "Unknown kind %02x.", subtag));
     DekId id = readDekId(cursor);
     Purpose purpose = Purpose.ofCode(cursor.u8("purpose"));
     WrappedKey key = new WrappedKey(id, new WrappedDek(readBytes(cursor)));
@@ -247,7 +248,7 @@ public final class CommandCodec {
 
   private static DekId readDekId(ByteCursor cursor) {
     long dek = cursor.u32("dek_id");
-    cursor.require(!DekId.isReserved(dek), Sentinel.KEY_ID_RESERVED, "A command names key id 0.");
+    cursor.require(!DekId.isReserved(dek), Sentinel.KEY_ID_RESERVED, "The command uses key id 0.");
     return new DekId(dek);
   }
 
@@ -256,7 +257,8 @@ public final class CommandCodec {
   }
 
   private static void write(ByteTape tape, Registration writer, int version) {
-    checkArgument(version(writer) == version, "%s does not fit version %s.", writer, version);
+    checkArgument(
+        version(writer) == version, "%s cannot be encoded in version %s.", writer, version);
     tape.u32(writer.dek().value()).u64(writer.node().bits()).u16(writer.epoch().value());
     if (writer.incarnation() instanceof Incarnation.Drawn drawn) {
       tape.u64(drawn.high()).u64(drawn.low());
@@ -267,7 +269,7 @@ public final class CommandCodec {
     DekId dek = readDekId(cursor);
     long node = cursor.u64("node_id");
     cursor.require(
-        !NodeId.isReserved(node), Sentinel.NODE_ID_RESERVED, "A registration names node id 0.");
+        !NodeId.isReserved(node), Sentinel.NODE_ID_RESERVED, "The registration uses node id 0.");
     return new Registration(
         dek,
         new NodeId(node),

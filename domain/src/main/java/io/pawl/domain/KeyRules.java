@@ -19,7 +19,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Decides on changes of the key ring. The order of the checks is part of the rule. */
+/**
+ * Applies changes to the key ring. The order of the checks determines the stored result, so it must
+ * not change.
+ */
 final class KeyRules {
 
   private KeyRules() {}
@@ -107,7 +110,7 @@ final class KeyRules {
     return new Done(revision, 0);
   }
 
-  /** A change of keys may register writers only under the keys that it adds. */
+  /** A command may register writers only under the keys that it adds. */
   private static StoredResult register(
       State state, List<DekId> added, List<Registration> writers, long revision) {
     for (Registration writer : writers) {

@@ -7,7 +7,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 public record LogPosition(long term, long index) {
 
   public LogPosition {
-    checkArgument(term >= 0 && index >= 0, "A position is not negative: (%s, %s).", term, index);
+    checkArgument(term >= 0 && index >= 0, "Negative log position (%s, %s).", term, index);
   }
 
   public boolean isAfter(LogPosition other) {

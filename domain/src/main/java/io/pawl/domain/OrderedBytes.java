@@ -5,7 +5,7 @@ import io.pawl.domain.wire.Bytes;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 
-/** An ordered map of bytes, as decisions read it. Keys are ordered as unsigned bytes. */
+/** A read-only ordered map of bytes. Keys are compared as unsigned bytes. */
 public interface OrderedBytes {
 
   OrderedBytes EMPTY =
@@ -17,15 +17,15 @@ public interface OrderedBytes {
 
         @Override
         public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
-          // There is no row.
+          // Nothing to visit.
         }
       };
 
   Optional<Bytes> get(Bytes key);
 
   /**
-   * Visits all rows from this key on, in order, until the visitor returns false. The rows are those
-   * of one moment: later commits do not show.
+   * Visits the rows in order, starting at {@code from}, until the visitor returns false. The scan
+   * reads a consistent snapshot and does not see later commits.
    */
   void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor);
 }

@@ -9,9 +9,9 @@ import io.pawl.domain.wire.Decoded;
 import java.util.List;
 
 /**
- * A command on its way through the log.
+ * A command as it is submitted to the log.
  *
- * @param id the same in every attempt, so that the command takes effect once
+ * @param id the same in every attempt, so that the command takes effect at most once
  */
 public record Proposal(RequestId id, Command command, Guard guard) {
 

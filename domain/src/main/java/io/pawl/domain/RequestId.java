@@ -12,12 +12,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Identifies a request in all its attempts. Callers write it as {@code REVISION-RANDOM}, for
- * example {@code 17-f81d4fae}. Requests of different callers never have the same id.
+ * Identifies a request across its retries. It is derived from an idempotency key of the form {@code
+ * REVISION-RANDOM}, for example {@code 17-f81d4fae}. Requests from different principals never share
+ * an id.
  *
- * @param seen a revision that the caller had seen before the first attempt. It shows whether the
- *     cluster may have forgotten an earlier attempt, see {@link StateMachine}
- * @param high the first half of a digest of the scope and the random characters
+ * @param seen a revision that the client had seen before its first attempt, from which the {@link
+ *     StateMachine} can tell whether it still retains the result
+ * @param high the first half of a digest of the scope and the random part
  * @param low the second half
  */
 public record RequestId(long seen, long high, long low) {
@@ -25,20 +26,20 @@ public record RequestId(long seen, long high, long low) {
   private static final Pattern TEXT = Pattern.compile("(\\d{1,18})-([\\w-]{8,64})");
 
   public RequestId {
-    checkArgument(seen >= 0, "A revision is not negative: %s.", seen);
+    checkArgument(seen >= 0, "Negative revision %s.", seen);
   }
 
   /**
-   * The id of a caller's request.
+   * Derives the id from a client's idempotency key.
    *
-   * @param scope the principal and what it asks for, so that a reused key is a different request
-   * @throws IllegalArgumentException the text is not an id
+   * @param scope the principal and the operation, so that a reused key is a different request
+   * @throws IllegalArgumentException if the key is malformed
    */
   public static RequestId of(String scope, String text) {
     Matcher parts = TEXT.matcher(text);
     checkArgument(
         parts.matches(),
-        "The id of a request is a revision, a hyphen, and 8 to 64 random letters and digits.");
+        "An idempotency key must be a revision, a hyphen, and 8 to 64 random letters or digits.");
     String digested = scope + "\n" + parts.group(2);
     ByteBuffer digest =
         ByteBuffer.wrap(Hashing.sha256().hashString(digested, StandardCharsets.UTF_8).asBytes());

@@ -6,14 +6,14 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.writer.RegistrationOutcome.Accepted;
 import java.util.Optional;
 
-/** How a request ended. Every request ends in one of these three results. */
+/** The result of a request: done, refused or unknown. */
 public sealed interface Result {
 
   /**
    * The request took effect.
    *
-   * @param revision the revision of the state since then
-   * @param version the version of the value that the request has changed last; 0 if it changed none
+   * @param revision the revision at which it took effect
+   * @param version the version of the last value that it changed, or 0 if it changed none
    * @param registration the registry's outcome, if the command was a {@link Command.Register}
    */
   record Done(long revision, long version, Optional<Accepted> registration)
@@ -32,19 +32,19 @@ public sealed interface Result {
     }
   }
 
-  /** The request changed nothing. The detail is for people, and is never stored. */
+  /** The request changed nothing. The detail is a human-readable message, and is never stored. */
   record Refused(Sentinel sentinel, String detail) implements Result {}
 
   /**
-   * The request may take effect or not, because the leader changed or its response was lost. Send
-   * it again with the same id, to any member.
+   * The request may or may not take effect, because the leader changed or its response was lost. It
+   * is safe to retry with the same id, on any member.
    */
   record Unknown() implements Result {}
 
   /**
-   * Returns what the request has changed.
+   * Returns this result if it is {@link Done}.
    *
-   * @throws Fault the request was refused, or its result is unknown
+   * @throws Fault if the request was refused, or its outcome is unknown
    */
   default Done orThrow() {
     if (this instanceof Done done) {
@@ -52,6 +52,6 @@ public sealed interface Result {
     }
     throw this instanceof Refused refused
         ? new Fault(refused.sentinel(), refused.detail())
-        : new Fault(Sentinel.OUTCOME_UNKNOWN, "No member has answered in time.");
+        : new Fault(Sentinel.OUTCOME_UNKNOWN, "No member responded in time.");
   }
 }

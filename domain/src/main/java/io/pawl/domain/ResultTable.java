@@ -12,7 +12,7 @@ import java.util.Optional;
  *
  * <pre>
  * "!forgotten"                       the key of the last result that was removed
- * "!result|" seen u64 | digest 16    a {@link StoredResult}
+ * "!result|" seen u64 | digest 16    the result of a proposal, see {@link StoredResult}
  * </pre>
  */
 final class ResultTable {

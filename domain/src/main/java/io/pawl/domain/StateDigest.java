@@ -8,20 +8,20 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Digests all changes of the state. Members that have applied the same entries have the same one.
- * It guards against faults, and not against attackers.
+ * A running hash of every write to the state, equal on members that have applied the same entries.
+ * It detects accidental divergence, and is no defense against an attacker.
  */
 final class StateDigest {
   private static final HashFunction HASH = Hashing.farmHashFingerprint64();
 
   private StateDigest() {}
 
-  /** The digest after another entry. */
+  /** Extends the digest with the writes of one entry. */
   static long after(long before, LogPosition entry, Map<Bytes, Optional<Bytes>> changes) {
     long sum = 0;
     for (Map.Entry<Bytes, Optional<Bytes>> change : changes.entrySet()) {
       long row = change.getValue().map(Bytes::crc32c).orElse(-1L);
-      // The order of the changes does not matter, so the map need not have one.
+      // Addition is commutative, so the iteration order of the map does not matter.
       sum += HASH.hashLong(change.getKey().crc32c() << Integer.SIZE ^ row).asLong();
     }
     return HASH.newHasher()

@@ -14,7 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * The bytes of what is known of values without their texts.
+ * Encodes the metadata of values.
  *
  * <pre>
  * history   for each version: number u64 | revision u64 | stored_at u64 | deleted_at u64
@@ -58,7 +58,7 @@ final class ValueCodec {
         readType(cursor));
   }
 
-  /** Writes a media type, which has only ASCII characters. */
+  /** Writes a media type, which is always ASCII. */
   static void write(ByteTape tape, String type) {
     tape.u8(type.length()).run(Bytes.utf8(type));
   }

@@ -22,7 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Decides on changes of values. It reads texts only to restore them, and never opens them. */
+/** Applies changes to values. Envelopes are stored and copied, but never decrypted. */
 final class ValueRules {
   private final State state;
   private final ValueTable table;
@@ -37,7 +37,7 @@ final class ValueRules {
     this.revision = revision;
   }
 
-  /** Makes all changes. If one is refused, so are the others. */
+  /** Applies every change, or returns the first refusal. */
   static StoredResult write(State state, Write command, long revision) {
     ValueRules values = new ValueRules(state, command.at(), revision);
     StoredResult last = new Done(revision, 0);
@@ -53,7 +53,7 @@ final class ValueRules {
     return last;
   }
 
-  /** Those who watch the value learn of this. */
+  /** Records a change for watches. */
   private Done changed(ValueName name, ValueHistory after) {
     long version = after.newest().number();
     changed.add(new ChangedValue(name, version, after.current().isEmpty()));
@@ -94,7 +94,7 @@ final class ValueRules {
             : Refusal.of(RefusalCode.ETAG_MISMATCH, name, current, expected));
   }
 
-  /** After a rotation, the member encrypts the value again under the new key. */
+  /** Refuses an envelope that is not under the active key, so that old keys gain no new values. */
   private Optional<StoredResult> refusal(Bytes envelope) {
     DekId key = keyOf(envelope);
     Optional<DekId> active = state.keys().activeStorageKey();
@@ -170,7 +170,7 @@ final class ValueRules {
     return Refusal.of(RefusalCode.VALUE_UNKNOWN, name);
   }
 
-  /** The envelope needs no other key: it is bound to the name, and not to the version. */
+  /** The envelope can be copied, because it is bound to the name but not to the version. */
   private StoredResult restore(ValueName name, Optional<ValueHistory> history) {
     if (history.isEmpty()) {
       return unknown(name);

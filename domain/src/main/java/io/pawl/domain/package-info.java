@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The replicated state, and every decision about it. Start at {@link io.pawl.domain.Command}, then
- * {@link io.pawl.domain.StateMachine} and {@link io.pawl.domain.State}.
+ * The replicated state machine. Start at {@link io.pawl.domain.StateMachine}, which applies each
+ * {@link io.pawl.domain.Command} to the {@link io.pawl.domain.State}. Every feature has a table
+ * that stores its rows and a rules class that changes them, for example {@code WriterTable} and
+ * {@code WriterRules}.
  */
 @NullMarked
 package io.pawl.domain;

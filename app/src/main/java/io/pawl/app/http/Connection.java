@@ -78,7 +78,10 @@ final class Connection extends SimpleChannelInboundHandler<FullHttpRequest> {
   }
 
   private static CompletableFuture<Response> malformed() {
-    Fault fault = new Fault(Sentinel.INPUT_MALFORMED, "The request is not HTTP/1.1, or too long.");
+    Fault fault =
+        new Fault(
+            Sentinel.INPUT_MALFORMED,
+            "The request is not valid HTTP/1.1, or its headers are too long.");
     return completedFuture(Response.problem(fault).with("connection", "close"));
   }
 
@@ -174,7 +177,7 @@ final class Connection extends SimpleChannelInboundHandler<FullHttpRequest> {
     }
   }
 
-  /** The client has gone, or does not speak HTTP. */
+  /** The client has disconnected, or does not speak HTTP. */
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
     context.close();

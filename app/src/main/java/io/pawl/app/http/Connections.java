@@ -18,8 +18,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The open connections. Keeps a node within its memory, whatever callers send, and lets others
- * through: if a limit is reached, a connection is closed, and its caller can connect again.
+ * Tracks the open connections and bounds their number and memory. When a limit is reached, an
+ * existing connection is closed, so that new clients can still get through.
  */
 final class Connections {
   static final int MAX = 1024;
@@ -29,15 +29,15 @@ final class Connections {
   private final AtomicLong bytes = new AtomicLong();
   private final Set<Watched> open = ConcurrentHashMap.newKeySet();
 
-  /** What a connection does, and how long it may take. */
+  /** The phase of a connection, and its timeout in seconds. */
   private enum Phase {
-    /** Between two requests. */
+    /** Between requests. */
     IDLE(300),
-    /** A request has begun, or the connection is new. */
+    /** Reading a request, or waiting for the first one. */
     READING(30),
-    /** The request is complete. Its answer has a deadline of its own. */
+    /** Processing a request, for which the pipeline enforces a deadline. */
     ANSWERING(Long.MAX_VALUE),
-    /** The caller has not read the answer yet. */
+    /** Waiting for the client to read the response. */
     WRITING(30);
 
     private final long nanosMax;
@@ -47,7 +47,7 @@ final class Connections {
     }
   }
 
-  /** Adds a connection. The handler sees every byte, before TLS. */
+  /** Tracks a connection. The returned handler must come before TLS, so that it sees every byte. */
   Watched watch(SocketChannel channel) {
     Watched added = new Watched(channel);
     open.add(added);
@@ -65,8 +65,8 @@ final class Connections {
   }
 
   /**
-   * Of all machines, the one with the most connections loses the one that it used least recently,
-   * and one that waits for an answer only if there is no other.
+   * Evicts the least recently used connection of the host that has the most, preferring one that is
+   * not waiting for a response.
    */
   private void closeOldest(Watched added) {
     Map<InetAddress, Long> perHost = open.stream().collect(groupingBy(Watched::host, counting()));
@@ -83,7 +83,7 @@ final class Connections {
     open.stream().max(comparing(each -> each.used)).ifPresent(Watched::close);
   }
 
-  /** Closes what takes too long at this time of {@link System#nanoTime}. */
+  /** Closes the connections that have timed out as of this {@link System#nanoTime}. */
   void closeSlow(long now) {
     open.stream()
         .filter(each -> now - each.sinceNanos > each.phase.nanosMax)
@@ -118,10 +118,7 @@ final class Connections {
       context.fireChannelRead(received);
     }
 
-    /**
-     * Ignores the decoders, which want to read the rest of the next request while this one is
-     * answered.
-     */
+    /** Suppresses reads during a request. Netty's decoders would otherwise buffer the next one. */
     @Override
     public void read(ChannelHandlerContext context) {
       if (phase == Phase.IDLE || phase == Phase.READING) {
@@ -134,24 +131,24 @@ final class Connections {
       phase = next;
     }
 
-    /** The request is complete. */
+    /** The request has been read completely. */
     void answering() {
       enter(Phase.ANSWERING);
     }
 
-    /** The response, or a part of it, is on its way. */
+    /** A response or a chunk is being written. */
     void writing(int length) {
       use(used + length);
       enter(Phase.WRITING);
     }
 
-    /** The caller has read a part of a response, and the next one may take long. */
+    /** The client has read a chunk, and the next one may be a long time coming. */
     void streaming() {
       use(0);
       enter(Phase.ANSWERING);
     }
 
-    /** The caller has read the response. */
+    /** The client has read the response. */
     void idle() {
       use(0);
       enter(Phase.IDLE);

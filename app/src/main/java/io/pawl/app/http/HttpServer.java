@@ -40,9 +40,9 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
-/** Serves callers over HTTP/1.1, without a thread for each of them. */
+/** A non-blocking HTTP/1.1 server. */
 public final class HttpServer implements AutoCloseable {
-  /** How much the system takes for a caller that does not read. By itself, it takes megabytes. */
+  /** The socket's send buffer. By default, a client that stops reading would pin megabytes. */
   private static final int UNREAD_MAX = 1 << 18;
 
   private static final int BODY_MAX = 2 << 20;
@@ -56,9 +56,9 @@ public final class HttpServer implements AutoCloseable {
   }
 
   /**
-   * The TLS of a server.
+   * The server's TLS configuration.
    *
-   * @param context has this node's certificate, and trusts both clients and members
+   * @param context holds this node's certificate, and trusts both clients and members
    * @param members trusts only members
    */
   public record Tls(SSLContext context, Credentials members) {
@@ -74,10 +74,10 @@ public final class HttpServer implements AutoCloseable {
   }
 
   /**
-   * Listens at the address.
+   * Starts listening on the address.
    *
    * @param tls null to serve without TLS
-   * @param router asked for each request, because it changes when the node joins a cluster
+   * @param router called for each request, because it changes when the node joins a cluster
    * @throws Fault {@code ADDRESS_UNAVAILABLE}
    */
   public static HttpServer start(
@@ -109,10 +109,12 @@ public final class HttpServer implements AutoCloseable {
       server.bind(address).syncUninterruptibly();
       return new HttpServer(threads);
     } catch (Exception e) {
-      // Netty throws the checked exception of the bind.
+      // Netty rethrows the checked exception from bind without declaring it.
       threads.shutdownGracefully(0, 1, TimeUnit.SECONDS);
       throw new Fault(
-          Sentinel.ADDRESS_UNAVAILABLE, "HTTP at %s: %s.".formatted(address, e.getMessage()), e);
+          Sentinel.ADDRESS_UNAVAILABLE,
+          "Cannot serve HTTP on %s: %s.".formatted(address, e.getMessage()),
+          e);
     }
   }
 
@@ -144,9 +146,7 @@ public final class HttpServer implements AutoCloseable {
     };
   }
 
-  /**
-   * Replaces the empty answer that {@link HttpObjectAggregator} gives to a body that is too long.
-   */
+  /** Adds a problem document to the empty 413 response of {@link HttpObjectAggregator}. */
   private static final class TooLarge extends ChannelOutboundHandlerAdapter {
     @Override
     public void write(ChannelHandlerContext context, Object message, ChannelPromise written) {
@@ -158,7 +158,7 @@ public final class HttpServer implements AutoCloseable {
           isEmpty
               ? Connection.message(
                   Response.problem(
-                      new Fault(Sentinel.VALUE_TOO_LARGE, "A request has at most 2 MiB.")))
+                      new Fault(Sentinel.VALUE_TOO_LARGE, "The request body exceeds 2 MiB.")))
               : message,
           written);
     }

@@ -18,8 +18,8 @@ import java.util.function.Supplier;
 /**
  * An HTTP response. No cache may store it, because it may contain a secret.
  *
- * @param chunks if present, the body is this endless stream. It is asked for a chunk whenever the
- *     client has read the previous one, and ends the response by failing
+ * @param chunks if present, the body is this endless stream. It is called for the next chunk once
+ *     the client has read the previous one. A failed future ends the response
  */
 public record Response(
     int status,

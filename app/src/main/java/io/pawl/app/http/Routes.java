@@ -89,7 +89,7 @@ public final class Routes {
     table.add(new Route(method, pattern, path, parts.get(0).endsWith("*"), query, handler));
   }
 
-  /** Handles the paths that no route has. */
+  /** Sets the handler for paths that match no route. */
   public void otherwise(Handler handler) {
     fallback = handler;
   }

@@ -50,10 +50,11 @@ public final class BackupSpool implements BackupService.Spool {
 
   @Override
   public synchronized Bytes read(String id, long offset) {
-    checkArgument(offset >= 0, "An offset is not negative.");
+    checkArgument(offset >= 0, "The offset must not be negative.");
     if (!current.equals(Optional.of(id))) {
       throw new Fault(
-          Sentinel.OVERLOADED, "This backup was read to its end, or replaced by a newer one.");
+          Sentinel.OVERLOADED,
+          "This backup has already been downloaded, or was replaced by a newer one.");
     }
     try (RandomAccessFile backup = new RandomAccessFile(file.toFile(), "r")) {
       byte[] part = new byte[(int) Longs.constrainToRange(backup.length() - offset, 0, PART_MAX)];

@@ -168,7 +168,7 @@ public final class FileAuditLog implements AuditLog, AutoCloseable {
     }
   }
 
-  /** Tells successive files of this name apart; empty if there is none. */
+  /** The identity of the file at this path, which changes on rotation. Empty if it is missing. */
   private Optional<Object> currentFileKey() throws IOException {
     try {
       return Optional.ofNullable(Files.readAttributes(file, BasicFileAttributes.class).fileKey());

@@ -24,7 +24,7 @@ public final class HttpPeers implements Peers {
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
   private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(1);
 
-  /** For requests during which the other node waits for further members. */
+  /** For requests that make the other node contact further members. */
   private static final Duration CLUSTER_TIMEOUT = Duration.ofSeconds(5);
 
   private final String scheme;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The ports that a node implements with files, sockets, threads and libraries. */
+/** Implementations of the ports that use files, sockets, threads and third-party libraries. */
 @NullMarked
 package io.pawl.app.infra;
 

@@ -5,7 +5,7 @@ import io.pawl.domain.wire.Bytes;
 import java.util.Optional;
 
 /**
- * The credentials that a request presents. The {@link Authenticator} decides what they are worth.
+ * The credentials that a request presents. The {@link Authenticator} verifies them.
  *
  * @param address the client's IP address
  * @param token the digest of the bearer token

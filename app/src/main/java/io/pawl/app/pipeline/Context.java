@@ -97,7 +97,7 @@ public final class Context {
     return new State(environment.state());
   }
 
-  /** Whether the time for retries is up. */
+  /** Whether the retry deadline has passed. */
   public boolean isOverdue() {
     return environment.scheduler().nanos() - deadline >= 0;
   }
@@ -129,7 +129,7 @@ public final class Context {
    */
   public CompletableFuture<Void> barrier() {
     if (environment.log().isEmpty()) {
-      throw new Fault(Sentinel.NOT_INITIALIZED, "It cannot verify tokens yet.");
+      throw new Fault(Sentinel.NOT_INITIALIZED, "This node cannot verify tokens yet.");
     }
     return catchUp()
         .thenAccept(

@@ -4,7 +4,7 @@ package io.pawl.app.pipeline;
 import io.pawl.domain.fault.Fault;
 import java.util.Optional;
 
-/** How a request ended. */
+/** The outcome of a request. */
 public sealed interface Outcome<T> {
 
   /** The operation completed. */

@@ -157,7 +157,7 @@ public final class Pipeline {
     return context.after(RETRY_DELAY).thenCompose(elapsed -> attempt(context, operation, true));
   }
 
-  /** A refusal would be a lie if an earlier attempt may have committed. */
+  /** Reports an unknown outcome instead of a refusal if an earlier attempt may have committed. */
   private static <T> Outcome<T> failure(Context context, Throwable thrown) {
     Fault fault = faultOf(thrown);
     if (!context.mayHaveTakenEffect()) {

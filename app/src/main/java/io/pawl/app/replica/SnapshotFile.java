@@ -29,7 +29,7 @@ import java.util.zip.CheckedInputStream;
 import java.util.zip.CheckedOutputStream;
 
 /**
- * The whole state of a member in one file, the same for every storage engine.
+ * A member's entire state in one file, in a format that is independent of the storage engine.
  *
  * <pre>
  * "PAWLSNP1" | version u8 = 1 | cluster_id 16
@@ -37,21 +37,21 @@ import java.util.zip.CheckedOutputStream;
  *   | 0 u32 | crc32c u32 of everything before
  * </pre>
  *
- * The same state always gives the same bytes.
+ * Equal states produce identical files.
  */
 public final class SnapshotFile {
-  /** The first bytes of each snapshot. */
+  /** The magic number at the start of every snapshot. */
   public static final Bytes MAGIC = Bytes.copyOf("PAWLSNP1".getBytes(StandardCharsets.US_ASCII));
 
   private static final int VERSION = 1;
   private static final int BUFFER = 1 << 16;
 
-  /** Longer than any row. A longer one is damaged, and would not fit into memory. */
+  /** Larger than any valid row, so that a corrupt length cannot exhaust memory. */
   private static final int ROW_MAX = 64 << 20;
 
   private SnapshotFile() {}
 
-  /** Fails instead of filling the disk. */
+  /** An output stream that fails rather than use up the reserved disk space. */
   private static final class WithinSpace extends FilterOutputStream {
     private final File file;
     private final long spared;
@@ -62,7 +62,7 @@ public final class SnapshotFile {
       this.spared = spared;
     }
 
-    /** Called for each full buffer. */
+    /** Called once per buffer, so checking the free space is cheap. */
     @Override
     public void write(byte[] bytes, int from, int length) throws IOException {
       if (file.getUsableSpace() < spared) {
@@ -73,10 +73,10 @@ public final class SnapshotFile {
   }
 
   /**
-   * Writes the rows of one moment to a new file, and syncs it.
+   * Writes a consistent view of the rows to a new file, and syncs it.
    *
-   * @param spared how many bytes of the disk stay free
-   * @return the last entry whose changes it contains
+   * @param spared the disk space that must remain free, in bytes
+   * @return the position of the last entry that the snapshot includes
    */
   static LogPosition write(Path file, ClusterId cluster, OrderedBytes rows, long spared) {
     CRC32C crc = new CRC32C();
@@ -109,7 +109,7 @@ public final class SnapshotFile {
     }
     LogPosition position = at.get();
     if (position == null) {
-      throw new Fault(Sentinel.SNAPSHOT_EMPTY, "The store has no entry.");
+      throw new Fault(Sentinel.SNAPSHOT_EMPTY, "The store is empty.");
     }
     return position;
   }
@@ -124,10 +124,10 @@ public final class SnapshotFile {
   }
 
   /**
-   * Passes all rows to the visitor, in order. The checksum is at the end of the file, so a caller
-   * that cannot take rows back reads the file once before, and ignores the rows.
+   * Passes every row to the visitor, in order. The checksum is at the end of the file, so a caller
+   * that cannot roll back should first read the file once without using the rows.
    *
-   * @return the cluster that the snapshot is of
+   * @return the cluster that the snapshot belongs to
    * @throws Fault {@code SNAPSHOT_MALFORMED} or {@code SNAPSHOT_VERSION_UNKNOWN}
    */
   public static ClusterId read(Path file, BiConsumer<Bytes, Bytes> visitor) {
@@ -139,17 +139,17 @@ public final class SnapshotFile {
       ClusterId cluster = readHeader(file, in);
       Bytes last = Bytes.EMPTY;
       for (Bytes key = read(file, in); !key.isEmpty(); key = read(file, in)) {
-        require(last.compareTo(key) < 0, file, "The rows are not in order.");
-        require(last.isEmpty() == key.equals(State.APPLIED), file, "It has no position.");
+        require(last.compareTo(key) < 0, file, "The rows are not sorted.");
+        require(last.isEmpty() == key.equals(State.APPLIED), file, "The log position is missing.");
         visitor.accept(key, read(file, in));
         last = key;
       }
       int expected = (int) crc.getValue();
-      require(in.readInt() == expected, file, "Its checksum is another one.");
-      require(in.read() < 0, file, "Bytes follow its end.");
+      require(in.readInt() == expected, file, "Checksum mismatch.");
+      require(in.read() < 0, file, "Unexpected data after the checksum.");
       return cluster;
     } catch (EOFException e) {
-      throw new Fault(Sentinel.SNAPSHOT_MALFORMED, file + " ends too early.", e);
+      throw new Fault(Sentinel.SNAPSHOT_MALFORMED, file + " is truncated.", e);
     } catch (IOException e) {
       throw failure(file, "read", e);
     }
@@ -157,7 +157,7 @@ public final class SnapshotFile {
 
   private static ClusterId readHeader(Path file, DataInputStream in) throws IOException {
     Bytes magic = Bytes.owning(in.readNBytes(MAGIC.length()));
-    require(magic.equals(MAGIC), file, "It begins in another way.");
+    require(magic.equals(MAGIC), file, "Not a Pawl snapshot (bad magic number).");
     int version = in.readUnsignedByte();
     if (version != VERSION) {
       throw new Fault(
@@ -168,15 +168,15 @@ public final class SnapshotFile {
 
   private static Bytes read(Path file, DataInputStream in) throws IOException {
     int length = in.readInt();
-    require(length >= 0 && length <= ROW_MAX, file, "A row is too long.");
+    require(length >= 0 && length <= ROW_MAX, file, "Invalid row length.");
     byte[] bytes = in.readNBytes(length);
-    require(bytes.length == length, file, "It ends too early.");
+    require(bytes.length == length, file, "The file is truncated.");
     return Bytes.owning(bytes);
   }
 
   private static void require(boolean holds, Path file, String otherwise) {
     if (!holds) {
-      throw new Fault(Sentinel.SNAPSHOT_MALFORMED, "%s. %s".formatted(file, otherwise));
+      throw new Fault(Sentinel.SNAPSHOT_MALFORMED, "%s: %s".formatted(file, otherwise));
     }
   }
 

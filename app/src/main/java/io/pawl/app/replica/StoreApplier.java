@@ -28,15 +28,12 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 
-/**
- * Applies log entries to the store of this member. This is the only place where requests are
- * decided and the store is changed.
- */
+/** Runs the {@link StateMachine} on this member's store. Nothing else writes to the store. */
 public final class StoreApplier implements Applier {
-  /** Rows of a snapshot are stored in commits of this size. */
+  /** A snapshot is installed in commits of about this size. */
   private static final int COMMIT_BYTES = 4 << 20;
 
-  /** How many digests are kept. Under full load, this is some seconds. */
+  /** The number of recent digests to keep, which covers a few seconds under full load. */
   private static final int DIGESTS = 1 << 14;
 
   private final ClusterId cluster;
@@ -51,7 +48,7 @@ public final class StoreApplier implements Applier {
       new AtomicReference<>(new CompletableFuture<>());
   private volatile long revision;
 
-  /** The last digests. Each replaces the one of {@link #DIGESTS} entries before. */
+  /** A ring buffer of recent digests, indexed by log index. */
   private final AtomicReferenceArray<Digest> digests = new AtomicReferenceArray<>(DIGESTS);
 
   private record Digest(long index, long value) {}
@@ -61,7 +58,9 @@ public final class StoreApplier implements Applier {
   }
 
   /**
-   * @param spared how many bytes of the disk a snapshot leaves free, because the log needs them
+   * Creates an applier whose snapshots leave disk space for the log.
+   *
+   * @param spared the disk space that must remain free, in bytes
    */
   public StoreApplier(ClusterId cluster, WriterRegistryStore store, long spared) {
     this.cluster = cluster;
@@ -95,7 +94,7 @@ public final class StoreApplier implements Applier {
     requireNonNull(nextCommit.getAndSet(new CompletableFuture<>())).complete(null);
   }
 
-  /** The digest of all changes up to an entry; empty if this member does not know it. */
+  /** The state digest after an entry, or empty if it is not among the recent ones. */
   public Optional<Long> digestAt(long index) {
     return Optional.ofNullable(digests.get(Math.floorMod(index, DIGESTS)))
         .filter(found -> found.index() == index)
@@ -132,15 +131,15 @@ public final class StoreApplier implements Applier {
     if (!found.equals(cluster)) {
       throw new Fault(
           Sentinel.SNAPSHOT_FOREIGN,
-          "%s is of cluster %s, not %s.".formatted(file, found, cluster));
+          "%s belongs to cluster %s, not %s.".formatted(file, found, cluster));
     }
     install(file);
   }
 
   /**
-   * Makes the state of a backup the first one of this cluster.
+   * Installs a backup as the initial state of this cluster.
    *
-   * @param keys makes the first keys, which have other ids than those in the backup
+   * @param keys generates the new active keys, whose ids must differ from those in the backup
    */
   public void found(Path backup, Supplier<Command.Bootstrap> keys) {
     ClusterId before = SnapshotFile.read(backup, (key, row) -> {});
@@ -152,8 +151,8 @@ public final class StoreApplier implements Applier {
   }
 
   /**
-   * Removes the position first, because it has the first of all keys, and writes it last. A store
-   * without a position counts as empty.
+   * Replaces every row. The applied position is removed first, because it has the smallest key, and
+   * written last. A crash in between therefore leaves a store that counts as empty.
    */
   private void install(Path file) {
     // It is odd already if the previous installation failed.
@@ -206,7 +205,7 @@ public final class StoreApplier implements Applier {
     }
   }
 
-  /** Collects rows, and commits them when they are many. */
+  /** Buffers rows and commits them in batches of bounded size. */
   private final class Install {
     private final Map<Bytes, Optional<Bytes>> rows = new HashMap<>();
     private int bytes;

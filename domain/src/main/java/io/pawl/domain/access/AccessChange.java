@@ -6,23 +6,25 @@ import static com.google.common.base.Preconditions.checkArgument;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
 
-/** What an operator wants to change about who may do what. */
+/** A change to the tokens or to a principal's access rules. */
 public sealed interface AccessChange {
-  /** How many others a new token can replace. */
+  /** The maximum number of tokens that a new one can evict. */
   int REPLACED_MAX = 1000;
 
   /**
    * Adds a token.
    *
-   * @param replaced the digests of tokens that it replaces, because they have expired or are too
-   *     many
+   * @param replaced the digests of the tokens to evict, because they have expired or exceed their
+   *     owner's limit
    */
   record Create(Token token, List<Bytes> replaced) implements AccessChange {
     public Create {
       replaced = List.copyOf(replaced);
       replaced.forEach(Token::requireDigest);
       checkArgument(
-          replaced.size() <= REPLACED_MAX, "A token replaces at most %s others.", REPLACED_MAX);
+          replaced.size() <= REPLACED_MAX,
+          "A token cannot evict more than %s others.",
+          REPLACED_MAX);
     }
   }
 
@@ -33,14 +35,14 @@ public sealed interface AccessChange {
     }
   }
 
-  /** Permits a name something more, also if it is denied. */
+  /** Adds a rule for a principal. The rule takes effect even if the principal is denied. */
   record Allow(String name, Rule rule) implements AccessChange {
     public Allow {
       Rule.requireText(name);
     }
   }
 
-  /** Removes the rules of a name for this prefix. */
+  /** Removes a principal's rules for exactly this prefix. */
   record Remove(String name, String prefix) implements AccessChange {
     public Remove {
       Rule.requireText(name);
@@ -49,8 +51,8 @@ public sealed interface AccessChange {
   }
 
   /**
-   * Takes everything from a name: its rules, and what it has without them. Its tokens and
-   * certificates remain, and permit nothing.
+   * Revokes all of a principal's permissions, both its rules and its implicit access. Its tokens
+   * and certificates remain valid, but permit nothing.
    */
   record Deny(String name) implements AccessChange {
     public Deny {
@@ -58,7 +60,7 @@ public sealed interface AccessChange {
     }
   }
 
-  /** Gives a name that was denied back what it has without rules. */
+  /** Lifts a denial, which restores the principal's implicit access. */
   record Restore(String name) implements AccessChange {
     public Restore {
       Rule.requireText(name);

@@ -6,16 +6,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a name may do. By itself, it may read and change the values below itself: {@code billing}
- * has {@code billing/db} and {@code billing/mail/key}.
+ * A principal's access rules. Every principal also has implicit read and write access to its own
+ * directory: {@code billing} can use {@code billing/db} and {@code billing/mail/key}.
  *
- * @param denied whether it may do only what the rules permit
+ * @param denied whether the implicit access has been revoked, leaving only the rules
  */
 public record Rights(boolean denied, List<Rule> rules) {
   public static final Rights NONE = new Rights(false, List.of());
   public static final Rights DENIED = new Rights(true, List.of());
 
-  /** More are hard to understand, and each request looks through them. */
+  /** Every request scans the rules, and longer lists are hard to review. */
   public static final int RULES_MAX = 100;
 
   public Rights {
@@ -23,9 +23,10 @@ public record Rights(boolean denied, List<Rule> rules) {
   }
 
   /**
-   * Whether a caller may do this with all values whose names begin like this.
+   * Whether the principal has this level of access to every value under the prefix.
    *
-   * <p>A name with a slash has no values of its own: {@code billing} would have them, too.
+   * <p>A principal with a slash in its name has no implicit access, because its directory would lie
+   * inside that of another principal.
    */
   public boolean permit(String caller, Right right, String prefix) {
     return (!denied && !caller.contains("/") && prefix.startsWith(caller + "/"))
@@ -40,7 +41,7 @@ public record Rights(boolean denied, List<Rule> rules) {
     return new Rights(denied, more);
   }
 
-  /** Without the rules for this prefix. */
+  /** Returns these grants without the rules for exactly this prefix. */
   public Rights without(String prefix) {
     return new Rights(
         denied, rules.stream().filter(rule -> !rule.prefix().equals(prefix)).toList());

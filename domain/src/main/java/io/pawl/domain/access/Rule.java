@@ -8,13 +8,13 @@ import com.google.common.base.Utf8;
 import io.pawl.domain.value.ValueName;
 
 /**
- * Permits something with all values whose names begin in one way.
+ * Grants access to every value whose name starts with the prefix.
  *
- * @param right {@link Right#WRITE} includes reading
+ * @param right {@link Right#WRITE} implies read access
  */
 public record Rule(Right right, String prefix) {
 
-  /** What can be permitted. */
+  /** The level of access. */
   public enum Right {
     READ,
     WRITE;
@@ -30,14 +30,14 @@ public record Rule(Right right, String prefix) {
   }
 
   /**
-   * Requires that the name of a caller, or a prefix, fits into a log entry.
+   * Validates a principal or a prefix.
    *
-   * @throws IllegalArgumentException it is too long, or not well-formed Unicode
+   * @throws IllegalArgumentException if it is too long, or not well-formed Unicode
    */
   static void requireText(String text) {
     checkArgument(
         Utf8.encodedLength(text) <= ValueName.LENGTH_MAX,
-        "Names and prefixes have at most %s bytes.",
+        "A principal or prefix must not exceed %s bytes.",
         ValueName.LENGTH_MAX);
   }
 

@@ -9,20 +9,20 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * Lets a caller act under a name. The cluster stores only a digest of the secret, so no one can
- * take a token from a disk.
+ * A bearer token. The cluster stores only a digest of the secret, so a disk or a backup reveals no
+ * usable token.
  *
- * @param digest SHA-256 of the secret
- * @param name whose rights it gives
- * @param operator whether it may do everything
- * @param createdAt the issuing member's clock, in milliseconds since 1970
- * @param expiresAt 0 for never
+ * @param digest the SHA-256 hash of the secret
+ * @param name the principal that the token authenticates
+ * @param operator whether it grants operator access
+ * @param createdAt the issuing member's clock, in Unix milliseconds
+ * @param expiresAt in Unix milliseconds, or 0 if it never expires
  */
 public record Token(Bytes digest, String name, boolean operator, long createdAt, long expiresAt) {
   public static final int DIGEST_LENGTH = 32;
   public static final int NAME_LENGTH_MAX = 100;
 
-  /** How much of the digest names a token for people. */
+  /** The number of digest bytes in the public id. */
   private static final int ID_LENGTH = 5;
 
   public Token {
@@ -30,25 +30,26 @@ public record Token(Bytes digest, String name, boolean operator, long createdAt,
     Rule.requireText(name);
     checkArgument(
         !name.isEmpty() && name.length() <= NAME_LENGTH_MAX,
-        "The name of a token has 1 to %s characters.",
+        "A token's name must have 1 to %s characters.",
         NAME_LENGTH_MAX);
   }
 
-  /** What the cluster stores of a token's secret. */
+  /** Hashes a token's secret for storage and lookup. */
   public static Bytes digestOf(String secret) {
     return Bytes.owning(Hashing.sha256().hashString(secret, StandardCharsets.UTF_8).asBytes());
   }
 
   static void requireDigest(Bytes digest) {
-    checkArgument(digest.length() == DIGEST_LENGTH, "A digest has %s bytes.", DIGEST_LENGTH);
+    checkArgument(
+        digest.length() == DIGEST_LENGTH, "A token digest must be %s bytes long.", DIGEST_LENGTH);
   }
 
-  /** Names the token in lists, and does not help to guess it. */
+  /** The public id, which appears in listings and does not help to guess the secret. */
   public String id() {
     return digest.prefix(ID_LENGTH).toHex();
   }
 
-  /** How long it is valid, in milliseconds. */
+  /** The TTL in milliseconds, or {@link Long#MAX_VALUE} if the token never expires. */
   public long life() {
     return expiresAt == 0 ? Long.MAX_VALUE : expiresAt - createdAt;
   }

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Who may read and change which values, and the tokens that prove it. */
+/**
+ * Access control: principals, permissions, rules and tokens. Start at {@link
+ * io.pawl.domain.access.Policy}.
+ */
 @NullMarked
 package io.pawl.domain.access;
 

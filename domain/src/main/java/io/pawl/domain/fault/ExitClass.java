@@ -17,10 +17,7 @@ public enum ExitClass {
   HALTED(16),
   BUG(70),
 
-  /**
-   * The code that a shell reports for a program that was ended by SIGPIPE: 128 plus the number of
-   * the signal.
-   */
+  /** The code that a shell reports for a process killed by SIGPIPE: 128 plus the signal number. */
   CLOSED_PIPE(141);
 
   private final int code;

@@ -27,7 +27,7 @@ public final class Fault extends RuntimeException {
     return sentinel;
   }
 
-  /** The details of this case, without the sentinel's text. */
+  /** The specifics of this failure, without the sentinel's generic description and remedy. */
   public String detail() {
     return detail;
   }

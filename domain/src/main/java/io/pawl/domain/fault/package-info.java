@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-/** Named failures, and what to do about them. Start at {@link io.pawl.domain.fault.Sentinel}. */
+/** Named errors and their remedies. Start at {@link io.pawl.domain.fault.Sentinel}. */
 @NullMarked
 package io.pawl.domain.fault;
 

@@ -6,15 +6,15 @@ import static com.google.common.base.Preconditions.checkArgument;
 import java.util.HexFormat;
 
 /**
- * Identifies a cluster. It is random, so two clusters never have the same one. Keys and rows of one
- * cluster are never accepted in another.
+ * A random 128-bit cluster id. Keys and snapshots are bound to it, so that those of one cluster are
+ * rejected by another.
  */
 public record ClusterId(long high, long low) {
   private static final int HALF = 16;
 
-  /** Reads what {@link #toString} returns. */
+  /** Parses the output of {@link #toString}. */
   public static ClusterId parse(String hex) {
-    checkArgument(hex.length() == 2 * HALF, "%s is not the id of a cluster.", hex);
+    checkArgument(hex.length() == 2 * HALF, "Invalid cluster id '%s'.", hex);
     return new ClusterId(
         HexFormat.fromHexDigitsToLong(hex, 0, HALF),
         HexFormat.fromHexDigitsToLong(hex, HALF, 2 * HALF));

@@ -2,12 +2,12 @@
 package io.pawl.domain.key;
 
 /**
- * The time at which a member generated a key. Replicas read it from the log entry and never from
- * their own clock. Entries of version 1 do not have it.
+ * When a key was generated. Members read it from the log entry, never from their own clock. Version
+ * 1 entries do not record it.
  */
 public sealed interface CreatedAt {
 
-  /** Unsigned milliseconds since 1970 in UTC. */
+  /** Unix milliseconds, unsigned. */
   record Recorded(long unixMillis) implements CreatedAt {}
 
   record Unrecorded() implements CreatedAt {}

@@ -8,7 +8,8 @@ public record DekId(long value) implements Comparable<DekId> {
   public static final long MAX = 0xFFFF_FFFFL;
 
   public DekId {
-    checkArgument(value >= 1 && value <= MAX, "A key id is from 1 to %s, not %s.", MAX, value);
+    checkArgument(
+        value >= 1 && value <= MAX, "A key id must be between 1 and %s, not %s.", MAX, value);
   }
 
   public static boolean isReserved(long value) {

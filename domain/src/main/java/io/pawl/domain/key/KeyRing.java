@@ -15,11 +15,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The keys of a cluster, all wrapped with the same KEK: one active key for each purpose, and the
- * old ones. The ring only grows: a key keeps its id and purpose, and a rotation makes a new key the
- * active one. Only a new KEK changes the wrapped bytes.
+ * A cluster's data encryption keys, all wrapped with the same KEK: one active key per purpose, and
+ * those that it has replaced. Keys are never removed and keep their id and purpose. Only replacing
+ * the KEK changes their wrapped bytes.
  *
- * @param keys in the order of their ids
+ * @param keys in id order
  */
 public record KeyRing(DekId activeStorage, DekId activeRaft, List<RingKey> keys) {
   public static final int KEYS_MAX = 4096;
@@ -27,15 +27,18 @@ public record KeyRing(DekId activeStorage, DekId activeRaft, List<RingKey> keys)
   public KeyRing {
     keys = List.copyOf(keys);
     checkArgument(
-        keys.size() <= KEYS_MAX, "A ring has at most %s keys, not %s.", KEYS_MAX, keys.size());
-    checkArgument(areInOrder(keys), "The keys are not in the order of their ids.");
-    checkArgument(!shareBytes(keys), "Two keys share their bytes.");
+        keys.size() <= KEYS_MAX,
+        "A key ring is limited to %s keys, not %s.",
+        KEYS_MAX,
+        keys.size());
+    checkArgument(areInOrder(keys), "The keys are not sorted by id.");
+    checkArgument(!shareBytes(keys), "Two wrapped keys are identical.");
     checkArgument(
         isOf(Purpose.STORAGE, activeStorage, keys) && isOf(Purpose.RAFT, activeRaft, keys),
-        "An active key is missing, or has another purpose.");
+        "An active key is missing or has the wrong purpose.");
   }
 
-  /** The ring after the bootstrap. */
+  /** The ring that a bootstrap creates. */
   public static KeyRing ofFirst(RingKey storage, RingKey raft) {
     return new KeyRing(storage.id(), raft.id(), inOrder(List.of(storage, raft)));
   }
@@ -44,7 +47,7 @@ public record KeyRing(DekId activeStorage, DekId activeRaft, List<RingKey> keys)
     return keys.stream().sorted(Comparator.comparing(RingKey::id)).toList();
   }
 
-  /** The same keys in another cluster, which is founded from a backup of this one. */
+  /** This ring as restored from a backup of the given cluster. */
   public KeyRing from(ClusterId cluster) {
     return new KeyRing(
         activeStorage, activeRaft, keys.stream().map(key -> key.from(cluster)).toList());
@@ -54,7 +57,7 @@ public record KeyRing(DekId activeStorage, DekId activeRaft, List<RingKey> keys)
     return find(id, keys);
   }
 
-  /** The key that seals new values of this purpose. */
+  /** The key that encrypts new data for this purpose. */
   public RingKey active(Purpose purpose) {
     return find(activeId(purpose)).orElseThrow();
   }
@@ -67,12 +70,12 @@ public record KeyRing(DekId activeStorage, DekId activeRaft, List<RingKey> keys)
     return keys.size() == KEYS_MAX;
   }
 
-  /** The key in the ring that has the same id or bytes as the proposed one. */
+  /** Finds a key with the same id or the same wrapped bytes as the proposed one. */
   public Optional<RingKey> conflictWith(RingKey proposed) {
     return find(proposed.id()).or(() -> keys.stream().filter(proposed::conflictsWith).findFirst());
   }
 
-  /** Adds a key and makes it the active one of its purpose. */
+  /** Returns this ring with the key added and active for its purpose. */
   public KeyRing rotatedTo(RingKey added) {
     List<RingKey> more = new ArrayList<>(keys);
     more.add(added);
@@ -84,12 +87,16 @@ public record KeyRing(DekId activeStorage, DekId activeRaft, List<RingKey> keys)
   }
 
   /**
-   * The same keys, wrapped with another KEK.
+   * Returns this ring with its keys wrapped by a new KEK.
    *
-   * @param wrapped in the order of the keys, without duplicates
+   * @param wrapped in key order, without duplicates
    */
   public KeyRing rewrapped(List<WrappedDek> wrapped) {
-    checkArgument(wrapped.size() == keys.size(), "%s of %s keys.", wrapped.size(), keys.size());
+    checkArgument(
+        wrapped.size() == keys.size(),
+        "Got %s wrapped keys, expected %s.",
+        wrapped.size(),
+        keys.size());
     return new KeyRing(
         activeStorage,
         activeRaft,
@@ -122,7 +129,7 @@ public record KeyRing(DekId activeStorage, DekId activeRaft, List<RingKey> keys)
     return at < 0 ? Optional.empty() : Optional.of(keys.get(at));
   }
 
-  /** Prints the ids only, because a ring may be long. */
+  /** Summarizes the ring, which may hold thousands of keys. */
   @Override
   public String toString() {
     return "%s keys, active %s for storage and %s for raft"

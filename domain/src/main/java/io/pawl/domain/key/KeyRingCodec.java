@@ -9,8 +9,7 @@ import io.pawl.domain.wire.Decoded;
 import java.util.Optional;
 
 /**
- * The bytes of the key ring, the same in every engine and snapshot. The ring is one row, in front
- * of all rows of writers. Before the bootstrap, there is none.
+ * Encodes the key ring as a single row, which does not exist before the bootstrap.
  *
  * <pre>
  * key    "!encryption|keyring" 19
@@ -20,7 +19,7 @@ import java.util.Optional;
  *              | has_origin u8 (0 or 1) | [cluster_id 16] | wrapped_len u32 (1..4096) | wrapped
  * </pre>
  *
- * {@code [ ]} is present only if the byte before it is 1.
+ * A field in brackets is present only if the preceding byte is 1.
  */
 public final class KeyRingCodec {
   public static final Bytes KEY = Bytes.utf8("!encryption|keyring");
@@ -57,7 +56,7 @@ public final class KeyRingCodec {
     return Decoded.parse(value, Sentinel.KEY_RING_MALFORMED, KeyRingCodec::read);
   }
 
-  /** The active storage key of an encoded ring. Reads nothing else. */
+  /** Reads only the id of the active storage key from an encoded ring. */
   public static DekId activeStorage(Bytes value) {
     return Decoded.parse(
             value.prefix(5),
@@ -72,7 +71,7 @@ public final class KeyRingCodec {
   private static KeyRing read(ByteCursor cursor) {
     int version = cursor.u8("version");
     cursor.require(
-        version == VERSION, Sentinel.KEY_RING_VERSION_UNKNOWN, "The version is %02x.", version);
+        version == VERSION, Sentinel.KEY_RING_VERSION_UNKNOWN, "Unknown version %02x.", version);
     return new KeyRing(
         new DekId(cursor.u32("active_storage")),
         new DekId(cursor.u32("active_raft")),

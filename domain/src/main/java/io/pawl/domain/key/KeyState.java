@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.key;
 
-/** Whether a key still seals. */
+/** Whether a key still encrypts new data. */
 public enum KeyState {
-  /** Seals new values of its purpose, and opens them. */
+  /** Encrypts and decrypts. */
   ACTIVE,
-  /** Only opens values that it sealed. */
+  /** Only decrypts. */
   OLD
 }

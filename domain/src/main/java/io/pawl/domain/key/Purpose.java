@@ -3,7 +3,7 @@ package io.pawl.domain.key;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-/** What a key seals. A key has exactly one purpose. */
+/** What a key encrypts: stored values or Raft log entries. A key has exactly one purpose. */
 public enum Purpose {
   STORAGE(1),
   RAFT(2);
@@ -18,9 +18,9 @@ public enum Purpose {
     return code;
   }
 
-  /** The purpose with this code in log entries and rows. */
+  /** Decodes a purpose from a log entry or a row. */
   public static Purpose ofCode(int code) {
-    checkArgument(code == 1 || code == 2, "There is no purpose %s.", code);
+    checkArgument(code == 1 || code == 2, "Unknown key purpose %s.", code);
     return code == 1 ? STORAGE : RAFT;
   }
 }

@@ -9,8 +9,8 @@ import java.util.Optional;
  * A key in the ring. Only its wrapped bytes ever change, when the KEK is replaced.
  *
  * @param revision the revision that added the key
- * @param origin the cluster that made the key, if this one was founded from its backup. Such a key
- *     only opens: the backup may not know the last epochs under it
+ * @param origin the cluster that generated the key, if it was restored from a backup. Such a key is
+ *     decrypt-only, because the backup may lack its latest epochs
  */
 public record RingKey(
     DekId id,
@@ -20,27 +20,27 @@ public record RingKey(
     long revision,
     Optional<ClusterId> origin) {
 
-  /** A key that this cluster has made. */
+  /** A key that this cluster generated. */
   public RingKey(WrappedKey key, Purpose purpose, CreatedAt createdAt, long revision) {
     this(key.id(), purpose, key.wrapped(), createdAt, revision, Optional.empty());
   }
 
   public RingKey {
-    checkArgument(!wrapped.isNone(), "Key %s has no bytes.", id);
-    checkArgument(revision >= 0, "No key has revision %s.", revision);
+    checkArgument(!wrapped.isNone(), "Key %s is empty.", id);
+    checkArgument(revision >= 0, "Negative revision %s.", revision);
   }
 
-  /** Whether the ring must not have both: they share the id or the bytes. */
+  /** Whether the keys have the same id or the same wrapped bytes. */
   public boolean conflictsWith(RingKey other) {
     return id.equals(other.id) || wrapped.equals(other.wrapped);
   }
 
-  /** The same key, wrapped with another KEK. */
+  /** This key, wrapped with a new KEK. */
   RingKey wrappedAs(WrappedDek other) {
     return new RingKey(id, purpose, other, createdAt, revision, origin);
   }
 
-  /** The same key in another cluster, which is founded from a backup of this one. */
+  /** This key as restored from a backup of the given cluster. */
   RingKey from(ClusterId cluster) {
     return new RingKey(
         id, purpose, wrapped, createdAt, revision, origin.or(() -> Optional.of(cluster)));

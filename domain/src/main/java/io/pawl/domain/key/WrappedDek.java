@@ -6,8 +6,8 @@ import static com.google.common.base.Preconditions.checkArgument;
 import io.pawl.domain.wire.Bytes;
 
 /**
- * A data encryption key, encrypted under the KEK, which the cluster does not store. Empty if an
- * entry has the id of a key, but not its bytes.
+ * A data encryption key (DEK), encrypted under the key encryption key (KEK). Empty if a command
+ * refers to a key only by its id.
  */
 public record WrappedDek(Bytes bytes) {
   public static final int LENGTH_MAX = 4096;
@@ -16,7 +16,7 @@ public record WrappedDek(Bytes bytes) {
   public WrappedDek {
     checkArgument(
         bytes.length() <= LENGTH_MAX,
-        "A wrapped key has at most %s bytes, not %s.",
+        "A wrapped key is limited to %s bytes, not %s.",
         LENGTH_MAX,
         bytes.length());
   }

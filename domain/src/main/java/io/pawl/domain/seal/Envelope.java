@@ -10,15 +10,14 @@ import io.pawl.domain.wire.Decoded;
 import java.nio.ByteBuffer;
 
 /**
- * A sealed value: the id of its key, its salt and nonce, and the encrypted text.
+ * A ciphertext, together with the key id, salt and nonce that are needed to decrypt it.
  *
  * <pre>
  * 02 | flag u8 = 0 | key_id u32 | salt 12 | nonce 12 | ciphertext | tag 16
  * </pre>
  *
- * The salt and all that follows are XAES-256-GCM. The additional data is authenticated and not
- * stored: {@code 02 | flag | key_id | purpose u8 | cluster_id 16 | context}, with the caller's
- * context.
+ * From the salt onward, this is a standard XAES-256-GCM message. The associated data is {@code 02 |
+ * flag | key_id | purpose u8 | cluster_id 16 | context}, where the caller supplies the context.
  */
 public record Envelope(DekId dek, Salt salt, Nonce nonce, Bytes sealed) {
   private static final int VERSION = 2;
@@ -27,10 +26,10 @@ public record Envelope(DekId dek, Salt salt, Nonce nonce, Bytes sealed) {
 
   static final int HEADER_LENGTH = KEY_LENGTH + Salt.LENGTH + Nonce.LENGTH;
 
-  /** How much longer an envelope is than its text. */
+  /** The number of bytes that an envelope adds to its plaintext. */
   public static final int OVERHEAD = HEADER_LENGTH + XaesGcm.TAG_LENGTH;
 
-  /** The length of the envelope for a text of this length. */
+  /** The length of the envelope for a plaintext of this length. */
   public static int lengthOf(int textLength) {
     return Math.addExact(textLength, OVERHEAD);
   }
@@ -54,7 +53,7 @@ public record Envelope(DekId dek, Salt salt, Nonce nonce, Bytes sealed) {
         .array();
   }
 
-  /** The id of the key. Reads only the header, and does not show whether the value opens. */
+  /** Reads the key id from the header, without authenticating the envelope. */
   public static Decoded<DekId> key(Bytes envelope) {
     int length = envelope.length();
     return Decoded.parse(
@@ -63,7 +62,7 @@ public record Envelope(DekId dek, Salt salt, Nonce nonce, Bytes sealed) {
         cursor -> readKey(cursor, length));
   }
 
-  /** Reads the fields, without a key. Does not show whether the value opens. */
+  /** Parses an envelope without authenticating it. */
   public static Decoded<Envelope> decode(Bytes envelope) {
     return Decoded.parse(
         envelope,
@@ -73,18 +72,18 @@ public record Envelope(DekId dek, Salt salt, Nonce nonce, Bytes sealed) {
                 readKey(cursor, envelope.length()),
                 Salt.read(cursor),
                 Nonce.read(cursor),
-                cursor.take(cursor.remaining(), "sealed")));
+                cursor.take(cursor.remaining(), "ciphertext")));
   }
 
   private static DekId readKey(ByteCursor cursor, int length) {
-    cursor.require(length >= OVERHEAD, "%s bytes of at least %s.", length, OVERHEAD);
+    cursor.require(length >= OVERHEAD, "Got %s bytes, expected at least %s.", length, OVERHEAD);
     int version = cursor.u8("version");
     cursor.require(
-        version == VERSION, Sentinel.ENVELOPE_VERSION_UNKNOWN, "The version is %s.", version);
+        version == VERSION, Sentinel.ENVELOPE_VERSION_UNKNOWN, "Unknown version %s.", version);
     int flag = cursor.u8("flag");
-    cursor.require(flag == NO_FLAG, Sentinel.ENVELOPE_FLAG_UNKNOWN, "The flag is %s.", flag);
+    cursor.require(flag == NO_FLAG, Sentinel.ENVELOPE_FLAG_UNKNOWN, "Unknown flag %s.", flag);
     long id = cursor.u32("key_id");
-    cursor.require(!DekId.isReserved(id), Sentinel.KEY_UNKNOWN, "Key 0.");
+    cursor.require(!DekId.isReserved(id), Sentinel.KEY_UNKNOWN, "Key id 0 is reserved.");
     return new DekId(id);
   }
 

@@ -9,7 +9,7 @@ import io.pawl.domain.wire.Bytes;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Binds a wrapped DEK to its cluster, id and purpose. It does not unwrap anywhere else.
+ * Binds a wrapped DEK to its cluster, id and purpose. Unwrapping fails if any of them differs.
  *
  * <pre>
  * "pawl.kek.v1" 11 | cluster_id 16 | dek_id u32 | purpose u8
@@ -19,7 +19,7 @@ public record KeyBinding(ClusterId cluster, DekId id, Purpose purpose) {
   private static final Bytes LABEL =
       Bytes.copyOf("pawl.kek.v1".getBytes(StandardCharsets.US_ASCII));
 
-  /** The additional data that is authenticated with the wrapped key. */
+  /** The associated data for wrapping the key. */
   public Bytes additionalBytes() {
     return new ByteTape()
         .run(LABEL)

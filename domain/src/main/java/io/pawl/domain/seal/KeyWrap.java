@@ -18,24 +18,27 @@ import javax.crypto.SecretKey;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Wraps DEKs under a KEK that is in memory, with AES-256-GCM.
+ * Wraps DEKs under an in-memory KEK, with AES-256-GCM.
  *
  * <pre>
  * nonce 12 | ciphertext 32 | tag 16
  * </pre>
  *
- * The additional data is the {@link KeyBinding}.
+ * The associated data is the {@link KeyBinding}.
  */
 public final class KeyWrap {
   public static final int NONCE_LENGTH = XaesGcm.NONCE_LENGTH;
   public static final int LENGTH = NONCE_LENGTH + SecretBytes.LENGTH + XaesGcm.TAG_LENGTH;
 
-  /** Wrapping never encrypts this block: its blocks are zeroes, or end with a count below 5. */
+  /**
+   * GCM never encrypts this block when wrapping: its AES inputs are zero or end in a counter below
+   * 5.
+   */
   private static final byte[] ID = "pawl.id.of.a.kek".getBytes(StandardCharsets.US_ASCII);
 
   private KeyWrap() {}
 
-  /** Eight hex digits that tell a KEK from others, and reveal nothing about it. */
+  /** A key check value: eight hex digits that identify a KEK without revealing it. */
   public static String id(SecretBytes kek) {
     byte[] key = kek.toArray(SecretAccess.granted());
     try {
@@ -47,7 +50,7 @@ public final class KeyWrap {
     }
   }
 
-  /** The same for a KEK that is not in memory, with AES in the ECB mode. */
+  /** The key check value of a KEK in a hardware token, computed with an AES-ECB cipher. */
   public static String id(Cipher aes, SecretKey kek) throws GeneralSecurityException {
     aes.init(Cipher.ENCRYPT_MODE, kek);
     return HexFormat.of().formatHex(aes.doFinal(ID), 0, 4);
@@ -57,7 +60,7 @@ public final class KeyWrap {
   public static WrappedDek wrap(SecretBytes kek, KeyBinding binding, SecretBytes dek, Bytes nonce) {
     checkArgument(
         nonce.length() == NONCE_LENGTH,
-        "A nonce has %s bytes, not %s.",
+        "A nonce must be %s bytes long, not %s.",
         NONCE_LENGTH,
         nonce.length());
     requireOpen(kek);
@@ -73,8 +76,8 @@ public final class KeyWrap {
   }
 
   /**
-   * Returns the DEK, which the caller closes. Returns nothing if the KEK or the binding is another
-   * one, or the bytes are damaged: these cases look the same.
+   * Returns the DEK, which the caller must close. Empty if the KEK or the binding is wrong or the
+   * bytes are corrupt; these cases are indistinguishable.
    */
   public static Optional<SecretBytes> unwrap(
       SecretBytes kek, KeyBinding binding, WrappedDek wrapped) {

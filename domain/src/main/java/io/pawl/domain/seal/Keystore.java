@@ -10,16 +10,13 @@ import io.pawl.domain.key.DekId;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 
-/**
- * Holds the unwrapped keys of one cluster, in memory only. Thread-safe. Sealing and opening read
- * the keys without a lock.
- */
+/** Holds a cluster's unwrapped keys, in memory only. Thread-safe, and lookups take no lock. */
 public final class Keystore implements AutoCloseable {
   private final ClusterId cluster;
   private final Map<DekId, Dek> keys = new ConcurrentSkipListMap<>();
   private volatile boolean closed;
 
-  /** An unwrapped key, and what it is for. */
+  /** An unwrapped key and its binding. */
   record Dek(KeyBinding binding, SecretBytes secret) {}
 
   public Keystore(ClusterId cluster) {
@@ -35,15 +32,15 @@ public final class Keystore implements AutoCloseable {
   }
 
   /**
-   * The key with this id.
+   * Looks up a key.
    *
-   * @throws Fault {@code KEY_UNKNOWN}: there is none
+   * @throws Fault {@code KEY_UNKNOWN} if it has not been added
    */
   Dek get(DekId id) {
     checkState(!closed, "The keystore is closed.");
     Dek key = keys.get(id);
     if (key == null) {
-      throw new Fault(Sentinel.KEY_UNKNOWN, "Key %s.".formatted(id));
+      throw new Fault(Sentinel.KEY_UNKNOWN, "Key %s is not loaded.".formatted(id));
     }
     return key;
   }
@@ -51,8 +48,8 @@ public final class Keystore implements AutoCloseable {
   /**
    * Adds a copy of the key. Adding the same key again has no effect.
    *
-   * @throws Fault {@code KEY_CONFLICT}: this id has other bytes or another purpose, or these bytes
-   *     have another id
+   * @throws Fault {@code KEY_CONFLICT} if the id or the key material is already in use with a
+   *     different binding or key
    */
   public synchronized void add(KeyBinding binding, SecretBytes dek) {
     checkState(!closed, "The keystore is closed.");
@@ -64,13 +61,13 @@ public final class Keystore implements AutoCloseable {
       if (isSameKey || held.binding().id().equals(binding.id())) {
         throw new Fault(
             Sentinel.KEY_CONFLICT,
-            "Held: key %s. Proposed: key %s.".formatted(held.binding().id(), binding.id()));
+            "Key %s conflicts with key %s.".formatted(binding.id(), held.binding().id()));
       }
     }
     keys.put(binding.id(), new Dek(binding, dek.copy()));
   }
 
-  /** Zeroes all keys. Nothing is sealed or opened afterwards. */
+  /** Zeroes all keys. Later attempts to encrypt or decrypt fail. */
   @Override
   public synchronized void close() {
     closed = true;

@@ -10,15 +10,14 @@ import io.pawl.domain.writer.LocalEpoch;
 import io.pawl.domain.writer.NodeSlot;
 
 /**
- * The 12 bytes that must never repeat under one DEK, decoded from an envelope. The write count is
- * unsigned.
+ * The 12 bytes that must never repeat under one DEK. The write count is unsigned.
  *
  * <pre>
  * slot u16 | epoch u16 | write_count u64
  * </pre>
  *
- * Values are not sealed with objects of this class, only with the counts of a {@link
- * NonceSequence}.
+ * Constructing a nonce does not allow encrypting with it: a {@link Sealer} only takes nonces from a
+ * {@link NonceSequence}.
  */
 public record Nonce(NodeSlot slot, LocalEpoch epoch, long writeCount) {
   public static final int LENGTH = XaesGcm.NONCE_LENGTH;

@@ -9,13 +9,13 @@ import io.pawl.domain.writer.Registration;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Issues each nonce of a registration once. The write counts run from 1 to 2^64 - 1; after the last
- * one, the sequence stays exhausted. Only {@link Receipts} opens one. Thread-safe.
+ * Issues each nonce of a registered epoch once. Write counts run from 1 to 2^64 - 1, after which
+ * the sequence stays exhausted. Only {@link Receipts} creates instances. Thread-safe.
  */
 public final class NonceSequence {
   static final long FIRST = 1;
 
-  /** What follows the last count: 2^64 - 1 plus one is 0. */
+  /** The value that the counter wraps around to after 2^64 - 1. */
   private static final long EXHAUSTED = 0;
 
   private final ClusterId cluster;
@@ -37,14 +37,15 @@ public final class NonceSequence {
   }
 
   /**
-   * The next nonce.
+   * Returns the next nonce.
    *
-   * @throws Fault {@code WRITE_COUNT_EXHAUSTED}: there is none
+   * @throws Fault {@code WRITE_COUNT_EXHAUSTED} if none is left
    */
   Nonce next() {
     long count = next.getAndUpdate(last -> last == EXHAUSTED ? EXHAUSTED : last + 1);
     if (count == EXHAUSTED) {
-      throw new Fault(Sentinel.WRITE_COUNT_EXHAUSTED, "It is %s.".formatted(registration));
+      throw new Fault(
+          Sentinel.WRITE_COUNT_EXHAUSTED, "No nonce is left for %s.".formatted(registration));
     }
     return new Nonce(registration.node().slot(), registration.epoch(), count);
   }

@@ -10,7 +10,7 @@ import java.util.Arrays;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
 
-/** Opens sealed values. Thread-safe. */
+/** Authenticates and decrypts envelopes. Thread-safe. */
 public final class Opener {
   private final Keystore keys;
 
@@ -19,12 +19,11 @@ public final class Opener {
   }
 
   /**
-   * Returns exactly the text that was sealed.
+   * Returns the plaintext of an envelope.
    *
-   * @param context the one that the value was sealed with
-   * @throws Fault {@code INTEGRITY}: the value or the context is not what was sealed. {@code
-   *     KEY_UNKNOWN}: the keystore does not have its key. {@code ENVELOPE_SHORT} and others: the
-   *     bytes are not an envelope
+   * @param context the context that it was sealed with
+   * @throws Fault {@code INTEGRITY} if authentication fails, {@code KEY_UNKNOWN} if the keystore
+   *     lacks its key, or one of the {@code ENVELOPE_} sentinels if it is malformed
    */
   public byte[] open(byte[] envelope, byte[] context) {
     Envelope parts = Envelope.decode(Bytes.copyOf(envelope)).orElseThrow();
@@ -38,7 +37,8 @@ public final class Opener {
               Envelope.additional(dek.binding(), context))
           .doFinal(envelope, Envelope.HEADER_LENGTH, envelope.length - Envelope.HEADER_LENGTH);
     } catch (AEADBadTagException altered) {
-      throw new Fault(Sentinel.INTEGRITY, "It names key %s.".formatted(parts.dek()));
+      throw new Fault(
+          Sentinel.INTEGRITY, "Authentication failed under key %s.".formatted(parts.dek()));
     } catch (GeneralSecurityException e) {
       throw XaesGcm.bug(e);
     } finally {

@@ -12,8 +12,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Turns each receipt into nonces, once. A receipt is a registration that the registry has
- * confirmed. It confirms a repeated one again, which would repeat every nonce. Thread-safe.
+ * Exchanges each committed registration for its nonces, at most once. The registry accepts a
+ * replayed registration, so without this check a process could restart its own counter.
+ * Thread-safe.
  */
 public final class Receipts {
   private final ClusterId cluster;
@@ -24,13 +25,13 @@ public final class Receipts {
   }
 
   /**
-   * Opens the nonces of a confirmed registration.
+   * Returns the nonce sequence of a committed registration.
    *
-   * @param revision the revision of the state with the registration
-   * @throws IllegalArgumentException if the nonces of this epoch or a later one are open already
+   * @param revision the revision that committed it
+   * @throws IllegalArgumentException if this epoch or a later one has already been redeemed
    */
   public synchronized NonceSequence redeem(Registration registration, long revision) {
-    checkArgument(revision > 0, "No registration has revision %s.", revision);
+    checkArgument(revision > 0, "Invalid revision %s for a registration.", revision);
     checkArgument(
         registration.incarnation() instanceof Incarnation.Drawn,
         "The registration has no incarnation: %s.",
@@ -38,7 +39,7 @@ public final class Receipts {
     LocalEpoch latest = last.get(registration.key());
     checkArgument(
         latest == null || registration.epoch().isAfter(latest),
-        "The nonces of epoch %s are open already: %s.",
+        "Epoch %s has already been redeemed: %s.",
         latest,
         registration);
     last.put(registration.key(), registration.epoch());

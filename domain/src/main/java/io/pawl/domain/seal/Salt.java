@@ -7,8 +7,8 @@ import io.pawl.domain.wire.Bytes;
 import java.nio.ByteBuffer;
 
 /**
- * The 12 random bytes in an envelope. The key that encrypts a value is derived from the DEK and the
- * salt, so a repeated nonce does no harm under another salt.
+ * The 12 random bytes in an envelope. The encryption key is derived from the DEK and the salt, so a
+ * repeated nonce is harmless if the salts differ.
  */
 public record Salt(long high, int low) {
   public static final int LENGTH = Long.BYTES + Integer.BYTES;

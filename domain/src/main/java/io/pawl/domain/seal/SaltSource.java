@@ -2,14 +2,14 @@
 package io.pawl.domain.seal;
 
 /**
- * Random bytes and the time, for salts. Both are needed: if a process is copied with its memory,
- * the copies may read the same random bytes. Thread-safe.
+ * The randomness and the clock that salts are made from. Both are needed, because clones of a
+ * running virtual machine may read the same random bytes. Thread-safe.
  */
 public interface SaltSource {
 
-  /** Fills the array with random bytes that are read from the operating system now. */
+  /** Fills the array with random bytes from the operating system, without buffering. */
   void fill(byte[] bytes);
 
-  /** Nanoseconds since a fixed moment, as precise as the machine measures them. */
+  /** The time in nanoseconds, at the best available resolution. */
   long nanos();
 }

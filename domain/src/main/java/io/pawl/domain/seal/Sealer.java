@@ -14,12 +14,12 @@ import javax.crypto.SecretKey;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Seals values under one key. Uses each nonce of the sequence for one value only; callers cannot
- * choose one. Thread-safe.
+ * Encrypts under one key, with nonces from a {@link NonceSequence}. Callers cannot choose a nonce.
+ * Thread-safe.
  *
- * <p>The nonces are unique. In case the registry has forgotten an epoch, or this process was copied
- * with its memory, values are sealed under a key that is derived from a random salt. There is a new
- * salt after a second, and after 1,024 nonces.
+ * <p>The registry makes nonces unique, unless it has lost data or this process was cloned with its
+ * memory. As a second line of defense, each message is encrypted under a key derived from a random
+ * salt, which is replaced after one second or 1,024 nonces.
  */
 public final class Sealer {
   static final long SALT_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
@@ -30,7 +30,7 @@ public final class Sealer {
   private final SaltSource salts;
   private volatile @Nullable Salted last;
 
-  /** A derived key, and what it was made from and when. */
+  /** A derived key with its salt, and the point at which it was first used. */
   private record Salted(Salt salt, SecretKey key, long firstCount, long drawnNanos) {
     boolean isFor(long count, long nanos) {
       return count - firstCount < SALT_NONCES_MAX
@@ -43,7 +43,7 @@ public final class Sealer {
   public Sealer(Keystore keys, NonceSequence nonces, SaltSource salts) {
     checkArgument(
         keys.cluster().equals(nonces.cluster()),
-        "The keys are of cluster %s, the nonces of cluster %s.",
+        "The keys belong to cluster %s, but the nonces to cluster %s.",
         keys.cluster(),
         nonces.cluster());
     this.keys = keys;
@@ -52,11 +52,11 @@ public final class Sealer {
   }
 
   /**
-   * Returns the envelope of the text.
+   * Encrypts a plaintext and returns its envelope.
    *
-   * @param context authenticated, but not stored. Opening the value needs it again
-   * @throws Fault {@code WRITE_COUNT_EXHAUSTED}: the session has used all its nonces
-   * @throws IllegalStateException the keystore is closed
+   * @param context associated data, which is authenticated but not stored
+   * @throws Fault {@code WRITE_COUNT_EXHAUSTED} if the epoch has no nonce left
+   * @throws IllegalStateException if the keystore is closed
    */
   public byte[] seal(byte[] text, byte[] context) {
     Dek dek = keys.get(nonces.dek());
@@ -82,7 +82,7 @@ public final class Sealer {
     }
   }
 
-  /** The derived key for the next value. */
+  /** Returns the current derived key, or a new one if its salt has expired. */
   private Salted salted(Dek dek, long count) {
     long now = salts.nanos();
     Salted known = last;

@@ -2,8 +2,8 @@
 package io.pawl.domain.seal;
 
 /**
- * Permission to read secret bytes. Callers must not print, keep or send them. To review all uses,
- * search for {@link #granted}.
+ * A marker for code that reads raw key material, which it must not print, retain or send. To review
+ * all such code, search for {@link #granted}.
  */
 public final class SecretAccess {
   private static final SecretAccess GRANTED = new SecretAccess();

@@ -22,13 +22,14 @@ public final class SecretBytes implements AutoCloseable {
     this.bytes = bytes.clone();
   }
 
-  /** Copies the array. The caller zeroes it. */
+  /** Copies the array, which the caller must zero. */
   public static SecretBytes copyOf(byte[] bytes, SecretAccess access) {
-    checkArgument(bytes.length == LENGTH, "A secret has %s bytes, not %s.", LENGTH, bytes.length);
+    checkArgument(
+        bytes.length == LENGTH, "A key must be %s bytes long, not %s.", LENGTH, bytes.length);
     return new SecretBytes(bytes);
   }
 
-  /** Creates a new secret. The source fills the array with random bytes, and must not keep it. */
+  /** Generates a secret. The source must fill the array with random bytes and not retain it. */
   public static SecretBytes filledBy(Consumer<byte[]> source) {
     byte[] drawn = new byte[LENGTH];
     try {
@@ -40,7 +41,7 @@ public final class SecretBytes implements AutoCloseable {
   }
 
   /**
-   * Returns a copy, which the caller zeroes.
+   * Returns a copy, which the caller must zero.
    *
    * @throws IllegalStateException if this is closed
    */
@@ -49,7 +50,7 @@ public final class SecretBytes implements AutoCloseable {
     return bytes.clone();
   }
 
-  /** Returns an independent copy, which the caller closes. */
+  /** Returns an independent copy, which the caller must close. */
   SecretBytes copy() {
     byte[] copy = toArray(SecretAccess.granted());
     try {

@@ -18,7 +18,7 @@ final class XaesGcm {
 
   private static final int BLOCK = 16;
 
-  /** To find a cipher takes longer than to seal a short text with it. */
+  /** Looking up a cipher takes longer than encrypting a short message. */
   private static final ThreadLocal<Cipher> AES = ThreadLocal.withInitial(XaesGcm::findAes);
 
   private static final ThreadLocal<Cipher> GCM = ThreadLocal.withInitial(XaesGcm::findGcm);
@@ -81,7 +81,7 @@ final class XaesGcm {
     return doubled;
   }
 
-  /** Returns this thread's cipher, ready for the text. */
+  /** Returns this thread's cipher, initialized for one message. */
   static Cipher gcm(int mode, SecretKey key, byte[] nonce, byte[] additional)
       throws GeneralSecurityException {
     return begin(GCM.get(), mode, key, nonce, additional);
@@ -94,8 +94,8 @@ final class XaesGcm {
     return gcm;
   }
 
-  /** Every JDK has these ciphers, and they get only valid keys and nonces. */
+  /** Every JDK provides these ciphers and the arguments are validated, so a failure is a bug. */
   static IllegalStateException bug(GeneralSecurityException failure) {
-    return new IllegalStateException("The JDK refused a valid use of its ciphers.", failure);
+    return new IllegalStateException("Unexpected failure of a JDK cipher.", failure);
   }
 }

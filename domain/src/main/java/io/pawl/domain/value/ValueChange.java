@@ -10,28 +10,30 @@ import io.pawl.domain.wire.Decoded;
 import java.util.Arrays;
 import java.util.List;
 
-/** What a caller wants to change about one value. */
+/** A change to one value. */
 public sealed interface ValueChange {
 
   ValueName name();
 
   /**
-   * Stores a text as a new version.
+   * Stores a new version.
    *
-   * @param type the media type that a get returns with it
-   * @param envelope the text, sealed under the active storage key with the name as its context
+   * @param type the media type that reads return
+   * @param envelope sealed under the active storage key, with the name as its context
    */
   record Put(ValueName name, Condition condition, String type, Bytes envelope)
       implements ValueChange {
-    /** The longest text. */
+    /** The maximum plaintext length, in bytes. */
     public static final int LENGTH_MAX = 1 << 20;
 
-    /** The longest media type. */
+    /** The maximum length of a media type. */
     public static final int TYPE_LENGTH_MAX = 100;
 
     public Put {
       checkArgument(
-          isType(type), "A media type has at most %s printable characters.", TYPE_LENGTH_MAX);
+          isType(type),
+          "A media type must be printable ASCII of at most %s characters.",
+          TYPE_LENGTH_MAX);
       checkArgument(isEnvelope(envelope), "The envelope of %s is malformed.", name);
     }
 
@@ -43,20 +45,21 @@ public sealed interface ValueChange {
   /**
    * Deletes a value.
    *
-   * @param withHistory whether all versions are removed for good. Else, the value can be restored
+   * @param withHistory whether to remove all versions permanently; otherwise the deletion can be
+   *     undone
    */
   record Delete(ValueName name, Condition condition, boolean withHistory) implements ValueChange {}
 
   /**
-   * Stores the version before the current one again, as a new version. After a deletion, the
-   * deleted version.
+   * Copies the previous version into a new one. If the value is deleted, copies the deleted
+   * version.
    */
   record Undo(ValueName name, Condition condition) implements ValueChange {}
 
   /**
-   * Deletes, restores or destroys versions, without a new one.
+   * Deletes, restores or destroys existing versions.
    *
-   * @param versions their numbers. Those that the value does not have are ignored
+   * @param versions version numbers; unknown ones are ignored
    */
   record Mark(ValueName name, Kind kind, List<Long> versions) implements ValueChange {
 
@@ -64,7 +67,7 @@ public sealed interface ValueChange {
     public enum Kind {
       DELETE(1),
       RESTORE(2),
-      /** Removes the text for good. */
+      /** Removes the ciphertext permanently. */
       DESTROY(3);
 
       private final int code;
@@ -81,23 +84,25 @@ public sealed interface ValueChange {
         return Arrays.stream(values())
             .filter(kind -> kind.code == code)
             .findFirst()
-            .orElseThrow(
-                () -> new IllegalArgumentException("There is no mark %s.".formatted(code)));
+            .orElseThrow(() -> new IllegalArgumentException("Unknown mark %s.".formatted(code)));
       }
     }
 
     public Mark {
       versions = List.copyOf(versions);
       checkArgument(
-          versions.size() <= ValueHistory.KEPT, "A value has %s versions.", ValueHistory.KEPT);
+          versions.size() <= ValueHistory.KEPT,
+          "At most %s versions can be changed at once.",
+          ValueHistory.KEPT);
     }
   }
 
   /**
-   * Seals a version under the active key. Its text, number and revision stay the same.
+   * Re-encrypts a version under the active key. Its plaintext, number and revision are unchanged.
    *
-   * @param version the number of the version
-   * @param revision that stored the version. If it is gone, nothing changes
+   * @param version the version number
+   * @param revision the revision that stored the version. If that version no longer exists, nothing
+   *     changes
    */
   record Reseal(ValueName name, long version, long revision, Bytes envelope)
       implements ValueChange {
@@ -107,20 +112,21 @@ public sealed interface ValueChange {
   }
 
   /**
-   * What a change requires of the current version.
+   * A compare-and-set precondition on the current version.
    *
-   * @param revision the one that stored it. {@link #NONE}: anything. {@link #ABSENT}: no value
+   * @param revision the revision that must have stored it. {@link #NONE} always holds, and {@link
+   *     #ABSENT} requires that the value does not exist
    */
   record Condition(long revision) {
     public static final Condition NONE = new Condition(-1);
     public static final Condition ABSENT = new Condition(0);
 
     public Condition {
-      checkArgument(revision >= -1, "No value has revision %s.", revision);
+      checkArgument(revision >= -1, "Invalid revision %s.", revision);
     }
   }
 
-  /** Whether these bytes can be stored. Does not show whether they open. */
+  /** Whether the bytes have a valid size and header. They are not authenticated. */
   static boolean isEnvelope(Bytes bytes) {
     return bytes.length() <= Put.LENGTH_MAX + Envelope.OVERHEAD
         && Envelope.key(bytes) instanceof Decoded.Value;

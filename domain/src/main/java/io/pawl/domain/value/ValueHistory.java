@@ -9,24 +9,24 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The last versions of a value, oldest first. The newest is the current one, unless it is deleted.
- */
+/** The retained versions of a value, oldest first. The newest is current unless it is deleted. */
 public record ValueHistory(List<ValueVersion> versions) {
-  /** The number of versions that a value keeps. */
+  /** The number of versions retained per value. */
   public static final int KEPT = 10;
 
   public ValueHistory {
     versions = List.copyOf(versions);
     checkArgument(
-        !versions.isEmpty() && versions.size() <= KEPT, "A value has 1 to %s versions.", KEPT);
+        !versions.isEmpty() && versions.size() <= KEPT,
+        "A history must have 1 to %s versions.",
+        KEPT);
   }
 
   public ValueVersion newest() {
     return versions.get(versions.size() - 1);
   }
 
-  /** The version that a get returns; empty if the value is deleted. */
+  /** The version that a read returns, or empty if the value is deleted. */
   public Optional<ValueVersion> current() {
     return Optional.of(newest()).filter(version -> !version.deleted());
   }
@@ -35,14 +35,14 @@ public record ValueHistory(List<ValueVersion> versions) {
     return versions.stream().filter(version -> version.number() == number).findFirst();
   }
 
-  /** Adds a version. Without room for it, the oldest one is left out. */
+  /** Adds a version, evicting the oldest one if the history is full. */
   public ValueHistory with(ValueVersion added) {
     List<ValueVersion> more = new ArrayList<>(versions);
     more.add(added);
     return new ValueHistory(more.subList(Math.max(0, more.size() - KEPT), more.size()));
   }
 
-  /** Deletes, restores or destroys some versions. Ignores those that it does not have. */
+  /** Deletes, restores or destroys the given versions, ignoring unknown ones. */
   public ValueHistory marked(ValueChange.Mark.Kind mark, Collection<Long> numbers, long at) {
     return new ValueHistory(
         versions.stream()
@@ -50,7 +50,7 @@ public record ValueHistory(List<ValueVersion> versions) {
             .toList());
   }
 
-  /** The same texts, with one of them sealed under another key. */
+  /** Records that a version has been re-encrypted under another key. */
   public ValueHistory sealedUnder(DekId key, ValueVersion version) {
     return replaced(version, version.sealedUnder(key));
   }

@@ -10,11 +10,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * The name of a value, such as {@code app/db/password}. Names are in the order of their bytes in
- * UTF-8. They are stored in plaintext.
+ * The name of a value, such as {@code app/db/password}. Names are ordered by their UTF-8 bytes, and
+ * are stored unencrypted.
  */
 public record ValueName(String text) implements Comparable<ValueName> {
-  /** In UTF-8. */
+  /** The maximum length, in UTF-8 bytes. */
   public static final int LENGTH_MAX = 512;
 
   private static final CharMatcher PRINTABLE = CharMatcher.inRange(' ', '~');
@@ -24,29 +24,30 @@ public record ValueName(String text) implements Comparable<ValueName> {
     checkArgument(flaw.isEmpty(), "%s", flaw.orElse(""));
   }
 
-  /** Why this cannot be a name; empty if it can. Commands print one name on each line. */
+  /**
+   * Explains why a string is not a valid name, or returns empty if it is valid. Control characters
+   * are excluded because the CLI prints one name per line.
+   */
   public static Optional<String> flawOf(String text) {
     if (isPlain(text)) {
       return Optional.empty();
     }
     if (text.isEmpty()) {
-      return Optional.of("A name is not empty.");
+      return Optional.of("The name is empty.");
     }
     if (!StandardCharsets.UTF_8.newEncoder().canEncode(CharBuffer.wrap(text))) {
-      return Optional.of("A name is well-formed Unicode.");
+      return Optional.of("The name is not well-formed Unicode.");
     }
     if (CharMatcher.javaIsoControl().matchesAnyOf(text)) {
-      return Optional.of("A name has no line breaks and no other control characters.");
+      return Optional.of("The name contains a line break or another control character.");
     }
     int length = text.getBytes(StandardCharsets.UTF_8).length;
     return length > LENGTH_MAX
-        ? Optional.of("A name has at most %s bytes, not %s.".formatted(LENGTH_MAX, length))
+        ? Optional.of("The name is %s bytes long. The limit is %s.".formatted(length, LENGTH_MAX))
         : Optional.empty();
   }
 
-  /**
-   * Whether it is surely a name, as most are. The other checks take longer than reading a value.
-   */
+  /** A fast path for ASCII names, because full validation costs more than reading a value. */
   private static boolean isPlain(String text) {
     return !text.isEmpty() && text.length() <= LENGTH_MAX && PRINTABLE.matchesAllOf(text);
   }

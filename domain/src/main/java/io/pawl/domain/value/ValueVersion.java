@@ -4,17 +4,17 @@ package io.pawl.domain.value;
 import io.pawl.domain.key.DekId;
 
 /**
- * What is known of one version of a value without opening it.
+ * The metadata of one version of a value.
  *
- * @param number 1, 2, 3 and so on
- * @param revision the revision that stored it. It never repeats, even if the name is deleted with
- *     its history and stored again
- * @param storedAt the serving member's clock, in milliseconds since 1970
- * @param deletedAt when this version was deleted; 0 if it was not
- * @param destroyed whether its text is gone for good
- * @param key the key that its envelope is sealed under
- * @param length of the text, in bytes
- * @param type the media type that the caller gave
+ * @param number counts from 1
+ * @param revision the revision that stored it. Unlike the number, it never repeats, even if the
+ *     value is purged and recreated
+ * @param storedAt the serving member's clock, in Unix milliseconds
+ * @param deletedAt when this version was deleted, or 0 if it was not
+ * @param destroyed whether its ciphertext has been removed permanently
+ * @param key the key that it is encrypted under
+ * @param length the plaintext length, in bytes
+ * @param type the media type that the client supplied
  */
 public record ValueVersion(
     long number,
@@ -34,7 +34,7 @@ public record ValueVersion(
     return new ValueVersion(number, revision, storedAt, deletion, isDestroyed, key, length, type);
   }
 
-  /** Deletes, restores or destroys the text. What is destroyed cannot be restored. */
+  /** Deletes, restores or destroys this version. A destroyed version cannot be restored. */
   ValueVersion marked(ValueChange.Mark.Kind mark, long at) {
     return switch (mark) {
       case DELETE -> deleted() ? this : with(at, false);

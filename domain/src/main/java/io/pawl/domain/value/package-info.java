@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * The values that a cluster stores, and their changes. Start at {@link
- * io.pawl.domain.value.ValueChange}. {@code io.pawl.domain.Values} decides on them.
+ * Versioned values and the changes that can be made to them. Start at {@link
+ * io.pawl.domain.value.ValueChange}.
  */
 @NullMarked
 package io.pawl.domain.value;

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Reads unsigned big-endian integers and byte sequences. A read beyond the end or a failed {@link
- * #require} ends the parse with a sentinel. Checks each length before it allocates memory.
+ * Reads unsigned big-endian integers and byte sequences. Reading past the end or a failed {@link
+ * #require} aborts the parse with a sentinel. Lengths are checked before memory is allocated.
  */
 public final class ByteCursor {
   private final Bytes bytes;
@@ -64,17 +64,17 @@ public final class ByteCursor {
   /** Reads a byte that is 0 or 1. */
   public boolean flag(String field) {
     int value = u8(field);
-    require(value <= 1, "Field %s is 0 or 1, not %02x.", field, value);
+    require(value <= 1, "Field %s must be 0 or 1, not %02x.", field, value);
     return value == 1;
   }
 
-  /** Reads bytes. Copies none if the length is wrong, so it can be one that was read. */
+  /** Reads a byte sequence. The length is validated first, so it may come from untrusted input. */
   public Bytes take(long length, String field) {
     int at = advance(length, field);
     return bytes.slice(at, offset);
   }
 
-  /** Reads a text that has exactly these bytes in the charset. */
+  /** Reads a string, and rejects bytes that are malformed in the charset. */
   public String text(int length, Charset charset, String field) {
     Bytes bytes = take(length, field);
     String text = bytes.decode(charset);
@@ -82,24 +82,24 @@ public final class ByteCursor {
     if (text.indexOf('\uFFFD') >= 0) {
       require(
           Bytes.owning(text.getBytes(charset)).equals(bytes),
-          "Field %s is not %s.",
+          "Field %s is not valid %s.",
           field,
           charset);
     }
     return text;
   }
 
-  /** Reads a text in UTF-8, after its length as u16. */
+  /** Reads a UTF-8 string with a u16 length prefix. */
   public String text(String field) {
     return text(u16(field), StandardCharsets.UTF_8, field);
   }
 
-  /** Reads all remaining bytes as a text in UTF-8. */
+  /** Reads all remaining bytes as a UTF-8 string. */
   public String lastText(String field) {
     return text(remaining(), StandardCharsets.UTF_8, field);
   }
 
-  /** Reads so many elements. Needs no memory for those that are missing. */
+  /** Reads {@code count} elements. Nothing is preallocated, so the count may be untrusted. */
   public <T> List<T> list(long count, Function<ByteCursor, T> element) {
     List<T> found = new ArrayList<>();
     for (long i = 0; i < count; i++) {
@@ -108,7 +108,7 @@ public final class ByteCursor {
     return found;
   }
 
-  /** Reads elements up to the last byte. */
+  /** Reads elements until the input ends. */
   public <T> List<T> all(Function<ByteCursor, T> element) {
     List<T> found = new ArrayList<>();
     while (remaining() > 0) {
@@ -117,19 +117,19 @@ public final class ByteCursor {
     return found;
   }
 
-  /** Throw it to end the parse with this sentinel. */
+  /** Returns an exception that aborts the parse with this sentinel. */
   @FormatMethod
   public Fault malformed(Sentinel sentinel, @FormatString String template, Object... values) {
     return new Fault(sentinel, String.format(template, values));
   }
 
-  /** Ends the parse as malformed unless the condition holds. */
+  /** Aborts the parse as malformed unless the condition holds. */
   @FormatMethod
   public void require(boolean holds, @FormatString String template, Object... values) {
     require(holds, malformed, template, values);
   }
 
-  /** Ends the parse with this sentinel unless the condition holds. */
+  /** Aborts the parse with this sentinel unless the condition holds. */
   @FormatMethod
   public void require(
       boolean holds, Sentinel sentinel, @FormatString String template, Object... values) {
@@ -139,12 +139,12 @@ public final class ByteCursor {
   }
 
   void expectEnd() {
-    require(remaining() == 0, "%s bytes follow the last field.", remaining());
+    require(remaining() == 0, "%s unexpected bytes follow the last field.", remaining());
   }
 
   private int advance(long length, String field) {
     if (length < 0 || length > remaining()) {
-      require(false, "Field %s needs %s bytes, %s are left.", field, length, remaining());
+      require(false, "Field %s needs %s bytes, but only %s remain.", field, length, remaining());
     }
     int at = offset;
     offset += (int) length;

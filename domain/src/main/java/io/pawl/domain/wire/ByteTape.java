@@ -6,7 +6,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-/** Writes what a {@link ByteCursor} reads. Refuses numbers that do not fit into their fields. */
+/** The counterpart of {@link ByteCursor}. Rejects numbers that overflow their fields. */
 public final class ByteTape {
   private ByteBuffer buffer;
 
@@ -48,19 +48,19 @@ public final class ByteTape {
     return this;
   }
 
-  /** Writes a text in UTF-8, after its length as u16. */
+  /** Writes a UTF-8 string with a u16 length prefix. */
   public ByteTape text(String text) {
     Bytes utf8 = Bytes.utf8(text);
     return u16(utf8.length()).run(utf8);
   }
 
   public Bytes bytes() {
-    // A full buffer is never written again.
+    // A full buffer is replaced before the next write, so its array can be shared.
     return Bytes.owning(
         buffer.hasRemaining() ? Arrays.copyOf(buffer.array(), buffer.position()) : buffer.array());
   }
 
-  /** A long run at the end fills the buffer exactly. */
+  /** Grows the buffer if needed. A large final field fills it exactly, which saves a copy. */
   private ByteBuffer room(int length) {
     if (buffer.remaining() < length) {
       int longer = Math.max(2 * buffer.capacity(), buffer.position() + length);
@@ -70,7 +70,8 @@ public final class ByteTape {
   }
 
   private static long fitting(long value, long max) {
-    checkArgument(value >= 0 && value <= max, "A field has 0 to %s, not %s.", max, value);
+    checkArgument(
+        value >= 0 && value <= max, "The field must be between 0 and %s, not %s.", max, value);
     return value;
   }
 }

@@ -38,7 +38,7 @@ public final class Bytes implements Comparable<Bytes> {
     return new Bytes(HexFormat.of().parseHex(hex));
   }
 
-  /** Takes the array over without a copy. The caller must not keep it. */
+  /** Takes ownership of the array without copying it. The caller must not modify it afterwards. */
   public static Bytes owning(byte[] array) {
     return new Bytes(array);
   }
@@ -59,7 +59,7 @@ public final class Bytes implements Comparable<Bytes> {
     return HexFormat.of().formatHex(array);
   }
 
-  /** The text that has these bytes in UTF-8; empty if there is none. */
+  /** Decodes these bytes as UTF-8, or returns empty if they are malformed. */
   public Optional<String> text() {
     try {
       return Optional.of(
@@ -74,12 +74,12 @@ public final class Bytes implements Comparable<Bytes> {
     return slice(0, length);
   }
 
-  /** The bytes from this index on. */
+  /** The bytes from this index onward. */
   public Bytes suffix(int from) {
     return slice(from, array.length);
   }
 
-  /** These bytes, followed by the others. */
+  /** Returns these bytes followed by the others. */
   public Bytes and(Bytes others) {
     return new Bytes(com.google.common.primitives.Bytes.concat(array, others.array));
   }

@@ -5,21 +5,18 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import java.util.function.Function;
 
-/**
- * The result of decoding untrusted bytes: a value, or the reason why they are malformed. Decoders
- * do not throw exceptions.
- */
+/** The result of decoding untrusted bytes: either a value, or the reason why they are malformed. */
 public sealed interface Decoded<T> {
 
-  /** The bytes are valid, up to the last one. */
+  /** The input was valid and fully consumed. */
   record Value<T>(T value) implements Decoded<T> {}
 
   /** The bytes are malformed. {@code detail} says where. */
   record Malformed<T>(Sentinel sentinel, String detail) implements Decoded<T> {}
 
   /**
-   * Runs a parser, and checks that it has read all bytes. They are also malformed if a constructor
-   * refuses what they say, with an {@link IllegalArgumentException}.
+   * Runs a parser and checks that it consumed the whole input. An {@link IllegalArgumentException}
+   * from a constructor also marks the input as malformed.
    */
   static <T> Decoded<T> parse(Bytes bytes, Sentinel malformed, Function<ByteCursor, T> parser) {
     ByteCursor cursor = new ByteCursor(bytes, malformed);
@@ -45,7 +42,7 @@ public sealed interface Decoded<T> {
   /**
    * Returns the value.
    *
-   * @throws Fault the bytes are malformed
+   * @throws Fault if the bytes are malformed
    */
   default T orElseThrow() {
     return orElse(

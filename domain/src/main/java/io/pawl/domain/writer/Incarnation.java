@@ -6,20 +6,21 @@ import static com.google.common.base.Preconditions.checkArgument;
 import java.util.HexFormat;
 
 /**
- * Distinguishes a retry from a clone. A process draws an incarnation for each registration and
- * repeats it in each retry. A cloned machine knows the same epoch, but not the incarnation.
+ * Distinguishes a retry from a clone. A process generates a random incarnation for each
+ * registration and reuses it in retries. A cloned machine requests the same epoch with a different
+ * incarnation.
  */
 public sealed interface Incarnation {
 
   /** Sixteen random bytes, big-endian in two halves. */
   record Drawn(long high, long low) implements Incarnation {
     /**
-     * Reads what {@link #toString} writes.
+     * Parses the output of {@link #toString}.
      *
-     * @throws IllegalArgumentException the text does not have 32 hex digits
+     * @throws IllegalArgumentException if the input is not 32 hex digits
      */
     public static Drawn parse(String hex) {
-      checkArgument(hex.length() == 32, "An incarnation has 32 hex digits.");
+      checkArgument(hex.length() == 32, "An incarnation must be 32 hex digits.");
       return new Drawn(
           HexFormat.fromHexDigitsToLong(hex, 0, 16), HexFormat.fromHexDigitsToLong(hex, 16, 32));
     }
@@ -31,8 +32,8 @@ public sealed interface Incarnation {
   }
 
   /**
-   * Registrations of log format version 1 have no incarnation. Two of them with the same epoch
-   * count as a retry.
+   * Version 1 registrations have no incarnation, so two of them with the same epoch count as a
+   * retry.
    */
   record Absent() implements Incarnation {
     @Override

@@ -4,14 +4,15 @@ package io.pawl.domain.writer;
 import static com.google.common.base.Preconditions.checkArgument;
 
 /**
- * Counts the sessions of a node under one key. An epoch is never used for a second session. The
- * last one is 0xFFFF.
+ * Numbers the sessions of one node under one key, from 0 to 0xFFFF. Every process registers a new
+ * epoch before it encrypts.
  */
 public record LocalEpoch(int value) implements Comparable<LocalEpoch> {
   public static final int MAX = 0xFFFF;
 
   public LocalEpoch {
-    checkArgument(value >= 0 && value <= MAX, "An epoch is from 0 to %s, not %s.", MAX, value);
+    checkArgument(
+        value >= 0 && value <= MAX, "An epoch must be between 0 and %s, not %s.", MAX, value);
   }
 
   public boolean isAfter(LocalEpoch other) {

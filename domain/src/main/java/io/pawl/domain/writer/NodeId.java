@@ -6,15 +6,16 @@ import static com.google.common.base.Preconditions.checkArgument;
 import java.nio.ByteBuffer;
 
 /**
- * A 64-bit hash of a node's name, never 0. Two names may share a slot, the low 16 bits. The
- * registry then refuses the second one, and its writer uses {@link NodeName#nameAfter another}.
+ * A nonzero 64-bit hash of a node's name. Its low 16 bits are the node's slot. If two names share a
+ * slot, the registry refuses the second, whose writer falls back to an {@linkplain
+ * NodeName#nameAfter alias}.
  */
 public record NodeId(long bits) {
   private static final long FNV_OFFSET_BASIS = 0xcbf29ce484222325L;
   private static final long FNV_PRIME = 0x100000001b3L;
 
   public NodeId {
-    checkArgument(!isReserved(bits), "Node id 0 never names a node.");
+    checkArgument(!isReserved(bits), "Node id 0 is reserved.");
   }
 
   public static boolean isReserved(long bits) {

@@ -10,28 +10,29 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * The name that operators give to a node. Must be valid Unicode: in UTF-8, every lone surrogate
- * becomes a question mark, so two names could get the same id.
+ * The name that an operator gives to a node. It must be well-formed Unicode, because UTF-8 encodes
+ * every lone surrogate as a question mark, which could give two names the same id.
  *
- * <p>A writer has 31 more names, such as {@code alpha#1}, for the case that others have its slot.
+ * <p>A writer also has 31 aliases, such as {@code alpha#1}, to fall back on after a slot collision.
  */
 public record NodeName(String value) {
-  /** How many names a writer has. */
+  /** The number of names per writer, including its aliases. */
   public static final int NAMES_MAX = 32;
 
   public NodeName {
-    checkArgument(!value.isEmpty(), "A node name is not empty.");
-    checkArgument(isUnicode(value), "A node name is well-formed Unicode.");
+    checkArgument(!value.isEmpty(), "A node name must not be empty.");
+    checkArgument(isUnicode(value), "A node name must be well-formed Unicode.");
   }
 
   /**
-   * Returns this name if a user may give it to a writer.
+   * Validates a writer name that a user has chosen.
    *
-   * @throws IllegalArgumentException it may be one of the names of another writer
+   * @throws IllegalArgumentException if it could be an alias of another writer
    */
   public NodeName forWriter() {
     checkArgument(
-        !isNumbered(), "Names that end with # and a number are for writers whose slot is taken.");
+        !isNumbered(),
+        "Names that end with # and a number are reserved for aliases after a slot collision.");
     return this;
   }
 
@@ -44,25 +45,27 @@ public record NodeName(String value) {
   }
 
   /**
-   * The name that this writer uses if others have the slots of so many of its names: {@code alpha},
-   * then {@code alpha#1}, {@code alpha#2}, {@code alpha#4} and so on.
+   * The name to use after the given number of slot collisions: {@code alpha}, then {@code alpha#1},
+   * {@code alpha#2}, {@code alpha#4} and so on.
    *
-   * <p>The numbers double because the hash preserves patterns: if {@code alpha#1} has the slot of
-   * {@code pod-1}, then {@code alpha#2} to {@code alpha#99} have those of {@code pod-2} to {@code
-   * pod-99}.
+   * <p>The suffix doubles because FNV preserves patterns: if {@code alpha#1} collides with {@code
+   * pod-1}, then {@code alpha#2} to {@code alpha#99} collide with {@code pod-2} to {@code pod-99}.
    */
   public NodeName nameAfter(int taken) {
     checkArgument(
-        taken >= 0 && taken < NAMES_MAX, "A writer has %s names, not %s more.", NAMES_MAX, taken);
+        taken >= 0 && taken < NAMES_MAX,
+        "A writer has %s names, so there is no alias %s.",
+        NAMES_MAX,
+        taken);
     return taken == 0 ? this : new NodeName(value + "#" + (1 << (taken - 1)));
   }
 
-  /** Whether a writer of this name may register as the node. */
+  /** Whether the id belongs to this name or one of its aliases. */
   public boolean owns(NodeId node) {
     return nameOf(node).isPresent();
   }
 
-  /** Which of this writer's names has the id; empty if none has it. */
+  /** Finds the name or alias that has this id. */
   public Optional<NodeName> nameOf(NodeId node) {
     return IntStream.range(0, NAMES_MAX)
         .mapToObj(this::nameAfter)

@@ -3,12 +3,13 @@ package io.pawl.domain.writer;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-/** The low 16 bits of a node's id. Each nonce begins with them. */
+/** The low 16 bits of a node's id, and the first two bytes of its nonces. */
 public record NodeSlot(int value) implements Comparable<NodeSlot> {
   public static final int MAX = 0xFFFF;
 
   public NodeSlot {
-    checkArgument(value >= 0 && value <= MAX, "A slot is from 0 to %s, not %s.", MAX, value);
+    checkArgument(
+        value >= 0 && value <= MAX, "A slot must be between 0 and %s, not %s.", MAX, value);
   }
 
   @Override

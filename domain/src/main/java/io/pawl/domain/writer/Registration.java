@@ -3,7 +3,7 @@ package io.pawl.domain.writer;
 
 import io.pawl.domain.key.DekId;
 
-/** A process of a node asks for an epoch under a key. */
+/** A process's request to use an epoch under a key. */
 public record Registration(DekId dek, NodeId node, LocalEpoch epoch, Incarnation incarnation) {
 
   public WriterKey key() {

@@ -3,14 +3,11 @@ package io.pawl.domain.writer;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-/** A row of the registry with its key. The slot in the key is the slot of the row's owner. */
+/** A registry row together with its key, whose slot must be that of the row's owner. */
 public record StoredRow(WriterKey key, WriterRow row) {
 
   public StoredRow {
     checkArgument(
-        row.owner().slot().equals(key.slot()),
-        "A row of %s does not belong to %s.",
-        row.owner(),
-        key);
+        row.owner().slot().equals(key.slot()), "Node %s cannot own %s.", row.owner(), key);
   }
 }

@@ -9,19 +9,19 @@ import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 
 /**
- * The bytes of a registry row, the same in every engine and snapshot.
+ * Encodes the rows of the writer registry.
  *
  * <pre>
  * key    "!encryption|writers|" 20 | dek_id u32 | '|' | slot u16                         27 bytes
  * value  node_id u64 | first_seen u16 | last_seen u16                                    12 bytes
- *        the same                                     | incarnation 16                   28 bytes
+ *        node_id u64 | first_seen u16 | last_seen u16 | incarnation 16                   28 bytes
  * </pre>
  *
- * The byte order of the keys is the order of {@link WriterKey}. The length of a value shows whether
- * it has an incarnation. Any other length is an error and never means "no row".
+ * Encoded keys sort in {@link WriterKey} order. A value's length shows whether it has an
+ * incarnation. Any other length is an error, and is never treated as a missing row.
  */
 public final class StoredRowCodec {
-  /** The part that the keys of all rows share, and no other key has. */
+  /** The key prefix of all registry rows. */
   private static final Bytes NAMESPACE = Bytes.utf8("!encryption|writers|");
 
   private static final int SEPARATOR = '|';
@@ -32,7 +32,7 @@ public final class StoredRowCodec {
     return dekPrefix(key.dek()).and(new ByteTape().u16(key.slot().value()).bytes());
   }
 
-  /** The prefix that the keys of all rows of a DEK share, and no other key has. */
+  /** The key prefix of the rows under one DEK. */
   public static Bytes dekPrefix(DekId dek) {
     return new ByteTape().run(NAMESPACE).u32(dek.value()).u8(SEPARATOR).bytes();
   }

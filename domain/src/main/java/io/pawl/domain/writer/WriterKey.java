@@ -4,7 +4,7 @@ package io.pawl.domain.writer;
 import io.pawl.domain.key.DekId;
 import java.util.Comparator;
 
-/** The key of a row in the registry: one row for each DEK and slot, in this order. */
+/** Identifies a registry row. There is one row per DEK and slot, ordered by DEK first. */
 public record WriterKey(DekId dek, NodeSlot slot) implements Comparable<WriterKey> {
   private static final Comparator<WriterKey> ORDER =
       Comparator.comparing(WriterKey::dek).thenComparing(WriterKey::slot);

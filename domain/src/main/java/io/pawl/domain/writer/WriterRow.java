@@ -4,8 +4,8 @@ package io.pawl.domain.writer;
 import static com.google.common.base.Preconditions.checkArgument;
 
 /**
- * What the registry stores for a key and a slot: the node that owns the slot, the first and the
- * highest epoch that it registered, and the incarnation of the highest.
+ * The registry's record for one key and slot: the node that owns the slot, the first and latest
+ * epochs that it registered, and the incarnation that registered the latest.
  */
 public record WriterRow(
     NodeId owner, LocalEpoch firstSeen, LocalEpoch lastSeen, Incarnation incarnation) {
@@ -13,7 +13,7 @@ public record WriterRow(
   public WriterRow {
     checkArgument(
         !firstSeen.isAfter(lastSeen),
-        "The first epoch %s is after the last %s.",
+        "The first epoch (%s) is after the last (%s).",
         firstSeen,
         lastSeen);
   }

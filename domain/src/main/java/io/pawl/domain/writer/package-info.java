@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * The rule for epochs: which writer may use which epoch under which key. Start at {@link
+ * The writer registry, which grants each epoch under a key to one process. Start at {@link
  * io.pawl.domain.writer.WriterRegistry}.
  */
 @NullMarked

@@ -40,7 +40,8 @@ record AccessRoutes(TokenService tokens, AccessService access) {
 
   private Operation<Response> createToken(Call call) {
     Api.NewToken spec = call.json(Api.NewToken.class);
-    checkArgument(spec.seconds().orElse(1L) > 0, "seconds is positive. Omit it for no expiry.");
+    checkArgument(
+        spec.seconds().orElse(1L) > 0, "seconds must be positive. Omit it for no expiry.");
     return tokens
         .create(spec.name(), spec.operator(), Duration.ofSeconds(spec.seconds().orElse(0L)))
         .map(issued -> Response.json(new Api.CreatedToken(issued.secret(), issued.token().id())));

@@ -97,7 +97,7 @@ record ValueRoutes(ValueReads reads, ValueWrites writes) {
   private Operation<Response> delete(Call call, boolean withHistory) {
     checkArgument(
         withHistory || call.parameter("history").orElse("false").equals("false"),
-        "?history is true or false.");
+        "?history must be true or false.");
     return writes.delete(call.valueName(), condition(call), withHistory).map(ValueRoutes::written);
   }
 
@@ -113,7 +113,7 @@ record ValueRoutes(ValueReads reads, ValueWrites writes) {
     checkArgument(
         isPut != change.delete().isPresent()
             && isPut == (change.text().isPresent() != change.base64().isPresent()),
-        "A change has either put with text or base64, or delete.");
+        "A change must have either put with text or base64, or delete.");
     ValueName name = Call.valueName(change.put().or(change::delete).orElseThrow());
     Condition condition =
         change
@@ -192,7 +192,7 @@ record ValueRoutes(ValueReads reads, ValueWrites writes) {
   }
 
   private static Condition revision(String etag) {
-    checkArgument(etag.matches("[1-9][0-9]{0,17}"), "An ETag is a number.");
+    checkArgument(etag.matches("[1-9][0-9]{0,17}"), "An ETag must be a positive number.");
     return new Condition(Long.parseLong(etag));
   }
 }

@@ -15,9 +15,9 @@ import java.util.function.Supplier;
 /** Assembles the routes that Vault's clients use, and renders errors as they expect them. */
 public final class VaultApi {
   private static final String UNSUPPORTED =
-      "Of Vault's API, Pawl has the engine kv, version 2, at secret/, and logins with a"
-          + " certificate. It has no dynamic secrets, namespaces or response wrapping. For tokens"
-          + " and rules, see `pawl token` and `pawl allow`.";
+      "Pawl supports Vault's KV version 2 engine at secret/, and certificate login. It does not"
+          + " support dynamic secrets, namespaces or response wrapping. For tokens and rules, see"
+          + " `pawl token` and `pawl allow`.";
 
   private VaultApi() {}
 

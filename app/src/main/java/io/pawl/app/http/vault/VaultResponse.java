@@ -5,7 +5,7 @@ import io.pawl.app.http.Response;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The document around every successful response. Vault's clients need even its empty fields. */
+/** The wrapper of every successful response. Vault's clients require even its empty fields. */
 record VaultResponse(
     String requestId,
     String leaseId,

@@ -13,8 +13,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The plaintext of a value as the fields of a Vault secret. A JSON object has its own fields. Other
- * text is in the field {@code value}, and binary data in {@code base64}.
+ * Converts between the plaintext of a value and the fields of a Vault secret. A JSON object
+ * supplies its own fields. Other text appears in the field {@code value}, and binary data in {@code
+ * base64}.
  */
 final class VaultSecret {
   private VaultSecret() {}
@@ -62,7 +63,7 @@ final class VaultSecret {
     throw malformed("data must be an object with the fields of the secret.");
   }
 
-  /** Changes some fields, see RFC 7396. */
+  /** Applies a JSON merge patch (RFC 7396). */
   static Bytes merge(Bytes text, @Nullable Object changes) {
     if (changes instanceof Map<?, ?> fields) {
       return plaintext(merge(of(text), fields));

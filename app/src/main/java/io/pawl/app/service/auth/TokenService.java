@@ -60,7 +60,8 @@ public record TokenService(Entropy entropy) {
    */
   public Operation<Issued> create(String name, boolean isOperator, Duration ttl) {
     checkArgument(
-        !ttl.isNegative() && ttl.compareTo(TTL_MAX) <= 0, "A token's TTL is at most 100 years.");
+        !ttl.isNegative() && ttl.compareTo(TTL_MAX) <= 0,
+        "A token's TTL must not exceed 100 years.");
     String secret = generateSecret();
     return Operation.readThenWrite(
             "token.create",
@@ -84,7 +85,7 @@ public record TokenService(Entropy entropy) {
         .certificateOnly();
   }
 
-  /** Drawn once per request, so that whichever attempt commits has stored the same digest. */
+  /** Generated once per request, so that every attempt stores the same digest. */
   private String generateSecret() {
     return PREFIX + BaseEncoding.base64Url().encode(entropy.draw(SECRET_BYTES).array());
   }
@@ -109,7 +110,10 @@ public record TokenService(Entropy entropy) {
         .thenApply(done -> new Issued(secret, token));
   }
 
-  /** The expired tokens, and the principal's oldest ones if it has too many with as short a TTL. */
+  /**
+   * Selects the tokens to evict: all expired ones, and the principal's oldest if it is over its
+   * limit. A token never evicts one with a longer TTL.
+   */
   private static List<Bytes> replaced(List<Token> all, Token added) {
     List<Token> alike =
         all.stream()

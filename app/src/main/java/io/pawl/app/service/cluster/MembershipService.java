@@ -46,7 +46,7 @@ public record MembershipService(ClusterId cluster, ReplicatedLog log) {
             context -> {
               checkArgument(
                   log.members().stream().noneMatch(member -> member.node().equals(id)),
-                  "%s is a name. Use the id of the member.",
+                  "%s is a node name. Use the member's id instead.",
                   id);
               long revision = context.state().revision();
               return context.stepOutsideLog(log.remove(id)).thenApply(removed -> revision);

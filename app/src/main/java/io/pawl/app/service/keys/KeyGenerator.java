@@ -29,7 +29,7 @@ import java.util.Optional;
 /** Prepares the commands that change the key ring. Every method may block on the KEK. */
 public record KeyGenerator(NodeName self, Keys keys, Entropy entropy, Scheduler scheduler) {
 
-  /** The first keys of a cluster. The tables may already hold others, from a backup. */
+  /** The first keys of a cluster. The state may already hold others, from a backup. */
   public Bootstrap bootstrap(State state) {
     return new Bootstrap(
         now(), generate(Purpose.STORAGE, state), generate(Purpose.RAFT, state), List.of());
@@ -64,7 +64,8 @@ public record KeyGenerator(NodeName self, Keys keys, Entropy entropy, Scheduler 
     try (SecretBytes dek = SecretBytes.filledBy(entropy::fill)) {
       WrappedDek wrapped = keys.kek().wrap(binding, dek);
       if (!keys.kek().unwraps(binding, wrapped)) {
-        throw new Fault(Sentinel.KEK_MISMATCH, "A new key does not unwrap.");
+        throw new Fault(
+            Sentinel.KEK_MISMATCH, "The KEK cannot unwrap a key that it has just wrapped.");
       }
       return new WrappedKey(id, wrapped);
     }

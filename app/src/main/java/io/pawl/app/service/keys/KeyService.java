@@ -40,7 +40,7 @@ public record KeyService(KeyGenerator generator, ClusterView cluster) {
    * @param versions how many versions of values are encrypted under it
    */
   public record KeyUsage(RingKey key, KeyState state, long versions, List<StoredRow> writers) {
-    /** For the writer that has the fewest. */
+    /** The fewest epochs that any writer has left. */
     public int epochsLeft() {
       return writers.stream()
           .mapToInt(writer -> writer.row().lastSeen().left())

@@ -45,7 +45,10 @@ public final class Keys implements AutoCloseable {
     return keystore;
   }
 
-  /** Why this node cannot unwrap every key of the cluster. It must not lead while there is one. */
+  /**
+   * Why this node cannot unwrap every key of the cluster. It must not become the leader until the
+   * problem is resolved.
+   */
   public Optional<Fault> problem() {
     return problem;
   }
@@ -89,7 +92,8 @@ public final class Keys implements AutoCloseable {
 
   SecretBytes unwrap(RingKey key) {
     return kek.unwrap(binding(key), key.wrapped())
-        .orElseThrow(() -> new Fault(Sentinel.KEK_MISMATCH, "It is key %s.".formatted(key.id())));
+        .orElseThrow(
+            () -> new Fault(Sentinel.KEK_MISMATCH, "Cannot unwrap key %s.".formatted(key.id())));
   }
 
   KeyBinding binding(RingKey key) {

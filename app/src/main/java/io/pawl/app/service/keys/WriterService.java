@@ -55,7 +55,8 @@ public record WriterService(ReplicatedLog log) {
       NodeName writer, DekId key, LocalEpoch epoch, Incarnation.Drawn incarnation) {
     Command command =
         new Command.Register(new Registration(key, NodeId.of(writer), epoch, incarnation));
-    // A replayed acceptance of a different registration would license nonces that are in use.
+    // The registration scopes the idempotency key. Otherwise a reused key could replay the
+    // acceptance of a different registration, and grant nonces that are already in use.
     return Operation.write(
             "writer.register",
             Permission.registerWriter(writer),

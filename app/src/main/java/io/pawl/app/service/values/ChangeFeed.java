@@ -34,7 +34,7 @@ public final class ChangeFeed {
   /** A change, and the revision that made it. */
   public record Event(long revision, ChangedValue value) {}
 
-  /** All changes up to a revision that earlier batches did not have. Empty for a heartbeat. */
+  /** The changes since the previous batch, up to a revision. A heartbeat has no events. */
   public record Batch(List<Event> events, long revision) {}
 
   ChangeFeed(
@@ -103,7 +103,8 @@ public final class ChangeFeed {
     long newest = state.revision();
     if (delivered < newest - StateMachine.CHANGE_RETENTION) {
       throw new Fault(
-          Sentinel.CHANGES_FORGOTTEN, "Requested: %s. Newest: %s.".formatted(delivered, newest));
+          Sentinel.CHANGES_FORGOTTEN,
+          "Requested revision %s, but the latest is %s.".formatted(delivered, newest));
     }
   }
 }

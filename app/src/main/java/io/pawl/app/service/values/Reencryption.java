@@ -25,15 +25,15 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
-/** Encrypts values under the active key again, one log entry's worth at a time. */
+/** Re-encrypts values under the active key, one log entry at a time. */
 public record Reencryption(ValueCipher cipher) {
   private static final int NAMES_MAX = 100;
   private static final int BYTES_MAX = 1 << 20;
 
   /**
-   * What one step has done.
+   * The result of one step.
    *
-   * @param damaged the values with a version that fails authentication, and stays as it is
+   * @param damaged the values that have a version which fails authentication, and is left unchanged
    * @param next the name after which the next step starts; empty when all values are done
    */
   public record Progress(int versions, List<String> damaged, Optional<String> next) {}
@@ -59,7 +59,7 @@ public record Reencryption(ValueCipher cipher) {
 
   private CompletableFuture<Progress> reencrypt(Step step, String after, Context context) {
     if (context.earlierResult().map(Result::orThrow).isPresent()) {
-      // The earlier attempt covered other versions than this one has found.
+      // The earlier attempt covered different versions, so the client must run this step again.
       return completedFuture(new Progress(0, List.of(), Optional.of(after)));
     }
     if (step.versions().isEmpty()) {

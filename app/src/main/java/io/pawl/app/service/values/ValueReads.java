@@ -91,7 +91,8 @@ public record ValueReads(ValueCipher cipher, Supplier<CompletableFuture<?>> next
           .history(name)
           .flatMap(all -> all.version(version.number()))
           .equals(found)) {
-        throw new Fault(Sentinel.STORE_CORRUPTED, "The ciphertext of %s is lost.".formatted(name));
+        throw new Fault(
+            Sentinel.STORE_CORRUPTED, "The ciphertext of %s is missing.".formatted(name));
       }
       return read(name, number, isReadable, context);
     }
@@ -144,7 +145,7 @@ public record ValueReads(ValueCipher cipher, Supplier<CompletableFuture<?>> next
   private static List<String> children(String directory, State state) {
     List<String> children = state.values().children(directory);
     if (children.isEmpty()) {
-      throw new Fault(Sentinel.VALUE_UNKNOWN, "Directory: %s.".formatted(directory));
+      throw new Fault(Sentinel.VALUE_UNKNOWN, "Directory '%s' is empty.".formatted(directory));
     }
     return children;
   }
@@ -169,7 +170,7 @@ public record ValueReads(ValueCipher cipher, Supplier<CompletableFuture<?>> next
 
   static Fault unknown(ValueName name, long number) {
     return number == LATEST
-        ? new Fault(Sentinel.VALUE_UNKNOWN, "Name: %s.".formatted(name))
+        ? new Fault(Sentinel.VALUE_UNKNOWN, "%s does not exist.".formatted(name))
         : new Fault(Sentinel.VERSION_UNKNOWN, "%s has no version %s.".formatted(name, number));
   }
 }

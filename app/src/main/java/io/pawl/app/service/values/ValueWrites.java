@@ -52,7 +52,7 @@ public record ValueWrites(ValueCipher cipher, ValueReads reads) {
   public Operation<Written> transact(List<Edit> edits) {
     checkArgument(
         !edits.isEmpty() && edits.size() <= Write.CHANGES_MAX,
-        "A transaction has 1 to %s changes.",
+        "A transaction must have 1 to %s changes.",
         Write.CHANGES_MAX);
     return Operation.write(
         "value.transaction",
@@ -60,7 +60,7 @@ public record ValueWrites(ValueCipher cipher, ValueReads reads) {
         context -> write(edits, 0, context));
   }
 
-  /** Deletes the current version, or removes the value with its history for good. */
+  /** Deletes the current version, or removes the value and its history permanently. */
   public Operation<Written> delete(ValueName name, Condition condition, boolean withHistory) {
     Delete change = new Delete(name, condition, withHistory);
     return change(withHistory ? "value.purge" : "value.delete", change);
