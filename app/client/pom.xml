@@ -12,7 +12,7 @@
   <artifactId>pawl-client</artifactId>
 
   <name>Pawl :: client</name>
-  <description>The client for Java programs. It needs only the JDK, Guava and jackson-core.</description>
+  <description>The Java client. Its only third-party dependencies are Guava and jackson-core.</description>
 
   <dependencies>
     <dependency>
@@ -45,7 +45,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
-          <!-- The tests of the app make their certificates with it. -->
+          <!-- Shares TestCa with the tests of the app module. -->
           <execution>
             <id>certificates</id>
             <goals>
@@ -64,7 +64,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <environmentVariables>
-            <!-- The library of a token finds its settings here. The tests write them. -->
+            <!-- SoftHSM2 reads its configuration from this file, which the tests write. -->
             <SOFTHSM2_CONF>${project.build.directory}/softhsm/settings</SOFTHSM2_CONF>
           </environmentVariables>
         </configuration>

@@ -31,26 +31,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The folder of a node.
+ * A node's data directory.
  *
  * <pre>
- * ID/log/                     the log, the votes and the snapshots of member ID
- * ID/store-ENGINE/            the state, as the engine stores it
+ * ID/log/                     the Raft log, votes and snapshots of member ID
+ * ID/store-ENGINE/            the storage engine's files
  * pawl.internal/node          the current member, see {@link Identity}
  * pawl.internal/place         an empty file, whose inode reveals a copied directory
  * pawl.internal/created/ID    an empty file for each member directory that Pawl created
- * pawl.internal/backup        a backup that is being sent or received
+ * pawl.internal/backup        a backup that is being uploaded or downloaded
  * pawl.internal/lock          excludes other processes
  * </pre>
  *
  * <p>Pawl overwrites and deletes only the paths above. Operators keep their own files here too, so
  * a name that looks like a member id is no proof of ownership; an entry in {@code created} is.
  *
- * <p>Raft is safe only while each member remembers its log and its votes. So an empty folder
- * becomes a new member, and so does a copy. The old data stays until then.
+ * <p>Raft is safe only if no member forgets its log or its votes. An empty directory therefore
+ * joins as a new member, and so does a copy. A copy keeps its old data until the cluster has
+ * accepted the new member.
  *
- * <p>The store can be filled again from the newest snapshot and the log. So a damaged one is
- * replaced, and a node can change its engine.
+ * <p>The store can be rebuilt from the latest snapshot and the log. This is how a node replaces a
+ * corrupted store, and how it switches storage engines.
  */
 final class DataFolder implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DataFolder.class);
@@ -68,12 +69,12 @@ final class DataFolder implements AutoCloseable {
   private Optional<Identity> identity = Optional.empty();
 
   /**
-   * The member that a folder is.
+   * The member that is stored in a data directory.
    *
-   * @param founder whether it begins as the only member of its cluster
-   * @param accepted whether it is a member
-   * @param listen where the others know it
-   * @param place tells the folder from its copies
+   * @param founder whether it bootstraps the cluster as its only member
+   * @param accepted whether the cluster has accepted it as a member
+   * @param listen the Raft address that the other members know it by
+   * @param place a fingerprint that distinguishes the directory from its copies
    */
   record Identity(
       String id, String cluster, boolean founder, boolean accepted, String listen, String place) {
@@ -89,8 +90,8 @@ final class DataFolder implements AutoCloseable {
   }
 
   /**
-   * Locks the folder, and creates it if it is missing. The other checks come first: a refused start
-   * leaves no folder behind.
+   * Creates the directory if necessary, and locks it. Call this after all other startup checks, so
+   * that a failed start leaves no directory behind.
    *
    * @throws Fault {@code STORE_LOCKED}, {@code STATE_MISMATCH} or {@code FILESYSTEM_UNSUPPORTED}
    */
@@ -135,14 +136,15 @@ final class DataFolder implements AutoCloseable {
     identity = Optional.of(found);
   }
 
-  /** The member that this folder is, or was before it was copied; empty if it is new. */
+  /** Returns the member stored here, even in a copied directory, or empty if there is none. */
   Optional<Identity> identity() {
     return identity;
   }
 
   /**
-   * Whether the folder may be a copy of the one that this member has. Its address shows this, too:
-   * the other members know only the old one. If there are no others, it can change.
+   * Returns whether this directory may be a copy of the member's original one. A changed {@code
+   * --listen} address also counts, because the other members know only the old one. The sole member
+   * of a cluster may change its address.
    */
   boolean isCopy() {
     return identity
@@ -155,7 +157,8 @@ final class DataFolder implements AutoCloseable {
   }
 
   /**
-   * Copies have another inode, or another time. A device number can change when a machine starts.
+   * Returns the marker file's inode and modification time, at least one of which differs in a copy.
+   * The device number is left out because it can change on reboot.
    */
   private String place() {
     Path marker = folder.resolve(PLACE);
@@ -170,7 +173,7 @@ final class DataFolder implements AutoCloseable {
     }
   }
 
-  /** A new member in this folder, which does not exist until {@link #adopt}. */
+  /** Allocates a new member identity, which takes effect once it is passed to {@link #adopt}. */
   Identity next(ClusterId cluster, boolean isFounder) {
     String id = Member.id(settings.name(), new SecureRandom().nextInt());
     try {
@@ -183,7 +186,7 @@ final class DataFolder implements AutoCloseable {
         id, cluster.toString(), isFounder, false, settings.listen().toString(), place());
   }
 
-  /** From now on, the folder is this member. */
+  /** Durably makes this the directory's current member. */
   void adopt(Identity member) {
     try {
       DurableFile.replace(
@@ -194,7 +197,7 @@ final class DataFolder implements AutoCloseable {
     }
   }
 
-  /** From now on, the folder is new. */
+  /** Removes the current identity, so that the directory counts as empty. */
   void forget() {
     try {
       Files.delete(folder.resolve(NODE));
@@ -204,7 +207,7 @@ final class DataFolder implements AutoCloseable {
     }
   }
 
-  /** Remembers that the cluster has accepted this member, and deletes what it was before. */
+  /** Records that the cluster has accepted this member, and deletes its predecessors' data. */
   void joined(Identity member) {
     if (!member.accepted() || !member.listen().equals(settings.listen().toString())) {
       deleteOtherMembers(member);
@@ -242,7 +245,7 @@ final class DataFolder implements AutoCloseable {
   }
 
   private void deleteMember(String id) throws IOException {
-    // Pawl creates no links, and one could lead anywhere.
+    // Pawl never creates symbolic links, and following one could delete anything.
     if (Files.isDirectory(folder.resolve(id), LinkOption.NOFOLLOW_LINKS)) {
       deleteTree(log(id));
       for (Engine engine : installedEngines()) {
@@ -257,7 +260,7 @@ final class DataFolder implements AutoCloseable {
     Files.delete(folder.resolve(CREATED).resolve(id));
   }
 
-  /** Tries the folder, or the nearest one above it that exists. */
+  /** Probes the file system in the directory, or in its nearest existing ancestor. */
   private static void requireDurableRename(Path folder) {
     Path existing = folder;
     while (!Files.isDirectory(existing) && existing.getParent() != null) {
@@ -289,7 +292,7 @@ final class DataFolder implements AutoCloseable {
     return folder.resolve(BACKUP);
   }
 
-  /** The engine with this name. */
+  /** Looks up an installed storage engine by name. */
   static Engine engine(String name) {
     List<Engine> installed = installedEngines();
     return installed.stream()
@@ -312,7 +315,7 @@ final class DataFolder implements AutoCloseable {
     return ImmutableList.copyOf(ServiceLoader.load(Engine.class));
   }
 
-  /** Opens the store. A damaged one is replaced by an empty one, if the log can fill it. */
+  /** Opens the store. A corrupted store is replaced by an empty one if the log can rebuild it. */
   WriterRegistryStore openStore(Identity member, Engine engine) {
     Path store = store(member.id(), engine);
     try {
@@ -340,7 +343,7 @@ final class DataFolder implements AutoCloseable {
     }
   }
 
-  /** Deletes what is left of other engines. It would keep values that are removed later. */
+  /** Deletes the stores of other engines, which would otherwise retain deleted values forever. */
   void deleteOtherStores(Identity member, Engine engine) {
     try {
       for (Engine other : installedEngines()) {

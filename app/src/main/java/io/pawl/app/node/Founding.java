@@ -25,9 +25,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 
-/** What a node checks and prepares before it founds a cluster. */
+/** The checks and preparations for initializing a cluster: empty, from a backup, or by recovery. */
 record Founding(NodeResources node) {
-  /** Also asks the nodes that this one was given. Those that are down cannot answer. */
+  /** Checks that neither this node nor any reachable {@code --join} node belongs to a cluster. */
   void requireNoCluster() {
     requireEmpty();
     for (String address : node.settings().others()) {
@@ -37,7 +37,7 @@ record Founding(NodeResources node) {
             Sentinel.ALREADY_INITIALIZED,
             "%s belongs to cluster %s.".formatted(address, found.cluster()));
       } catch (CompletionException silent) {
-        // It belongs to no cluster, or is down.
+        // That node is down, or does not belong to a cluster.
       }
     }
   }
@@ -52,8 +52,8 @@ record Founding(NodeResources node) {
   }
 
   /**
-   * Refuses a recovery while the old cluster can go on. Having no leader is not enough, because
-   * that is also true during every election.
+   * Refuses a recovery while the old cluster can still elect a leader. Having no leader is not
+   * enough, because that is also true during every election.
    *
    * @param members the status of each member; empty for one that is unreachable
    */
@@ -66,7 +66,10 @@ record Founding(NodeResources node) {
     }
   }
 
-  /** For a copied data directory, whose member is not running: asks the nodes of {@code --join}. */
+  /**
+   * The same check for a copied data directory. Its member is not running, so this queries the
+   * {@code --join} nodes.
+   */
   void requireMajorityLost(Identity member) {
     for (String address : node.settings().others()) {
       List<Api.Member> members =
@@ -87,7 +90,7 @@ record Founding(NodeResources node) {
     }
   }
 
-  /** Appends a part to the backup that {@link #readBackup} reads. Offset 0 starts a new one. */
+  /** Writes a chunk of the backup that {@link #readBackup} reads. Offset 0 starts a new upload. */
   void receiveBackup(long offset, Bytes part) {
     requireEmpty();
     Path file = node.folder().backup();
@@ -103,12 +106,12 @@ record Founding(NodeResources node) {
   }
 
   /**
-   * Writes a backup of everything that a stopped member has, including the entries that are only in
-   * its log. They are replayed into a scratch store: some may be uncommitted, and must not reach
-   * the member's own store in case the recovery does not go ahead.
+   * Writes a backup of a stopped member, including the entries that are only in its log. They are
+   * replayed into a scratch store: some may be uncommitted, and must not reach the member's own
+   * store in case the recovery does not go ahead.
    *
-   * @param authorization must accept the replayed state. After a crash, the store alone may lack a
-   *     denial
+   * @param authorization checks the caller against the replayed state. After a crash, the store
+   *     alone may be missing a revocation
    */
   void writeBackup(Identity member, Consumer<State> authorization) {
     DataFolder folder = node.folder();
@@ -132,7 +135,7 @@ record Founding(NodeResources node) {
     }
   }
 
-  /** Fills the store of the new member with a backup, which this node was sent or has written. */
+  /** Restores the uploaded or locally written backup into the new member's store. */
   void readBackup(Identity founder) {
     DataFolder folder = node.folder();
     try (WriterRegistryStore store = folder.openStore(founder, node.engine());

@@ -36,24 +36,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes this node a member of a cluster. An empty folder joins the cluster that other nodes belong
- * to, or founds one if an operator asks for it.
+ * Manages this node's cluster membership. A node with an empty data directory joins the cluster of
+ * its {@code --join} nodes, or initializes a new one at an operator's request.
  *
- * <p>Afterwards, asks every few seconds whether this node is still a member, and whether it has the
- * same state as the others.
+ * <p>After that, it checks every few seconds that it is still a member, and that its state has not
+ * diverged from that of the others.
  */
 final class Membership implements InitService.Initializer, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
   private static final Duration PAUSE = Duration.ofMillis(200);
   private static final Duration PAUSE_AS_MEMBER = Duration.ofSeconds(2);
 
-  /** How often another member can have the name of this node, for example until it has stopped. */
+  /** How many times to retry a name conflict. The other member may be shutting down. */
   private static final int NAME_ATTEMPTS_MAX = 25;
 
-  /** How often a member that Ratis has closed asks for the reason. */
+  /** How many times to ask whether this member was removed, after Ratis has closed its log. */
   private static final int REASON_ATTEMPTS_MAX = 25;
 
-  /** Another node may know more, or belong to the right cluster. */
+  /** Failures that are specific to the node asked, so that another one is worth trying. */
   private static final Set<Sentinel> ELSEWHERE =
       Set.of(
           Sentinel.NO_LEADER,
@@ -61,7 +61,7 @@ final class Membership implements InitService.Initializer, AutoCloseable {
           Sentinel.NOT_INITIALIZED,
           Sentinel.STATE_MISMATCH);
 
-  /** Starting and joining take less. */
+  /** Polls before logging that the node has not joined yet. A normal join takes fewer. */
   private static final int SILENT_ROUNDS = 15;
 
   private final NodeResources node;
@@ -93,17 +93,17 @@ final class Membership implements InitService.Initializer, AutoCloseable {
     thread.setDaemon(true);
   }
 
-  /** The API that this node offers now. */
+  /** Returns the current routes, which change when the node joins or leaves a cluster. */
   Router router() {
     return router;
   }
 
-  /** Why this node is not a member yet. */
+  /** Returns why this node is not a member yet. */
   String waiting() {
     return waiting;
   }
 
-  /** Starts the member that the folder is, unless it is new or a copy. */
+  /** Starts the member stored in the data directory, unless the directory is empty or a copy. */
   synchronized void open() {
     node.folder().identity().filter(any -> !node.folder().isCopy()).ifPresent(this::enter);
   }
@@ -156,7 +156,7 @@ final class Membership implements InitService.Initializer, AutoCloseable {
     }
   }
 
-  /** Says why this node is not a member yet, if that takes long. */
+  /** Logs why this node is not a member yet, if joining takes unusually long. */
   private void tell(boolean isMember) {
     rounds = isMember ? 0 : rounds + 1;
     if (rounds >= SILENT_ROUNDS && !waiting.equals(told)) {
@@ -172,7 +172,7 @@ final class Membership implements InitService.Initializer, AutoCloseable {
     }
   }
 
-  /** Asks the nodes that this one was given. */
+  /** Joins the cluster of the first suitable {@code --join} node, if there is one. */
   private void findCluster() {
     Optional<Identity> before = node.folder().identity();
     waiting =
@@ -188,8 +188,8 @@ final class Membership implements InitService.Initializer, AutoCloseable {
       try {
         MemberStatus found = node.peers().status(address).join();
         ClusterId cluster = found.cluster();
-        // A copy keeps its data as long as no one else may have it. Without a leader, the cluster
-        // may be lost, and replaced by another one.
+        // Require a leader, because a copy must keep its data while that may be all that is left.
+        // A leaderless cluster may be lost for good, and later recovered under a new id.
         if (found.leader().isPresent()
             && (before.isEmpty() || before.get().clusterId().equals(cluster))) {
           requireKek(address);
@@ -197,13 +197,13 @@ final class Membership implements InitService.Initializer, AutoCloseable {
           return;
         }
       } catch (CompletionException silent) {
-        // It is down, or belongs to no cluster either.
+        // That node is down, or has not joined a cluster either.
       }
     }
   }
 
   /**
-   * Requires that this node can unwrap the keys of a cluster. Else, it would be a useless member.
+   * Checks that this node can unwrap the cluster's keys. Otherwise it would be a useless member.
    */
   private void requireKek(String address) {
     Api.Keys found = node.peers().keys(address).join();
@@ -221,7 +221,10 @@ final class Membership implements InitService.Initializer, AutoCloseable {
     }
   }
 
-  /** Returns whether this node is a member. */
+  /**
+   * Advances the join, or confirms that this node is still a member. Returns whether its membership
+   * is settled, so that it can poll less often.
+   */
   private boolean stay(Replica current) {
     Identity self = node.folder().identity().orElseThrow();
     try {
@@ -245,14 +248,14 @@ final class Membership implements InitService.Initializer, AutoCloseable {
         }
         case STATE_MISMATCH -> {
           if (!self.accepted()) {
-            // Its cluster was lost before it was a member, and recovered as another one.
+            // The cluster was lost before this node had joined, and was recovered under a new id.
             forget();
           }
         }
         default -> {}
       }
       waiting = String.valueOf(refusal.getMessage());
-      // The leader waits for answers of the others, and must be asked again soon.
+      // During a membership change, the leader is waiting to hear from the others. Poll again soon.
       return self.accepted() && refusal.sentinel() != Sentinel.MEMBERS_CHANGING;
     }
   }
@@ -263,9 +266,10 @@ final class Membership implements InitService.Initializer, AutoCloseable {
   }
 
   /**
-   * Asks the leader to make this node a member, or whether it is one. Any member relays this.
+   * Asks the leader to add this node, or to confirm that it is a member. Any member can forward the
+   * request.
    *
-   * @return the last entry that this member has acknowledged
+   * @return the index of the last log entry that this member has acknowledged
    */
   private long ask(Replica current, Identity self) {
     Member own = current.self();
@@ -294,7 +298,10 @@ final class Membership implements InitService.Initializer, AutoCloseable {
     throw last;
   }
 
-  /** Ratis closes the log of a member that was removed, and does not say why. */
+  /**
+   * Ratis closes the log of a removed member without saying why, so ask the cluster before
+   * reporting a log failure.
+   */
   private void closedByRatis(Fault reason) {
     Replica current = replica();
     for (int i = 0;
@@ -345,7 +352,7 @@ final class Membership implements InitService.Initializer, AutoCloseable {
     if (replica == null) {
       founding.requireMajorityLost(before);
     } else if (replica.log().readBarrier().join()) {
-      // Knowing a leader proves less: a member remembers one for a second after it has died.
+      // Knowing of a leader is not enough: a member remembers a dead one for about a second.
       throw new Fault(Sentinel.RECOVERY_REFUSED, "A quorum has just confirmed the leader.");
     } else {
       Founding.requireMajorityLost(

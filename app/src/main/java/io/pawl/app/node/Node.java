@@ -21,8 +21,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * A running node. It serves callers at once, and belongs to a cluster as soon as it has joined or
- * founded one, see {@link Membership}.
+ * A running node. It accepts HTTP requests immediately, and becomes a member once it has joined or
+ * initialized a cluster. See {@link Membership}.
  */
 public final class Node implements AutoCloseable {
 
@@ -34,11 +34,11 @@ public final class Node implements AutoCloseable {
   }
 
   /**
-   * Starts a node. If a check or a part fails, everything is closed again, and a new folder is not
-   * created.
+   * Starts a node. If startup fails, everything opened so far is closed. Invalid settings do not
+   * leave a new data directory behind.
    *
-   * @param halt ends the process when this node cannot go on. Called at most once
-   * @throws Fault why the node does not start
+   * @param halt called at most once, to exit the process if the node cannot continue
+   * @throws Fault if the node cannot start
    */
   public static Node start(NodeSettings settings, Consumer<Fault> halt) {
     Node node = new Node(settings);
@@ -88,7 +88,7 @@ public final class Node implements AutoCloseable {
     membership.start();
   }
 
-  /** The node's certificate, which accepts only members. */
+  /** Loads and validates the credentials for traffic between members, which trust only their CA. */
   private Credentials credentials(TlsFiles files, Path members) {
     Credentials credentials = Credentials.of(files.accepting(members));
     if (!credentials.name().equals(settings.name())) {
@@ -105,13 +105,13 @@ public final class Node implements AutoCloseable {
     return credentials;
   }
 
-  /** The version in the jar, or {@code development} for classes outside of a jar. */
+  /** Returns the version in the jar's manifest, or {@code development} if not run from a jar. */
   public static String version() {
     return Optional.ofNullable(Node.class.getPackage().getImplementationVersion())
         .orElse("development");
   }
 
-  /** Stops all parts. The others elect another leader if this node was it. */
+  /** Stops the node. If it was the leader, the remaining members elect a new one. */
   @Override
   public void close() {
     parts.close();

@@ -12,10 +12,10 @@ import io.pawl.ports.WriterRegistryStore.Engine;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node has whether or not it belongs to a cluster.
+ * The resources that a node holds whether or not it belongs to a cluster.
  *
- * @param members this node's certificate, trusting only members; null without TLS
- * @param environment that of the pipeline, without a log or a state
+ * @param members this node's certificate, trusting only the members' CA; null without TLS
+ * @param environment the pipeline's environment, with no log and an empty state
  */
 record NodeResources(
     NodeSettings settings,

@@ -17,14 +17,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings of a node.
+ * The configuration of a node.
  *
- * @param data the node's folder, which holds everything that it stores
+ * @param data the data directory
  * @param engine the name of the storage engine
- * @param listen where the other members connect
- * @param http where callers connect
- * @param join where members of the cluster serve callers. It may name this node, too
- * @param trail the file of the audit trail; null for none
+ * @param listen the address for Raft traffic from other members
+ * @param http the address of the client API
+ * @param join the client API addresses of the members to join. May include this node's own
+ * @param trail the audit log file; null to disable auditing
  */
 public record NodeSettings(
     NodeName name,
@@ -39,17 +39,17 @@ public record NodeSettings(
     @Nullable Path trail) {
 
   /**
-   * Who may connect to a node.
+   * TLS and authentication settings.
    *
-   * @param tls the certificate of the node and its key, and the CA of callers; null to run without
-   *     TLS
-   * @param members the CA of members; null without TLS
-   * @param operators the names that may administer the cluster
-   * @param insecure whether it may serve a network without TLS
+   * @param tls the node's certificate and key, and the CA for client certificates; null to run
+   *     without TLS
+   * @param members the CA for member certificates; null without TLS
+   * @param operators the principals that may administer the cluster
+   * @param insecure whether the node may listen on a non-loopback address without TLS
    */
   public record Security(
       @Nullable TlsFiles tls, @Nullable Path members, Set<String> operators, boolean insecure) {
-    /** Without TLS, and only for this machine. */
+    /** No TLS, and loopback addresses only. */
     public static final Security LOCAL = new Security(null, null, Set.of(), false);
 
     public Security {
@@ -61,9 +61,9 @@ public record NodeSettings(
   }
 
   /**
-   * How much a node may store.
+   * Limits on disk usage.
    *
-   * @param snapshotEvery how many entries are applied between two snapshots
+   * @param snapshotEvery the number of log entries between snapshots
    * @param reserve the free disk space in bytes below which the leader refuses new values; negative
    *     for the default
    */
@@ -80,7 +80,10 @@ public record NodeSettings(
         listen.getHost());
   }
 
-  /** This node as a member. */
+  /**
+   * Returns this node as a member. A wildcard {@code --http} host is advertised as the {@code
+   * --listen} host.
+   */
   Member self(String id) {
     boolean isAny = address(http).getAddress().isAnyLocalAddress();
     return new Member(
@@ -90,7 +93,7 @@ public record NodeSettings(
             .toString());
   }
 
-  /** Where to ask for the cluster. */
+  /** Returns the {@code --join} addresses, except this node's own. */
   List<String> others() {
     return join.stream().filter(each -> !each.equals(http)).map(HostAndPort::toString).toList();
   }
@@ -105,13 +108,16 @@ public record NodeSettings(
     return found;
   }
 
-  /** With TLS, the certificate already binds a node to its names. */
+  /**
+   * Only plain HTTP on loopback needs the defense against DNS rebinding. With TLS, the certificate
+   * already binds the node to its hostnames.
+   */
   OriginCheck originCheck() {
     boolean isExposed = security.tls() == null && address(http).getAddress().isLoopbackAddress();
     return new OriginCheck(isExposed ? Optional.of(http.getHost()) : Optional.empty());
   }
 
-  /** Whether only this machine can connect to the node. */
+  /** Returns whether the node listens on loopback addresses only. */
   boolean isLocal() {
     return address(http).getAddress().isLoopbackAddress()
         && address(listen).getAddress().isLoopbackAddress();

@@ -72,11 +72,12 @@ final class Replica implements AutoCloseable {
   private final ClusterView cluster;
 
   /**
-   * Starts the member stored in the data directory. If a part fails, closes the others again.
+   * Starts the member stored in the data directory. If that fails, everything opened so far is
+   * closed.
    *
    * @param joinProgress why this node is not a member yet
    * @param halt called at most once, if this member cannot continue
-   * @throws Fault why it does not start
+   * @throws Fault if the member cannot start
    */
   static Replica open(
       Identity identity, NodeResources node, Supplier<String> joinProgress, Consumer<Fault> halt) {
@@ -130,7 +131,7 @@ final class Replica implements AutoCloseable {
         Suppliers.memoizeWithExpiration(directory::getUsableSpace, DISK_CHECK_INTERVAL)::get);
   }
 
-  /** The API of this member. */
+  /** Returns the routes that this member serves. */
   Router router(InitService init) {
     Services services = services();
     Supplier<String> addresses =
@@ -190,7 +191,7 @@ final class Replica implements AutoCloseable {
         Optional.ofNullable(node.members()).map(Credentials::expiry));
   }
 
-  /** Unwraps new keys. The first leader of a cluster generates its first ones. */
+  /** Unwraps newly added keys. In a new cluster, the leader generates the initial keys. */
   private void maintainKeys() {
     try {
       Optional<KeyRing> ring = new State(store).keys().ring();
@@ -216,7 +217,7 @@ final class Replica implements AutoCloseable {
     return cluster;
   }
 
-  /** Why this member must halt, if its state differs from that of the others. */
+  /** Returns a fault if this member's state has diverged from that of the others. */
   Optional<Fault> checkState() {
     return cluster.compareDigests(applier.applied().index()).join();
   }

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Starts a node, and connects its parts. Start at {@link io.pawl.app.node.Node}. */
+/**
+ * Wires up and starts a node, and manages its data directory. Start with {@link
+ * io.pawl.app.node.Node}.
+ */
 @NullMarked
 package io.pawl.app.node;
 

@@ -129,7 +129,7 @@ final class NodeStartTest {
     node.engine = "mvstore";
     node.start();
     requireValue("a");
-    // It would keep values that are removed later.
+    // The old store would retain deleted values forever.
     assertThat(node.member().resolve("store-rocksdb")).doesNotExist();
     put("b");
     node.stop();
@@ -160,7 +160,7 @@ final class NodeStartTest {
     requireValue("a");
   }
 
-  /** As a member, it could not lead, and the others would need it for a majority. */
+  /** Such a member could never lead, but would still count toward the quorum. */
   @Test
   void a_node_with_another_kek_does_not_join() throws IOException {
     node.start();

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Tests of how a node starts, on every kind of folder. */
+/** Tests node startup, recovery checks and the data directory. */
 @NullMarked
 package io.pawl.app.node;
 

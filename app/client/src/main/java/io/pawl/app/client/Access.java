@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Changes who may do what in a cluster. Only operators can do this. */
+/** Manages a cluster's tokens and access rules. All methods require operator permissions. */
 public final class Access {
   private static final String TOKENS = "/v1/tokens";
   private static final String RULES = "/v1/access";
@@ -19,47 +19,48 @@ public final class Access {
   }
 
   /**
-   * Makes a token. The cluster stores only its digest.
+   * Creates a token. The cluster stores only its hash, so the secret cannot be retrieved later.
    *
-   * @param name whose rights it gives
-   * @param operator whether it may do everything
-   * @param life how long it is valid; empty for ever
+   * @param name the principal that the token authenticates
+   * @param operator whether the token grants all permissions
+   * @param life the TTL; empty if the token never expires
    */
   public Api.CreatedToken createToken(String name, boolean operator, Optional<Duration> life) {
     Api.NewToken wanted = new Api.NewToken(name, operator, life.map(Duration::toSeconds));
     return pawl.read(Api.CreatedToken.class, Call.of("POST", TOKENS, wanted));
   }
 
+  /** Lists all tokens, without their secrets. */
   public List<Api.Token> tokens() {
     return pawl.read(Api.Tokens.class, Call.of("GET", TOKENS)).tokens();
   }
 
-  /** Revokes the token with this id at once. */
+  /** Revokes a token, effective immediately. */
   public void revoke(String id) {
     change(Call.of("DELETE", Call.path(TOKENS, id)));
   }
 
-  /** Permits a name something more with all values whose names begin like this. */
+  /** Grants a principal a permission on all values under a prefix. */
   public void allow(String name, Right right, String prefix) {
     change(Call.of("POST", Call.path(RULES, name), new Api.Rule(right, prefix)));
   }
 
-  /** Removes the rules of a name for this prefix. */
+  /** Removes a principal's rules for exactly this prefix. */
   public void remove(String name, String prefix) {
     change(Call.of("DELETE", Call.path(RULES, name) + "?prefix=" + Call.query(prefix)));
   }
 
-  /** Gives a name that was denied back what it has without rules. */
+  /** Lifts a {@link #deny denial}, restoring the principal's access to its own prefix. */
   public void restore(String name) {
     change(Call.of("POST", Call.path(RULES, name) + "?restore=true"));
   }
 
-  /** Takes everything from a name at once. */
+  /** Revokes all of a principal's permissions, effective immediately. */
   public void deny(String name) {
     change(Call.of("DELETE", Call.path(RULES, name)));
   }
 
-  /** All names with rules. */
+  /** Lists the rules of every principal that has any. */
   public List<Api.Rights> rules() {
     return pawl.read(Api.Access.class, Call.of("GET", RULES)).names();
   }

@@ -9,11 +9,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the members of one cluster are. Each answer names the current ones. So a client finds the
- * cluster after all machines were replaced, one by one. Thread-safe.
+ * The endpoints of one cluster. Every response lists the current members, so a client keeps working
+ * even after all of its original endpoints have been replaced, one at a time. Thread-safe.
  */
 final class Addresses {
-  /** The id of the cluster and the URLs of its members, see {@code docs/api.md}. */
+  /** The header with the cluster id and the members' URLs. See {@code docs/api.md}. */
   static final String HEADER = "Pawl-Cluster";
 
   private static final Splitter PARTS = Splitter.onPattern("[ ,]");
@@ -21,10 +21,10 @@ final class Addresses {
   private final ClientSettings settings;
   private List<URI> all;
 
-  /** The member that has answered last, or is next. */
+  /** The member that the next request goes to. */
   private URI current;
 
-  /** The last header. It seldom changes. */
+  /** The last header value seen. It rarely changes, so it is parsed only when it does. */
   private @Nullable String known;
 
   Addresses(ClientSettings settings) {
@@ -41,14 +41,14 @@ final class Addresses {
     return all.size();
   }
 
-  /** Goes on to the next member, unless another thread has done so already. */
+  /** Fails over to the next member, unless another thread already has. */
   synchronized void skip(URI failed) {
     if (current.equals(failed)) {
       current = all.get((all.indexOf(failed) + 1) % all.size());
     }
   }
 
-  /** Learns from the headers of an answer. Returns false if it is from another cluster. */
+  /** Updates the endpoints from a response. Returns false if it came from a different cluster. */
   synchronized boolean learn(HttpHeaders answer) {
     String header = answer.firstValue(HEADER).orElse(known);
     if (header == null || header.equals(known)) {

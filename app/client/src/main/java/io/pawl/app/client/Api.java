@@ -31,20 +31,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The JSON documents of the HTTP API. A field is named like the component, but with underscores:
- * {@code epochs_left}.
+ * The JSON request and response bodies of the HTTP API. Field names are the record components in
+ * snake case, so {@code epochsLeft} becomes {@code epochs_left}.
  */
 public final class Api {
   private Api() {}
 
-  /** An error, see RFC 9457. */
+  /** An error response in the format of RFC 9457. */
   public record Problem(String title, int status, String detail, String sentinel, String remedy) {}
 
   /**
-   * A version of a value, without its text.
+   * The metadata of one version of a value.
    *
-   * @param etag the revision that stored it
-   * @param length of the text, in bytes
+   * @param etag the revision that wrote this version
+   * @param length the size of the plaintext in bytes
    * @param type the media type
    * @param key the id of the key that it is encrypted under
    */
@@ -58,23 +58,24 @@ public final class Api {
       boolean deleted,
       long key) {}
 
-  /** All versions of a value, oldest first. */
+  /** The retained versions of a value, oldest first. */
   public record History(String name, List<Version> versions) {}
 
   /**
-   * Current versions, in the order of their names.
+   * One page of a listing: the current version of each value, sorted by name.
    *
-   * @param next continue after this name
+   * @param next the name to continue after; empty on the last page
    */
   public record Page(List<Version> values, Optional<String> next) {}
 
-  /** Changes that take effect together. */
+  /** Changes that are applied atomically. */
   public record Transaction(List<Change> changes) {}
 
   /**
-   * Stores or deletes a value. Use {@link #put(String, String)} and {@link #delete}.
+   * One put or delete in a transaction. Create it with {@link #put(String, String)} or {@link
+   * #delete}.
    *
-   * @param if_ the {@code ETag} that the value must have, or {@code none}
+   * @param if_ the {@code ETag} that the value must have, or {@code none} if it must not exist
    */
   public record Change(
       Optional<String> put,
@@ -95,9 +96,9 @@ public final class Api {
     }
 
     /**
-     * Stores bytes.
+     * Returns a change that stores binary content.
      *
-     * @param type the media type that a get returns with them
+     * @param type the media type that reads will report
      */
     public static Change put(String name, Bytes bytes, String type) {
       return new Change(
@@ -119,7 +120,10 @@ public final class Api {
           Optional.empty());
     }
 
-    /** The same change, for a value that is as expected. Otherwise, no change takes effect. */
+    /**
+     * Returns a conditional copy of this change. If the condition fails, so does the whole
+     * transaction.
+     */
     public Change onlyIf(Condition condition) {
       return new Change(
           put,
@@ -135,33 +139,33 @@ public final class Api {
                       : Long.toString(condition.revision())));
     }
 
-    /** Omits the text, which may be secret. */
+    /** Omits the content, which may be secret. */
     @Override
     public String toString() {
       return put.map(name -> "put " + name).orElseGet(() -> "delete " + delete.orElse(""));
     }
   }
 
-  /** The answer to a change that has no answer of its own. */
+  /** The response to a write that returns nothing but its revision. */
   public record Changed(long revision) {}
 
   /**
-   * A line of the stream of changes. Without a name, it says that there was no other change up to
-   * the revision.
+   * One line of the change stream. A line without a name is a progress notification: there were no
+   * further changes up to its revision.
    *
    * @param change {@code stored} or {@code deleted}
    */
   public record Line(
       long revision, Optional<String> name, Optional<Long> version, Optional<String> change) {}
 
-  /** The keys of a cluster. */
+  /** The data encryption keys of a cluster. */
   public record Keys(String cluster, List<Key> keys) {
 
     public ClusterId clusterId() {
       return ClusterId.parse(cluster);
     }
 
-    /** The key ring as the cluster has it; empty if it has no keys yet. */
+    /** Returns the cluster's key ring, or empty if it has no keys yet. */
     public Optional<KeyRing> ring() {
       return keys.isEmpty()
           ? Optional.empty()
@@ -182,14 +186,14 @@ public final class Api {
   }
 
   /**
-   * A key.
+   * A wrapped data encryption key and its usage.
    *
-   * @param revision that added it
-   * @param wrapped the key, encrypted with the KEK
-   * @param texts how many texts are encrypted under it, older versions included
-   * @param writers how many writers have registered under it
-   * @param epochsLeft for the writer that has the fewest left
-   * @param origin the cluster that made the key, if this one was founded from its backup
+   * @param revision the revision that added the key
+   * @param wrapped the key material, encrypted with the KEK
+   * @param texts the number of ciphertexts under this key, including those of older versions
+   * @param writers the number of writers registered under this key
+   * @param epochsLeft the fewest epochs that any writer has left
+   * @param origin the cluster that generated the key, if the key came from a backup
    */
   public record Key(
       long id,
@@ -216,30 +220,30 @@ public final class Api {
     }
   }
 
-  /** Asks for a new key. */
+  /** A request to rotate the key for a purpose. */
   public record Rotation(Purpose purpose) {}
 
-  /** The new key. */
+  /** The id of the new active key, and the revision that added it. */
   public record Rotated(long revision, long key) {}
 
-  /** How many keys are wrapped with another KEK now. */
+  /** The number of keys that were rewrapped, and the revision that stored them. */
   public record Rewrapped(long revision, int keys) {}
 
   /**
-   * How many versions are encrypted under another key now.
+   * The result of re-encrypting one batch of values.
    *
-   * @param damaged the names of those that do not open
-   * @param next continue after this name
+   * @param resealed the number of versions that were re-encrypted
+   * @param damaged the names of the values that could not be decrypted
+   * @param next the name to continue after; empty after the last batch
    */
   public record Resealed(long resealed, List<String> damaged, Optional<String> next) {}
 
-  /** The writers under a key. */
+  /** The writers registered under a key. */
   public record Writers(List<Writer> writers) {}
 
   /**
-   * The owner of a slot under a key, and its epochs.
-   *
-   * @param slot and {@code node}, {@code incarnation}: in hex
+   * A row of the writer registry: the node that owns a slot under a key, and the first and last
+   * epoch that it registered. {@code slot}, {@code node} and {@code incarnation} are hexadecimal.
    */
   public record Writer(
       long key, String slot, String node, int first, int last, Optional<String> incarnation) {
@@ -291,17 +295,18 @@ public final class Api {
   public record Members(List<Member> members) {}
 
   /**
-   * A member. One that is down has only a name, an id, addresses and a detail.
+   * The status of a member. For a member that is down, all optional fields except {@code detail}
+   * are empty.
    *
-   * @param id new for each folder
-   * @param address where callers connect
-   * @param listen where the other members connect
+   * @param id unique to the member's data directory
+   * @param address the address of the client API
+   * @param listen the address for Raft traffic from other members
    * @param state {@code up} or {@code down}
-   * @param detail why it is down
-   * @param role {@code leader}, {@code follower} or {@code candidate}, or {@code joining} if it is
-   *     no member yet
-   * @param leader the name of the leader that it knows; empty if it knows none
-   * @param waiting why it does not take full part yet; empty if it does
+   * @param detail why the member is down
+   * @param role {@code leader}, {@code follower} or {@code candidate}, or {@code joining} if the
+   *     node is not a member yet
+   * @param leader the name of the leader; an empty string if the member knows of none
+   * @param waiting why the member is not ready; an empty string if it is
    */
   public record Member(
       String name,
@@ -391,38 +396,39 @@ public final class Api {
           certificateExpiry);
     }
 
-    /** Whether it leads, or follows a leader. */
+    /** Returns whether this member is the leader or a follower. */
     public boolean takesPart() {
       return role.equals(Optional.of("leader")) || role.equals(Optional.of("follower"));
     }
   }
 
   /**
-   * A node that wants to be a member, or to stay one.
+   * A node's request to join a cluster, or to confirm that it is still a member.
    *
-   * @param address where callers connect
-   * @param listen where the other members connect
-   * @param member whether it was one before
+   * @param address the address of its client API
+   * @param listen its address for Raft traffic
+   * @param member whether the node has already been accepted as a member
    */
   public record Joining(String cluster, String id, String address, String listen, boolean member) {}
 
   /**
-   * The node is a member.
+   * Confirms that the node is a member.
    *
-   * @param acknowledged the last entry that the leader knows it to have
+   * @param acknowledged the index of the last log entry that the node has acknowledged to the
+   *     leader
    */
   public record Joined(long acknowledged) {}
 
   /**
-   * Asks for a token.
+   * A request to create a token.
    *
-   * @param name whose rights it gives
-   * @param operator whether it may do everything
-   * @param seconds how long it is valid; empty for ever
+   * @param name the principal that the token authenticates
+   * @param operator whether the token grants all permissions
+   * @param seconds the TTL; empty if the token never expires
    */
   public record NewToken(String name, boolean operator, Optional<Long> seconds) {}
 
-  /** A new token. Only this document has its secret. */
+  /** A newly created token. This is the only response that contains its secret. */
   public record CreatedToken(String token, String id) {
     @Override
     public String toString() {
@@ -433,36 +439,36 @@ public final class Api {
   /** All tokens, without their secrets. */
   public record Tokens(List<Token> tokens) {}
 
-  /** A token, without its secret. */
+  /** The metadata of a token, without its secret. */
   public record Token(
       String id, String name, boolean operator, Instant created, Optional<Instant> expires) {}
 
-  /** What a name may do with values whose names begin like this. */
+  /** Grants a permission on all values under a prefix. */
   public record Rule(Right right, String prefix) {}
 
-  /** What a name may do beside using the values below itself. */
+  /** A principal's access rules, which add to the default access to its own prefix. */
   public record Rights(String name, boolean denied, List<Rule> rules) {}
 
-  /** All names with rules. */
+  /** All principals that have access rules. */
   public record Access(List<Rights> names) {}
 
-  /** A member's state digest after a log entry; empty if it does not know that digest. */
+  /** A member's state digest at a log index; empty if the member has no digest for that index. */
   public record Digest(Optional<Long> digest) {}
 
-  /** The cluster that was founded. */
+  /** The id of a newly initialized cluster. */
   public record Founded(String cluster) {}
 
   /**
-   * A backup on the node that wrote it. Read it in parts.
+   * A backup that is ready to be downloaded, in chunks, from the member that wrote it.
    *
-   * @param id for {@code GET /v1/backup?id=ID&from=BYTE}
+   * @param id identifies the backup in {@code GET /v1/backup?id=ID&from=BYTE}
    */
   public record Backup(String id, long length) {}
 
   /**
-   * The KEKs of a member.
+   * The KEKs that a member is configured with.
    *
-   * @param ids the one for new keys first
+   * @param ids their ids, starting with the KEK that wraps new keys
    */
   public record Kek(String kind, List<String> ids) {}
 }

@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Map;
 
-/** Sends a backup to a node, or receives one, in parts. */
+/** Uploads and downloads backups in chunks. */
 record BackupTransfer(Exchange exchange) {
   private static final int PART = 1 << 20;
 
@@ -30,7 +30,7 @@ record BackupTransfer(Exchange exchange) {
     }
   }
 
-  /** Writes a new backup to a file that does not exist yet. If this fails, there is none. */
+  /** Creates a backup and downloads it to a new file. A failed download leaves no file behind. */
   Api.Backup receive(Path file) throws IOException {
     Api.Backup backup =
         PawlClient.read(Api.Backup.class, exchange.sendOnce(Call.of("POST", "/v1/backup")));

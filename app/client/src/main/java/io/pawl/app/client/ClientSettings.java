@@ -16,12 +16,12 @@ import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
 /**
- * How to connect to a cluster.
+ * The endpoints, credentials and timeout of a {@link PawlClient}.
  *
  * @param members the URLs of one or more members
- * @param tls empty without TLS
- * @param token proves who the caller is; empty if its certificate does
- * @param timeout for each call, with all its attempts
+ * @param tls the TLS context; empty for plain HTTP
+ * @param token the bearer token; empty if the client authenticates with a certificate
+ * @param timeout the time limit for each request, including its retries
  */
 public record ClientSettings(
     List<URI> members, Optional<SSLContext> tls, Optional<String> token, Duration timeout) {
@@ -33,10 +33,10 @@ public record ClientSettings(
   }
 
   /**
-   * Without TLS, for members on this machine.
+   * Returns settings for plain HTTP to members on localhost.
    *
-   * @param addresses separated by commas, such as {@code http://127.0.0.1:8001}
-   * @throws Fault {@code TLS_REQUIRED}: one is on another machine
+   * @param addresses comma-separated URLs, such as {@code http://127.0.0.1:8001}
+   * @throws Fault {@code TLS_REQUIRED} if any of them is not a loopback address
    */
   public static ClientSettings of(String addresses) {
     ClientSettings settings = insecure(addresses);
@@ -46,15 +46,20 @@ public record ClientSettings(
     return settings;
   }
 
-  /** Without TLS, for any machine. Others on the network can read and change all values. */
+  /**
+   * Returns settings for plain HTTP to any host. Anyone on the network can then read and modify all
+   * values.
+   */
   public static ClientSettings insecure(String addresses) {
     return of(addresses, "http", Optional.empty());
   }
 
   /**
-   * With TLS. The addresses begin with {@code https://}.
+   * Returns settings for TLS.
    *
-   * @param tls from {@link Credentials}. Without a certificate of this client, it needs a token
+   * @param addresses comma-separated {@code https://} URLs
+   * @param tls a context from {@link Credentials}. If it has no client certificate, also call
+   *     {@link #withToken}
    */
   public static ClientSettings of(String addresses, SSLContext tls) {
     return of(addresses, "https", Optional.of(tls));
@@ -90,7 +95,7 @@ public record ClientSettings(
     return member;
   }
 
-  /** Does not look the name up: the next lookup could have another result. */
+  /** Does not resolve the name, because a later lookup could return a different address. */
   private static boolean isThisMachine(String host) {
     return host.equals("localhost")
         || (InetAddresses.isUriInetAddress(host)
@@ -104,8 +109,8 @@ public record ClientSettings(
   }
 
   /**
-   * Whether to send requests to this address, which the cluster has named. Without TLS, they stay
-   * on this machine, unless the client was connected to another one.
+   * Returns whether the client may use an address that the cluster advertises. Without TLS, a
+   * client that was given only loopback addresses never connects to a remote one.
    */
   boolean accepts(URI member) {
     return tls.isPresent()
@@ -113,11 +118,12 @@ public record ClientSettings(
         || !members.stream().allMatch(given -> isThisMachine(given.getHost()));
   }
 
+  /** Returns a copy of these settings with the given timeout. */
   public ClientSettings within(Duration other) {
     return new ClientSettings(members, tls, token, other);
   }
 
-  /** The same settings for the owner of a token. */
+  /** Returns a copy of these settings that authenticates with the given token. */
   public ClientSettings withToken(String secret) {
     checkArgument(secret.matches("[!-~]+"), "A token has only letters, digits, - and _.");
     return new ClientSettings(members, tls, Optional.of(secret), timeout);

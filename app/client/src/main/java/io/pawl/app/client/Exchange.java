@@ -30,11 +30,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends requests to any member that answers. Repeats a request until there is an answer, or the
- * time is up. This is safe for a change, because it keeps its id, and takes effect once.
+ * Sends requests to the cluster, failing over between members until one responds or the timeout
+ * expires. Writes are safe to retry because all attempts carry the same idempotency key.
  */
 final class Exchange implements AutoCloseable {
-  /** The request can succeed later, or at another member. */
+  /** Status codes after which a retry may succeed, later or on another member. */
   static final Set<Integer> TEMPORARY = Set.of(429, 502, 503, 504);
 
   /** A member can respond with these before it checks whether an earlier attempt took effect. */
@@ -43,7 +43,7 @@ final class Exchange implements AutoCloseable {
   private static final String ID = "Idempotency-Key";
   private static final String REVISION = "Pawl-Revision";
 
-  /** With these failures, the request has not taken effect, and will not. */
+  /** Failures which guarantee that the attempt has not taken effect, and never will. */
   private static final Set<Sentinel> WITHOUT_EFFECT =
       Set.of(
           Sentinel.NO_LEADER,
@@ -57,13 +57,16 @@ final class Exchange implements AutoCloseable {
 
   private static final Duration CONNECTING = Duration.ofSeconds(2);
 
-  /** A member that does not answer may be suspended. Each attempt waits twice as long. */
+  /** The timeout of the first attempt, in case the member is paused. It doubles with each retry. */
   private static final long FIRST_ATTEMPT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   private static final long FIRST_PAUSE_MILLIS = 20;
   private static final int DOUBLED_MAX = 5;
 
-  /** The cluster remembers a change for at least a minute after the revision in its id. */
+  /**
+   * How long an observed revision is reused in idempotency keys. The cluster remembers the result
+   * of a write for at least a minute after the revision in its key.
+   */
   private static final long RECENT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private final ClientSettings settings;
@@ -71,10 +74,10 @@ final class Exchange implements AutoCloseable {
   private volatile @Nullable HttpClient http;
   private volatile @Nullable Seen seen;
 
-  /** The last revision that a member has told. */
+  /** The revision in the latest response, and when it was received. */
   private record Seen(long revision, long nanoTime) {}
 
-  /** A request that can be sent to any member. */
+  /** A request that is not bound to a particular member. */
   record Call(String method, String target, Bytes body, Map<String, String> headers) {
 
     static Call get(String target) {
@@ -142,17 +145,19 @@ final class Exchange implements AutoCloseable {
   }
 
   /**
-   * Returns the answer, which may be a problem.
+   * Sends a request with retries, and returns the response, which may be an error.
    *
-   * @throws Fault there is none. {@code OUTCOME_UNKNOWN}: the change may have taken effect
+   * @throws Fault if no member gave a definitive response; {@code OUTCOME_UNKNOWN} if the request
+   *     may still have taken effect
    */
   HttpResponse<byte[]> send(Call call) {
     return repeat(call.isRead() ? call : call.with(ID, newId()));
   }
 
   /**
-   * Sends a request to the current member only, and waits for its answer until the time is up.
-   * Repeats it only if the member cannot be reached. Not for changes of the replicated state.
+   * Sends a request to the current member without failing over, and waits up to the full timeout
+   * for the response. A write is retried only if no connection could be established. It carries no
+   * idempotency key, so do not use this to modify replicated state.
    */
   HttpResponse<byte[]> sendOnce(Call call) {
     URI to = members.current();
@@ -178,7 +183,7 @@ final class Exchange implements AutoCloseable {
     return revision + "-" + UUID.randomUUID();
   }
 
-  /** How many requests the cluster has decided on, as a member knows now. */
+  /** Returns the latest revision known to the member that responds. */
   long revision() {
     HttpResponse<byte[]> status = repeat(Call.get("/v1/status"));
     return revisionIn(status).orElseThrow(() -> Failures.in(status));
@@ -247,7 +252,10 @@ final class Exchange implements AutoCloseable {
     return open;
   }
 
-  /** Tries all members at once, and then pauses before each. Returns false if the time is up. */
+  /**
+   * Backs off exponentially once every member has been tried. Returns false if the next attempt
+   * would start after the deadline.
+   */
   private boolean pauseAfter(int attempt, long deadline) {
     int pauses = attempt + 1 - members.count();
     long millis = pauses < 0 ? 0 : FIRST_PAUSE_MILLIS << Math.min(pauses, DOUBLED_MAX);
@@ -257,13 +265,13 @@ final class Exchange implements AutoCloseable {
     try {
       Thread.sleep(millis);
     } catch (InterruptedException e) {
-      // The next attempt fails at once.
+      // The next attempt will fail immediately.
       Thread.currentThread().interrupt();
     }
     return true;
   }
 
-  /** Begins to receive a response that has no end. Cancel it to close the connection. */
+  /** Opens a streaming response. Cancel the returned future to close the connection. */
   CompletableFuture<?> receive(String target, HttpResponse.BodyHandler<Void> lines) {
     HttpClient open = http;
     if (open == null) {
@@ -276,7 +284,10 @@ final class Exchange implements AutoCloseable {
     return response;
   }
 
-  /** Learns from an answer that {@link #receive} begins. False if it is from another cluster. */
+  /**
+   * Updates the endpoints from the headers of a streaming response. Returns false if it came from a
+   * different cluster.
+   */
   boolean learn(HttpHeaders answer) {
     return members.learn(answer);
   }
@@ -285,7 +296,7 @@ final class Exchange implements AutoCloseable {
   public void close() {
     Object closed = http;
     http = null;
-    // Before Java 21, a client ends when nothing refers to it any more.
+    // HttpClient is AutoCloseable only since Java 21. Before that, it shuts down once unreferenced.
     if (closed instanceof AutoCloseable closeable) {
       try {
         closeable.close();

@@ -21,13 +21,13 @@ import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 
-/** Says why a request failed, and what to do. */
+/** Translates error responses and I/O failures into {@link Fault}s. */
 public final class Failures {
   private static final int PROBE_MILLIS = 500;
 
   private Failures() {}
 
-  /** The problem that a response describes. */
+  /** Returns the fault that an error response describes. */
   public static Fault in(HttpResponse<byte[]> response) {
     try {
       return of(Json.readAnswer(response.body(), Api.Problem.class));
@@ -48,9 +48,9 @@ public final class Failures {
                     Sentinel.REQUEST_MALFORMED, problem.sentinel() + ": " + problem.detail()));
   }
 
-  /** Why there is no response. The member may have received the request. */
+  /** Classifies a request that got no response. The member may still have received it. */
   static Fault of(URI member, IOException failure, boolean isRead) {
-    // A member that ends during the handshake refuses no certificate.
+    // A connection that drops during the handshake does not mean that a certificate was rejected.
     boolean hasEnded =
         cause(failure, EOFException.class)
             .or(() -> cause(failure, SocketException.class))
@@ -78,15 +78,15 @@ public final class Failures {
     return Throwables.getCausalChain(failure).stream().filter(type::isInstance).findFirst();
   }
 
-  /** Whether no member can accept the request before someone changes certificates or addresses. */
+  /** Returns whether retrying is futile until someone fixes the certificates or addresses. */
   static boolean isLasting(Fault failure) {
     return failure.sentinel() == Sentinel.NOT_AUTHENTICATED
         || failure.sentinel() == Sentinel.TLS_REQUIRED;
   }
 
   /**
-   * Whether a server has closed a connection without TLS because it has TLS. It does not say so
-   * itself.
+   * Returns whether a plain HTTP request failed because the server requires TLS. Such a server just
+   * closes the connection, so this probes it with a handshake.
    */
   static boolean isForWantOfTls(URI server, IOException failure) {
     if (!server.getScheme().equals("http")
@@ -100,7 +100,7 @@ public final class Failures {
       socket.startHandshake();
       return true;
     } catch (SSLHandshakeException e) {
-      // It has sent a certificate that is not trusted here, or closed the connection again.
+      // An untrusted certificate still proves that the server speaks TLS. Another EOF does not.
       return !(e.getCause() instanceof EOFException);
     } catch (IOException e) {
       return false;

@@ -33,7 +33,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Stores values in a cluster, and reads them.
+ * A client for a Pawl cluster. Thread-safe.
  *
  * <pre>{@code
  * try (PawlClient pawl = PawlClient.connect("http://127.0.0.1:8001")) {
@@ -42,12 +42,14 @@ import java.util.stream.Stream;
  * }
  * }</pre>
  *
- * <p>Any member takes any request. The client repeats a request at the other members until there is
- * an answer, or the time is up. A change takes effect once, however often it is repeated.
+ * <p>Any member can serve any request. The client retries against the other members until it gets a
+ * response or its timeout expires. Writes to values carry an idempotency key, so they take effect
+ * at most once.
  *
- * <p>A change returns a {@link Result}: done, refused, or unknown if no member has answered in
- * time. {@link Result#orThrow} is for callers that expect no refusal. Every other failure is a
- * {@link Fault}, with {@code NO_LEADER} if no member answers a question in time. Thread-safe.
+ * <p>Writing a value returns a {@link Result}: done, refused, or unknown if the client cannot tell
+ * whether the write was committed. Use {@link Result#orThrow} if you do not expect a refusal. Any
+ * other failure throws a {@link Fault}; for example, a read that times out fails with {@code
+ * NO_LEADER}.
  */
 @CheckReturnValue
 public final class PawlClient implements AutoCloseable {
@@ -67,35 +69,40 @@ public final class PawlClient implements AutoCloseable {
   }
 
   /**
-   * A value.
+   * One version of a value.
    *
-   * @param type the media type
-   * @param revision the one that stored it, for a {@link Condition}
+   * @param type the media type of the content
+   * @param revision the revision that wrote this version; use it in a {@link Condition}
    */
   public record Value(Bytes bytes, String type, long version, long revision) {
+    /** Returns the content, decoded as UTF-8. */
     public String text() {
       return new String(bytes.toArray(), StandardCharsets.UTF_8);
     }
   }
 
-  /** A change of a value, made by any client. */
+  /** A write or deletion of a value, as reported by a watch. */
   public record Event(long revision, String name, long version, boolean deleted) {}
 
-  /** Connects to a cluster on this machine. */
+  /**
+   * Creates a client for a cluster on localhost, without TLS. See {@link
+   * ClientSettings#of(String)}.
+   */
   public static PawlClient connect(String addresses) {
     return connect(ClientSettings.of(addresses));
   }
 
+  /** Creates a client. No connection is opened until the first request. */
   public static PawlClient connect(ClientSettings settings) {
     return new PawlClient(settings);
   }
 
-  /** The current version; empty if there is no value. */
+  /** Returns the current version of a value, or empty if it does not exist or was deleted. */
   public Optional<Value> get(String name) {
     return value(Call.path(VALUES, name));
   }
 
-  /** An older version; empty if the value does not have it any more. */
+  /** Returns the given version of a value, or empty if the value has no such version. */
   public Optional<Value> get(String name, long version) {
     return value(Call.path(VALUES, name) + "?version=" + version);
   }
@@ -112,15 +119,15 @@ public final class PawlClient implements AutoCloseable {
         : Optional.empty();
   }
 
-  /** Stores a text, whatever the value was before. */
+  /** Unconditionally stores a string as a new version, with the media type {@code text/plain}. */
   public Result put(String name, String text) {
     return put(name, text.getBytes(StandardCharsets.UTF_8), "text/plain", Condition.NONE);
   }
 
   /**
-   * Stores bytes as a new version.
+   * Stores bytes as a new version if the condition holds.
    *
-   * @param type the media type that a get returns with them
+   * @param type the media type that reads will report
    */
   public Result put(String name, byte[] bytes, String type, Condition condition) {
     return change(
@@ -128,19 +135,19 @@ public final class PawlClient implements AutoCloseable {
         condition);
   }
 
-  /** Deletes a value. It can be brought back with {@link #undo}. */
+  /** Soft-deletes a value. Use {@link #undo} to restore it. */
   public Result delete(String name, Condition condition) {
     return change(Call.of("DELETE", Call.path(VALUES, name)), condition);
   }
 
-  /** Removes a value with all its versions, for good. */
+  /** Permanently deletes a value and all of its versions. */
   public Result deleteWithHistory(String name, Condition condition) {
     return change(Call.of("DELETE", Call.path(VALUES, name) + "?history=true"), condition);
   }
 
   /**
-   * Stores the version before the current one again, as a new version. After a deletion, the
-   * deleted version.
+   * Rolls a value back by writing its previous version as a new one. If the value was deleted,
+   * restores the deleted version.
    */
   public Result undo(String name, Condition condition) {
     return change(Call.of("POST", Call.path(VALUES, name) + "?undo=true"), condition);
@@ -151,7 +158,7 @@ public final class PawlClient implements AutoCloseable {
         call.onlyIf(condition), done -> new Result.Done(number(done, ETAG), number(done, VERSION)));
   }
 
-  /** Makes all changes, or none. */
+  /** Applies the changes atomically: either all of them take effect, or none does. */
   public Result apply(List<Api.Change> changes) {
     return result(
         Call.of("POST", "/v1/transactions", new Api.Transaction(changes)), PawlClient::revision);
@@ -161,7 +168,7 @@ public final class PawlClient implements AutoCloseable {
     return new Result.Done(Json.readAnswer(done.body(), Api.Changed.class).revision(), 0);
   }
 
-  /** The versions of a value, oldest first; empty if there are none. */
+  /** Returns the retained versions of a value, oldest first, or an empty list if there are none. */
   public List<Api.Version> history(String name) {
     HttpResponse<byte[]> response =
         exchange.send(Call.get(Call.path(VALUES, name) + "?history=true"));
@@ -170,7 +177,7 @@ public final class PawlClient implements AutoCloseable {
         : List.of();
   }
 
-  /** The values whose names begin like this, in the order of their names. Reads them in parts. */
+  /** Lists the values under a prefix, sorted by name. Pages are fetched lazily. */
   public Stream<Api.Version> list(String prefix) {
     return pages(
             after ->
@@ -181,19 +188,19 @@ public final class PawlClient implements AutoCloseable {
         .flatMap(page -> page.values().stream());
   }
 
-  /** Follows the next changes, see {@link #watch(String, long)}. */
+  /** Watches a prefix, starting at the current revision. See {@link #watch(String, long)}. */
   public Stream<Event> watch(String prefix) {
     return watch(prefix, exchange.revision());
   }
 
   /**
-   * Follows the changes of values whose names begin like this. The stream waits for the next
-   * change, and ends when it or the client is closed.
+   * Watches the values under a prefix. The stream blocks until the next event, and ends when it or
+   * this client is closed.
    *
-   * <p>Fails with {@code CHANGES_FORGOTTEN} if the cluster does not know all changes any more: then
-   * read the values again.
+   * <p>The stream fails with {@code CHANGES_FORGOTTEN} if the cluster no longer retains the
+   * requested revisions. In that case, read the values again and start a new watch.
    *
-   * @param after begins with the changes after this revision
+   * @param after only changes after this revision are reported
    */
   public Stream<Event> watch(String prefix, long after) {
     Watch watch = new Watch(exchange, prefix, after);
@@ -207,24 +214,24 @@ public final class PawlClient implements AutoCloseable {
             });
   }
 
-  /** All keys, wrapped with the KEK. */
+  /** Returns the cluster's data encryption keys, wrapped with the KEK. */
   public Api.Keys keys() {
     return read(Api.Keys.class, Call.get(KEYS));
   }
 
-  /** Makes a new key, which seals from now on. */
+  /** Generates a new key and makes it the active one for the given purpose. */
   public Api.Rotated rotate(Purpose purpose) {
     return read(Api.Rotated.class, Call.of("POST", KEYS, new Api.Rotation(purpose)));
   }
 
-  /** Wraps all keys with the KEK of the member that serves the call. */
+  /** Rewraps all keys with the KEK of the member that serves the request. */
   public Api.Rewrapped rewrap() {
     return read(Api.Rewrapped.class, Call.of("POST", KEYS + "/rewrap"));
   }
 
   /**
-   * Encrypts the values that are under old keys again, in parts. Each element is a part that is
-   * done.
+   * Re-encrypts the values that still use an old key, in batches. Each element reports one
+   * completed batch. Consume the whole stream to finish the job.
    */
   public Stream<Api.Resealed> reseal() {
     return pages(
@@ -232,12 +239,12 @@ public final class PawlClient implements AutoCloseable {
         Api.Resealed::next);
   }
 
-  /** The registered writers under a key, in the order of their slots. */
+  /** Returns the writers that are registered under a key, sorted by slot. */
   public List<Api.Writer> writers(DekId key) {
     return read(Api.Writers.class, Call.get(WRITERS + "?key=" + key)).writers();
   }
 
-  /** The row of this writer's slot, also if another writer owns it. */
+  /** Returns the registry row for a writer's slot, which may be owned by a different writer. */
   public Optional<WriterRow> writer(NodeName name, DekId key) {
     HttpResponse<byte[]> response =
         exchange.send(Call.get(Call.path(WRITERS, name.value()) + "?key=" + key));
@@ -258,30 +265,31 @@ public final class PawlClient implements AutoCloseable {
         done -> Json.readAnswer(done.body(), Api.Registered.class).toResult());
   }
 
-  /** Who may do what. */
+  /** Returns the client for tokens and access rules. */
   public Access access() {
     return new Access(this);
   }
 
-  /** All members, as each one sees itself. */
+  /** Returns all members, each with the status that it reports. */
   public List<Api.Member> members() {
     return read(Api.Members.class, Call.get("/v1/members")).members();
   }
 
-  /** The member that answers. Needs no leader. */
+  /** Returns the status of the member that serves the request. Works without a quorum. */
   public Api.Member status() {
     return read(Api.Member.class, Call.get("/v1/status"));
   }
 
-  /** Writes a snapshot on the member that answers, and purges its log before it. */
+  /** Takes a snapshot on the member that serves the request, and compacts its log. */
   public LogPosition snapshot() {
     return read(LogPosition.class, exchange.sendOnce(Call.of("POST", "/v1/snapshot")));
   }
 
   /**
-   * Removes a member. It may be down. When this returns, it takes no part any more.
+   * Removes a member, which may be down. Returns once the member has been removed.
    *
-   * @throws Fault {@code MEMBER_UNKNOWN}, or {@code MEMBERS_MISSING}: the others could not go on
+   * @throws Fault {@code MEMBER_UNKNOWN} if no member has this name, or {@code MEMBERS_MISSING} if
+   *     the remaining members would not have a quorum
    */
   public void remove(String name) {
     Api.Member removed =
@@ -292,21 +300,24 @@ public final class PawlClient implements AutoCloseable {
     var unused = read(Api.Changed.class, Call.of("DELETE", "/v1/members/" + removed.id()));
   }
 
-  /** Founds a new cluster, of which the node at the first address is the first member. */
+  /** Initializes a new cluster, with the node at the first address as its only member. */
   public Api.Founded init() {
     return found("new");
   }
 
   /**
-   * Founds a new cluster with everything that a backup has. The node must have the KEK of the old
-   * cluster.
+   * Initializes a new cluster from a backup. The node must have the KEK of the cluster that was
+   * backed up.
    */
   public Api.Founded init(Path backup) throws IOException {
     new BackupTransfer(exchange).send(backup);
     return found("backup");
   }
 
-  /** Founds a new cluster from the node at the first address, after a majority was lost. */
+  /**
+   * Recovers from a permanent loss of quorum by initializing a new cluster from the data of the
+   * node at the first address.
+   */
   public Api.Founded recover() {
     return found("data");
   }
@@ -315,21 +326,22 @@ public final class PawlClient implements AutoCloseable {
     Api.Founded founded =
         read(Api.Founded.class, exchange.sendOnce(Call.of("POST", "/v1/cluster?from=" + source)));
     while (keys().keys().stream().noneMatch(key -> key.origin().isEmpty())) {
-      // The first leader makes them.
+      // Wait for the first leader to generate the new cluster's own keys.
       Uninterruptibles.sleepUninterruptibly(PAUSE);
     }
     return founded;
   }
 
   /**
-   * Writes a backup of the whole cluster to a new file: values with all versions, writers, and
-   * keys, which stay wrapped. It has everything that was acknowledged before this call.
+   * Writes a backup of the cluster to a new file. It contains all values with their history, the
+   * writer registry and the wrapped keys, and includes every write that was acknowledged before
+   * this call.
    */
   public Api.Backup backup(Path file) throws IOException {
     return new BackupTransfer(exchange).receive(file);
   }
 
-  /** Ends all watches. Later calls throw {@link IllegalStateException}. */
+  /** Closes all watches. Subsequent requests throw {@link IllegalStateException}. */
   @Override
   public void close() {
     watches.forEach(Watch::close);
@@ -345,7 +357,7 @@ public final class PawlClient implements AutoCloseable {
         .orElseThrow(() -> Failures.in(response));
   }
 
-  /** Whether there is what was asked for. */
+  /** Returns whether the requested resource exists. Throws for any other error response. */
   private static boolean found(HttpResponse<byte[]> response) {
     if (response.statusCode() == 200) {
       return true;
@@ -388,7 +400,7 @@ public final class PawlClient implements AutoCloseable {
     return new Result.Refused(problem.sentinel(), problem.detail());
   }
 
-  /** Reads one page after the other, each when it is needed. */
+  /** Follows the continuation tokens of a paginated endpoint, fetching later pages on demand. */
   private static <P> Stream<P> pages(Function<String, P> read, Function<P, Optional<String>> next) {
     return Stream.iterate(
             Optional.of(read.apply("")),

@@ -19,8 +19,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows the changes of values. If the connection is lost, it continues at another member, without
- * a gap and without a repetition.
+ * Reads the change stream for a prefix. If the connection is lost, it resumes on another member
+ * without missing or duplicating an event.
  */
 final class Watch implements AutoCloseable {
   private static final long PAUSE_MILLIS = 100;
@@ -28,13 +28,13 @@ final class Watch implements AutoCloseable {
   private final Exchange exchange;
   private final String prefix;
 
-  /** All changes before this revision are delivered. */
+  /** All events before this revision have been delivered. */
   private long revision;
 
-  /** The changes of this revision that are delivered. A request can change several values. */
+  /** The names already delivered for that revision. A transaction can change several values. */
   private final Set<String> delivered = new HashSet<>();
 
-  /** From the current connection; null if there is none. */
+  /** The current response, or null while disconnected. */
   private volatile @Nullable Lines lines;
 
   private volatile boolean closed;
@@ -45,7 +45,7 @@ final class Watch implements AutoCloseable {
     this.revision = after + 1;
   }
 
-  /** Waits for the next change. Returns null when the watch is closed. */
+  /** Blocks until the next event. Returns null once the watch is closed. */
   @Nullable Event next() {
     try {
       while (!closed) {
@@ -92,7 +92,7 @@ final class Watch implements AutoCloseable {
         : null;
   }
 
-  /** Can be called while another thread waits for a change. */
+  /** May be called while another thread is blocked in {@link #next}. */
   @Override
   public void close() {
     closed = true;
@@ -102,16 +102,19 @@ final class Watch implements AutoCloseable {
     }
   }
 
-  /** The lines of one response. Takes the next one from the network when the last one is used. */
+  /** The lines of one response. Applies backpressure by requesting one line at a time. */
   private static final class Lines
       implements BodyHandler<Void>, Flow.Subscriber<String>, AutoCloseable {
-    /** Follows the last line. */
+    /** Marks the end of the response. */
     static final String END = "";
 
-    /** A member writes a line at least every ten seconds. */
+    /** A healthy member sends a heartbeat every second. */
     private static final long SILENCE_SECONDS = 20;
 
-    /** Each new response names the members, so a watch outlives the machines that it began with. */
+    /**
+     * Reconnecting refreshes the member list, so that a watch survives the replacement of all of
+     * its original endpoints.
+     */
     private static final long LONGEST_NANOS = TimeUnit.MINUTES.toNanos(10);
 
     private final long begun = System.nanoTime();
@@ -156,7 +159,7 @@ final class Watch implements AutoCloseable {
       received.add(line);
     }
 
-    /** The response ends, too. */
+    /** Nothing to do: the response future fails as well, which enqueues {@link #END}. */
     @Override
     public void onError(Throwable failure) {}
 

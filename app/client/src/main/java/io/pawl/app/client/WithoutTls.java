@@ -14,8 +14,9 @@ import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The TLS of a client that has none. The JDK's HTTP client wants a context even then, and the
- * default one reads all public CAs. This would take most of the time of a command.
+ * A placeholder {@link SSLContext} for plain HTTP. The JDK's HTTP client requires a context even
+ * then, and the default one loads all public CAs, which would dominate the run time of a CLI
+ * command.
  */
 final class WithoutTls extends SSLContextSpi {
 

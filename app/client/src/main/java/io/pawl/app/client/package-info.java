@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The client for programs and the command line. Start at {@link io.pawl.app.client.PawlClient}. */
+/** The Java client, which the CLI also uses. Start with {@link io.pawl.app.client.PawlClient}. */
 @NullMarked
 package io.pawl.app.client;
 

@@ -20,7 +20,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns records into JSON, and JSON into records.
+ * Converts between records and JSON.
  *
  * <pre>{@code
  * record Key(long id, int epochsLeft, Optional<Instant> created) {}
@@ -29,17 +29,17 @@ import org.jspecify.annotations.Nullable;
  * Key key = Json.read(json, Key.class);
  * }</pre>
  *
- * <p>An object is a record or a map, and an array is a list. Texts, numbers, booleans and null are
- * themselves. An {@link Instant} is a text like {@code 2026-12-23T12:00:00Z}, {@link Bytes} are in
- * base64, and a constant of an enum is in lower-case letters. An empty {@link Optional} leaves its
- * field out. A component {@code if_} is the field {@code if}.
+ * <p>Records and maps become objects, and lists become arrays. An {@link Instant} is written in ISO
+ * 8601 format, {@link Bytes} in base64, and an enum constant in lower case. An empty {@link
+ * Optional} omits the field. A trailing underscore is dropped, so the component {@code if_} is the
+ * field {@code if}.
  *
- * <p>Reading is strict: it refuses what RFC 8259 does not allow, and two fields with one name.
- * Every refusal is a {@link Fault} with {@code INPUT_MALFORMED}. It says where, and never repeats a
- * part of the text, which may be secret.
+ * <p>Parsing is strict: it rejects duplicate fields and anything that RFC 8259 does not allow.
+ * Invalid input throws a {@link Fault} with {@code INPUT_MALFORMED}, whose message locates the
+ * error but never quotes the input, which may be secret.
  *
  * <p>Parsing and generating use Jackson's streaming API. Records are bound by {@link JsonRecord},
- * because Jackson Databind takes about 0.2 seconds longer to load, in each CLI run that uses it.
+ * because loading Jackson Databind would add about 0.2 seconds to each CLI command.
  */
 public final class Json {
   private static final JsonFactory GENERATORS =
@@ -47,12 +47,15 @@ public final class Json {
 
   private Json() {}
 
-  /** Returns maps, lists, texts, {@code Long} or {@code BigDecimal}, booleans, or null. */
+  /**
+   * Parses a document into maps, lists, strings, booleans, nulls, and {@code Long} or {@code
+   * BigDecimal} numbers.
+   */
   public static @Nullable Object read(String json) {
     return JsonReader.read(json);
   }
 
-  /** Returns a record. Refuses unknown fields: a misspelled condition must not be ignored. */
+  /** Parses a record. Rejects unknown fields, so that a misspelled condition is not ignored. */
   public static <T extends Record> T read(String json, Class<T> type) {
     return type.cast(JsonRecord.of(type).read(read(json), true));
   }
@@ -61,7 +64,7 @@ public final class Json {
     return read(text(utf8), type);
   }
 
-  /** Returns a record. Ignores unknown fields, because a newer server may add some. */
+  /** Parses a server's response. Ignores unknown fields, which a newer server may add. */
   public static <T extends Record> T readAnswer(byte[] utf8, Class<T> type) {
     return type.cast(JsonRecord.of(type).read(JsonReader.readResponse(text(utf8)), false));
   }

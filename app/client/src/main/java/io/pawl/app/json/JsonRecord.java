@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The fields that the records of one class have as JSON objects. */
+/** Binds one record class to JSON objects, using reflection. */
 final class JsonRecord {
   private static final ClassValue<JsonRecord> KNOWN =
       new ClassValue<>() {
@@ -79,9 +79,9 @@ final class JsonRecord {
   }
 
   /**
-   * Makes a record.
+   * Creates a record from a parsed JSON object.
    *
-   * @param exactly whether unknown fields are refused
+   * @param exactly whether to reject unknown fields
    */
   Object read(@Nullable Object json, boolean exactly) {
     if (!(json instanceof Map<?, ?> object)) {

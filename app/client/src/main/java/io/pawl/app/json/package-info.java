@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Reads and writes JSON, for all parts of Pawl. Start at {@link io.pawl.app.json.Json}. */
+/** JSON binding for the client and the server. Start with {@link io.pawl.app.json.Json}. */
 @NullMarked
 package io.pawl.app.json;
 

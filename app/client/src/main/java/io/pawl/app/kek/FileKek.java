@@ -18,12 +18,12 @@ import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** A KEK that was read from a file. It stays in memory until it is closed, and is zeroed then. */
+/** A KEK read from a file. The key stays in memory until {@link #close} zeroes it. */
 record FileKek(SecretBytes kek) implements Kek {
   private static final SecureRandom RANDOM = new SecureRandom();
 
   static FileKek open(Path file) {
-    // One byte more than a KEK has, to notice a file that is too long.
+    // Read one extra byte to detect a file that is too long.
     return new FileKek(
         new PrivateFile(file).read(SecretBytes.LENGTH + 1, bytes -> secret(file, bytes)));
   }
@@ -58,7 +58,7 @@ record FileKek(SecretBytes kek) implements Kek {
     }
   }
 
-  /** A random nonce is safe for 2^32 keys under one KEK, and a cluster has a few thousand. */
+  /** Random nonces are safe for 2^32 wraps under one KEK. A cluster has a few thousand keys. */
   static Bytes newNonce() {
     byte[] nonce = new byte[KeyWrap.NONCE_LENGTH];
     RANDOM.nextBytes(nonce);

@@ -10,21 +10,21 @@ import io.pawl.ports.Kek;
 import io.pawl.ports.KekReplacement;
 import java.nio.file.Path;
 
-/** Names a KEK. Reads nothing until {@link #open}. */
+/** The location of a KEK. Nothing is read until {@link #open} is called. */
 public sealed interface KekSource {
 
   /**
-   * Opens the KEK. The caller closes it.
+   * Opens the KEK. The caller must close it.
    *
-   * @throws Fault the KEK is missing, does not respond, or must not be used
+   * @throws Fault if the KEK is missing, unavailable, malformed or insecure
    */
   Kek open();
 
-  /** For people, without secrets. */
+  /** Describes the location for use in messages. Never includes a secret. */
   @Override
   String toString();
 
-  /** The user named no KEK. */
+  /** No KEK was configured. */
   record NotGiven() implements KekSource {
     @Override
     public Kek open() {
@@ -37,7 +37,7 @@ public sealed interface KekSource {
     }
   }
 
-  /** A KEK in a file. */
+  /** A KEK stored in a file. */
   record InFile(Path file) implements KekSource {
     @Override
     public Kek open() {
@@ -45,11 +45,10 @@ public sealed interface KekSource {
     }
 
     /**
-     * Draws a KEK and writes it to a new file with mode 0600. When this returns, the file is
-     * durable.
+     * Generates a KEK and durably writes it to a new file with mode 0600.
      *
-     * @throws Fault {@code KEK_EXISTS}: the name is in use. {@code KEK_UNAVAILABLE}: the file
-     *     cannot be written, and there is none
+     * @throws Fault {@code KEK_EXISTS} if the file exists, or {@code KEK_UNAVAILABLE} if it cannot
+     *     be written, in which case no file is left behind
      */
     public void generate() {
       FileKek.generate(file);
@@ -62,9 +61,9 @@ public sealed interface KekSource {
   }
 
   /**
-   * A KEK that never leaves its token.
+   * A non-extractable KEK in a PKCS#11 token, such as an HSM.
    *
-   * @param library the PKCS#11 library
+   * @param library the path of the PKCS#11 library
    */
   record InToken(Path library, long slot, String label, Pin pin) implements KekSource {
     /** Characters with a special meaning in the provider's configuration. */
@@ -92,7 +91,7 @@ public sealed interface KekSource {
     }
   }
 
-  /** A new KEK and the old one, while the cluster replaces it. Each can be of any kind. */
+  /** The new and the old KEK during a KEK rotation. They need not be of the same kind. */
   record Replacing(KekSource current, KekSource old) implements KekSource {
     @Override
     public Kek open() {

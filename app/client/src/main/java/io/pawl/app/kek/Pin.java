@@ -9,20 +9,20 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 
-/** The PIN of a token. It is read when it is needed, and never printed. */
+/** The PIN of a PKCS#11 token. It is read on demand and never printed. */
 @FunctionalInterface
 public interface Pin {
   int LENGTH_MAX = 256;
 
-  /** A copy, which the caller zeroes. */
+  /** Returns a copy of the PIN, which the caller must zero. */
   char[] read();
 
-  /** A PIN that was read before. */
+  /** Returns a PIN with a fixed value. */
   static Pin of(String text) {
     return text::toCharArray;
   }
 
-  /** A PIN in a file: one line, and no other user may read it. */
+  /** Returns a PIN that is read from a one-line file, which only its owner may access. */
   static Pin inFile(Path file) {
     return () -> new PrivateFile(file).read(LENGTH_MAX + 1, bytes -> line(file, bytes));
   }

@@ -19,8 +19,8 @@ import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 
 /**
- * A KEK that never leaves its token. Keys are wrapped as under a KEK in a file, so a file with the
- * same bytes unwraps them.
+ * A KEK that never leaves its PKCS#11 token. It produces the same format as {@link FileKek}, so a
+ * file with the same key material can unwrap its keys.
  */
 final class Pkcs11Kek implements Kek {
   private static final int TAG_BITS = 128;
@@ -32,7 +32,7 @@ final class Pkcs11Kek implements Kek {
     this.token = token;
   }
 
-  /** Tries each operation once, so that a token without one is refused now. */
+  /** Exercises both ciphers once, to fail fast if the token does not support one of them. */
   static Pkcs11Kek open(KekSource.InToken source) {
     Pkcs11Kek kek = new Pkcs11Kek(Token.open(source));
     byte[] text = new byte[SecretBytes.LENGTH];
@@ -78,7 +78,7 @@ final class Pkcs11Kek implements Kek {
               }
             });
     if (dek.isEmpty()) {
-      // Tokens report a wrong tag and their own failures with the same error.
+      // Tokens report a bad tag and their own failures alike. This throws if the token has failed.
       id();
     }
     return dek;
@@ -97,7 +97,7 @@ final class Pkcs11Kek implements Kek {
     return cipher;
   }
 
-  /** Zeroes the array. */
+  /** Copies the array, and then zeroes it. */
   private static SecretBytes secret(byte[] bytes) {
     try {
       return SecretBytes.copyOf(bytes, SecretAccess.granted());
@@ -106,7 +106,7 @@ final class Pkcs11Kek implements Kek {
     }
   }
 
-  /** An operation of the token. */
+  /** A cryptographic operation that runs in the token. */
   @FunctionalInterface
   private interface Work<T> {
     T done() throws GeneralSecurityException;

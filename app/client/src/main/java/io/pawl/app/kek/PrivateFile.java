@@ -20,11 +20,12 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Reads a secret from a file that only its owner may access: a regular file, and no link. Checks
- * the file before and after it is read, so that no other one can take its place meanwhile.
+ * Reads a secret from a regular file that only its owner may access. Symbolic links are rejected.
+ * The file's attributes are compared before and after the read, to detect a file that was swapped
+ * in between.
  */
 final class PrivateFile {
-  /** Every rename of a file changes its ctime. */
+  /** Includes ctime, which changes even if a file is renamed and then renamed back. */
   private static final String ATTRIBUTES = "unix:mode,dev,ino,ctime";
 
   private static final int KIND = 0170000;
@@ -35,7 +36,7 @@ final class PrivateFile {
   private final Path path;
   private final Opening opening;
 
-  /** Opens a file for reading. */
+  /** Opens a file for reading. Lets tests swap the file between the check and the read. */
   @FunctionalInterface
   interface Opening {
     FileChannel open(Path file) throws IOException;
@@ -51,10 +52,11 @@ final class PrivateFile {
   }
 
   /**
-   * Passes the first bytes to the reader, at most {@code most} of them, and zeroes them afterwards.
+   * Passes the start of the file, up to the given size, to {@code reader}. The bytes are zeroed
+   * afterwards.
    *
-   * @throws Fault {@code KEK_UNAVAILABLE}: the file is missing or unreadable. {@code KEK_INSECURE}:
-   *     others could read it
+   * @throws Fault {@code KEK_UNAVAILABLE} if the file is missing or unreadable, or {@code
+   *     KEK_INSECURE} if other users could read or replace it
    */
   <T> T read(int most, Function<byte[], T> reader) {
     byte[] bytes = new byte[0];
@@ -91,7 +93,7 @@ final class PrivateFile {
     return new Fault(Sentinel.KEK_INSECURE, "%s %s.".formatted(path, what));
   }
 
-  /** Reads through a direct buffer, because the JDK would keep a copy of any other. */
+  /** Uses a direct buffer, because the JDK would leave a copy of a heap buffer in its own cache. */
   private byte[] firstBytes(int most) throws IOException {
     ByteBuffer buffer = ByteBuffer.allocateDirect(most);
     try (FileChannel channel = opening.open(path)) {

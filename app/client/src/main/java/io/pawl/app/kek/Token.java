@@ -19,19 +19,19 @@ import javax.crypto.SecretKey;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A key in a token, for the JDK's PKCS#11 provider. The login belongs to the process and ends with
- * it.
+ * A PKCS#11 token and the KEK in it, accessed through the JDK's SunPKCS11 provider. The login is
+ * process-wide, and lasts until the process exits.
  */
 record Token(InToken name, Provider provider, SecretKey key) {
   /**
-   * The provider shows the size of a key only in its text. For a key that was in the token before,
-   * it prints bytes and calls them bits.
+   * The provider exposes a key's size only through {@code toString}. For a key that already existed
+   * in the token, it prints the size in bytes but labels it bits.
    */
   private static final Pattern HAS_256_BITS = Pattern.compile(" key, (32|256) bits");
 
   private static final Pattern CAN_LEAVE = Pattern.compile(", (not sensitive|extractable)\\b");
 
-  /** Finds an AES-256 key that cannot leave its token. */
+  /** Logs in and looks up the key, which must be a sensitive, non-extractable AES-256 key. */
   static Token open(InToken name) {
     Provider provider = provider(name);
     Key key = key(name, provider);
@@ -67,7 +67,7 @@ record Token(InToken name, Provider provider, SecretKey key) {
     }
   }
 
-  /** Two dashes mark it as text, not a file name. */
+  /** The leading {@code --} marks this as inline configuration rather than a file name. */
   static String configuration(InToken name) {
     return "--name=pawl\nlibrary=\"%s\"\nslot=%s\n".formatted(name.library(), name.slot());
   }

@@ -19,8 +19,8 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 
 /**
- * The certificate of this process, and the CAs that it trusts. New connections use the files as
- * they are at that moment, so certificates can be renewed without a restart. Thread-safe.
+ * The TLS certificate of this process and the CAs that it trusts. The files are reloaded when they
+ * change, so certificates can be renewed without a restart. Thread-safe.
  */
 public final class Credentials {
   private static final System.Logger LOG = System.getLogger(Credentials.class.getName());
@@ -38,42 +38,43 @@ public final class Credentials {
   }
 
   /**
-   * Reads the files.
+   * Loads the certificate, its private key and the CAs.
    *
-   * @throws Fault {@code CERTIFICATE_UNUSABLE}, with the file and the reason
+   * @throws Fault {@code CERTIFICATE_UNUSABLE}, naming the file and the reason
    */
   public static Credentials of(TlsFiles files) {
     return new Credentials(files);
   }
 
-  /** The name in the certificate. */
+  /** Returns the certificate's common name. */
   public NodeName name() {
     return current().name();
   }
 
-  /** When the certificate, or another one of its chain, expires. */
+  /** Returns the earliest expiry time in the certificate chain. */
   public Instant expiry() {
     return current().expiry();
   }
 
   /**
-   * For HTTP. A server accepts clients with one CN, because their permissions depend on it. A
-   * client accepts servers whose certificate names the host in the URL, see {@link HostTrust}.
+   * Returns a context for mutual TLS. As a server, it requires a client certificate to have exactly
+   * one common name, which identifies the principal. As a client, it requires the server's
+   * certificate to match the host in the URL. See {@link HostTrust}.
    */
   public SSLContext context() {
     return ReloadingContext.of(this);
   }
 
   /**
-   * For a client without a certificate of its own, which needs a token.
+   * Returns a context without a client certificate, for clients that authenticate with a token.
    *
-   * @param ca the CA of the servers
+   * @param ca a PEM file with the CA that issued the servers' certificates
    */
   public static SSLContext trusting(Path ca) {
     return ReloadingContext.trusting(Identity.certificates(ca));
   }
 
-  /** Whether a trusted CA has signed the certificate of the other side. */
+  /** Returns whether the peer's certificate was issued by a trusted CA. */
   public boolean accepts(SSLSession session) {
     try {
       X509Certificate[] chain =
@@ -88,12 +89,12 @@ public final class Credentials {
     }
   }
 
-  /** Whether both trust a CA. */
+  /** Returns whether these credentials and {@code other} trust at least one CA in common. */
   public boolean shareAuthority(Credentials other) {
     return !Collections.disjoint(current().authorities(), other.current().authorities());
   }
 
-  /** The name in the certificate of the other side; empty if it has none. */
+  /** Returns the common name in the peer's certificate, or empty if there is none. */
   public static Optional<NodeName> nameOfPeer(SSLSession session) {
     try {
       return session.getPeerCertificates()[0] instanceof X509Certificate certificate
@@ -104,7 +105,7 @@ public final class Credentials {
     }
   }
 
-  /** When the first certificate in the chain of the other side expires; empty if it has none. */
+  /** Returns the earliest expiry time in the peer's certificate chain, or empty if it sent none. */
   public static Optional<Instant> expiryOfPeer(SSLSession session) {
     try {
       return Arrays.stream(session.getPeerCertificates())
@@ -116,8 +117,8 @@ public final class Credentials {
   }
 
   /**
-   * Reads the files again if they have changed, at most once a second. While they cannot be used,
-   * for example because only one of them is new, the last ones remain in use.
+   * Reloads the files if they have changed, checking at most once per second. While they are
+   * invalid, for example halfway through a renewal, the previous certificate stays in use.
    */
   synchronized Identity current() {
     if (System.nanoTime() - checkedNanoTime >= CHECK_NANOS) {

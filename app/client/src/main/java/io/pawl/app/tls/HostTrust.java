@@ -14,10 +14,10 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Accepts certificates of the trusted CAs. A server must prove that it is the host in the URL: its
- * certificate must be for servers, and have the host among its subject alternative names. The
- * certificate of a caller has neither. A common name is that of a caller or a member, and never
- * that of a host.
+ * A trust manager that verifies hostnames strictly. A server's certificate must be valid for server
+ * authentication and list the host as a subject alternative name, which keeps clients from
+ * impersonating servers. The common name identifies a principal or a member, and is never matched
+ * against the host.
  */
 final class HostTrust extends X509ExtendedTrustManager {
   private static final String ENGINES_ONLY = "Connections use engines, which know the address.";
@@ -45,10 +45,10 @@ final class HostTrust extends X509ExtendedTrustManager {
       throws CertificateException {
     requireAuthority(() -> authorities.checkServerTrusted(chain, type));
     if (!isAddress(engine.getPeerHost()) && !hasDnsName(chain[0])) {
-      // The JDK would compare the common name.
+      // The JDK would fall back to the common name.
       throw new CertificateException("It names no host: it needs a subject alternative name.");
     }
-    // Compares the host as the parameters of the engine say. Those of HTTP clients always do.
+    // Verifies the hostname if the engine enables endpoint identification, as HTTP clients do.
     authorities.checkServerTrusted(chain, type, engine);
   }
 
@@ -65,7 +65,7 @@ final class HostTrust extends X509ExtendedTrustManager {
     void run() throws CertificateException;
   }
 
-  /** Replaces the JDK's message, which does not say what to correct. */
+  /** Runs a certificate path check, and replaces the JDK's message with an actionable one. */
   private static void requireAuthority(Check check) throws CertificateException {
     try {
       check.run();

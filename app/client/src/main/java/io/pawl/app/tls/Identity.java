@@ -35,12 +35,12 @@ import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
 
-/** A certificate with its chain and private key, and the trusted CAs, as read from files once. */
+/** An immutable snapshot of the TLS files: certificate chain, private key and trusted CAs. */
 record Identity(
     List<X509Certificate> chain, PrivateKey key, List<X509Certificate> authorities, NodeName name) {
   private static final byte[] PROBE = "pawl".getBytes(StandardCharsets.US_ASCII);
 
-  /** Does not match encrypted keys, which have headers or another label. */
+  /** Does not match encrypted keys, which have PEM headers or a different label. */
   private static final Pattern KEY =
       Pattern.compile("-----BEGIN (RSA |EC )?PRIVATE KEY-----([\\w+/=\\s]+)-----END");
 
@@ -48,7 +48,7 @@ record Identity(
   private static final int OCTETS = 0x04;
   private static final byte[] VERSION = {2, 1, 0};
 
-  /** Reads the files. Fails with the one that cannot be used, and the reason. */
+  /** Reads and validates the files. A failure names the offending file and the reason. */
   static Identity read(TlsFiles files) {
     List<X509Certificate> chain = certificates(files.certificate());
     X509Certificate own = chain.get(0);
@@ -69,7 +69,7 @@ record Identity(
         name);
   }
 
-  /** Changes when the contents of a file change. */
+  /** Returns a hash of the contents of all files, for detecting changes. */
   static HashCode fingerprint(TlsFiles files) {
     Hasher hasher = Hashing.sha256().newHasher();
     Iterable<Path> all =
@@ -120,18 +120,18 @@ record Identity(
       return KeyFactory.getInstance(owner.getAlgorithm())
           .generatePrivate(new PKCS8EncodedKeySpec(pem.group(1) == null ? key : pkcs8(key, owner)));
     } catch (IllegalArgumentException | GeneralSecurityException e) {
-      // Without the cause: its message could have parts of the key.
+      // Drop the cause, whose message could contain key material.
       throw unusable(
           file, "has no private key of the kind that the certificate has, " + owner.getAlgorithm());
     }
   }
 
   /**
-   * Wraps a key in one of the older forms, which OpenSSL, cert-manager and Vault also write. They
-   * do not name the algorithm, so it comes from the certificate.
+   * Converts a PKCS#1 or SEC 1 key, as written by OpenSSL, cert-manager and Vault, to PKCS#8. These
+   * formats have no algorithm identifier, so it is copied from the certificate's public key.
    */
   private static byte[] pkcs8(byte[] key, PublicKey owner) {
-    // SEQUENCE { SEQUENCE { algorithm }, BIT STRING }. The inner one has less than 128 bytes.
+    // SEQUENCE { SEQUENCE { algorithm }, BIT STRING }. The inner sequence is under 128 bytes long.
     byte[] info = owner.getEncoded();
     int from = info[1] >= 0 ? 2 : 2 + (info[1] & 0x7f);
     byte[] algorithm = Arrays.copyOfRange(info, from, from + 2 + info[from + 1]);
@@ -169,7 +169,7 @@ record Identity(
     }
   }
 
-  /** The common name of a certificate; empty if there is none, or more than one. */
+  /** Returns the certificate's common name, or empty unless it has exactly one. */
   static Optional<NodeName> nameIn(X509Certificate certificate) {
     try {
       List<Rdn> names =
@@ -183,7 +183,7 @@ record Identity(
     }
   }
 
-  /** When the first certificate of the chain expires. */
+  /** Returns the earliest expiry time in the chain. */
   Instant expiry() {
     return chain.stream()
         .map(each -> each.getNotAfter().toInstant())

@@ -24,15 +24,15 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates each connection with the current {@link Credentials}. After a renewal, it starts with an
- * empty session cache, so that no connection is resumed with the old certificates.
+ * An {@link SSLContext} that uses the latest {@link Credentials} for each new connection. A reload
+ * discards the session cache, so that no session is resumed with the old certificates.
  *
- * <p>Accepts TLS 1.3, and TLS 1.2 with forward secrecy.
+ * <p>Allows TLS 1.3, and TLS 1.2 with forward secrecy.
  */
 final class ReloadingContext extends SSLContextSpi {
   private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
 
-  /** A resumed session is not checked again, so it must not outlive its certificate by long. */
+  /** Resumption skips certificate validation, so sessions must be short-lived. */
   private static final int SESSION_SECONDS = 300;
 
   private final Credentials credentials;
@@ -60,7 +60,7 @@ final class ReloadingContext extends SSLContextSpi {
     return last;
   }
 
-  /** For a client without a certificate. */
+  /** Returns a context without a client certificate. */
   static SSLContext trusting(List<X509Certificate> authorities) {
     return contextOf(null, authorities);
   }
@@ -100,7 +100,7 @@ final class ReloadingContext extends SSLContextSpi {
     return (X509ExtendedTrustManager) factory.getTrustManagers()[0];
   }
 
-  /** It never leaves the memory, so it needs no encryption. That of PKCS#12 is slow. */
+  /** Uses JKS because PKCS#12 encryption is slow, and pointless for an in-memory store. */
   private static KeyStore emptyStore() throws GeneralSecurityException {
     try {
       KeyStore store = KeyStore.getInstance("JKS");
@@ -135,7 +135,7 @@ final class ReloadingContext extends SSLContextSpi {
     return parameters;
   }
 
-  /** All suites of TLS 1.3, and those that HTTP/2 permits with TLS 1.2. */
+  /** Accepts all TLS 1.3 cipher suites, and the TLS 1.2 suites that HTTP/2 permits. */
   private static boolean isStrong(String suite) {
     return suite.startsWith("TLS_AES_")
         || suite.startsWith("TLS_CHACHA20_")

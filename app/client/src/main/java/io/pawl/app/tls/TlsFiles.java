@@ -5,18 +5,18 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The PEM files of one node or program.
+ * The PEM files of a node or a client.
  *
- * @param certificate its certificate, followed by those of intermediate CAs
- * @param key the private key of the certificate, not encrypted
- * @param authorities the CAs whose certificates it accepts
+ * @param certificate the leaf certificate, followed by any intermediate CAs
+ * @param key the certificate's unencrypted private key
+ * @param authorities the CAs to trust
  */
 public record TlsFiles(Path certificate, Path key, List<Path> authorities) {
   public TlsFiles {
     authorities = List.copyOf(authorities);
   }
 
-  /** The same certificate, for connections that accept others. */
+  /** Returns a copy that trusts the given CAs instead. */
   public TlsFiles accepting(Path... cas) {
     return new TlsFiles(certificate, key, List.of(cas));
   }

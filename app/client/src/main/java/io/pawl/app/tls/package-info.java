@@ -1,7 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/**
- * Certificates, and the connections that use them. Start at {@link io.pawl.app.tls.Credentials}.
- */
+/** Loads certificates and creates TLS contexts. Start with {@link io.pawl.app.tls.Credentials}. */
 @NullMarked
 package io.pawl.app.tls;
 

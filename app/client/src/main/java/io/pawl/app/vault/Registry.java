@@ -8,12 +8,15 @@ import io.pawl.domain.writer.WriterRow;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** The registry of writers, as a process that wants to seal uses it. */
+/** The writer registry, as seen by a process that needs an epoch to encrypt. */
 public interface Registry {
 
-  /** The row as of now, linearizable. Fails with a {@link io.pawl.domain.fault.Fault}. */
+  /**
+   * Performs a linearizable read of a row. The future fails with a {@link
+   * io.pawl.domain.fault.Fault} if the registry is unavailable.
+   */
   CompletableFuture<Optional<WriterRow>> row(WriterKey key);
 
-  /** Registers an epoch. Repeats the request until there is a result, or the time is up. */
+  /** Registers an epoch, retrying until there is a result or the timeout expires. */
   CompletableFuture<Result> register(Registration registration);
 }

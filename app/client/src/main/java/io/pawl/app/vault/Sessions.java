@@ -22,18 +22,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The sessions in which this process seals, one for each key.
+ * The encryption sessions of this process, one per key. Thread-safe.
  *
- * <p>Each session has an epoch that no other process has used, so no nonce is used twice, even if
- * this machine was cloned or restored: the process reads the last epoch from the registry, and
- * registers the next one. It remembers none itself. It uses up an epoch when it first seals, and
- * not when it starts. Thread-safe.
+ * <p>Each session has an epoch that no other process has used, so nonces never repeat, even if this
+ * machine is cloned or restored from a backup. The process persists no epoch itself: it reads the
+ * last one from the writer registry and registers the next. Sessions open on first use, so starting
+ * a process does not consume an epoch.
  */
 public final class Sessions {
-  /** How often other processes may take the epoch first. */
+  /** How many times to retry after losing a registration race to another process. */
   private static final int RACES_MAX = 5;
 
-  /** Refusals after which another epoch or another name can succeed. */
+  /** Refusals after which a retry with a later epoch or a fallback name can succeed. */
   private static final Set<Sentinel> LOST_RACES =
       Set.of(Sentinel.SLOT_TAKEN, Sentinel.EPOCH_ROLLBACK, Sentinel.WRITER_CLONED);
 
@@ -45,8 +45,8 @@ public final class Sessions {
   private final Map<DekId, CompletableFuture<Sealer>> sealers = new ConcurrentHashMap<>();
 
   /**
-   * @param writer the name of this process. Others may have the same one
-   * @param keys the unwrapped keys. A session needs its key there
+   * @param writer the writer name of this process, which other processes may share
+   * @param keys the unwrapped keys. A key must be loaded before its session is opened
    */
   public Sessions(NodeName writer, Keystore keys, Registry registry, Entropy random) {
     this.random = random;
@@ -57,8 +57,8 @@ public final class Sessions {
   }
 
   /**
-   * The session under a key. Opens it if there is none. Fails with a {@link Fault} if the registry
-   * does not confirm it; the next call tries again.
+   * Returns the sealer for a key, opening a session if necessary. The future fails with a {@link
+   * Fault} if the registry does not confirm the epoch, in which case the next call tries again.
    */
   public CompletableFuture<Sealer> sealer(DekId key) {
     CompletableFuture<Sealer> known = sealers.get(key);
@@ -71,9 +71,9 @@ public final class Sessions {
   }
 
   /**
-   * Registers the epoch after the last one.
+   * Opens a session by registering the next epoch.
    *
-   * @param taken how many of this writer's names have slots that belong to other writers
+   * @param taken how many of this writer's names have collided with another writer's slot
    */
   private CompletableFuture<Sealer> open(DekId key, int taken, int races) {
     NodeId node = NodeId.of(writer.nameAfter(taken));
@@ -88,7 +88,8 @@ public final class Sessions {
                 }
                 return open(key, taken + 1, races);
               }
-              // Draw the incarnation last: a copy of this process that was made before has another.
+              // Generate the incarnation as late as possible: a clone made before this point gets
+              // its own.
               Registration next = new Registration(key, node, nextEpoch(row), random.incarnation());
               return registry
                   .register(next)
@@ -111,8 +112,8 @@ public final class Sessions {
         && races < RACES_MAX) {
       return open(registration.dek(), taken, races + 1);
     }
-    // An unknown result confirms nothing. The next attempt reads the row again, and takes a later
-    // epoch if this one is used.
+    // An unknown outcome is not a confirmation, so it throws too. The next attempt rereads the row,
+    // and moves on to a later epoch if this one was registered after all.
     long revision = result.orThrow().revision();
     return CompletableFuture.completedFuture(
         new Sealer(keys, receipts.redeem(registration, revision), random));

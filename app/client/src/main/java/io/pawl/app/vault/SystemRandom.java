@@ -6,15 +6,15 @@ import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 
 /**
- * Draws salts and incarnations from the operating system. A generator in this process would be
- * copied with it, and the copies would draw the same ones.
+ * Reads salts and incarnations directly from the operating system. The state of an in-process
+ * generator would be cloned along with the process, and the clones would produce the same values.
  */
 public final class SystemRandom implements Entropy {
   private final SecureRandom random;
 
   public SystemRandom() {
     try {
-      // Reads /dev/urandom without a buffer, and never blocks.
+      // Its generateSeed reads /dev/urandom unbuffered, and never blocks.
       random = SecureRandom.getInstance("NativePRNGNonBlocking");
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("Every JDK on a Unix reads /dev/urandom.", e);

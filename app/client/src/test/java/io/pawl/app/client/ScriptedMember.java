@@ -20,7 +20,7 @@ import java.util.concurrent.Executors;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 
-/** Answers each request as a test says, and remembers it. */
+/** A fake member that records each request and responds according to a script. */
 public final class ScriptedMember implements AutoCloseable {
   static final long REVISION = 17;
 
@@ -29,7 +29,7 @@ public final class ScriptedMember implements AutoCloseable {
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final List<String> requests = new CopyOnWriteArrayList<>();
 
-  /** Answers the requests, other than those for the status. */
+  /** Handles every request except {@code /v1/status}. */
   public interface Script {
     void answer(HttpExchange request) throws IOException;
   }
@@ -107,14 +107,14 @@ public final class ScriptedMember implements AutoCloseable {
             .formatted(status, sentinel));
   }
 
-  /** As a member does after a change of a value. */
+  /** Responds like a member that has committed a write. */
   static void changed(HttpExchange request, long version) throws IOException {
     request.getResponseHeaders().set("ETag", "\"" + (REVISION + 1) + "\"");
     request.getResponseHeaders().set("Pawl-Version", Long.toString(version));
     json(request, 204, "");
   }
 
-  /** As a member does that is killed before it answers. */
+  /** Closes the connection like a member that is killed before it responds. */
   static void hangUp(HttpExchange request) {
     request.close();
   }
@@ -123,7 +123,7 @@ public final class ScriptedMember implements AutoCloseable {
     return address;
   }
 
-  /** Method, target and body of each request. */
+  /** Returns the method, target and body of each request received. */
   List<String> requests() {
     return requests;
   }

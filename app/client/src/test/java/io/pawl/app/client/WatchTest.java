@@ -28,7 +28,7 @@ class WatchTest {
       {"revision": 41, "name": "a", "version": 1, "change": "deleted"}
       """;
 
-  /** The first member is lost between two changes of one transaction. */
+  /** The first member dies between two events of the same transaction. */
   @Test
   void a_watch_continues_at_another_member_without_a_gap_or_a_repetition() {
     try (ScriptedMember killed = ScriptedMember.start(request -> stream(request, FIRST));
@@ -46,7 +46,7 @@ class WatchTest {
     }
   }
 
-  /** The address of the second one belongs to another cluster by now. */
+  /** The second member's address has since been reused by a different cluster. */
   @Test
   @Timeout(20)
   void a_watch_learns_where_the_other_members_are() {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Tests of the client against members that answer as a test says. */
+/** Tests the client against scripted members. */
 @NullMarked
 package io.pawl.app.client;
 

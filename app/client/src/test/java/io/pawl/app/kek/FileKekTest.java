@@ -11,7 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** A KEK in a file obeys the contract of all KEKs. */
+/** Runs the KEK contract against a key file. */
 final class FileKekTest implements KekContract {
   private static final Path FOLDER = temporaryFolder();
   private static final Path ONE = generated("one");

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks of the library, the label and the PIN, which need no token. */
+/** Tests the validation of PKCS#11 settings, which does not need a token. */
 final class InTokenTest {
   private static final String PIN = "a-pin-that-is-not-printed";
 

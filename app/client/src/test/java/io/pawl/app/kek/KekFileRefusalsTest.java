@@ -22,10 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * A file that is insecure or malformed is refused as a KEK. Reading it never hangs, and creates no
- * file.
- */
+/** Insecure and malformed KEK files are rejected, without blocking or creating any file. */
 @Timeout(60)
 final class KekFileRefusalsTest {
   @TempDir Path folder;
@@ -131,8 +128,8 @@ final class KekFileRefusalsTest {
   }
 
   /**
-   * The refusal is one line with the name of the file, but with no byte of its content. No file has
-   * changed.
+   * Asserts a one-line error that names the file but reveals none of its content, and that no file
+   * was created or deleted.
    */
   private void assertRefused(Path file, Sentinel sentinel, String detail) throws IOException {
     List<String> before = files.names();

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A KEK in a token of SoftHSM2 obeys the contract of all KEKs. */
+/** Runs the KEK contract against a SoftHSM2 token. */
 @EnabledIf(
     value = "io.pawl.app.kek.SoftToken#isInstalled",
     disabledReason = "This needs the package softhsm2 of Debian.")
@@ -137,7 +137,7 @@ final class Pkcs11KekTest implements KekContract {
     TOKEN.source("kek", Pin.inFile(file)).open().close();
   }
 
-  /** A mismatch would suggest that the KEK is wrong. */
+  /** Reporting a mismatch would mislead the operator into thinking that the KEK is wrong. */
   @Test
   void a_token_that_ended_the_session_is_unavailable_and_not_a_mismatch() throws Exception {
     try (Kek kek = open();

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Another process with access to the folder cannot pass a file of its own off as the secret. */
+/** A process with write access to the directory cannot substitute its own file for the secret. */
 final class PrivateFileTest {
   @TempDir Path folder;
   private TestFiles files = new TestFiles(Path.of(""));

@@ -14,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.crypto.spec.SecretKeySpec;
 
-/** A token of SoftHSM2. The library finds it only if there is one when it is loaded. */
+/** A SoftHSM2 token. Create it before the library is loaded, which scans for tokens only once. */
 record SoftToken(long slot) {
   static final Path LIBRARY = Path.of("/usr/lib/softhsm/libsofthsm2.so");
   static final String PIN = "9-PIN-of-tests-9";
@@ -26,7 +26,7 @@ record SoftToken(long slot) {
     return Files.exists(LIBRARY);
   }
 
-  /** The build sets an environment variable with the settings file of the library. */
+  /** Requires {@code SOFTHSM2_CONF}, which the build sets to the path of the configuration file. */
   static SoftToken create() throws IOException {
     Path settings = Path.of(System.getenv("SOFTHSM2_CONF"));
     Path folder = Files.createDirectories(settings.getParent());
@@ -65,7 +65,7 @@ record SoftToken(long slot) {
     return new KekSource.InToken(LIBRARY, slot, label, pin);
   }
 
-  /** Whether a key can leave the token. */
+  /** Whether and how a key can be exported from the token. */
   enum Protection {
     CANNOT_LEAVE("true", "false"),
     CAN_BE_WRAPPED_OUT("true", "true"),
@@ -93,7 +93,7 @@ record SoftToken(long slot) {
     keys.store(null, null);
   }
 
-  /** Ends the session of the whole process, as if the token had been removed. */
+  /** Logs the whole process out, as if the token had been removed. */
   void logOut() throws GeneralSecurityException, IOException {
     Provider provider = provider("");
     keys(provider);

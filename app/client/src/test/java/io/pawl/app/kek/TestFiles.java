@@ -12,10 +12,10 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Creates files in a folder. */
+/** Creates test files in a directory. */
 record TestFiles(Path folder) {
 
-  /** A file of random bytes without a line break. Only the running user can read it. */
+  /** Creates a file with mode 0600 that contains random bytes, but no newline. */
   Path file(String name, int length) throws IOException {
     byte[] bytes = new byte[length];
     new SecureRandom().nextBytes(bytes);
@@ -40,7 +40,7 @@ record TestFiles(Path folder) {
     return pipe;
   }
 
-  /** Runs a command of the operating system. */
+  /** Runs an external command, asserts that it succeeds, and returns its output. */
   static String run(String... command) throws IOException {
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

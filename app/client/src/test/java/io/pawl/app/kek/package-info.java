@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-/** Tests of KEKs in files and in tokens. */
+/** Tests file and PKCS#11 KEKs. */
 @NullMarked
 package io.pawl.app.kek;
 

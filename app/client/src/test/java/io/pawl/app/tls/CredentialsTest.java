@@ -57,7 +57,7 @@ class CredentialsTest {
     }
   }
 
-  /** PKCS#8 ends with the older form, which is a sequence after the one of the algorithm. */
+  /** Extracts the PKCS#1 or SEC 1 key from the octet string at the end of a PKCS#8 key. */
   private static byte[] olderForm(byte[] pkcs8) {
     int algorithm = Bytes.indexOf(pkcs8, new byte[] {2, 1, 0, 0x30}) + 3;
     int octets = algorithm + 2 + pkcs8[algorithm + 1];
@@ -160,7 +160,7 @@ class CredentialsTest {
     }
   }
 
-  /** Answers each request with the name in the certificate of its sender. */
+  /** Responds to each request with the common name in the client's certificate. */
   private static final class Server implements AutoCloseable {
     private final HttpsServer http;
 

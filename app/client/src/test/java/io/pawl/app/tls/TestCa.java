@@ -25,8 +25,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * A CA for tests. Writes PEM files, as operators get them from other tools. Its certificates do not
- * say whether they are for servers or clients, so only names can tell them apart.
+ * A CA that writes PEM files like those that operators get from other tools. Its certificates have
+ * no extended key usage, so only a subject alternative name distinguishes a server from a client.
  */
 public final class TestCa {
   static final Duration YEAR = Duration.ofDays(365);
@@ -55,22 +55,22 @@ public final class TestCa {
     write(file, "CERTIFICATE", signed(this.name, keys.getPublic(), YEAR, IS_CA));
   }
 
-  /** Its certificate. */
+  /** Returns the file with the CA's own certificate. */
   public Path file() {
     return file;
   }
 
-  /** For a caller. */
+  /** Issues a client certificate. */
   public TlsFiles issue(String commonName) {
     return issue("CN=" + commonName, keys("EC", 256), YEAR);
   }
 
-  /** For a client, valid for this long. */
+  /** Issues a client certificate with the given lifetime. */
   public TlsFiles issue(String commonName, Duration validity) {
     return issue("CN=" + commonName, keys("EC", 256), validity);
   }
 
-  /** For a server at 127.0.0.1. */
+  /** Issues a server certificate for 127.0.0.1. */
   public TlsFiles issueForServer(String commonName) {
     return issueForServer(commonName, keys("EC", 256));
   }
@@ -86,9 +86,9 @@ public final class TestCa {
   }
 
   /**
-   * Replaces a certificate of the same subject.
+   * Issues a client certificate, overwriting any earlier one for the same subject.
    *
-   * @param left how long it is valid; negative if it has expired
+   * @param left the remaining lifetime; negative for an expired certificate
    */
   TlsFiles issue(String subject, KeyPair owner, Duration left) {
     return issue(subject, owner, left, IS_NO_CA);
@@ -116,7 +116,7 @@ public final class TestCa {
     }
   }
 
-  /** RFC 5280, section 4.1. */
+  /** Builds and signs a certificate as specified in RFC 5280, section 4.1. */
   private byte[] signed(X500Principal subject, PublicKey owner, Duration left, byte[] extensions) {
     Instant now = Instant.now();
     byte[] content =
@@ -153,7 +153,7 @@ public final class TestCa {
     return HexFormat.of().parseHex(der);
   }
 
-  /** Replaces the file in one step, as cert-manager does. */
+  /** Replaces the file atomically, as cert-manager does. */
   static void write(Path file, String label, byte[] der) {
     Path next = file.resolveSibling(file.getFileName() + ".new");
     try {

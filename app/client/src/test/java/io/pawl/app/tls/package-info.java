@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Tests of certificates. */
+/** Tests certificate loading and validation. */
 @NullMarked
 package io.pawl.app.tls;
 
