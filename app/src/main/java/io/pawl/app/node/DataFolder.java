@@ -272,7 +272,9 @@ final class DataFolder implements AutoCloseable {
       Files.delete(file);
     } catch (IOException e) {
       throw new Fault(
-          Sentinel.FILESYSTEM_UNSUPPORTED, "Trying it in %s failed: %s.".formatted(existing, e), e);
+          Sentinel.FILESYSTEM_UNSUPPORTED,
+          "A test write in %s failed: %s.".formatted(existing, e),
+          e);
     }
   }
 
@@ -302,7 +304,7 @@ final class DataFolder implements AutoCloseable {
             () ->
                 new Fault(
                     Sentinel.STORE_UNSUPPORTED,
-                    "There is no engine %s, but %s."
+                    "Unknown storage engine '%s'. Available: %s."
                         .formatted(
                             name,
                             installed.stream()
@@ -326,7 +328,7 @@ final class DataFolder implements AutoCloseable {
           || !RatisLog.canFillStore(log(member), member.clusterId())) {
         throw fault;
       }
-      LOG.warn("The store is filled again from the log: {}", fault.getMessage());
+      LOG.warn("Rebuilding the corrupted store from the log: {}", fault.getMessage());
       return replaced(store, engine);
     } catch (IOException e) {
       throw failure(store, e);

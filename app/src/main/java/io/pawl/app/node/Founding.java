@@ -62,7 +62,8 @@ record Founding(NodeResources node) {
     boolean hasCandidate = running.stream().anyMatch(member -> member.obstacle().isEmpty());
     if (2 * running.size() > members.size() && hasCandidate) {
       String names = running.stream().map(it -> it.member().node()).collect(joining(", "));
-      throw new Fault(Sentinel.RECOVERY_REFUSED, "Running: %s.".formatted(names));
+      throw new Fault(
+          Sentinel.RECOVERY_REFUSED, "A majority of the members is running: %s.".formatted(names));
     }
   }
 
@@ -96,7 +97,10 @@ record Founding(NodeResources node) {
     Path file = node.folder().backup();
     try (RandomAccessFile backup = new RandomAccessFile(file.toFile(), "rw")) {
       checkArgument(
-          offset >= 0 && offset <= backup.length(), "The next part starts at %s.", backup.length());
+          offset >= 0 && offset <= backup.length(),
+          "Invalid offset %s. The next chunk starts at %s.",
+          offset,
+          backup.length());
       backup.setLength(offset);
       backup.seek(offset);
       backup.write(part.toArray());

@@ -177,13 +177,13 @@ final class Membership implements InitService.Initializer, AutoCloseable {
     Optional<Identity> before = node.folder().identity();
     waiting =
         before.isPresent()
-            ? "The folder is a copy, or the node has moved. It joins its cluster again as soon as"
-                + " that has a leader. If other nodes have moved, too, start one with its old"
-                + " --listen. If a majority is lost for good, see `pawl recover`."
+            ? "The data directory was copied, or --listen has changed. The node will rejoin once"
+                + " its cluster has a leader. If other nodes have moved too, start one with its old"
+                + " --listen. If the quorum is permanently lost, see `pawl recover`."
             : node.settings().others().isEmpty()
-                ? "It was started without --join. To found a cluster, run `pawl init`."
-                : "No node of --join belongs to a cluster with a leader. It needs the --http"
-                    + " addresses of members.";
+                ? "Started without --join. To initialize a new cluster, run `pawl init`."
+                : "None of the --join nodes is in a cluster with a leader. Check that --join"
+                    + " lists the --http addresses of members.";
     for (String address : node.settings().others()) {
       try {
         MemberStatus found = node.peers().status(address).join();
@@ -216,7 +216,7 @@ final class Membership implements InitService.Initializer, AutoCloseable {
     if (replica == null && !closed) {
       Identity next = node.folder().next(cluster, false);
       node.folder().adopt(next);
-      waiting = "It asks to join cluster %s.".formatted(cluster);
+      waiting = "Joining cluster %s.".formatted(cluster);
       enter(next);
     }
   }
@@ -234,7 +234,8 @@ final class Membership implements InitService.Initializer, AutoCloseable {
       nameAttempts = 0;
       if (current.log().status().last() < acknowledged) {
         throw new Fault(
-            Sentinel.MEMBER_LOST_DATA, "It had acknowledged entry %s.".formatted(acknowledged));
+            Sentinel.MEMBER_LOST_DATA,
+            "The log ends before acknowledged entry %s.".formatted(acknowledged));
       }
       current.checkState().ifPresent(this::halt);
       return true;
@@ -282,7 +283,7 @@ final class Membership implements InitService.Initializer, AutoCloseable {
         .ifPresent(leader -> addresses.add((leader.id().equals(own.id()) ? own : leader).http()));
     log.members().forEach(member -> addresses.add(member.http()));
     addresses.addAll(node.settings().others());
-    Fault last = new Fault(Sentinel.NO_LEADER, "Asked: %s.".formatted(addresses));
+    Fault last = new Fault(Sentinel.NO_LEADER, "Tried %s.".formatted(addresses));
     for (String address : addresses) {
       try {
         return node.peers().join(address, request).join().acknowledged();

@@ -59,7 +59,8 @@ public final class Node implements AutoCloseable {
     if (members == null && !settings.isLocal() && !settings.security().insecure()) {
       throw new Fault(
           Sentinel.TLS_REQUIRED,
-          "%s would serve a network without TLS.".formatted(settings.name().value()));
+          "%s would listen on a non-loopback address without TLS."
+              .formatted(settings.name().value()));
     }
     var kek = parts.add(settings.kek().open());
     DataFolder folder = parts.add(DataFolder.open(settings));
@@ -94,13 +95,14 @@ public final class Node implements AutoCloseable {
     if (!credentials.name().equals(settings.name())) {
       throw new Fault(
           Sentinel.CERTIFICATE_UNUSABLE,
-          "It is the certificate of %s, not of %s."
+          "The certificate was issued to %s, but this node is %s."
               .formatted(credentials.name().value(), settings.name().value()));
     }
     if (credentials.shareAuthority(Credentials.of(files))) {
       throw new Fault(
           Sentinel.CERTIFICATE_UNUSABLE,
-          "--members-ca has a CA of callers. Each of them could join, and read everything.");
+          "--members-ca and --tls-ca share a CA, so any client could join the cluster and read"
+              + " everything. Use a separate CA for members.");
     }
     return credentials;
   }

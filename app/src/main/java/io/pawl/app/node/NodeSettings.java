@@ -55,7 +55,8 @@ public record NodeSettings(
     public Security {
       checkArgument(
           (tls == null) == (members == null),
-          "TLS needs --members-ca, and a certificate of it. Without TLS, unset PAWL_TLS_*.");
+          "TLS requires both --members-ca and a certificate issued by that CA. To run without"
+              + " TLS, unset PAWL_TLS_*.");
       operators = Set.copyOf(operators);
     }
   }
@@ -76,7 +77,7 @@ public record NodeSettings(
     join = List.copyOf(join);
     checkArgument(
         !address(listen).getAddress().isAnyLocalAddress(),
-        "Other members must be able to connect to --listen, so it cannot be %s.",
+        "--listen must not be the wildcard address %s. Use one that other members can connect to.",
         listen.getHost());
   }
 
@@ -104,7 +105,7 @@ public record NodeSettings(
 
   private static InetSocketAddress address(HostAndPort text) {
     InetSocketAddress found = new InetSocketAddress(text.getHost(), text.getPort());
-    checkArgument(!found.isUnresolved(), "There is no host %s.", text.getHost());
+    checkArgument(!found.isUnresolved(), "Cannot resolve host '%s'.", text.getHost());
     return found;
   }
 

@@ -175,7 +175,7 @@ final class Replica implements AutoCloseable {
     ReplicatedLog.Status progress = log.status();
     Optional<String> joining =
         progress.role().equals("joining")
-            ? Optional.of("It is not a member yet. " + joinProgress.get())
+            ? Optional.of("Not a member yet. " + joinProgress.get())
             : Optional.empty();
     return new MemberStatus(
         self,

@@ -258,7 +258,7 @@ final class ClusterCommandsTest {
       two.stop("n3");
       String[] members = {"members", "--addr", two.addresses()};
       Http.await(() -> "there is no majority", () -> Output.of(members).code() == 10);
-      assertThat(Output.of(members).out()).contains("n3: It is unreachable.");
+      assertThat(Output.of(members).out()).contains("n3: Unreachable.");
     }
   }
 

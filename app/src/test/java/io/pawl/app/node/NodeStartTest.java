@@ -40,11 +40,11 @@ final class NodeStartTest {
   }
 
   private void put(String name) {
-    assertThat(node.http().put(name, name + "'s text").statusCode()).isEqualTo(204);
+    assertThat(node.http().put(name, name + "'s content").statusCode()).isEqualTo(204);
   }
 
   private void requireValue(String name) {
-    assertThat(node.http().get("/v1/values/" + name).body()).isEqualTo(name + "'s text");
+    assertThat(node.http().get("/v1/values/" + name).body()).isEqualTo(name + "'s content");
   }
 
   private Fault refusal() {
@@ -221,13 +221,13 @@ final class NodeStartTest {
     node.start();
     put("a");
     put("b");
-    assertThat(node.http().put("c", "c's text", id).statusCode()).isEqualTo(204);
+    assertThat(node.http().put("c", "c's content", id).statusCode()).isEqualTo(204);
     node.stop();
     node.limits = new NodeSettings.Limits(1000, Long.MAX_VALUE);
     node.start();
 
-    assertThat(node.http().put("c", "c's text", id).statusCode())
-        .as("of a request that has taken effect before")
+    assertThat(node.http().put("c", "c's content", id).statusCode())
+        .as("retry of a write that already succeeded")
         .isEqualTo(204);
     assertThat(node.http().put("a", "longer").statusCode()).isEqualTo(507);
     assertThat(node.http().send("POST", "/v1/values/a?undo=true", "").statusCode()).isEqualTo(507);

@@ -181,7 +181,7 @@ public final class Api {
           .filter(key -> key.purpose() == purpose && key.state() == KeyState.ACTIVE)
           .map(key -> new DekId(key.id()))
           .findFirst()
-          .orElseThrow(() -> new IllegalArgumentException("There is no active key."));
+          .orElseThrow(() -> new IllegalArgumentException("No active key for " + purpose + "."));
     }
   }
 
@@ -359,7 +359,7 @@ public final class Api {
           member.http(),
           member.address(),
           "down",
-          Optional.of("It is unreachable."),
+          Optional.of("Unreachable."),
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),

@@ -29,7 +29,7 @@ public record ClientSettings(
 
   public ClientSettings {
     members = List.copyOf(members);
-    checkArgument(!members.isEmpty(), "A client needs the address of a member.");
+    checkArgument(!members.isEmpty(), "At least one member address is required.");
   }
 
   /**
@@ -41,7 +41,8 @@ public record ClientSettings(
   public static ClientSettings of(String addresses) {
     ClientSettings settings = insecure(addresses);
     for (URI member : settings.members) {
-      require(isThisMachine(member.getHost()), member, "is another machine, and has no TLS");
+      require(
+          isThisMachine(member.getHost()), member, "is not a loopback address, so it requires TLS");
     }
     return settings;
   }
@@ -77,7 +78,9 @@ public record ClientSettings(
       require(
           member.getScheme().equals(scheme),
           member,
-          tls.isPresent() ? "has no TLS, but there are certificates or PAWL_TLS_*" : "needs TLS");
+          tls.isPresent()
+              ? "uses plain HTTP, but TLS is configured (check PAWL_TLS_*)"
+              : "uses HTTPS, but TLS is not configured");
     }
     return new ClientSettings(members, tls, Optional.empty(), TIMEOUT);
   }
@@ -90,7 +93,7 @@ public record ClientSettings(
             && member.getHost() != null
             && member.getPort() > 0
             && member.getRawPath().isEmpty(),
-        "The address of a member is a URL with a port, such as http://127.0.0.1:8001, not %s.",
+        "Invalid member address '%s'. Use a URL with a port, such as http://127.0.0.1:8001.",
         address);
     return member;
   }
@@ -125,7 +128,8 @@ public record ClientSettings(
 
   /** Returns a copy of these settings that authenticates with the given token. */
   public ClientSettings withToken(String secret) {
-    checkArgument(secret.matches("[!-~]+"), "A token has only letters, digits, - and _.");
+    checkArgument(
+        secret.matches("[!-~]+"), "Token must be non-empty printable ASCII without spaces.");
     return new ClientSettings(members, tls, Optional.of(secret), timeout);
   }
 

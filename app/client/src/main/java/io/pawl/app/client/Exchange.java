@@ -214,11 +214,12 @@ final class Exchange implements AutoCloseable {
         failure =
             isOurs
                 ? Failures.in(response)
-                : new Fault(Sentinel.NO_LEADER, "%s is of another cluster now.".formatted(to));
+                : new Fault(
+                    Sentinel.NO_LEADER, "%s now belongs to a different cluster.".formatted(to));
       } catch (IOException e) {
         failure =
             seen == null && Failures.isForWantOfTls(to, e)
-                ? new Fault(Sentinel.TLS_REQUIRED, "%s has TLS.".formatted(to), e)
+                ? new Fault(Sentinel.TLS_REQUIRED, "%s requires TLS.".formatted(to), e)
                 : Failures.of(to, e, call.isRead());
       }
       isUnknown |= !call.isRead() && !WITHOUT_EFFECT.contains(failure.sentinel());
@@ -301,7 +302,7 @@ final class Exchange implements AutoCloseable {
       try {
         closeable.close();
       } catch (Exception e) {
-        throw new IllegalStateException("The HTTP client does not close.", e);
+        throw new IllegalStateException("Failed to close the HTTP client.", e);
       }
     }
   }

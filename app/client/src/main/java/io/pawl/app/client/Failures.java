@@ -34,7 +34,7 @@ public final class Failures {
     } catch (Fault malformed) {
       return new Fault(
           Sentinel.REQUEST_MALFORMED,
-          "%s answers with status %s, and not like a member of Pawl."
+          "Unexpected response from %s (HTTP %s). Check that this is a Pawl node."
               .formatted(response.uri(), response.statusCode()));
     }
   }
@@ -66,11 +66,11 @@ public final class Failures {
           failure);
     }
     if (failure instanceof ConnectException || failure instanceof HttpConnectTimeoutException) {
-      return new Fault(Sentinel.NO_LEADER, "%s cannot be reached.".formatted(member), failure);
+      return new Fault(Sentinel.NO_LEADER, "Cannot connect to %s.".formatted(member), failure);
     }
     return new Fault(
         isRead ? Sentinel.NO_LEADER : Sentinel.OUTCOME_UNKNOWN,
-        "%s does not answer: %s.".formatted(member, failure.getMessage()),
+        "No response from %s: %s.".formatted(member, failure.getMessage()),
         failure);
   }
 

@@ -296,7 +296,8 @@ public final class PawlClient implements AutoCloseable {
         members().stream()
             .filter(member -> member.name().equals(name))
             .findFirst()
-            .orElseThrow(() -> new Fault(Sentinel.MEMBER_UNKNOWN, "Name: %s.".formatted(name)));
+            .orElseThrow(
+                () -> new Fault(Sentinel.MEMBER_UNKNOWN, "No member is named %s.".formatted(name)));
     var unused = read(Api.Changed.class, Call.of("DELETE", "/v1/members/" + removed.id()));
   }
 

@@ -25,7 +25,7 @@ final class WithoutTls extends SSLContextSpi {
   }
 
   private static UnsupportedOperationException unsupported() {
-    return new UnsupportedOperationException("This client has no TLS.");
+    return new UnsupportedOperationException("TLS is not configured for this client.");
   }
 
   @Override

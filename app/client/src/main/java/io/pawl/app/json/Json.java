@@ -70,7 +70,7 @@ public final class Json {
   }
 
   private static String text(byte[] utf8) {
-    return Bytes.owning(utf8).text().orElseThrow(() -> malformed("The text is not UTF-8."));
+    return Bytes.owning(utf8).text().orElseThrow(() -> malformed("Invalid UTF-8."));
   }
 
   static Fault malformed(String detail) {

@@ -45,7 +45,7 @@ final class JsonRecord {
           type.getDeclaredConstructor(
               Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new));
     } catch (NoSuchMethodException e) {
-      throw new IllegalStateException("Every record has this constructor.", e);
+      throw new IllegalStateException("No canonical constructor in " + type, e);
     }
     constructor.setAccessible(true);
   }
@@ -72,7 +72,8 @@ final class JsonRecord {
           found.put(field.name(), value);
         }
       } catch (ReflectiveOperationException e) {
-        throw new IllegalStateException("A record has no %s.".formatted(field.name()), e);
+        throw new IllegalStateException(
+            "Cannot read record component %s.".formatted(field.name()), e);
       }
     }
     return found;
@@ -90,7 +91,7 @@ final class JsonRecord {
     for (Object name : exactly ? object.keySet() : List.of()) {
       if (fields.stream().noneMatch(field -> field.name().equals(name))) {
         throw Json.malformed(
-            "There is an unknown field. Known: %s."
+            "Unknown field. Valid fields: %s."
                 .formatted(String.join(", ", fields.stream().map(Field::name).toList())));
       }
     }
@@ -101,9 +102,9 @@ final class JsonRecord {
       if (e.getCause() instanceof IllegalArgumentException refused) {
         throw Json.malformed(String.valueOf(refused.getMessage()));
       }
-      throw new IllegalStateException("A record does not accept its components.", e.getCause());
+      throw new IllegalStateException("Unexpected exception from " + constructor, e.getCause());
     } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("A record cannot be made.", e);
+      throw new IllegalStateException("Cannot invoke " + constructor, e);
     }
   }
 
@@ -111,7 +112,7 @@ final class JsonRecord {
     try {
       return value(object.get(field.name()), field.type(), exactly);
     } catch (IllegalArgumentException | ArithmeticException | DateTimeException e) {
-      throw Json.malformed("The field %s is missing or malformed.".formatted(field.name()));
+      throw Json.malformed("Field '%s' is missing or malformed.".formatted(field.name()));
     }
   }
 
@@ -140,7 +141,7 @@ final class JsonRecord {
         return value(text, plain);
       }
     }
-    throw new IllegalArgumentException("It has another type.");
+    throw new IllegalArgumentException("Type mismatch.");
   }
 
   private static Object value(String text, Class<?> type) {

@@ -36,7 +36,7 @@ record FileKek(SecretBytes kek) implements Kek {
         bytes.length < SecretBytes.LENGTH
             ? "%s bytes".formatted(bytes.length)
             : bytes[SecretBytes.LENGTH] == '\n'
-                ? "a line break after the 32nd byte"
+                ? "a newline after the 32-byte key"
                 : "more than 32 bytes";
     throw new Fault(Sentinel.KEK_MALFORMED, "%s has %s.".formatted(file, flaw));
   }
@@ -47,11 +47,11 @@ record FileKek(SecretBytes kek) implements Kek {
     try {
       DurableFile.create(file, Bytes.copyOf(key));
     } catch (FileAlreadyExistsException e) {
-      throw new Fault(Sentinel.KEK_EXISTS, "It is %s.".formatted(file), e);
+      throw new Fault(Sentinel.KEK_EXISTS, "Refusing to overwrite %s.".formatted(file), e);
     } catch (IOException e) {
       throw new Fault(
           Sentinel.KEK_UNAVAILABLE,
-          "%s cannot be made: %s.".formatted(file, PrivateFile.reason(e)),
+          "Cannot create %s: %s.".formatted(file, PrivateFile.reason(e)),
           e);
     } finally {
       Arrays.fill(key, (byte) 0);

@@ -28,7 +28,7 @@ public sealed interface KekSource {
   record NotGiven() implements KekSource {
     @Override
     public Kek open() {
-      throw new Fault(Sentinel.KEK_REQUIRED, "No KEK was named.");
+      throw new Fault(Sentinel.KEK_REQUIRED, "No KEK is configured.");
     }
 
     @Override
@@ -73,11 +73,11 @@ public sealed interface KekSource {
     public InToken {
       checkArgument(
           library.isAbsolute() && NOT_QUOTABLE.matchesNoneOf(library.toString()),
-          "A PKCS#11 library is named by an absolute path without quotes, backslashes and dollars,"
-              + " not by %s.",
+          "Invalid PKCS#11 library path '%s'. Use an absolute path without double quotes,"
+              + " backslashes, dollar signs or control characters.",
           library);
-      checkArgument(slot >= 0, "A slot is a number from 0 on, not %s.", slot);
-      checkArgument(!label.isEmpty(), "The key in the token needs a label.");
+      checkArgument(slot >= 0, "PKCS#11 slot must not be negative: %s.", slot);
+      checkArgument(!label.isEmpty(), "PKCS#11 key label must not be empty.");
     }
 
     @Override
@@ -106,7 +106,7 @@ public sealed interface KekSource {
 
     @Override
     public String toString() {
-      return "%s in place of %s".formatted(current, old);
+      return "%s (replacing %s)".formatted(current, old);
     }
   }
 }

@@ -38,7 +38,7 @@ public interface Pin {
     if (length == 0 || bytes.length > LENGTH_MAX) {
       throw new Fault(
           Sentinel.KEK_UNAVAILABLE,
-          "%s does not hold a PIN: a line of 1 to %s bytes.".formatted(file, LENGTH_MAX));
+          "%s must contain a PIN of 1 to %s bytes on a single line.".formatted(file, LENGTH_MAX));
     }
     return pin;
   }

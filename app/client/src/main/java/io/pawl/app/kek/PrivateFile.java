@@ -65,12 +65,12 @@ final class PrivateFile {
       requirePrivate((Integer) requireNonNull(attributes.get("mode")));
       bytes = firstBytes(most);
       if (!attributes().equals(attributes)) {
-        throw insecure("was changed while it was read");
+        throw insecure("changed while it was being read");
       }
       return reader.apply(bytes);
     } catch (IOException e) {
       throw new Fault(
-          Sentinel.KEK_UNAVAILABLE, "%s cannot be read: %s.".formatted(path, reason(e)), e);
+          Sentinel.KEK_UNAVAILABLE, "Cannot read %s: %s.".formatted(path, reason(e)), e);
     } finally {
       Arrays.fill(bytes, (byte) 0);
     }
@@ -82,7 +82,7 @@ final class PrivateFile {
 
   private void requirePrivate(int mode) {
     if ((mode & KIND) != REGULAR) {
-      throw insecure(Files.isSymbolicLink(path) ? "is a symbolic link" : "is no regular file");
+      throw insecure(Files.isSymbolicLink(path) ? "is a symbolic link" : "is not a regular file");
     }
     if ((mode & OF_OTHERS) != 0) {
       throw insecure("has mode %04o".formatted(mode & PERMISSIONS));
@@ -111,10 +111,10 @@ final class PrivateFile {
 
   static String reason(IOException e) {
     if (e instanceof NoSuchFileException) {
-      return "it is not there";
+      return "no such file or directory";
     }
     if (e instanceof AccessDeniedException) {
-      return "that is not permitted";
+      return "permission denied";
     }
     String reason = e instanceof FileSystemException failure ? failure.getReason() : e.getMessage();
     return reason == null ? e.toString() : reason;

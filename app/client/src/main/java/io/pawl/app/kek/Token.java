@@ -36,16 +36,16 @@ record Token(InToken name, Provider provider, SecretKey key) {
     Provider provider = provider(name);
     Key key = key(name, provider);
     if (key == null) {
-      throw new Fault(Sentinel.KEK_UNAVAILABLE, "There is no %s.".formatted(name));
+      throw new Fault(Sentinel.KEK_UNAVAILABLE, "Key not found: %s.".formatted(name));
     }
     if (!(key instanceof SecretKey secret)
         || !key.getAlgorithm().equals("AES")
         || !HAS_256_BITS.matcher(key.toString()).find()) {
-      throw new Fault(Sentinel.KEK_MALFORMED, "It is no AES key of 256 bits: %s.".formatted(name));
+      throw new Fault(Sentinel.KEK_MALFORMED, "Not an AES-256 key: %s.".formatted(name));
     }
     if (hasBytes(key) || CAN_LEAVE.matcher(key.toString()).find()) {
       throw new Fault(
-          Sentinel.KEK_INSECURE, "It can be read out of its token: %s.".formatted(name));
+          Sentinel.KEK_INSECURE, "Key can be exported from its token: %s.".formatted(name));
     }
     return new Token(name, provider, secret);
   }
@@ -53,12 +53,12 @@ record Token(InToken name, Provider provider, SecretKey key) {
   private static Provider provider(InToken name) {
     if (!Files.isRegularFile(name.library())) {
       throw new Fault(
-          Sentinel.KEK_UNAVAILABLE, "There is no library %s.".formatted(name.library()));
+          Sentinel.KEK_UNAVAILABLE, "PKCS#11 library not found: %s.".formatted(name.library()));
     }
     Provider unconfigured = Security.getProvider("SunPKCS11");
     if (unconfigured == null) {
       throw new Fault(
-          Sentinel.KEK_UNAVAILABLE, "This Java comes without the module jdk.crypto.cryptoki.");
+          Sentinel.KEK_UNAVAILABLE, "This Java runtime lacks the jdk.crypto.cryptoki module.");
     }
     try {
       return unconfigured.configure(configuration(name));

@@ -135,15 +135,13 @@ public final class Credentials {
         fingerprint = now;
         identity = Identity.read(files);
         LOG.log(
-            Level.INFO,
-            "New connections use the certificate that is valid until {0}.",
-            identity.expiry());
+            Level.INFO, "Reloaded the TLS certificate, which expires at {0}.", identity.expiry());
       }
     } catch (Fault unusable) {
       LOG.log(
           Level.WARNING,
-          "The certificate files have changed and cannot be used. The last ones remain in use,"
-              + " until %s.".formatted(identity.expiry()),
+          "Failed to reload the TLS files. Still using the previous certificate, which expires"
+              + " at %s.".formatted(identity.expiry()),
           unusable);
     }
   }

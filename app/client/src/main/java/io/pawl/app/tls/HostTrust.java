@@ -20,7 +20,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
  * against the host.
  */
 final class HostTrust extends X509ExtendedTrustManager {
-  private static final String ENGINES_ONLY = "Connections use engines, which know the address.";
+  private static final String ENGINES_ONLY = "Only SSLEngine connections are supported.";
 
   /** See {@link X509Certificate#getSubjectAlternativeNames}. */
   private static final Integer DNS_NAME = 2;
@@ -36,7 +36,7 @@ final class HostTrust extends X509ExtendedTrustManager {
       throws CertificateException {
     requireAuthority(() -> authorities.checkClientTrusted(chain, type));
     if (Identity.nameIn(chain[0]).isEmpty()) {
-      throw new CertificateException("It has no name: it needs one CN.");
+      throw new CertificateException("The certificate must have exactly one common name (CN).");
     }
   }
 
@@ -46,7 +46,7 @@ final class HostTrust extends X509ExtendedTrustManager {
     requireAuthority(() -> authorities.checkServerTrusted(chain, type));
     if (!isAddress(engine.getPeerHost()) && !hasDnsName(chain[0])) {
       // The JDK would fall back to the common name.
-      throw new CertificateException("It names no host: it needs a subject alternative name.");
+      throw new CertificateException("The certificate has no DNS subject alternative name.");
     }
     // Verifies the hostname if the engine enables endpoint identification, as HTTP clients do.
     authorities.checkServerTrusted(chain, type, engine);
@@ -73,9 +73,9 @@ final class HostTrust extends X509ExtendedTrustManager {
       Throwable reason = Throwables.getRootCause(e);
       throw new CertificateException(
           reason instanceof CertPathBuilderException
-              ? "None of the trusted CAs has signed it."
+              ? "The certificate is not signed by a trusted CA."
               : reason instanceof CertificateExpiredException
-                  ? "It has expired."
+                  ? "The certificate has expired."
                   : reason.getMessage(),
           e);
     }

@@ -54,14 +54,15 @@ record Identity(
     X509Certificate own = chain.get(0);
     PrivateKey key = key(files.key(), own.getPublicKey());
     if (!belongTogether(key, own.getPublicKey())) {
-      throw unusable(files.key(), "is not the key of the certificate in " + files.certificate());
+      throw unusable(files.key(), "does not match the certificate in " + files.certificate());
     }
     if (own.getNotAfter().toInstant().isBefore(Instant.now())) {
-      throw unusable(files.certificate(), "has expired on " + own.getNotAfter().toInstant());
+      throw unusable(files.certificate(), "expired at " + own.getNotAfter().toInstant());
     }
     NodeName name =
         nameIn(own)
-            .orElseThrow(() -> unusable(files.certificate(), "has no name: it needs one CN"));
+            .orElseThrow(
+                () -> unusable(files.certificate(), "must have exactly one common name (CN)"));
     return new Identity(
         chain,
         key,
@@ -105,15 +106,15 @@ record Identity(
         return found;
       }
     } catch (CertificateException e) {
-      throw unusable(file, "has a certificate that cannot be read: " + e.getMessage());
+      throw unusable(file, "contains an invalid certificate: " + e.getMessage());
     }
-    throw unusable(file, "has no certificate");
+    throw unusable(file, "contains no certificate");
   }
 
   private static PrivateKey key(Path file, PublicKey owner) {
     Matcher pem = KEY.matcher(new String(content(file), StandardCharsets.ISO_8859_1));
     if (!pem.find()) {
-      throw unusable(file, "has no private key, or an encrypted one");
+      throw unusable(file, "contains no unencrypted private key");
     }
     try {
       byte[] key = Base64.getMimeDecoder().decode(pem.group(2));
@@ -122,7 +123,9 @@ record Identity(
     } catch (IllegalArgumentException | GeneralSecurityException e) {
       // Drop the cause, whose message could contain key material.
       throw unusable(
-          file, "has no private key of the kind that the certificate has, " + owner.getAlgorithm());
+          file,
+          "contains no valid %s private key to match the certificate"
+              .formatted(owner.getAlgorithm()));
     }
   }
 
@@ -193,6 +196,6 @@ record Identity(
 
   @Override
   public String toString() {
-    return "Identity of " + name;
+    return "TLS identity of " + name;
   }
 }

@@ -76,7 +76,8 @@ final class ReloadingContext extends SSLContextSpi {
       made.getClientSessionContext().setSessionTimeout(SESSION_SECONDS);
       return made;
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("This JDK cannot use certificates that it has read.", e);
+      throw new IllegalStateException(
+          "Cannot create a TLS context from the loaded certificates.", e);
     }
   }
 
@@ -165,12 +166,12 @@ final class ReloadingContext extends SSLContextSpi {
 
   @Override
   protected SSLSocketFactory engineGetSocketFactory() {
-    throw new UnsupportedOperationException("Connections use engines.");
+    throw new UnsupportedOperationException("Only SSLEngine connections are supported.");
   }
 
   @Override
   protected SSLServerSocketFactory engineGetServerSocketFactory() {
-    throw new UnsupportedOperationException("Connections use engines.");
+    throw new UnsupportedOperationException("Only SSLEngine connections are supported.");
   }
 
   @Override
@@ -178,6 +179,6 @@ final class ReloadingContext extends SSLContextSpi {
       KeyManager @Nullable [] keys,
       TrustManager @Nullable [] trust,
       @Nullable SecureRandom random) {
-    throw new IllegalStateException("It is ready.");
+    throw new IllegalStateException("This context is already initialized.");
   }
 }

@@ -84,7 +84,9 @@ public final class Sessions {
               if (row.isPresent() && !row.get().owner().equals(node)) {
                 if (taken + 1 == NodeName.NAMES_MAX) {
                   throw new Fault(
-                      Sentinel.SLOT_TAKEN, "All names of %s.".formatted(writer.value()));
+                      Sentinel.SLOT_TAKEN,
+                      "The slots of %s and all its fallback names are taken."
+                          .formatted(writer.value()));
                 }
                 return open(key, taken + 1, races);
               }
@@ -100,7 +102,7 @@ public final class Sessions {
   private static LocalEpoch nextEpoch(Optional<WriterRow> row) {
     int last = row.map(known -> known.lastSeen().value()).orElse(-1);
     if (last == LocalEpoch.MAX) {
-      throw new Fault(Sentinel.EPOCH_EXHAUSTED, "Held: %s.".formatted(row.orElseThrow()));
+      throw new Fault(Sentinel.EPOCH_EXHAUSTED, "Registry row: %s.".formatted(row.orElseThrow()));
     }
     return new LocalEpoch(last + 1);
   }

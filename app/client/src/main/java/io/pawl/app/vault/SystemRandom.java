@@ -17,7 +17,8 @@ public final class SystemRandom implements Entropy {
       // Its generateSeed reads /dev/urandom unbuffered, and never blocks.
       random = SecureRandom.getInstance("NativePRNGNonBlocking");
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("Every JDK on a Unix reads /dev/urandom.", e);
+      throw new IllegalStateException(
+          "NativePRNGNonBlocking is unavailable. Run on a Unix JDK.", e);
     }
   }
 

@@ -141,7 +141,7 @@ class PawlClientTest {
                 });
         PawlClient pawl = PawlClient.connect(member.address())) {
       assertThat(pawl.delete(NAME, new Condition(9)))
-          .isEqualTo(new Result.Refused(Sentinel.VERSION_MISMATCH, "Because."));
+          .isEqualTo(new Result.Refused(Sentinel.VERSION_MISMATCH, "Test detail."));
       assertFault(() -> pawl.get(NAME)).hasMessageContaining(Sentinel.NOT_PERMITTED.name());
       assertFault(pawl::keys).hasMessageContaining(Sentinel.NOT_PERMITTED.name());
     }

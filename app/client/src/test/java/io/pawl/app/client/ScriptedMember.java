@@ -102,7 +102,7 @@ public final class ScriptedMember implements AutoCloseable {
         request,
         status,
         """
-        {"title": "…", "status": %s, "detail": "Because.", "sentinel": "%s", "remedy": "…"}\
+        {"title": "…", "status": %s, "detail": "Test detail.", "sentinel": "%s", "remedy": "…"}\
         """
             .formatted(status, sentinel));
   }

@@ -23,7 +23,7 @@ final class InTokenTest {
 
   @Test
   void a_missing_library_is_unavailable() {
-    assertUnavailable(folder.resolve("libnone.so"), "There is no library");
+    assertUnavailable(folder.resolve("libnone.so"), "library not found");
   }
 
   @Test

@@ -82,7 +82,7 @@ final class KekFileRefusalsTest {
 
     bytes[32] = '\n';
     assertRefused(
-        files.file("kek", bytes), Sentinel.KEK_MALFORMED, "has a line break after the 32nd byte");
+        files.file("kek", bytes), Sentinel.KEK_MALFORMED, "has a newline after the 32-byte key");
   }
 
   @Test
@@ -98,18 +98,17 @@ final class KekFileRefusalsTest {
   @Test
   void a_pipe_a_folder_and_a_device_are_insecure_and_reading_them_does_not_hang()
       throws IOException {
-    Path inner = Files.createDirectory(folder.resolve("folder"));
+    Path inner = Files.createDirectory(folder.resolve("directory"));
     for (Path file : List.of(files.pipe("pipe"), inner, Path.of("/dev/zero"))) {
-      assertRefused(file, Sentinel.KEK_INSECURE, "is no regular file");
+      assertRefused(file, Sentinel.KEK_INSECURE, "is not a regular file");
     }
   }
 
   @Test
   void a_missing_file_is_unavailable() throws IOException {
-    assertRefused(folder.resolve("kek"), Sentinel.KEK_UNAVAILABLE, "it is not there");
-    assertRefused(folder.resolve("no").resolve("kek"), Sentinel.KEK_UNAVAILABLE, "it is not there");
-    assertRefused(
-        files.file("file", 32).resolve("kek"), Sentinel.KEK_UNAVAILABLE, "cannot be read");
+    assertRefused(folder.resolve("kek"), Sentinel.KEK_UNAVAILABLE, "no such file");
+    assertRefused(folder.resolve("no").resolve("kek"), Sentinel.KEK_UNAVAILABLE, "no such file");
+    assertRefused(files.file("file", 32).resolve("kek"), Sentinel.KEK_UNAVAILABLE, "Cannot read");
   }
 
   @Test
@@ -117,7 +116,7 @@ final class KekFileRefusalsTest {
     Path file = TestFiles.withMode(files.file("kek", 32), "-w-------");
     assumeFalse(Files.isReadable(file), "root can read everything");
 
-    assertRefused(file, Sentinel.KEK_UNAVAILABLE, "not permitted");
+    assertRefused(file, Sentinel.KEK_UNAVAILABLE, "permission denied");
   }
 
   @Test

@@ -54,14 +54,14 @@ final class NewKekTest {
     byte[] bytes = {1, 2, 3};
     Path file = files.file("file", bytes);
     Path link = Files.createSymbolicLink(folder.resolve("link"), folder.resolve("nowhere"));
-    Path inside = Files.createDirectory(folder.resolve("folder"));
+    Path inside = Files.createDirectory(folder.resolve("directory"));
 
     for (Path taken : new Path[] {file, link, inside, files.pipe("pipe"), Path.of("/")}) {
       assertThat(refusalOf(taken)).isEqualTo(Sentinel.KEK_EXISTS);
     }
 
     assertThat(Files.readAllBytes(file)).isEqualTo(bytes);
-    assertThat(files.names()).containsExactly("file", "folder", "link", "pipe");
+    assertThat(files.names()).containsExactly("directory", "file", "link", "pipe");
   }
 
   @Test

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the KEK contract against a SoftHSM2 token. */
 @EnabledIf(
     value = "io.pawl.app.kek.SoftToken#isInstalled",
-    disabledReason = "This needs the package softhsm2 of Debian.")
+    disabledReason = "Requires Debian's softhsm2 package.")
 final class Pkcs11KekTest implements KekContract {
   private static final SoftToken TOKEN = filledToken();
   private static final KeyBinding BINDING =

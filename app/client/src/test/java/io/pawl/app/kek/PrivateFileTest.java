@@ -56,7 +56,7 @@ final class PrivateFileTest {
             });
 
     assertThat(refused.sentinel()).isEqualTo(Sentinel.KEK_INSECURE);
-    assertThat(refused.detail()).contains("was changed while it was read");
+    assertThat(refused.detail()).contains("changed while it was being read");
   }
 
   @Test

@@ -76,14 +76,14 @@ class CredentialsTest {
     Path text = Files.writeString(home.resolve("text"), "no certificate");
     Path missing = home.resolve("missing");
 
-    assertRefused(with(alpha, beta.key()), beta.key(), "is not the key of the certificate");
-    assertRefused(expired, expired.certificate(), "has expired");
-    assertRefused(unnamed, unnamed.certificate(), "has no name");
-    assertRefused(ambiguous, ambiguous.certificate(), "has no name");
-    assertRefused(with(alpha, text), text, "has no private key");
+    assertRefused(with(alpha, beta.key()), beta.key(), "does not match the certificate");
+    assertRefused(expired, expired.certificate(), "expired at");
+    assertRefused(unnamed, unnamed.certificate(), "must have exactly one common name");
+    assertRefused(ambiguous, ambiguous.certificate(), "must have exactly one common name");
+    assertRefused(with(alpha, text), text, "contains no unencrypted private key");
     assertRefused(with(alpha, missing), missing, "cannot be read");
-    assertRefused(new TlsFiles(text, alpha.key(), alpha.authorities()), text, "has");
-    assertRefused(alpha.accepting(text), text, "has");
+    assertRefused(new TlsFiles(text, alpha.key(), alpha.authorities()), text, "contains");
+    assertRefused(alpha.accepting(text), text, "contains");
   }
 
   private static TlsFiles with(TlsFiles files, Path key) {
