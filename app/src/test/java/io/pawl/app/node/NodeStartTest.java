@@ -62,7 +62,7 @@ final class NodeStartTest {
   }
 
   @Test
-  void a_node_continues_after_a_crash() throws IOException {
+  void a_node_recovers_from_a_crash() throws IOException {
     node.engine = "mvstore";
     node.start();
     put("a");
@@ -77,7 +77,7 @@ final class NodeStartTest {
 
   @ParameterizedTest
   @CsvSource({"rocksdb, MANIFEST-*", "mvstore, rows.mv"})
-  void a_damaged_store_is_filled_again_if_the_log_can_do_it(String engine, String damaged)
+  void a_corrupted_store_is_rebuilt_only_if_the_log_is_intact(String engine, String damaged)
       throws IOException {
     node.engine = engine;
     node.start();
@@ -101,7 +101,7 @@ final class NodeStartTest {
   }
 
   @Test
-  void a_damaged_store_stays_if_the_snapshot_is_damaged_too() throws IOException {
+  void a_corrupted_store_is_left_untouched_if_the_snapshot_is_corrupted_too() throws IOException {
     node.engine = "mvstore";
     node.start();
     put("a");
@@ -122,7 +122,7 @@ final class NodeStartTest {
   }
 
   @Test
-  void a_node_can_change_its_engine_and_return() throws IOException {
+  void a_node_can_switch_engines_and_switch_back() throws IOException {
     node.start();
     put("a");
     node.stop();
@@ -141,7 +141,7 @@ final class NodeStartTest {
   }
 
   @Test
-  void a_node_with_another_kek_names_the_key_and_changes_nothing() throws IOException {
+  void a_node_with_the_wrong_kek_fails_to_start_and_leaves_its_log_untouched() throws IOException {
     node.start();
     put("a");
     String key = node.http().get("/v1/keys").body().replaceAll("(?s).*?\"id\":(\\d+).*", "$1");
@@ -162,7 +162,7 @@ final class NodeStartTest {
 
   /** Such a member could never lead, but would still count toward the quorum. */
   @Test
-  void a_node_with_another_kek_does_not_join() throws IOException {
+  void a_node_with_the_wrong_kek_does_not_join() throws IOException {
     node.start();
     try (TestNode second = new TestNode(Files.createDirectories(folder.resolve("second")))) {
       second.name = "n2";
@@ -203,7 +203,7 @@ final class NodeStartTest {
   }
 
   @Test
-  void a_folder_is_used_by_one_process_and_one_member() throws IOException {
+  void a_data_directory_cannot_be_used_by_a_second_node_or_under_another_name() throws IOException {
     node.start();
     try (TestNode second = new TestNode(Files.createDirectories(folder.resolve("second")))) {
       second.data = node.data;

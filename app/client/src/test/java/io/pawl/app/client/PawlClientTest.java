@@ -35,7 +35,7 @@ class PawlClientTest {
   private static final String NAME = "app/db/password";
 
   @Test
-  void a_value_is_stored_and_read() {
+  void put_and_get_map_to_http_requests() {
     try (ScriptedMember member =
             ScriptedMember.start(
                 request -> {
@@ -58,7 +58,7 @@ class PawlClientTest {
   }
 
   @Test
-  void a_change_whose_answer_is_lost_is_repeated_at_another_member_with_its_id() {
+  void a_lost_response_is_retried_on_another_member_with_the_same_idempotency_key() {
     Queue<String> ids = new ConcurrentLinkedQueue<>();
     try (ScriptedMember killed =
             ScriptedMember.start(
@@ -87,7 +87,7 @@ class PawlClientTest {
   }
 
   @Test
-  void a_change_without_an_answer_is_unknown() {
+  void a_write_that_gets_no_response_has_an_unknown_outcome() {
     try (ScriptedMember member = ScriptedMember.start(ScriptedMember::hangUp);
         PawlClient pawl = connect(member.address())) {
       assertThat(pawl.put(NAME, "a")).isEqualTo(new Result.Unknown());
@@ -108,7 +108,7 @@ class PawlClientTest {
   }
 
   @Test
-  void nothing_has_changed_if_no_member_can_be_reached() throws IOException {
+  void a_write_fails_definitively_if_no_member_is_reachable() throws IOException {
     int port;
     try (ServerSocket free = new ServerSocket(0)) {
       port = free.getLocalPort();
@@ -127,7 +127,7 @@ class PawlClientTest {
   }
 
   @Test
-  void a_refused_change_is_a_result_and_a_refused_question_is_a_fault() {
+  void a_refused_write_returns_a_result_and_a_refused_read_throws() {
     try (ScriptedMember member =
             ScriptedMember.start(
                 request -> {
@@ -148,7 +148,7 @@ class PawlClientTest {
   }
 
   @Test
-  void every_name_arrives_as_it_is() {
+  void special_characters_in_a_name_survive_url_encoding() {
     String name = "a b/ü+%2F?x=1&y#/../";
     try (ScriptedMember member =
             ScriptedMember.start(
@@ -162,7 +162,7 @@ class PawlClientTest {
   }
 
   @Test
-  void a_long_list_is_read_in_parts_and_no_further_than_needed() {
+  void list_fetches_pages_lazily() {
     try (ScriptedMember member =
             ScriptedMember.start(
                 request -> {
@@ -183,7 +183,7 @@ class PawlClientTest {
   }
 
   @Test
-  void several_changes_are_one_request() {
+  void a_transaction_is_sent_as_one_request() {
     try (ScriptedMember member =
             ScriptedMember.start(
                 request -> ScriptedMember.json(request, 200, "{\"revision\":18}"));
@@ -205,7 +205,7 @@ class PawlClientTest {
   }
 
   @Test
-  void a_backup_that_breaks_off_leaves_no_file(@TempDir Path home) {
+  void a_failed_backup_download_leaves_no_file(@TempDir Path home) {
     try (ScriptedMember member =
             ScriptedMember.start(
                 request -> {
@@ -224,7 +224,7 @@ class PawlClientTest {
   }
 
   @Test
-  void without_tls_it_talks_only_to_this_machine() {
+  void plain_http_is_limited_to_loopback_unless_insecure() {
     assertThat(
             ClientSettings.of("http://localhost:1, http://127.1.2.3:1/,http://[::1]:1").members())
         .hasSize(3);
@@ -236,7 +236,7 @@ class PawlClientTest {
   }
 
   @Test
-  void a_connection_reset_during_the_handshake_is_not_a_refused_certificate() {
+  void a_connection_reset_during_the_handshake_is_retryable() {
     IOException reset = new SSLHandshakeException("Remote host terminated the handshake");
     reset.initCause(new SocketException("Connection reset"));
 
@@ -245,7 +245,8 @@ class PawlClientTest {
   }
 
   @Test
-  void a_certificate_opens_a_connection_and_a_missing_one_is_named(@TempDir Path home) {
+  void a_tls_member_accepts_a_client_certificate_and_plain_http_fails_with_tls_required(
+      @TempDir Path home) {
     TestCa ca = new TestCa(home, "ca");
     SSLContext billing = Credentials.of(ca.issue("billing")).context();
     try (ScriptedMember member =
@@ -262,7 +263,7 @@ class PawlClientTest {
   }
 
   @Test
-  void a_closed_client_refuses_calls() {
+  void a_closed_client_rejects_requests() {
     PawlClient pawl = PawlClient.connect("http://127.0.0.1:1");
     pawl.close();
     assertThatThrownBy(() -> pawl.get(NAME)).isInstanceOf(IllegalStateException.class);

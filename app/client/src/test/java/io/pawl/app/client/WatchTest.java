@@ -30,7 +30,7 @@ class WatchTest {
 
   /** The first member dies between two events of the same transaction. */
   @Test
-  void a_watch_continues_at_another_member_without_a_gap_or_a_repetition() {
+  void a_watch_resumes_on_another_member_without_gaps_or_duplicates() {
     try (ScriptedMember killed = ScriptedMember.start(request -> stream(request, FIRST));
         ScriptedMember other =
             ScriptedMember.start(request -> stream(request, FIRST + SECOND + THIRD));
@@ -49,7 +49,7 @@ class WatchTest {
   /** The second member's address has since been reused by a different cluster. */
   @Test
   @Timeout(20)
-  void a_watch_learns_where_the_other_members_are() {
+  void a_watch_discovers_the_other_members() {
     try (ScriptedMember third = ScriptedMember.start(request -> stream(request, SECOND));
         ScriptedMember second =
             ScriptedMember.start(
@@ -92,7 +92,7 @@ class WatchTest {
   }
 
   @Test
-  void a_watch_fails_if_the_cluster_has_forgotten_some_changes() {
+  void a_watch_fails_if_its_start_revision_is_no_longer_retained() {
     try (ScriptedMember member =
             ScriptedMember.start(
                 request -> ScriptedMember.problem(request, 410, Sentinel.CHANGES_FORGOTTEN));

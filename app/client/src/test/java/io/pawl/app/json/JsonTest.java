@@ -35,7 +35,7 @@ class JsonTest {
   private record Page(List<Part> parts, Optional<String> next) {}
 
   @Test
-  void a_record_is_an_object_and_back() {
+  void a_record_round_trips_as_an_object() {
     Whole whole =
         new Whole(
             Long.MAX_VALUE,
@@ -57,14 +57,14 @@ class JsonTest {
   }
 
   @Test
-  void an_empty_optional_is_a_missing_field() {
+  void an_empty_optional_omits_the_field() {
     Page last = new Page(List.of(), Optional.empty());
     assertThat(Json.write(last)).isEqualTo("{\"parts\":[]}");
     assertThat(Json.read("{\"parts\":[]}", Page.class)).isEqualTo(last);
   }
 
   @Property
-  void every_text_survives(@ForAll String text, @ForAll long number) {
+  void any_string_and_long_round_trip(@ForAll String text, @ForAll long number) {
     String sound = new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
     Map<String, @Nullable Object> object = new HashMap<>();
     object.put(sound, Arrays.asList(sound, number, true, null, Map.of(), List.of()));
@@ -72,7 +72,7 @@ class JsonTest {
   }
 
   @Test
-  void all_forms_of_the_standard_are_read() {
+  void whitespace_escapes_and_exponents_are_parsed() {
     assertThat(Json.read(" { \"a\\u0020\\/\\ud83d\\ude00\" : [ 1 , -0.5e+1 , false ] } \n"))
         .isEqualTo(Map.of("a /\ud83d\ude00", List.of(1L, new BigDecimal("-0.5e+1"), false)));
   }
@@ -112,7 +112,7 @@ class JsonTest {
         "{} {}",
         "1\0"
       })
-  void everything_else_is_refused(String text) {
+  void invalid_json_is_rejected(String text) {
     assertThatThrownBy(() -> Json.read(text)).isInstanceOf(Fault.class);
   }
 
@@ -181,7 +181,7 @@ class JsonTest {
         "{\"name\":\"s3cret",
         "[\"s3cret\"]"
       })
-  void a_record_needs_its_fields_and_no_refusal_repeats_the_text(String text) {
+  void an_invalid_record_is_rejected_without_quoting_the_input(String text) {
     assertThatThrownBy(() -> Json.read(text, Part.class))
         .isInstanceOf(Fault.class)
         .hasMessageNotContaining("s3cret")
@@ -189,7 +189,7 @@ class JsonTest {
   }
 
   @Test
-  void a_newer_server_may_add_fields() {
+  void unknown_fields_in_a_response_are_ignored() {
     byte[] newer = "{\"name\":\"a\",\"numbers\":[],\"added\":1}".getBytes(StandardCharsets.UTF_8);
     assertThat(Json.readAnswer(newer, Part.class)).isEqualTo(new Part("a", List.of()));
   }

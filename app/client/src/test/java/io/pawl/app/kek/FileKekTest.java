@@ -28,7 +28,7 @@ final class FileKekTest implements KekContract {
   }
 
   @Test
-  void the_kind_of_the_kek_is_file() {
+  void reports_its_kind_as_file() {
     try (Kek kek = open()) {
       assertThat(kek.kind()).isEqualTo("file");
     }

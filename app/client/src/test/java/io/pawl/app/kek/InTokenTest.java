@@ -35,12 +35,12 @@ final class InTokenTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"relative.so", "/a\"b.so", "/a\\b.so", "/${HOME}/b.so", "/a\nslot=2"})
-  void a_path_with_special_characters_of_the_settings_is_refused(String library) {
+  void a_library_path_that_is_relative_or_could_inject_configuration_is_rejected(String library) {
     assertThatIllegalArgumentException().isThrownBy(() -> source(Path.of(library), 0, "kek"));
   }
 
   @Test
-  void an_invalid_slot_or_label_is_refused() {
+  void an_invalid_slot_or_label_is_rejected() {
     Path library = Path.of("/lib.so");
 
     assertThatIllegalArgumentException().isThrownBy(() -> source(library, -1, "kek"));
@@ -49,7 +49,7 @@ final class InTokenTest {
   }
 
   @Test
-  void a_pin_is_read_from_the_line_of_a_private_file() throws IOException {
+  void a_pin_file_must_be_private_and_contain_a_short_non_empty_line() throws IOException {
     TestFiles files = new TestFiles(folder);
 
     assertThat(Pin.inFile(files.file("pin", "1234\n".getBytes(StandardCharsets.UTF_8))).read())

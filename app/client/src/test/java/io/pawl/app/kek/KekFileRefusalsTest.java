@@ -35,7 +35,7 @@ final class KekFileRefusalsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"rw-------", "r--------", "rwx------"})
-  void a_file_of_32_bytes_that_only_its_owner_can_read_is_a_kek(String mode) throws IOException {
+  void a_32_byte_file_that_only_its_owner_can_access_is_accepted(String mode) throws IOException {
     Path file = TestFiles.withMode(files.file("kek", 32), mode);
 
     try (Kek kek = new KekSource.InFile(file).open()) {
@@ -53,7 +53,7 @@ final class KekFileRefusalsTest {
     "rw---x---, 0610",
     "rw------x, 0601"
   })
-  void a_file_with_any_permission_for_others_is_insecure(String mode, String shown)
+  void a_file_with_any_group_or_other_permission_is_insecure(String mode, String shown)
       throws IOException {
     Path file = TestFiles.withMode(files.file("kek", 32), mode);
 
@@ -69,12 +69,12 @@ final class KekFileRefusalsTest {
     "64, has more than 32 bytes",
     "1000000, has more than 32 bytes"
   })
-  void a_file_of_another_size_is_malformed(int length, String shown) throws IOException {
+  void a_file_of_the_wrong_size_is_malformed(int length, String shown) throws IOException {
     assertRefused(files.file("kek", length), Sentinel.KEK_MALFORMED, shown);
   }
 
   @Test
-  void a_refusal_mentions_a_line_break_at_the_end() throws IOException {
+  void the_error_points_out_a_trailing_newline() throws IOException {
     byte[] bytes = new byte[33];
     Arrays.fill(bytes, (byte) 'k');
     assertRefused(
@@ -96,8 +96,7 @@ final class KekFileRefusalsTest {
   }
 
   @Test
-  void a_pipe_a_folder_and_a_device_are_insecure_and_reading_them_does_not_hang()
-      throws IOException {
+  void pipes_directories_and_devices_are_rejected_without_blocking() throws IOException {
     Path inner = Files.createDirectory(folder.resolve("directory"));
     for (Path file : List.of(files.pipe("pipe"), inner, Path.of("/dev/zero"))) {
       assertRefused(file, Sentinel.KEK_INSECURE, "is not a regular file");
@@ -120,7 +119,7 @@ final class KekFileRefusalsTest {
   }
 
   @Test
-  void without_a_kek_source_the_refusal_asks_for_one() {
+  void opening_an_unconfigured_kek_fails_with_kek_required() {
     Fault refused = catchThrowableOfType(Fault.class, () -> new KekSource.NotGiven().open());
 
     assertThat(refused.sentinel()).isEqualTo(Sentinel.KEK_REQUIRED);

@@ -38,7 +38,7 @@ final class NewKekTest {
   }
 
   @Test
-  void no_two_keks_are_the_same() throws IOException {
+  void generated_keks_are_distinct() throws IOException {
     Set<Bytes> keys = new HashSet<>();
     for (int n = 0; n < 20; n++) {
       Path file = folder.resolve("kek" + n);
@@ -86,7 +86,7 @@ final class NewKekTest {
   }
 
   @Test
-  void a_kek_in_a_missing_folder_is_refused() throws IOException {
+  void generating_a_kek_in_a_missing_directory_fails() throws IOException {
     assertThat(refusalOf(folder.resolve("no").resolve("kek"))).isEqualTo(Sentinel.KEK_UNAVAILABLE);
     assertThat(new TestFiles(folder).names()).isEmpty();
   }

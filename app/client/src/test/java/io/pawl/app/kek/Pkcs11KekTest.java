@@ -69,14 +69,15 @@ final class Pkcs11KekTest implements KekContract {
   }
 
   @Test
-  void the_kind_of_the_kek_is_pkcs11() {
+  void reports_its_kind_as_pkcs11() {
     try (Kek kek = open()) {
       assertThat(kek.kind()).isEqualTo("pkcs11");
     }
   }
 
   @Test
-  void a_file_with_the_same_key_is_the_same_kek(@TempDir Path folder) throws IOException {
+  void a_file_with_the_same_key_material_is_interchangeable(@TempDir Path folder)
+      throws IOException {
     Path file = new TestFiles(folder).file("kek", bytes(32, 1).toArray());
     try (Kek inToken = open();
         Kek inFile = new KekSource.InFile(file).open();
@@ -94,13 +95,13 @@ final class Pkcs11KekTest implements KekContract {
   }
 
   @Test
-  void a_key_that_can_leave_the_token_is_insecure() {
+  void an_extractable_key_is_insecure() {
     assertRefused(Sentinel.KEK_INSECURE, () -> TOKEN.source("wrappable").open());
     assertRefused(Sentinel.KEK_INSECURE, () -> TOKEN.source("readable").open());
   }
 
   @Test
-  void a_key_of_another_size_is_malformed() {
+  void a_key_of_the_wrong_size_is_malformed() {
     assertRefused(Sentinel.KEK_MALFORMED, () -> TOKEN.source("short").open());
     assertRefused(Sentinel.KEK_MALFORMED, () -> TOKEN.source("middle").open());
   }
@@ -121,7 +122,7 @@ final class Pkcs11KekTest implements KekContract {
   }
 
   @Test
-  void a_wrong_pin_is_unavailable_and_not_printed() throws Exception {
+  void a_wrong_pin_fails_without_being_printed() throws Exception {
     String wrong = "7-wrong-PIN-7";
     TOKEN.logOut();
 
@@ -129,7 +130,7 @@ final class Pkcs11KekTest implements KekContract {
   }
 
   @Test
-  void a_pin_in_a_file_opens_the_token(@TempDir Path folder) throws Exception {
+  void the_pin_can_be_read_from_a_file(@TempDir Path folder) throws Exception {
     byte[] line = (SoftToken.PIN + "\n").getBytes(StandardCharsets.UTF_8);
     Path file = new TestFiles(folder).file("pin", line);
     TOKEN.logOut();
@@ -139,7 +140,7 @@ final class Pkcs11KekTest implements KekContract {
 
   /** Reporting a mismatch would mislead the operator into thinking that the KEK is wrong. */
   @Test
-  void a_token_that_ended_the_session_is_unavailable_and_not_a_mismatch() throws Exception {
+  void a_lost_session_is_reported_as_unavailable_rather_than_as_a_mismatch() throws Exception {
     try (Kek kek = open();
         SecretBytes dek = SecretBytes.copyOf(new byte[32], SecretAccess.granted())) {
       WrappedDek wrapped = kek.wrap(BINDING, dek);

@@ -39,7 +39,7 @@ final class PrivateFileTest {
   }
 
   @Test
-  void a_file_that_has_the_name_only_while_it_is_read_is_refused() throws IOException {
+  void a_file_that_is_swapped_in_during_the_read_is_detected() throws IOException {
     Path file = files.file("kek", 32);
     Path aside = folder.resolve("aside");
     Path other = TestFiles.withMode(files.file("other", 32), "rw-r--r--");
@@ -60,7 +60,7 @@ final class PrivateFileTest {
   }
 
   @Test
-  void a_link_in_its_place_is_not_followed() throws IOException {
+  void a_symbolic_link_that_is_swapped_in_is_not_followed() throws IOException {
     Path file = files.file("kek", 32);
     Path other = files.file("other", 32);
 

@@ -44,7 +44,7 @@ class CredentialsTest {
   }
 
   @Test
-  void private_keys_are_read_in_all_usual_forms() {
+  void private_keys_are_read_in_pkcs8_pkcs1_and_sec1_format() {
     for (KeyPair keys : List.of(TestCa.keys("RSA", 2048), TestCa.keys("EC", 256))) {
       TlsFiles files = ca.issue("CN=alpha,O=Example", keys, TestCa.YEAR);
       assertThat(Credentials.of(files).name().value()).isEqualTo("alpha");
@@ -66,7 +66,7 @@ class CredentialsTest {
   }
 
   @Test
-  void an_unusable_file_is_named_with_the_reason() throws IOException {
+  void the_error_names_the_invalid_file_and_the_reason() throws IOException {
     KeyPair keys = TestCa.keys("EC", 256);
     TlsFiles alpha = ca.issue("alpha");
     TlsFiles beta = ca.issue("beta");
@@ -97,7 +97,7 @@ class CredentialsTest {
   }
 
   @Test
-  void a_caller_cannot_pose_as_a_server() throws IOException {
+  void a_client_cannot_impersonate_a_server() throws IOException {
     SSLContext billing = Credentials.of(ca.issue("billing")).context();
     SSLContext alpha = Credentials.of(ca.issueForServer("alpha")).context();
     try (Server server = new Server(alpha);
@@ -117,7 +117,7 @@ class CredentialsTest {
   }
 
   @Test
-  void certificates_of_another_authority_and_without_a_name_are_refused() throws IOException {
+  void a_certificate_from_an_untrusted_ca_is_rejected() throws IOException {
     Path elsewhere = Files.createDirectory(home.resolve("elsewhere"));
     TlsFiles foreign = new TestCa(elsewhere, "ca").issue("billing");
     TlsFiles alpha = ca.issueForServer("alpha");
@@ -128,7 +128,7 @@ class CredentialsTest {
   }
 
   @Test
-  void members_are_known_by_their_authority() throws IOException {
+  void members_are_distinguished_from_clients_by_their_ca() throws IOException {
     TestCa members = new TestCa(home, "members");
     Credentials alpha = Credentials.of(members.issueForServer("alpha"));
     TlsFiles billing = ca.issue("billing");
