@@ -150,7 +150,7 @@ final class DataFolder implements AutoCloseable {
     return identity
         .filter(
             known ->
-                !known.place().equals(place())
+                !known.place().equals(fingerprint())
                     || (!known.listen().equals(settings.listen().toString())
                         && !RatisLog.isOnlyMember(log(known), known.clusterId())))
         .isPresent();
@@ -160,7 +160,7 @@ final class DataFolder implements AutoCloseable {
    * Returns the marker file's inode and modification time, at least one of which differs in a copy.
    * The device number is left out because it can change on reboot.
    */
-  private String place() {
+  private String fingerprint() {
     Path marker = folder.resolve(PLACE);
     try {
       if (!Files.exists(marker)) {
@@ -183,7 +183,7 @@ final class DataFolder implements AutoCloseable {
       throw failure(folder, e);
     }
     return new Identity(
-        id, cluster.toString(), isFounder, false, settings.listen().toString(), place());
+        id, cluster.toString(), isFounder, false, settings.listen().toString(), fingerprint());
   }
 
   /** Durably makes this the directory's current member. */

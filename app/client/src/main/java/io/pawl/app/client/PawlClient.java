@@ -303,7 +303,7 @@ public final class PawlClient implements AutoCloseable {
 
   /** Initializes a new cluster, with the node at the first address as its only member. */
   public Api.Founded init() {
-    return found("new");
+    return initialize("new");
   }
 
   /**
@@ -312,7 +312,7 @@ public final class PawlClient implements AutoCloseable {
    */
   public Api.Founded init(Path backup) throws IOException {
     new BackupTransfer(exchange).send(backup);
-    return found("backup");
+    return initialize("backup");
   }
 
   /**
@@ -320,10 +320,10 @@ public final class PawlClient implements AutoCloseable {
    * node at the first address.
    */
   public Api.Founded recover() {
-    return found("data");
+    return initialize("data");
   }
 
-  private Api.Founded found(String source) {
+  private Api.Founded initialize(String source) {
     Api.Founded founded =
         read(Api.Founded.class, exchange.sendOnce(Call.of("POST", "/v1/cluster?from=" + source)));
     while (keys().keys().stream().noneMatch(key -> key.origin().isEmpty())) {
