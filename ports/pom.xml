@@ -11,7 +11,7 @@
   <artifactId>pawl-ports</artifactId>
 
   <name>Pawl :: ports</name>
-  <description>What the application needs from the outside, with the tests of its contracts.</description>
+  <description>The interfaces between the application and its adapters, and their contract tests.</description>
 
   <dependencies>
     <dependency>

@@ -8,38 +8,58 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Applies the committed log to the state of one member. All members apply the same entries in the
- * same order, and come to the same results.
+ * Applies committed log entries to this member's copy of the replicated state. The {@link
+ * ReplicatedLog} decides the order of proposals; the applier runs them through the domain's state
+ * machine and commits their effects to the {@link WriterRegistryStore}.
  *
- * <p>If a method throws an exception, the member stops before the entry, and meets it again after a
- * restart. A refused request is a result, and never an exception.
+ * <p>Implementations must be <em>deterministic</em>. Every member applies the same entries in the
+ * same order and must arrive at the same state and the same results, so a result may depend only on
+ * the entry and the current state: never on a clock, on randomness or on local configuration.
+ *
+ * <p>A refused proposal, such as a registration that would roll back an epoch, is a {@link Result}
+ * like any other, and every member refuses it alike. An exception from {@link #apply} means that
+ * this member cannot continue, for example because its disk has failed. Skipping the entry would
+ * make its state diverge, so the member halts and retries the entry after a restart.
+ *
+ * <p>The log calls {@link #apply} and {@link #readSnapshot} from one thread at a time. {@link
+ * #writeSnapshot} may run concurrently with {@code apply}, but not with {@code readSnapshot}.
+ * {@link #applied} may be called from any thread.
  */
 public interface Applier {
 
-  /** The last entry that is applied; (0, 0) before the first. */
+  /** Returns the position of the last applied entry, or term 0 and index 0 if there is none. */
   LogPosition applied();
 
   /**
-   * Decides on the requests of an entry, in turn, and stores all changes and the position in one
-   * commit. The log may repeat entries after a restart. For such an entry, nothing changes, and the
-   * list is empty.
+   * Applies the proposals of one entry in order, so that each sees the effects of those before it.
+   * Their changes and the entry's position are committed atomically.
    *
-   * @return a result for each request
+   * <p>This method is idempotent, because the log may replay entries after a restart: an entry at
+   * or before {@link #applied} changes nothing.
+   *
+   * @param at the position of the entry. Indexes need not be consecutive, because Raft's own
+   *     entries are not passed to the applier
+   * @return one result per proposal, in the same order, or an empty list if the entry had already
+   *     been applied
    */
   List<Result> apply(LogPosition at, List<Proposal> requests);
 
   /**
-   * Writes the whole state to a new file, while entries are applied. Afterwards, the file and the
-   * store are durable, and the log may forget all entries up to the returned position.
+   * Writes a consistent snapshot of the entire state to a new file, without blocking {@link
+   * #apply}. Both the file and the store are durable when this method returns.
+   *
+   * @return the position of the last entry in the snapshot. The log may be purged up to it
    */
   LogPosition writeSnapshot(Path file);
 
   /**
-   * Checks the file, and replaces the whole state by it. After a crash in between, {@link #applied}
-   * is (0, 0), and the file must be read again.
+   * Verifies a snapshot and replaces the entire state with its contents. If a crash leaves the
+   * snapshot partly installed, {@link #applied} reports an empty state, and the snapshot must be
+   * read again.
    *
-   * @throws io.pawl.domain.fault.Fault {@code SNAPSHOT_MALFORMED} or {@code SNAPSHOT_FOREIGN}:
-   *     nothing was changed
+   * @throws io.pawl.domain.fault.Fault {@code SNAPSHOT_MALFORMED} if the file is corrupted, {@code
+   *     SNAPSHOT_VERSION_UNKNOWN} if its format is unsupported, or {@code SNAPSHOT_FOREIGN} if it
+   *     belongs to another cluster. The state is unchanged in these cases
    */
   void readSnapshot(Path file);
 }

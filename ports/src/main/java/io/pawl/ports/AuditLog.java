@@ -4,7 +4,7 @@ package io.pawl.ports;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-/** The record of the requests that this member has served. Thread-safe. */
+/** Records the requests that this member serves. Thread-safe. */
 public interface AuditLog {
   /** Discards every record. */
   AuditLog DISABLED = (record, executor) -> CompletableFuture.completedFuture(null);
@@ -13,8 +13,8 @@ public interface AuditLog {
    * Appends a record. The future completes once the record would survive a crash of this process,
    * and fails with {@code TRAIL_FAILED} if it cannot be written.
    *
-   * @param executor may be used to defer the write, so that the records of the tasks that are
-   *     already queued there share it
+   * @param executor may be used to defer the write, so that tasks already queued on it can add
+   *     their records to the same write
    */
   CompletableFuture<Void> append(AuditRecord record, Executor executor);
 }

@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One entry of the {@link AuditLog}. It never contains a plaintext or a token.
+ * One entry of the {@link AuditLog}. It never contains a secret value or a bearer token.
  *
  * @param principal empty if the request had no valid credential
  * @param address the client's IP address
  * @param operation a stable name, such as {@code value.put}
  * @param request the method and the path, without the query
- * @param resources what the operation concerns: names or prefixes of values, principals, or ids
+ * @param resources the targets of the operation: value names or prefixes, principals, or ids
  * @param outcome {@link #STARTED}, {@link #OK}, or the name of a sentinel
  * @param version the version of the value that was read or written
  */
@@ -29,12 +29,12 @@ public record AuditRecord(
     String outcome,
     Optional<Long> version) {
 
-  /** Precedes a write, whose outcome may never be known. */
+  /** Marks the record that precedes a write, in case the real outcome is never known. */
   public static final String STARTED = "started";
 
   public static final String OK = "ok";
 
-  /** One line for people. Control characters are replaced, so that clients cannot forge lines. */
+  /** Returns a human-readable line. Control characters are replaced to prevent log injection. */
   @Override
   public String toString() {
     List<String> fields = new ArrayList<>();

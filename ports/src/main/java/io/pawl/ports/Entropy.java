@@ -5,7 +5,7 @@ import io.pawl.domain.seal.SaltSource;
 import io.pawl.domain.writer.Incarnation;
 import java.nio.ByteBuffer;
 
-/** Random bytes for keys, tokens, salts and ids. Thread-safe. */
+/** A source of random bytes for keys, tokens, salts and ids. Thread-safe. */
 public interface Entropy extends SaltSource {
 
   default ByteBuffer draw(int length) {

@@ -1,27 +1,29 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports;
 
-/** Seals and opens what goes through a replicated log. Thread-safe. */
+/** Encrypts and decrypts the entries of a replicated log. Thread-safe. */
 public interface Envelopes {
 
   /**
-   * Whether {@link #seal} can be called. Once true, it stays true until the vault is closed. If it
-   * is false, a session is being opened.
+   * Returns whether {@link #seal} may be called. This is false while a writer session is being
+   * opened, and then true until the implementation is closed.
    */
   boolean canSeal();
 
   /**
-   * Returns the envelope of a text. Never waits, because the log appends nothing else meanwhile.
+   * Encrypts a plaintext into an envelope that is bound to {@code context}. Never blocks, because
+   * that would stall every append to the log.
    *
-   * @throws IllegalStateException the vault cannot seal yet, or is closed
+   * @throws IllegalStateException if {@link #canSeal} is false
    */
   byte[] seal(byte[] text, byte[] context);
 
   /**
-   * Returns the text of an envelope. May wait for a key.
+   * Decrypts an envelope. May block while its key is fetched.
    *
-   * @throws io.pawl.domain.fault.Fault {@code INTEGRITY}: the envelope or the context is not what
-   *     was sealed. {@code ENVELOPE_SHORT} and others: it is no envelope. Others: there is no key
+   * @throws io.pawl.domain.fault.Fault {@code INTEGRITY} if the envelope or the context fails
+   *     authentication, an {@code ENVELOPE_*} sentinel if the bytes are not an envelope, or another
+   *     sentinel if the key is unavailable
    */
   byte[] open(byte[] envelope, byte[] context);
 }

@@ -12,9 +12,9 @@ import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 
 /**
- * Makes a store safe to close while other threads use it. Closing waits for the calls that have
- * begun, and ends their scans. Later calls throw {@code STORE_CLOSED}. Native code would crash the
- * process instead.
+ * A decorator that makes a store safe to close while other threads are using it, which could
+ * otherwise crash the process in an engine's native code. {@link #close} aborts running scans and
+ * waits for calls in progress. Later calls throw {@code STORE_CLOSED}.
  */
 public final class GuardedStore implements WriterRegistryStore {
   private final WriterRegistryStore store;
@@ -52,7 +52,6 @@ public final class GuardedStore implements WriterRegistryStore {
     using(store::sync);
   }
 
-  /** Does nothing if the store is closed already. */
   @Override
   public void close() {
     if (closed) {

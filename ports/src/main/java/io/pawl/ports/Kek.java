@@ -8,37 +8,28 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An open key encryption key. It wraps and unwraps DEKs, and never reveals its own bytes.
- * Thread-safe. Any call after {@link #close()} throws {@link IllegalStateException}.
+ * A handle to a key encryption key (KEK), which wraps and unwraps data encryption keys (DEKs)
+ * without exposing its own key material. Thread-safe.
+ *
+ * <p>Operations that use the key throw a {@link io.pawl.domain.fault.Fault} with {@code
+ * KEK_UNAVAILABLE} if the file or PKCS#11 token that holds it cannot be accessed, and {@link
+ * IllegalStateException} after {@link #close()}.
  */
 public interface Kek extends AutoCloseable {
 
-  /** The kind of KEK, in one word: {@code file}, {@code pkcs11}. */
+  /** Returns the provider type, such as {@code file} or {@code pkcs11}. */
   String kind();
 
-  /**
-   * Wraps a DEK under a fresh nonce.
-   *
-   * @throws io.pawl.domain.fault.Fault {@code KEK_UNAVAILABLE}: the file or token with the KEK does
-   *     not answer
-   */
+  /** Wraps a DEK under a fresh nonce. It can only be unwrapped with the same binding. */
   WrappedDek wrap(KeyBinding binding, SecretBytes dek);
 
   /**
-   * Unwraps a DEK, which the caller closes. Returns nothing if it was wrapped with another KEK or
-   * binding, or is damaged: these cases look the same.
-   *
-   * @throws io.pawl.domain.fault.Fault {@code KEK_UNAVAILABLE}: the file or token with the KEK does
-   *     not answer
+   * Unwraps a DEK, which the caller must close. Returns empty if the key was wrapped with a
+   * different KEK or binding, or is corrupted; these cases are indistinguishable.
    */
   Optional<SecretBytes> unwrap(KeyBinding binding, WrappedDek wrapped);
 
-  /**
-   * Whether {@link #unwrap} succeeds.
-   *
-   * @throws io.pawl.domain.fault.Fault {@code KEK_UNAVAILABLE}: the file or token with the KEK does
-   *     not answer
-   */
+  /** Returns whether {@link #unwrap} would succeed. */
   default boolean unwraps(KeyBinding binding, WrappedDek wrapped) {
     Optional<SecretBytes> dek = unwrap(binding, wrapped);
     dek.ifPresent(SecretBytes::close);
@@ -46,15 +37,12 @@ public interface Kek extends AutoCloseable {
   }
 
   /**
-   * Eight hex digits that tell this KEK from others, and reveal nothing about it. The same key has
-   * the same id in a file and in a token.
-   *
-   * @throws io.pawl.domain.fault.Fault {@code KEK_UNAVAILABLE}: the file or token with the KEK does
-   *     not answer
+   * Returns a fingerprint of eight hex digits that identifies this KEK without revealing it. The
+   * same key has the same id in a file and in a PKCS#11 token.
    */
   String id();
 
-  /** This KEK alone, or the new one and the old one while it is being replaced. */
+  /** Returns the underlying KEKs: this one, or the new and the old one during a KEK rotation. */
   default List<Kek> all() {
     return List.of(this);
   }

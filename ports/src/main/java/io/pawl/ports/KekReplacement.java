@@ -8,8 +8,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A new KEK and the old one that it replaces. It unwraps with both, so it works before and after
- * the cluster's keys are wrapped with the new one. Everything else is done with the new one.
+ * The pair of KEKs that a process holds during a KEK rotation. It unwraps with either one, so it
+ * works both before and after the cluster's keys are rewrapped. All other operations use the new
+ * KEK.
  */
 public record KekReplacement(Kek current, Kek old) implements Kek {
 

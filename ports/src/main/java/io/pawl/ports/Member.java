@@ -6,21 +6,25 @@ import static com.google.common.base.Preconditions.checkArgument;
 import io.pawl.domain.writer.NodeName;
 
 /**
- * A member of the cluster, and where it listens.
+ * A cluster member and its addresses.
  *
- * @param id the name of the node, and a part that is new for each folder: {@code n1-5f2a9c41}
- * @param address {@code HOST:PORT} for the other members
- * @param http {@code HOST:PORT} for callers
+ * @param id the node name plus a random suffix that is unique to the data directory, such as {@code
+ *     n1-5f2a9c41}
+ * @param address the peer address, as {@code HOST:PORT}
+ * @param http the address of the client API, as {@code HOST:PORT}
  */
 public record Member(String id, String address, String http) {
   private static final char SEPARATOR = '-';
 
   public Member {
-    checkArgument(id.lastIndexOf(SEPARATOR) > 0, "%s is not the id of a member.", id);
-    checkArgument(!address.isEmpty() && !http.isEmpty(), "Member %s has no address.", id);
+    checkArgument(id.lastIndexOf(SEPARATOR) > 0, "Invalid member id '%s'.", id);
+    checkArgument(
+        !address.isEmpty() && !http.isEmpty(),
+        "Member %s must have a peer address and a client address.",
+        id);
   }
 
-  /** The id of a node with this name in a new folder. */
+  /** Returns the member id for a node with a new data directory. */
   public static String id(NodeName name, int random) {
     return name.value() + SEPARATOR + "%08x".formatted(random);
   }
@@ -29,7 +33,7 @@ public record Member(String id, String address, String http) {
     return new NodeName(node());
   }
 
-  /** The name as a text, which takes no time to check. */
+  /** Returns {@link #name} as a string, without the cost of validating it. */
   public String node() {
     return id.substring(0, id.lastIndexOf(SEPARATOR));
   }

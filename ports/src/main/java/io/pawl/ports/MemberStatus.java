@@ -7,12 +7,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A member's own view of itself.
+ * The status that a member reports about itself.
  *
- * @param leader the node name of the leader, if it knows one
- * @param kekIds the KEKs that it can unwrap keys with, starting with the one for new keys
- * @param obstacle why it cannot take full part in the cluster
- * @param certificateExpiry empty without TLS
+ * @param leader the leader's node name, if known
+ * @param kekIds the ids of the KEKs that the member holds, starting with the one that wraps new
+ *     keys
+ * @param obstacle why the member is not ready to participate fully; empty if it is ready
+ * @param certificateExpiry empty if TLS is disabled
  */
 public record MemberStatus(
     Member member,

@@ -3,15 +3,18 @@ package io.pawl.ports;
 
 import java.util.List;
 
-/** The measurements of this node. Thread-safe. */
+/** Collects and exports this node's metrics. Thread-safe. */
 public interface Metrics {
 
-  /** A measurement at one moment. */
+  /** A point-in-time measurement. */
   record Gauge(String name, String help, double value) {}
 
-  /** Counts a request. Both labels come from a fixed set, which clients cannot extend. */
+  /**
+   * Records a request and its latency. Both labels must come from a fixed set, so that clients
+   * cannot inflate the cardinality.
+   */
   void record(String operation, String outcome, long nanos);
 
-  /** Renders everything recorded so far, and these gauges, in Prometheus' text format. */
+  /** Renders the recorded metrics and the given gauges in the Prometheus text format. */
   String export(List<Gauge> gauges);
 }

@@ -5,13 +5,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Asks other members about themselves, outside the log. It needs no leader. A future fails within
- * seconds if the member is unreachable.
+ * Queries other members directly, bypassing the log, so it works without a leader. A future fails
+ * within seconds if the member is unreachable.
  */
 public interface Peers {
 
   CompletableFuture<MemberStatus> status(Member member);
 
-  /** The member's state digest after a log entry; empty if it does not know that digest. */
+  /** Returns the member's state digest at a log index, or empty if it has none for that index. */
   CompletableFuture<Optional<Long>> digest(Member member, long index);
 }

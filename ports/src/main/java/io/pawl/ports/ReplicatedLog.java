@@ -10,16 +10,18 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The log that all members share. Every operation works on any member: a follower relays it to the
- * leader. The futures complete on a thread of the log, which must not be blocked.
+ * The consensus log that all members share. Every operation works on any member, because a follower
+ * relays it to the leader. Futures complete on the log's own threads, so callbacks must not block.
  */
 public interface ReplicatedLog extends AutoCloseable {
 
   /**
-   * Makes one attempt to append a proposal. Never fails, and completes within a few seconds.
+   * Makes one attempt to append a proposal. The future completes within a few seconds, and never
+   * exceptionally.
    *
-   * <p>The result is the leader's, after a majority has synced the entry and the leader has applied
-   * it. This member may not have applied it yet: pass a {@link #readBarrier} before reading.
+   * <p>The result comes from the leader, after a quorum has synced the entry and the leader has
+   * applied it. This member may not have applied it yet, so wait for a {@link #readBarrier} before
+   * reading.
    *
    * <p>A refusal with {@code NO_LEADER} or {@code OVERLOADED} guarantees that this attempt was not
    * appended and never will be. After {@link Result.Unknown}, it may still take effect, even much
@@ -29,59 +31,65 @@ public interface ReplicatedLog extends AutoCloseable {
 
   /**
    * Completes with true once this member has applied everything that any member had applied or
-   * acknowledged before the call, so that a read of its state is linearizable.
+   * acknowledged before the call, so that a subsequent local read is linearizable.
    *
-   * <p>Completes with false if that cannot be established within about two seconds, because there
-   * is no quorum, or this member lags or was removed, and at once if no leader is known. Never
-   * fails.
+   * <p>Completes with false immediately if no leader is known, and after about two seconds at most
+   * if there is no quorum, or this member is lagging or has been removed. Never completes
+   * exceptionally.
    */
   CompletableFuture<Boolean> readBarrier();
 
   /**
-   * The member that leads, as far as this one knows. If it is this one, it has applied every
-   * request that was acknowledged by earlier leaders.
+   * Returns the current leader, if this member knows of one. A member reports itself only after it
+   * has applied everything that earlier leaders acknowledged.
    */
   Optional<Member> leader();
 
-  /** All members, this one included. */
+  /** Returns all members, including this one. */
   List<Member> members();
 
   /**
-   * Takes a step to make a node a member: first a member with the same name that is silent is
-   * removed, then the node is added. The leader does this, one change at a time.
+   * Advances the process of adding a node to the cluster by one step. The leader makes one
+   * membership change at a time: it first removes any unreachable member with the same name, and
+   * then adds the node.
    *
-   * @param wasMember refuses a node that was removed
-   * @return when the node is a member: the last entry that it has acknowledged. Otherwise fails
-   *     with a {@link Fault}. After {@code MEMBERS_CHANGING}, {@code MEMBERS_MISSING} or {@code
-   *     NO_LEADER}, call this again
+   * <p>Until the node is a member, the future fails with a {@link Fault}. Retry after {@code
+   * MEMBERS_CHANGING}, {@code MEMBERS_MISSING} or {@code NO_LEADER}.
+   *
+   * @param wasMember whether the node has been a member before. If so, and it has since been
+   *     removed, it is refused with {@code MEMBER_REMOVED} instead of being added again
+   * @return the index of the last entry that the node has acknowledged
    */
   CompletableFuture<Long> join(Member node, boolean wasMember);
 
   /**
-   * Takes a step to remove the member with this id. Completes normally if it has been removed, and
-   * otherwise fails as {@link #join} does.
+   * Advances the removal of a member by one step. Completes normally once the member has been
+   * removed, and until then fails as {@link #join} does.
    */
   CompletableFuture<Void> remove(String id);
 
-  /** This member's own view. Needs no other member. */
+  /** Returns this member's local status, without contacting other members. */
   Status status();
 
-  /** Writes a snapshot in the background, and purges the log before it. */
+  /** Writes a snapshot in the background, and then purges the log up to it. */
   CompletableFuture<LogPosition> takeSnapshot();
 
-  /** Leaves the cluster. Pending requests get an unknown result. */
+  /**
+   * Stops replicating, without changing the membership. Pending proposals complete with {@link
+   * Result.Unknown}.
+   */
   @Override
   void close();
 
   /**
-   * How far a member is.
+   * A member's role and replication progress.
    *
-   * @param role {@code leader}, {@code follower} or {@code candidate}; {@code joining} if this node
-   *     is not a member yet
-   * @param term the newest term that it knows
-   * @param applied the index of the last entry that it has applied
-   * @param committed the index of the last entry that it knows to be committed
-   * @param last the index of the last entry in its log
+   * @param role {@code leader}, {@code follower} or {@code candidate}, or {@code joining} if the
+   *     node is not a member yet
+   * @param term the current term
+   * @param applied the index of the last applied entry
+   * @param committed the index of the last entry known to be committed
+   * @param last the index of the last entry in the local log
    */
   record Status(String role, long term, long applied, long committed, long last) {}
 }

@@ -5,7 +5,10 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** Time and threads, so that use cases need neither a system clock nor a pool. Thread-safe. */
+/**
+ * Provides clocks, timers and background execution, so that use cases depend on neither the system
+ * clock nor a thread pool. Thread-safe.
+ */
 public interface Scheduler {
 
   /** The wall clock, in Unix milliseconds. It differs between members and may go backwards. */

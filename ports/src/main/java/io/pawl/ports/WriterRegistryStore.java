@@ -8,51 +8,86 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Keeps the replicated state of one member on its disk, as an ordered map of bytes.
+ * One member's on-disk copy of the replicated state: an ordered map of byte strings, whose values
+ * are called <em>rows</em>. This is the port that a storage engine implements.
  *
- * <p>An engine knows nothing about the rows. One of them is the log position of the last commit, so
- * each commit stores a position together with the changes that belong to it.
+ * <h2>Why a map of bytes</h2>
  *
- * <p>The log is the journal of the store, so the store needs none of its own. After a crash, it may
- * have lost the commits since the last {@link #sync}, and gets them again from the log. It may lose
- * the last commits, but never one in between, and never a part of one. An engine that cannot ensure
- * this reports {@code STORE_CORRUPTED} after a crash.
+ * <p>The store is named for the state it must never get wrong. The {@linkplain
+ * io.pawl.domain.writer.WriterRegistry writer registry} records the epochs that each writer has
+ * used, and a lost or stale registry row could let a nonce repeat. Even so, this interface has no
+ * notion of a writer or an epoch, for two reasons:
  *
- * <p>One thread commits. Any number of threads read meanwhile. Every method throws a {@link
- * io.pawl.domain.fault.Fault}: {@code STORE_CORRUPTED} if the files are damaged, {@code
+ * <ul>
+ *   <li>The registry's rules belong to the domain. Engines only store the outcome, so members that
+ *       use different engines cannot decide differently.
+ *   <li>One log entry can change the registry, keys, values and tokens, and all of those changes
+ *       must be committed atomically with the entry's position. Because all of them are rows in the
+ *       same map, a single {@link #commit} does that, and a new feature needs no change to any
+ *       engine.
+ * </ul>
+ *
+ * <h2>Durability</h2>
+ *
+ * <p>The replicated log serves as the write-ahead log, so an engine needs none of its own. A crash
+ * may lose commits made since the last {@link #sync}; the stored position tells the {@link Applier}
+ * where to resume. What survives must be a <em>prefix</em> of the commits, with no gaps and no
+ * partial commit. An engine that cannot guarantee this must report {@code STORE_CORRUPTED} when it
+ * is opened after a crash, and the member rebuilds the store.
+ *
+ * <h2>Concurrency and failures</h2>
+ *
+ * <p>One thread commits, while any number of threads read. Failures are reported as a {@link
+ * io.pawl.domain.fault.Fault}: {@code STORE_CORRUPTED} if the files are corrupted, {@code
  * STORE_UNAVAILABLE} if they cannot be read or written, and {@code STORE_CLOSED} after {@link
  * #close}.
+ *
+ * <p>{@code docs/adding-an-engine.md} shows a complete engine and the contract tests it must pass.
  */
 public interface WriterRegistryStore extends OrderedBytes, AutoCloseable {
 
-  /** Opens the stores of one kind. Found with {@link java.util.ServiceLoader}. */
+  /** A storage engine, discovered through {@link java.util.ServiceLoader}. */
   interface Engine {
 
-    /** The name that {@code pawl serve --store} takes, in lower-case letters and digits. */
+    /**
+     * Returns the name that selects this engine in {@code pawl serve --store}: lowercase letters
+     * and digits.
+     */
     String name();
 
     /**
-     * Opens the store in a folder of its own, which may be empty.
+     * Opens the store in a directory reserved for it, creating an empty store if the directory is
+     * empty.
      *
-     * @throws io.pawl.domain.fault.Fault {@code STORE_CORRUPTED}: the files are damaged, or were
-     *     not closed as this engine needs it. The caller may remove them, and fill a new store from
-     *     a snapshot and the log. {@code STORE_LOCKED}: another process has the store open. {@code
-     *     STORE_UNAVAILABLE}: the files cannot be read or written. They may be sound. {@code
-     *     STORE_UNSUPPORTED}: this version of the engine cannot read them, or does not run here
+     * <p>A failure is a {@link io.pawl.domain.fault.Fault}, whose sentinel tells the caller whether
+     * it may delete the files:
+     *
+     * <ul>
+     *   <li>{@code STORE_CORRUPTED}: the files are corrupted, or the engine cannot recover from an
+     *       unclean shutdown. The caller may delete them and rebuild the store from a snapshot and
+     *       the log.
+     *   <li>{@code STORE_LOCKED}: the store is already open, in this process or another.
+     *   <li>{@code STORE_UNAVAILABLE}: the files cannot be read or written, but may be intact.
+     *   <li>{@code STORE_UNSUPPORTED}: this version of the engine cannot read the files, or does
+     *       not run on this platform.
+     * </ul>
      */
     WriterRegistryStore open(Path folder);
   }
 
   /**
-   * Writes these rows and removes the empty ones, as one atomic step. Afterwards, reads see all of
-   * it. It need not be durable.
+   * Applies a set of changes atomically. They are visible to readers when this method returns, but
+   * need not be durable until the next {@link #sync}.
+   *
+   * @param changes the new row for each key, or {@code Optional.empty()} to delete the key. A row
+   *     of zero bytes is not a deletion
    */
   void commit(Map<Bytes, Optional<Bytes>> changes);
 
-  /** Makes all commits durable before it returns. The log may forget their entries then. */
+  /** Makes all previous commits durable, so that their entries can be purged from the log. */
   void sync();
 
-  /** Keeps all commits, and releases the files for the next process. Can be called again. */
+  /** Makes all commits durable and releases the files. Has no effect if already closed. */
   @Override
   void close();
 }

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * What the application needs from the outside. Start at {@link io.pawl.ports.WriterRegistryStore}
- * and {@link io.pawl.ports.Applier}.
+ * The ports of the hexagon: the interfaces between the application and its storage, replication,
+ * key providers and clocks. Start with {@link io.pawl.ports.Applier} and {@link
+ * io.pawl.ports.WriterRegistryStore}.
  */
 @NullMarked
 package io.pawl.ports;

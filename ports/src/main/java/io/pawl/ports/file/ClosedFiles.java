@@ -14,8 +14,9 @@ import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 
 /**
- * Tells whether files have changed since they were closed. For storage engines that do not notice
- * this by themselves. The checksum of the files is beside them as long as no process uses them.
+ * Detects files that were modified while a store was closed, for storage engines that cannot detect
+ * this themselves. A clean shutdown records the files' checksum in a marker file, and the next open
+ * verifies and deletes it.
  */
 public final class ClosedFiles {
   private static final String RECORD = "pawl.closed";
@@ -23,23 +24,23 @@ public final class ClosedFiles {
   private final Path folder;
   private final String glob;
 
-  /** What is known about the files. */
+  /** The result of verifying the files against the marker. */
   public enum State {
     UNCHANGED,
     CHANGED,
-    /** They are new, or the process that used them was killed. */
+    /** There is no marker: the files are new, or were not closed cleanly. */
     NOT_CLOSED
   }
 
   /**
-   * @param glob the names of the files
+   * @param glob selects the files in the directory that the checksum covers
    */
   public ClosedFiles(Path folder, String glob) {
     this.folder = folder;
     this.glob = glob;
   }
 
-  /** Reads the files, at about a gigabyte per second. */
+  /** Verifies the files against the marker. This reads them in full. */
   public State state() throws IOException {
     Path record = folder.resolve(RECORD);
     if (Files.notExists(record)) {
@@ -50,18 +51,18 @@ public final class ClosedFiles {
         : State.CHANGED;
   }
 
-  /** Call this before the files change. */
+  /** Deletes the marker. Call this before modifying the files. */
   public void opened() throws IOException {
     Files.deleteIfExists(folder.resolve(RECORD));
     DurableFile.sync(folder);
   }
 
-  /** Call this after the files are closed, and before another process may open them. */
+  /** Records the checksum. Call this after closing the files and before releasing their lock. */
   public void closed() throws IOException {
     record(checksum());
   }
 
-  /** Makes the files count as changed, because damage was found while they were used. */
+  /** Makes the next verification fail. Call this on finding corruption while the files are open. */
   public void damaged() throws IOException {
     record("damaged");
   }

@@ -18,13 +18,9 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 import java.util.UUID;
 
-/**
- * Replaces files so that a crash or a failure leaves either the old or the new content, complete.
- * Writes a fresh file beside the old one, syncs it, renames it, and syncs the folder. Works on an
- * interrupted thread, too.
- */
+/** Crash-safe file operations. They also work on a thread whose interrupt flag is set. */
 public final class DurableFile {
-  /** A leftover with this suffix is deleted, so it must not be one that users choose. */
+  /** Stale files with this suffix are deleted, so it must be one that users would not choose. */
   private static final String FRESH_SUFFIX = ".pawl-tmp";
 
   private static final Set<OpenOption> NEW =
@@ -35,6 +31,10 @@ public final class DurableFile {
 
   private DurableFile() {}
 
+  /**
+   * Replaces a file atomically, so that a crash or failure leaves either the old or the new
+   * content. Writes and syncs a temporary file, renames it, and syncs the directory.
+   */
   public static void replace(Path file, Bytes content) throws IOException {
     Path fresh = file.resolveSibling(file.getFileName() + FRESH_SUFFIX);
     Files.deleteIfExists(fresh);
@@ -42,8 +42,8 @@ public final class DurableFile {
   }
 
   /**
-   * Replaces a file that only its owner may read. The fresh file has an unpredictable name, so no
-   * one can place a file or a link there first.
+   * Replaces a file atomically with one that only its owner can read. The temporary file has an
+   * unpredictable name, so an attacker cannot plant a file or symlink there first.
    */
   public static void replacePrivately(Path file, Bytes content) throws IOException {
     Path fresh = file.resolveSibling("." + UUID.randomUUID() + FRESH_SUFFIX);
@@ -63,9 +63,9 @@ public final class DurableFile {
   }
 
   /**
-   * Creates a file that only its owner may read; if it cannot be written, there is none.
+   * Creates a file that only its owner can read, and deletes it again if the write fails.
    *
-   * @throws FileAlreadyExistsException the name is in use, even as a link
+   * @throws FileAlreadyExistsException if the path exists, even as a symlink
    */
   public static void create(Path file, Bytes content) throws IOException {
     try {
@@ -79,7 +79,7 @@ public final class DurableFile {
     }
   }
 
-  /** Writes through the channel that creates the file, so that no other file can get the bytes. */
+  /** Creates and writes the file through one channel, so that it cannot be swapped in between. */
   private static void writeNew(Path file, Bytes content, FileAttribute<?>... permissions)
       throws IOException {
     Uninterrupted.run(
@@ -95,7 +95,7 @@ public final class DurableFile {
         });
   }
 
-  /** Creates a folder and its missing parents, durably. */
+  /** Durably creates a directory and any missing parents. */
   public static void makeFolders(Path folder) throws IOException {
     if (Files.isDirectory(folder)) {
       return;
@@ -106,7 +106,7 @@ public final class DurableFile {
     sync(above);
   }
 
-  /** Makes the content of a file durable, or which files a folder has. */
+  /** Flushes a file's content or a directory's entries to disk. */
   public static void sync(Path path) throws IOException {
     Uninterrupted.run(
         () -> {
@@ -119,7 +119,7 @@ public final class DurableFile {
 
   private static Path folderOf(Path file) {
     Path folder = file.toAbsolutePath().getParent();
-    checkArgument(folder != null, "%s is not a file in a folder.", file);
+    checkArgument(folder != null, "%s has no parent directory.", file);
     return folder;
   }
 }

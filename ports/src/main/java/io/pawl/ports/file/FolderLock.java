@@ -14,11 +14,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Locks a folder, such as that of a store, until the lock is closed or the process ends.
+ * An exclusive lock on a directory, held until it is closed or the process exits.
  *
- * <p>A file lock excludes only other processes, and on POSIX a process loses it when it closes any
- * handle of the file. So this class also remembers which folders this process has locked, and
- * refuses a second lock before it touches the file.
+ * <p>A file lock only excludes other processes, and POSIX releases it as soon as the process closes
+ * any descriptor for the file. This class therefore also tracks the directories that this process
+ * has locked, and rejects a second attempt before opening the file.
  */
 public final class FolderLock implements AutoCloseable {
   private static final Set<Path> HELD_HERE = Sets.newConcurrentHashSet();
@@ -32,9 +32,9 @@ public final class FolderLock implements AutoCloseable {
   }
 
   /**
-   * Locks a file in the folder, and creates it if it is missing.
+   * Locks a directory by locking the named file in it, which is created if necessary.
    *
-   * @throws Fault another opener has the lock
+   * @throws Fault {@code STORE_LOCKED} if the directory is already locked
    */
   public static FolderLock acquire(Path home, String fileName) throws IOException {
     Path real = home.toRealPath();
@@ -69,10 +69,10 @@ public final class FolderLock implements AutoCloseable {
   }
 
   private static Fault locked(Path home, String holder) {
-    return new Fault(Sentinel.STORE_LOCKED, "%s is held by %s.".formatted(home, holder));
+    return new Fault(Sentinel.STORE_LOCKED, "%s is locked by %s.".formatted(home, holder));
   }
 
-  /** Closing the channel releases the lock. */
+  /** Releases the lock. */
   @Override
   public void close() throws IOException {
     try {

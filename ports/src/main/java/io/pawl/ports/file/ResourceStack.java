@@ -6,7 +6,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
-/** Closes resources in reverse order. If one fails to close, the others are closed anyway. */
+/** Closes resources in the reverse order of their addition, even if some fail to close. */
 public final class ResourceStack implements AutoCloseable {
   private final Deque<AutoCloseable> opened = new ArrayDeque<>();
 
@@ -16,7 +16,7 @@ public final class ResourceStack implements AutoCloseable {
     return resource;
   }
 
-  /** Throws the first failure, with the others suppressed in it. */
+  /** Closes all resources and throws the first failure, with any others added as suppressed. */
   @Override
   public void close() {
     @Nullable RuntimeException first = null;
@@ -27,7 +27,7 @@ public final class ResourceStack implements AutoCloseable {
         RuntimeException failure =
             e instanceof RuntimeException unchecked
                 ? unchecked
-                : new IllegalStateException("Closing failed.", e);
+                : new IllegalStateException("Failed to close a resource.", e);
         if (first == null) {
           first = failure;
         } else {
@@ -40,14 +40,14 @@ public final class ResourceStack implements AutoCloseable {
     }
   }
 
-  /** Closes everything because of a failure, which the caller throws. */
+  /** Closes all resources while handling {@code failure}, which the caller then throws. */
   public void closeAfter(Throwable failure) {
     closeAfter(failure, this);
   }
 
   /**
-   * Closes one resource because of a failure, which the caller throws. If closing fails, too, that
-   * is suppressed in the failure.
+   * Closes a resource while handling {@code failure}, which the caller then throws. An exception
+   * from closing is added to it as suppressed.
    */
   public static void closeAfter(Throwable failure, AutoCloseable resource) {
     try {

@@ -5,8 +5,8 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Uses a file channel on a thread that may be interrupted. An interrupt would close the channel, so
- * it is cleared first and set again afterwards.
+ * Runs file channel operations on a thread whose interrupt flag may be set. The flag would close
+ * the channel, so it is cleared for the operation and restored afterwards.
  */
 final class Uninterrupted {
   private Uninterrupted() {}

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Files that survive a power loss, locked folders, and resources that are closed together. Start
+ * Helpers for adapters: crash-safe file operations, directory locks and resource cleanup. Start
  * with {@link io.pawl.ports.file.DurableFile}.
  */
 @NullMarked
