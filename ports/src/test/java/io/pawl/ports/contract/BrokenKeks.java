@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Runs the contract for KEKs that break one rule each. */
+/** KEKs that each violate one rule of {@link KekContract}. {@link ContractsTest} runs them. */
 final class BrokenKeks {
   private BrokenKeks() {}
 
@@ -30,7 +30,7 @@ final class BrokenKeks {
       return broken(2);
     }
 
-    /** Two KEKs with the same number have the same key. */
+    /** Returns a broken KEK. Equal seeds yield the same key. */
     abstract Kek broken(int number);
   }
 
@@ -178,7 +178,7 @@ final class BrokenKeks {
       return new InMemoryKek(number) {
         @Override
         public WrappedDek wrap(KeyBinding binding, SecretBytes dek) {
-          checkState(Thread.currentThread().equals(opener), "This is another thread.");
+          checkState(Thread.currentThread().equals(opener), "Called from the wrong thread.");
           return super.wrap(binding, dek);
         }
       };

@@ -22,11 +22,11 @@ import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiPredicate;
 
-/** Runs the contract for engines that break one rule each. */
+/** Engines that each violate one rule of {@link StoreContract}. {@link ContractsTest} runs them. */
 final class BrokenStores {
   private BrokenStores() {}
 
-  /** A sound engine, until a subclass changes something. */
+  /** A correct engine, into which each subclass injects one defect. */
   abstract static class Broken extends StoreContract implements Engine {
     @Override
     protected final Engine engine() {
@@ -52,7 +52,7 @@ final class BrokenStores {
     }
   }
 
-  /** Has no files, and so skips the tests that need some. */
+  /** Keeps its rows in memory, and therefore skips the tests that need files. */
   abstract static class BrokenInMemory extends Broken {
     private final Map<Path, InMemoryStore> stores = new HashMap<>();
 
@@ -71,7 +71,7 @@ final class BrokenStores {
     void damage_is_reported_or_harmless() {}
   }
 
-  /** A sound store, until a subclass changes something. */
+  /** Forwards every call to a correct store. */
   private static class Changed implements WriterRegistryStore {
     private final WriterRegistryStore sound;
 
@@ -291,7 +291,7 @@ final class BrokenStores {
     @Override
     WriterRegistryStore broken(WriterRegistryStore sound, Path file) {
       return new Changed(sound) {
-        /** Fails if the store is closed. */
+        /** Syncs nothing, but still fails once the store is closed. */
         @Override
         public void sync() {
           scan(Bytes.EMPTY, (key, row) -> false);

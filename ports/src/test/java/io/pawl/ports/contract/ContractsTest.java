@@ -25,14 +25,14 @@ import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.testkit.engine.EngineTestKit;
 import org.junit.platform.testkit.engine.Event;
 
-/** Tests the contracts themselves: each test can fail, and fails only for its own rule. */
+/** Tests the contracts themselves: every contract test can fail, and only for its own rule. */
 final class ContractsTest {
   static final List<Class<?>> BROKEN =
       Stream.of(BrokenStores.class, BrokenKeks.class).flatMap(ContractsTest::broken).toList();
 
   private static final String MODEL = "any_history_gives_the_rows_of_a_sorted_map";
 
-  /** These failures are expected. So jqwik neither prints, stores nor shrinks them. */
+  /** The failures are expected, so jqwik should not print, store or shrink them. */
   private static final Map<String, String> QUIET =
       Map.of(
           "jqwik.reporting.usejunitplatform", "true",
@@ -50,7 +50,7 @@ final class ContractsTest {
         .containsExactly(broken.getAnnotation(Breaks.class).value());
   }
 
-  /** This test checks several rules at once. */
+  /** The model-based property covers several rules, so it is checked separately. */
   @ParameterizedTest
   @ValueSource(
       classes = {

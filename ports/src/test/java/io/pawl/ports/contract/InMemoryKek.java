@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A KEK for tests of other parts. It consists of one repeated number, and KEKs with the same number
- * are equal. All KEKs of a process share one counter for their nonces, so no nonce repeats.
+ * A fake KEK whose key is one repeated seed byte, so equal seeds yield the same key. All instances
+ * share a nonce counter, so nonces are unique within the process.
  */
 public class InMemoryKek implements Kek {
   private static final AtomicLong WRAPPED = new AtomicLong();

@@ -9,10 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 
-/**
- * A store for tests of other parts. After {@link #close}, it can be used again, like a reopened
- * one.
- */
+/** A fake store. It remains usable after {@link #close}, as if it had been reopened. */
 public final class InMemoryStore implements WriterRegistryStore {
   private final NavigableMap<Bytes, Bytes> rows = new TreeMap<>();
 

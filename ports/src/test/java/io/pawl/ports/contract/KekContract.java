@@ -18,15 +18,15 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the rules of a {@link Kek}, which are in {@code docs/contracts/kek.md}. The test class of
- * each kind of KEK implements this interface.
+ * The contract tests for {@link Kek}. The test class of each KEK provider implements this
+ * interface. {@code docs/contracts/kek.md} explains the rules.
  */
 public interface KekContract {
 
-  /** Opens the KEK under test. It has the same key each time. */
+  /** Opens the KEK under test. Every call must return a new handle to the same key. */
   Kek open();
 
-  /** Opens another KEK of the same kind. */
+  /** Opens a different KEK from the same provider. */
   Kek openAnother();
 
   @Test

@@ -20,7 +20,7 @@ final class KekSample {
 
   private KekSample() {}
 
-  /** Bindings that differ from {@link #BINDING} in one part. */
+  /** Bindings that differ from {@link #BINDING} in one component. */
   static List<KeyBinding> otherBindings() {
     return List.of(
         new KeyBinding(new ClusterId(7, 9), BINDING.id(), BINDING.purpose()),
@@ -31,7 +31,7 @@ final class KekSample {
         new KeyBinding(CLUSTER, BINDING.id(), Purpose.RAFT));
   }
 
-  /** Bindings with the lowest and the highest ids, for both purposes. */
+  /** Bindings with boundary values for the ids, for every purpose. */
   static List<KeyBinding> manyBindings() {
     List<KeyBinding> bindings = new ArrayList<>();
     for (long cluster : new long[] {0, 1, Long.MAX_VALUE, Long.MIN_VALUE, -1}) {
@@ -44,7 +44,7 @@ final class KekSample {
     return bindings;
   }
 
-  /** A key that repeats one byte 32 times. */
+  /** A key that consists of one repeated byte. */
   static SecretBytes dek(byte value) {
     byte[] bytes = new byte[SecretBytes.LENGTH];
     Arrays.fill(bytes, value);
@@ -63,7 +63,7 @@ final class KekSample {
     return SecretBytes.copyOf(bytes, SecretAccess.granted());
   }
 
-  /** Texts that would reveal the first bytes of the secret, in each way that Java prints bytes. */
+  /** Returns the first bytes of a secret in the encodings in which they might leak into a log. */
   static List<String> traces(SecretBytes secret) {
     byte[] bytes = secret.toArray(SecretAccess.granted());
     byte[] some = Arrays.copyOf(bytes, 6);

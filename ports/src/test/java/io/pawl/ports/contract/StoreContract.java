@@ -33,8 +33,8 @@ import net.jqwik.api.Tuple;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the rules of a {@link WriterRegistryStore}. The test class of an engine extends this one.
- * The rules and their reasons are in {@code docs/adding-an-engine.md}.
+ * The contract tests for {@link WriterRegistryStore}. The test class of each engine extends this
+ * class. {@code docs/adding-an-engine.md} explains the rules.
  */
 public abstract class StoreContract extends StoreFilesContract {
   @Test
@@ -166,7 +166,7 @@ public abstract class StoreContract extends StoreFilesContract {
     }
   }
 
-  /** What follows a commit. */
+  /** The action that follows a commit. */
   enum Then {
     COMMIT,
     SYNC,

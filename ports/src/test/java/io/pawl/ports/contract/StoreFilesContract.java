@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The rules of a {@link StoreContract} about files and processes. */
+/** The part of {@link StoreContract} that covers files, locking and crashes. */
 @Timeout(300)
 abstract class StoreFilesContract {
 
@@ -37,7 +37,10 @@ abstract class StoreFilesContract {
   /** The engine under test. */
   protected abstract Engine engine();
 
-  /** Whether a store can be used again after its process was killed. If not, it reports damage. */
+  /**
+   * Returns whether the engine can recover a store after a crash. If not, it must report {@code
+   * STORE_CORRUPTED}.
+   */
   protected boolean survivesCrashes() {
     return true;
   }
@@ -54,7 +57,7 @@ abstract class StoreFilesContract {
     store.commit(Map.of(bytes(key), Optional.of(bytes(row))));
   }
 
-  /** All rows, in the order of the scan. */
+  /** Returns all rows in scan order. */
   static Map<Bytes, Bytes> rows(WriterRegistryStore store) {
     Map<Bytes, Bytes> rows = new LinkedHashMap<>();
     store.scan(Bytes.EMPTY, (key, row) -> rows.put(key, row) == null);
@@ -116,7 +119,7 @@ abstract class StoreFilesContract {
     }
   }
 
-  /** The first process is killed while it opens the store, the others while they write. */
+  /** The first process is killed while opening the store, and later ones while writing. */
   @Test
   void a_killed_process_loses_only_its_last_commits() throws IOException, InterruptedException {
     Random random = new Random();
@@ -168,7 +171,7 @@ abstract class StoreFilesContract {
     }
   }
 
-  /** Changes a byte of a random file, or cuts the file there. */
+  /** Flips bits in a random byte of a random file, or truncates the file at that byte. */
   private static String damage(Path folder, Random random) throws IOException {
     List<Path> files = new ArrayList<>(MoreFiles.listFiles(folder));
     files.removeIf(file -> file.toFile().length() == 0);
@@ -181,7 +184,7 @@ abstract class StoreFilesContract {
     return "%s, byte %s, mask %s".formatted(file.getFileName(), at, mask);
   }
 
-  /** Damage that was reported once is reported again, so that the node can fill a new store. */
+  /** The next open must report the corruption too, because that is what triggers a rebuild. */
   private void assertReportedOrHarmless(Path copy, String damage, Map<Bytes, Bytes> expected) {
     try (WriterRegistryStore store = engine().open(copy)) {
       assertThat(rows(store)).as(damage).isEqualTo(expected);

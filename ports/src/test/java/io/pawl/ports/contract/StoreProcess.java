@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Another process that opens a store, and commits and syncs until it is killed. */
+/** A child process that opens a store, and then commits and syncs until it is killed. */
 final class StoreProcess implements AutoCloseable {
   private static final Bytes COMMITS = bytes("commits");
   private static final int COMMITS_PER_SYNC = 100;
@@ -36,9 +36,9 @@ final class StoreProcess implements AutoCloseable {
     this.scratch = scratch;
   }
 
-  /** Returns when the process begins to open the store. */
+  /** Starts the process, and returns when it is about to open the store. */
   static StoreProcess start(Class<?> contract, Path folder) throws IOException {
-    // For native libraries, which a killed process does not remove.
+    // A killed process leaves its extracted native libraries behind.
     Path scratch = Files.createTempDirectory("pawl-process");
     Process process =
         new ProcessBuilder(
@@ -59,14 +59,14 @@ final class StoreProcess implements AutoCloseable {
     return started;
   }
 
-  /** Waits until the process has synced the store once more. */
+  /** Waits for the process to report its next sync. */
   void awaitSync() throws IOException {
     @Nullable String line = output.readLine();
-    checkState(line != null, "The process ended by itself.");
+    checkState(line != null, "The child process exited unexpectedly.");
     synced = Long.parseLong(line);
   }
 
-  /** Returns how many commits it has synced. */
+  /** Kills the process and returns the number of commits it had synced. */
   long kill() {
     // Process.destroyForcibly would also close the output.
     process.toHandle().destroyForcibly();
@@ -84,7 +84,7 @@ final class StoreProcess implements AutoCloseable {
     return store.get(COMMITS).map(row -> Longs.fromByteArray(row.toArray())).orElse(0L);
   }
 
-  /** The rows after this number of commits. */
+  /** Returns the rows that the store should hold after the given number of commits. */
   static NavigableMap<Bytes, Bytes> rowsAfter(long commits) {
     NavigableMap<Bytes, Bytes> rows = new TreeMap<>();
     for (long n = 1; n <= commits; n++) {
@@ -102,7 +102,7 @@ final class StoreProcess implements AutoCloseable {
     return changes;
   }
 
-  /** Takes the name of a contract's class, and a folder. Prints the number of synced commits. */
+  /** Takes a contract class name and a directory. Prints the commit count after each sync. */
   @SuppressWarnings("SystemOut")
   public static void main(String[] args) throws ReflectiveOperationException {
     var constructor =

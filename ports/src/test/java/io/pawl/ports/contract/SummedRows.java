@@ -13,8 +13,9 @@ import java.util.Optional;
 import java.util.Random;
 
 /**
- * Rows with numbers, and one with their sum, so that a scan notices half of a commit. They are too
- * large for the buffers of an engine, and commits replace them again and again.
+ * A workload of numeric rows plus one row that holds their sum, so that a scan can detect a partial
+ * commit. The rows are overwritten repeatedly, and are large enough to make an engine flush its
+ * buffers.
  */
 final class SummedRows {
   private static final Bytes SUM = bytes("sum");
@@ -43,7 +44,7 @@ final class SummedRows {
     return Optional.of(Bytes.owning(ByteBuffer.allocate(ROW_BYTES).putLong(number).array()));
   }
 
-  /** The action runs while the scan is at its first row. */
+  /** Asserts that a scan sees a matching sum. Runs {@code duringScan} at the first row. */
   static void assertWhole(WriterRegistryStore store, Runnable duringScan) {
     long[] rest = {0};
     store.scan(
@@ -56,6 +57,6 @@ final class SummedRows {
           rest[0] += key.equals(SUM) ? -number : number;
           return true;
         });
-    assertThat(rest[0]).as("the difference between the rows and their sum").isZero();
+    assertThat(rest[0]).as("total of the rows minus the stored sum").isZero();
   }
 }

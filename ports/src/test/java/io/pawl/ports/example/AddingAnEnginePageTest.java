@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The page about adding an engine shows code that compiles and works. */
+/** Keeps the code in {@code docs/adding-an-engine.md} identical to the tested sources. */
 final class AddingAnEnginePageTest {
 
   @ParameterizedTest

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 
-/** Keeps all rows in memory, and writes them to one sorted file with a checksum. */
+/** Keeps all rows in memory and persists them to one sorted, checksummed file. */
 public final class SortedFileEngine implements WriterRegistryStore.Engine {
 
   @Override
@@ -30,17 +30,17 @@ public final class SortedFileEngine implements WriterRegistryStore.Engine {
   }
 
   @Override
-  public WriterRegistryStore open(Path folder) {
-    ResourceStack opened = new ResourceStack();
+  public WriterRegistryStore open(Path directory) {
+    ResourceStack resources = new ResourceStack();
     try {
-      FolderLock lock = opened.add(FolderLock.acquire(folder, "pawl.lock"));
-      Path file = folder.resolve("rows");
+      FolderLock lock = resources.add(FolderLock.acquire(directory, "pawl.lock"));
+      Path file = directory.resolve("rows");
       return new GuardedStore(new SortedFile(file, lock, read(file)));
     } catch (IOException e) {
-      opened.closeAfter(e);
-      throw new Fault(Sentinel.STORE_UNAVAILABLE, "Opening " + folder + " failed.", e);
+      resources.closeAfter(e);
+      throw new Fault(Sentinel.STORE_UNAVAILABLE, "Cannot open " + directory + ".", e);
     } catch (RuntimeException e) {
-      opened.closeAfter(e);
+      resources.closeAfter(e);
       throw e;
     }
   }
@@ -50,7 +50,7 @@ public final class SortedFileEngine implements WriterRegistryStore.Engine {
     if (Files.exists(file)) {
       String[] content = Files.readString(file, StandardCharsets.ISO_8859_1).split("\n", 2);
       if (content.length < 2 || !content[0].equals(checksum(content[1]))) {
-        throw new Fault(Sentinel.STORE_CORRUPTED, file + " has another checksum.");
+        throw new Fault(Sentinel.STORE_CORRUPTED, "Checksum mismatch in " + file + ".");
       }
       for (String line : Splitter.on('\n').omitEmptyStrings().split(content[1])) {
         int end = line.indexOf(' ');
@@ -68,7 +68,7 @@ public final class SortedFileEngine implements WriterRegistryStore.Engine {
     private final Path file;
     private final FolderLock lock;
 
-    /** The rows after the last commit. This map never changes, so readers need no lock. */
+    /** The rows as of the last commit. The map is copied on write, so readers need no lock. */
     private volatile NavigableMap<Bytes, Bytes> committed;
 
     SortedFile(Path file, FolderLock lock, NavigableMap<Bytes, Bytes> rows) {
@@ -105,11 +105,11 @@ public final class SortedFileEngine implements WriterRegistryStore.Engine {
       StringBuilder lines = new StringBuilder();
       committed.forEach(
           (key, row) -> lines.append(key.toHex()).append(' ').append(row.toHex()).append('\n'));
-      String text = checksum(lines.toString()) + "\n" + lines;
+      String content = checksum(lines.toString()) + "\n" + lines;
       try {
-        DurableFile.replace(file, Bytes.owning(text.getBytes(StandardCharsets.ISO_8859_1)));
+        DurableFile.replace(file, Bytes.owning(content.getBytes(StandardCharsets.ISO_8859_1)));
       } catch (IOException e) {
-        throw new Fault(Sentinel.STORE_UNAVAILABLE, "Writing " + file + " failed.", e);
+        throw new Fault(Sentinel.STORE_UNAVAILABLE, "Cannot write " + file + ".", e);
       }
     }
 
@@ -118,7 +118,7 @@ public final class SortedFileEngine implements WriterRegistryStore.Engine {
       try (lock) {
         sync();
       } catch (IOException e) {
-        throw new Fault(Sentinel.STORE_UNAVAILABLE, "Unlocking " + file + " failed.", e);
+        throw new Fault(Sentinel.STORE_UNAVAILABLE, "Cannot unlock " + file + ".", e);
       }
     }
   }

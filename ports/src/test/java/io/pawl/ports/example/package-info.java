@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The storage engine that {@code docs/adding-an-engine.md} shows. */
+/** The example storage engine from {@code docs/adding-an-engine.md}. */
 @NullMarked
 package io.pawl.ports.example;
 

@@ -45,11 +45,11 @@ final class DurableFileTest {
 
   @Test
   void a_users_file_with_a_similar_name_is_kept() throws IOException {
-    Path sibling = Files.writeString(folder.resolve("file.new"), "the user's");
+    Path sibling = Files.writeString(folder.resolve("file.new"), "user data");
 
     DurableFile.replace(file, utf8("new"));
 
-    assertThat(sibling).hasContent("the user's");
+    assertThat(sibling).hasContent("user data");
   }
 
   @Test
@@ -65,23 +65,23 @@ final class DurableFileTest {
 
   @Test
   void a_private_file_replaces_a_link_and_not_its_target() throws IOException {
-    Path target = Files.writeString(folder.resolve("target"), "another's");
+    Path target = Files.writeString(folder.resolve("target"), "untouched");
     Files.createSymbolicLink(file, target);
 
     DurableFile.replacePrivately(file, utf8("new"));
 
     assertThat(file).isRegularFile().hasContent("new");
     assertThat(Files.isSymbolicLink(file)).isFalse();
-    assertThat(target).hasContent("another's");
+    assertThat(target).hasContent("untouched");
   }
 
   @Test
   void a_file_that_cannot_be_renamed_is_deleted() throws IOException {
     Files.createDirectory(file);
 
-    assertThatThrownBy(() -> DurableFile.replace(file, utf8("never there")))
+    assertThatThrownBy(() -> DurableFile.replace(file, utf8("discarded")))
         .isInstanceOf(IOException.class);
-    assertThatThrownBy(() -> DurableFile.replacePrivately(file, utf8("never there")))
+    assertThatThrownBy(() -> DurableFile.replacePrivately(file, utf8("discarded")))
         .isInstanceOf(IOException.class);
 
     assertThat(folder).isDirectoryNotContaining(other -> !other.equals(file));
@@ -89,7 +89,7 @@ final class DurableFileTest {
 
   @Test
   void creating_a_file_never_uses_an_existing_one() throws IOException {
-    Path target = Files.writeString(folder.resolve("target"), "another's");
+    Path target = Files.writeString(folder.resolve("target"), "untouched");
     Files.createSymbolicLink(file, target);
 
     assertThatThrownBy(() -> DurableFile.create(file, utf8("new")))
@@ -97,7 +97,7 @@ final class DurableFileTest {
     assertThatThrownBy(() -> DurableFile.create(target, utf8("new")))
         .isInstanceOf(FileAlreadyExistsException.class);
 
-    assertThat(target).hasContent("another's");
+    assertThat(target).hasContent("untouched");
   }
 
   @Test

@@ -16,8 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Only one store of a process can lock a home. {@code SigkillContract} tests locks of other
- * processes.
+ * Covers locking within one process. {@code StoreFilesContract} covers locking across processes.
  */
 final class FolderLockTest {
   private static final String NAME = "lock";
@@ -56,9 +55,7 @@ final class FolderLockTest {
     FolderLock.acquire(home, NAME).close();
   }
 
-  /**
-   * A copy of this class in another class loader has only the lock of the file in common with it.
-   */
+  /** A copy of the class in another class loader would share nothing but the file lock. */
   @Test
   void a_home_that_another_class_loader_has_locked_is_refused() throws IOException {
     try (FileChannel channel =

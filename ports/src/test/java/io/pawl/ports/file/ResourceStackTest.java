@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Everything that was opened is closed, even if something fails. */
 final class ResourceStackTest {
   private final List<String> closed = new ArrayList<>();
   private final ResourceStack parts = new ResourceStack();
@@ -42,7 +41,7 @@ final class ResourceStackTest {
     IllegalStateException closing = new IllegalStateException("closing");
     parts.add(part("first"));
     parts.add(failing("second", closing));
-    IllegalArgumentException failure = new IllegalArgumentException("why");
+    IllegalArgumentException failure = new IllegalArgumentException("original");
 
     parts.closeAfter(failure);
 
