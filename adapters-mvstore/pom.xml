@@ -11,7 +11,7 @@
   <artifactId>pawl-adapters-mvstore</artifactId>
 
   <name>Pawl :: adapters-mvstore</name>
-  <description>The replicated state in H2's MVStore.</description>
+  <description>A pure-Java storage engine backed by H2's MVStore.</description>
 
   <dependencies>
     <dependency>

@@ -11,7 +11,7 @@
   <artifactId>pawl-adapters-rocksdb</artifactId>
 
   <name>Pawl :: adapters-rocksdb</name>
-  <description>The replicated state in RocksDB.</description>
+  <description>A storage engine backed by RocksDB.</description>
 
   <dependencies>
     <dependency>

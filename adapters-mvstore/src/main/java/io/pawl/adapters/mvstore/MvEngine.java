@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import org.h2.mvstore.MVStore;
 import org.h2.mvstore.MVStoreException;
 
-/** Opens stores in H2's MVStore. */
+/** The {@code mvstore} storage engine, backed by H2's MVStore. */
 public final class MvEngine implements WriterRegistryStore.Engine {
   private static final String LOCK = "pawl.lock";
   private static final String FILE = "rows.mv";
@@ -41,7 +41,7 @@ public final class MvEngine implements WriterRegistryStore.Engine {
       throw MvStore.fault("open " + folder, e);
     } catch (IOException e) {
       opened.closeAfter(e);
-      throw new Fault(Sentinel.STORE_UNAVAILABLE, "Opening " + folder + " failed.", e);
+      throw new Fault(Sentinel.STORE_UNAVAILABLE, "Cannot open " + folder + ".", e);
     } catch (RuntimeException e) {
       opened.closeAfter(e);
       throw e;
@@ -56,12 +56,12 @@ public final class MvEngine implements WriterRegistryStore.Engine {
           Sentinel.STORE_CORRUPTED,
           file
               + (state == ClosedFiles.State.CHANGED
-                  ? " has changed since it was closed."
-                  : " was not closed, because its process was killed."));
+                  ? " was modified or corrupted after it was last closed."
+                  : " was not closed cleanly."));
     }
   }
 
-  /** Without background threads, and without commits that MVStore makes by itself. */
+  /** Disables auto-commit, so that MVStore starts no threads and writes only when told to. */
   private static MVStore open(String file) {
     MVStore store =
         new MVStore.Builder()
@@ -70,7 +70,7 @@ public final class MvEngine implements WriterRegistryStore.Engine {
             .autoCommitDisabled()
             .autoCommitBufferSize(0)
             .open();
-    // Space is free as soon as no reader needs it. It need not survive a crash.
+    // Reuse space as soon as no reader needs it. Old versions would only help crash recovery.
     store.setRetentionTime(0);
     store.setVersionsToKeep(0);
     return store;

@@ -21,17 +21,17 @@ import org.h2.mvstore.RootReference;
 import org.h2.mvstore.type.ByteArrayDataType;
 
 /**
- * Keeps the rows in one map of H2's MVStore, in one file. Pure Java.
+ * A pure-Java store that keeps its rows in one MVStore map, in a single file.
  *
- * <p>MVStore does not notice changed bytes, and may lose more than the last commits in a crash. So
- * a file is used again only if it was closed, and has the same checksum as then. Otherwise, the
- * node fills a new store from its snapshot and its log.
+ * <p>MVStore does not detect corrupted data, and a crash may lose more than the most recent
+ * commits. A file is therefore reopened only if it was closed cleanly and its checksum still
+ * matches. Otherwise, the member rebuilds the store from its snapshot and log.
  */
 final class MvStore implements WriterRegistryStore {
-  /** Commits are collected in memory up to this size, and then written together. */
+  /** Commits are buffered in memory up to this size, and then written together. */
   private static final int UNWRITTEN_BYTES_MAX = 4 << 20;
 
-  /** If a smaller share of the file is in use, each write also moves rows out of old parts. */
+  /** While less of the file than this is live data, each write also compacts part of it. */
   private static final int USED_PERCENT_MIN = 50;
 
   private static final int MOVED_BYTES_MAX = 1 << 20;
@@ -41,13 +41,13 @@ final class MvStore implements WriterRegistryStore {
   private final ResourceStack opened;
   private final MVMap<byte[], byte[]> rows;
 
-  /** What readers see: the map after the last commit. Its pages never change. */
+  /** The immutable root of the map as of the last commit. This is what readers see. */
   private volatile RootReference<byte[], byte[]> committed;
 
-  /** Whether a commit is, or has ended, in the middle. */
+  /** True during a commit, and after one has failed midway. */
   private boolean inCommit;
 
-  /** {@link #close} closes {@code opened}, which has the store. */
+  /** Takes ownership of {@code resources}, which must include the store. */
   MvStore(MVStore store, ClosedFiles files, ResourceStack opened) {
     this.store = store;
     this.files = files;
@@ -79,7 +79,7 @@ final class MvStore implements WriterRegistryStore {
         });
   }
 
-  /** MVStore keeps the space of all pages that were in use when a reader began. */
+  /** Pins the current version, so that MVStore does not reuse its pages during the read. */
   private <R> R read(Function<RootReference<byte[], byte[]>, R> reader) {
     MVStore.TxCounter version = store.registerVersionUsage();
     try {
@@ -103,7 +103,7 @@ final class MvStore implements WriterRegistryStore {
       committed = rows.flushAndGetRoot();
       if (store.getUnsavedMemory() > UNWRITTEN_BYTES_MAX) {
         store.commit();
-        // This fails on an interrupted thread, and can wait.
+        // Compaction would fail on an interrupted thread, and can wait for the next write.
         if (!Thread.currentThread().isInterrupted()) {
           store.compact(USED_PERCENT_MIN, MOVED_BYTES_MAX);
           committed = rows.flushAndGetRoot();
@@ -115,7 +115,7 @@ final class MvStore implements WriterRegistryStore {
     inCommit = false;
   }
 
-  /** Does nothing: after a crash, the file is not used again. */
+  /** Does nothing, because the file is discarded after a crash anyway. */
   @Override
   public void sync() {}
 
@@ -129,15 +129,15 @@ final class MvStore implements WriterRegistryStore {
     } catch (MVStoreException e) {
       throw fault("close", e);
     } catch (IOException e) {
-      throw new Fault(Sentinel.STORE_UNAVAILABLE, "MVStore could not be closed.", e);
+      throw new Fault(Sentinel.STORE_UNAVAILABLE, "Cannot record MVStore's clean shutdown.", e);
     }
   }
 
-  /** {@code doing} completes the sentence "MVStore could not ...". */
+  /** Translates an exception. {@code action} completes the sentence "MVStore could not ...". */
   static Fault fault(String doing, MVStoreException e) {
     Sentinel sentinel =
         switch (e.getErrorCode()) {
-          // After a failure, MVStore closes itself.
+          // MVStore closes itself after a failure.
           case DataUtils.ERROR_READING_FAILED,
               DataUtils.ERROR_WRITING_FAILED,
               DataUtils.ERROR_CLOSED ->

@@ -11,8 +11,9 @@ import org.h2.store.fs.FilePath;
 import org.h2.store.fs.FilePathWrapper;
 
 /**
- * Opens files that interrupted threads can read. MVStore reads through a {@link FileChannel}, which
- * an interrupted thread closes for all others. Public, because MVStore creates the paths.
+ * An H2 file system whose I/O is immune to interrupts. By default, MVStore uses a {@link
+ * FileChannel}, which one interrupted reader would close for all threads. This class is public
+ * because H2 instantiates it reflectively.
  */
 public final class SteadyPath extends FilePathWrapper {
   private static final String SCHEME = "steady";
@@ -21,7 +22,7 @@ public final class SteadyPath extends FilePathWrapper {
     FilePath.register(new SteadyPath());
   }
 
-  /** The name under which MVStore opens a file in this way. */
+  /** Returns the file name that makes MVStore open {@code file} through this file system. */
   static String of(String file) {
     return SCHEME + ":" + file;
   }

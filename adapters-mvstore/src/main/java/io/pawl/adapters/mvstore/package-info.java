@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Keeps the replicated state in H2's MVStore, without native code. Start at {@link
+ * A storage engine backed by H2's MVStore, with no native code. Start with {@link
  * io.pawl.adapters.mvstore.MvStore}.
  */
 @NullMarked

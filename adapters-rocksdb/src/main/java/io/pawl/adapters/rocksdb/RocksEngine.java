@@ -19,13 +19,14 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 
-/** Opens stores in RocksDB. */
+/** The {@code rocksdb} storage engine. */
 public final class RocksEngine implements WriterRegistryStore.Engine {
   private static final String LOCK = "pawl.lock";
 
   /**
-   * They list the tables. RocksDB takes a damaged end of the manifest for a torn write, and goes
-   * back to an older state. Some changed bytes make it read the same record forever.
+   * The files that list the SSTs. They need a checksum of their own: RocksDB mistakes a corrupted
+   * manifest tail for a torn write and silently reverts to an older state, and some corruptions
+   * make it read the same record forever.
    */
   private static final String MANIFEST = "{CURRENT,MANIFEST-*}";
 
@@ -42,7 +43,8 @@ public final class RocksEngine implements WriterRegistryStore.Engine {
       opened.add(FolderLock.acquire(folder, LOCK));
       ClosedFiles manifest = new ClosedFiles(folder, MANIFEST);
       if (manifest.state() == ClosedFiles.State.CHANGED) {
-        throw new Fault(Sentinel.STORE_CORRUPTED, folder + " has changed since it was closed.");
+        throw new Fault(
+            Sentinel.STORE_CORRUPTED, "The store in " + folder + " failed its integrity check.");
       }
       RocksOptions options = opened.add(new RocksOptions());
       manifest.opened();
@@ -50,19 +52,20 @@ public final class RocksEngine implements WriterRegistryStore.Engine {
       return new GuardedStore(new RocksStore(rows, options, manifest, opened));
     } catch (IOException e) {
       opened.closeAfter(e);
-      throw new Fault(Sentinel.STORE_UNAVAILABLE, "Opening " + folder + " failed.", e);
+      throw new Fault(Sentinel.STORE_UNAVAILABLE, "Cannot open " + folder + ".", e);
     } catch (RuntimeException e) {
       opened.closeAfter(e);
       throw e;
     }
   }
 
-  /** The library is unpacked to the temporary folder. That can fail, too. */
+  /** Loads the native library, which RocksDB first has to extract to the temporary directory. */
   private static void loadLibrary() {
     try {
       RocksDB.loadLibrary();
     } catch (RuntimeException | UnsatisfiedLinkError e) {
-      throw new Fault(Sentinel.STORE_UNSUPPORTED, "RocksDB's library does not load: " + e, e);
+      throw new Fault(
+          Sentinel.STORE_UNSUPPORTED, "Cannot load the RocksDB native library: " + e, e);
     }
   }
 
@@ -73,13 +76,18 @@ public final class RocksEngine implements WriterRegistryStore.Engine {
       Fault failure = fault("open " + folder, e);
       if (failure.sentinel() == Sentinel.STORE_CORRUPTED && isOfAnotherVersion(folder)) {
         throw new Fault(
-            Sentinel.STORE_UNSUPPORTED, "Another version of RocksDB wrote " + folder + ".", e);
+            Sentinel.STORE_UNSUPPORTED,
+            folder + " was written by a different version of RocksDB.",
+            e);
       }
       throw failure;
     }
   }
 
-  /** RocksDB reports a newer format as damage. Each open writes its version into a new file. */
+  /**
+   * RocksDB reports a newer file format as corruption. To tell the two apart, this checks the
+   * version that each successful open records in a new OPTIONS file.
+   */
   private static boolean isOfAnotherVersion(Path folder) throws IOException {
     try (DirectoryStream<Path> found = Files.newDirectoryStream(folder, "OPTIONS-*")) {
       SortedSet<Path> files = Sets.newTreeSet(found);
@@ -89,8 +97,9 @@ public final class RocksEngine implements WriterRegistryStore.Engine {
   }
 
   /**
-   * Only one status proves damage. After all others, the files may be sound. {@code doing}
-   * completes the sentence "RocksDB could not ...".
+   * Translates an exception. Only the status {@code Corruption} proves that the files are
+   * corrupted; after any other, they may be intact. {@code action} completes the sentence "RocksDB
+   * could not ...".
    */
   static Fault fault(String doing, RocksDBException e) {
     @Nullable Status status = e.getStatus();

@@ -14,8 +14,9 @@ import org.rocksdb.ReadOptions;
 import org.rocksdb.WriteOptions;
 
 /**
- * The settings of a database. Together, its cache and its buffers take about 64 MB, however large
- * the database is. RocksDB verifies the checksum of everything that it reads.
+ * The RocksDB options and the native objects they own. The block cache and the write buffer total
+ * about 64 MB, regardless of the size of the database. RocksDB verifies checksums on every read by
+ * default.
  */
 final class RocksOptions implements AutoCloseable {
   private static final int KIB = 1 << 10;
@@ -29,38 +30,39 @@ final class RocksOptions implements AutoCloseable {
   private final Filter bloom = new BloomFilter();
   private final Options database;
 
-  /** A scan may read everything. It must not displace the blocks that point reads need. */
+  /** A scan may read the entire database, and must not evict the blocks that lookups need. */
   private final ReadOptions scanning = new ReadOptions().setFillCache(false);
 
-  /** The replicated log is the journal. */
+  /** The replicated log already serves as the write-ahead log. */
   private final WriteOptions withoutJournal = new WriteOptions().setDisableWAL(true);
 
   RocksOptions() {
     this.database =
         new Options()
             .setCreateIfMissing(true)
-            // Opens every table with the database, so that a missing one is noticed.
+            // Open every SST at startup, so that a missing one is detected.
             .setMaxOpenFiles(-1)
-            // One flush and one compaction at a time: the node needs the processor, too.
+            // One flush and one compaction at a time, to leave CPU time for serving requests.
             .setMaxBackgroundJobs(2)
-            // Values are encrypted, and most other rows are short.
+            // Ciphertext does not compress, and most other rows are small.
             .setCompressionType(CompressionType.NO_COMPRESSION)
             .setWriteBufferSize(32 * MIB)
-            // One thread commits. Without this, RocksDB would not keep its position between
-            // insertions.
+            // Only one thread commits. Non-concurrent inserts let the memtable resume its search
+            // from the previous key.
             .setAllowConcurrentMemtableWrite(false)
-            // Small write buffers save memory, but should not cause more compactions.
+            // Small write buffers produce more level-0 files, which should not mean more
+            // compactions.
             .setLevel0FileNumCompactionTrigger(8)
-            // Writes tables out gradually. One large sync would stall the syncs of the log.
+            // Sync SSTs incrementally. One large fsync would stall those of the Raft log.
             .setBytesPerSync(MIB)
-            // Most reads are of rows that were just written, or do not exist.
+            // Most lookups are for rows that were just written or do not exist.
             .setMemtableWholeKeyFiltering(true)
             .setMemtablePrefixBloomSizeRatio(0.05)
             .setTableFormatConfig(tables())
-            // No statistics: they need a thread, and no one reads them.
+            // Statistics need a background thread, and nothing reads them.
             .setStatsDumpPeriodSec(0)
             .setStatsPersistPeriodSec(0)
-            // At most three info logs of one MiB, with warnings and errors.
+            // Keep at most three 1 MiB info logs, with warnings and errors only.
             .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
             .setMaxLogFileSize(MIB)
             .setKeepLogFileNum(3);
@@ -69,12 +71,12 @@ final class RocksOptions implements AutoCloseable {
   private BlockBasedTableConfig tables() {
     return new BlockBasedTableConfig()
         .setBlockCache(blocks)
-        // Counts filters and indexes as part of the cache. Otherwise, they grow with the database.
+        // Charge filters and indexes to the cache, or their memory would grow with the database.
         .setCacheIndexAndFilterBlocks(true)
         .setPinL0FilterAndIndexBlocksInCache(true)
-        // Skips tables that do not have the row.
+        // Skip SSTs that do not contain the key.
         .setFilterPolicy(bloom)
-        // A hash finds the row in its block, so blocks can be long, and their index is short.
+        // A hash index keeps lookups fast within large blocks, which keep the block index small.
         .setBlockSize(16 * KIB)
         .setDataBlockIndexType(DataBlockIndexType.kDataBlockBinaryAndHash);
   }
@@ -91,7 +93,7 @@ final class RocksOptions implements AutoCloseable {
     return withoutJournal;
   }
 
-  /** Close the database first. */
+  /** Must be called after the database is closed. */
   @Override
   public void close() {
     withoutJournal.close();

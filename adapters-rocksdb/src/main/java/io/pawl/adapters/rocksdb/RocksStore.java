@@ -19,10 +19,10 @@ import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteBatch;
 
 /**
- * Keeps the rows in RocksDB, in one folder. For more values than fit into memory.
+ * A store backed by RocksDB, suitable for data sets that do not fit in memory.
  *
- * <p>RocksDB writes whole batches from memory to disk, oldest first. So it needs no journal to lose
- * only the last commits in a crash.
+ * <p>RocksDB flushes memtables oldest first and never splits a write batch between them. Even with
+ * its write-ahead log disabled, a crash therefore loses only the most recent commits.
  */
 final class RocksStore implements WriterRegistryStore {
   private final RocksDB rows;
@@ -30,10 +30,10 @@ final class RocksStore implements WriterRegistryStore {
   private final ClosedFiles manifest;
   private final ResourceStack opened;
 
-  /** Whether a read or a write has found damage. */
+  /** Whether any operation has detected corruption. */
   private volatile boolean damaged;
 
-  /** {@link #close} closes {@code opened}, which has the database and the options. */
+  /** Takes ownership of {@code resources}, which must include the database and its options. */
   RocksStore(RocksDB rows, RocksOptions options, ClosedFiles manifest, ResourceStack opened) {
     this.rows = rows;
     this.options = options;
@@ -103,11 +103,14 @@ final class RocksStore implements WriterRegistryStore {
     } catch (RocksDBException e) {
       throw failure("close", e);
     } catch (IOException e) {
-      throw new Fault(Sentinel.STORE_UNAVAILABLE, "RocksDB could not be closed.", e);
+      throw new Fault(Sentinel.STORE_UNAVAILABLE, "Cannot record RocksDB's clean shutdown.", e);
     }
   }
 
-  /** Remembers damage, so that the next open reports it, and the node can fill a new store. */
+  /**
+   * Translates an exception. Corruption is also recorded on disk, so that the next open reports it
+   * and the member rebuilds the store.
+   */
   private Fault failure(String doing, RocksDBException e) {
     Fault failure = RocksEngine.fault(doing, e);
     if (failure.sentinel() == Sentinel.STORE_CORRUPTED) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Keeps the replicated state in RocksDB. Start at {@link io.pawl.adapters.rocksdb.RocksStore}. */
+/** A storage engine backed by RocksDB. Start with {@link io.pawl.adapters.rocksdb.RocksStore}. */
 @NullMarked
 package io.pawl.adapters.rocksdb;
 

@@ -30,7 +30,7 @@ final class RocksEngineTest extends StoreContract {
     return new RocksEngine();
   }
 
-  /** A node removes damaged files, but not these. */
+  /** The distinction matters because a member deletes a store that is reported as corrupted. */
   @Test
   void files_of_another_version_are_not_damaged(@TempDir Path home) throws IOException {
     try (WriterRegistryStore store = engine().open(home)) {
