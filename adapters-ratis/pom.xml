@@ -11,7 +11,7 @@
   <artifactId>pawl-adapters-ratis</artifactId>
 
   <name>Pawl :: adapters-ratis</name>
-  <description>Replication over Apache Ratis.</description>
+  <description>The replicated log, implemented with Apache Ratis.</description>
 
   <dependencies>
     <dependency>

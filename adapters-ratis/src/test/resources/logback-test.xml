@@ -1,4 +1,4 @@
-<!-- Tests lose connections and data on purpose. Messages about that would hide the rest. -->
+<!-- The tests drop connections and corrupt data on purpose, so library logging is only noise. -->
 <configuration>
   <appender name="stderr" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>

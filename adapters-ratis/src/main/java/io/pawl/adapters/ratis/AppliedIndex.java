@@ -10,7 +10,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.server.raftlog.RaftLog;
 
-/** The index of the last entry that this member has applied, and the reads that wait for it. */
+/** Tracks this member's applied index, and wakes the reads that are waiting for it to advance. */
 final class AppliedIndex {
   @GuardedBy("this")
   private final Queue<Waiter> waiters =
@@ -21,7 +21,7 @@ final class AppliedIndex {
 
   private record Waiter(long index, CompletableFuture<Boolean> barrier) {}
 
-  /** Completes the barrier with true at this index, unless it has timed out by then. */
+  /** Completes the barrier with true once {@code index} is applied, unless it times out first. */
   void completeAt(long index, CompletableFuture<Boolean> barrier) {
     Waiter waiter = new Waiter(index, barrier);
     if (addIfAhead(waiter)) {
@@ -50,7 +50,7 @@ final class AppliedIndex {
     waiters.remove(waiter);
   }
 
-  /** For tests. */
+  /** Returns the number of waiters. Visible for testing. */
   synchronized int waiting() {
     return waiters.size();
   }

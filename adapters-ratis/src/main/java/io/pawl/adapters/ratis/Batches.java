@@ -24,34 +24,36 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 
 /**
- * A bounded queue of proposals with one batch in flight: a log entry on the leader, or a relay
- * request on a follower. Proposals that arrive meanwhile form the next batch, and so share the cost
- * of a round trip.
+ * A bounded queue of proposals that keeps one batch in flight: a log entry on the leader, or a
+ * relay request on a follower. Proposals that arrive in the meantime form the next batch and share
+ * the cost of its round trip.
  *
- * <p>Thread-safe. Every proposal gets a result shortly after the timeout at the latest, even if a
- * batch never completes.
+ * <p>Thread-safe. Every proposal completes no later than shortly after the timeout, even if its
+ * batch never does.
  */
 final class Batches {
   static final int WAITING_MAX = 4096;
   static final Duration TIMEOUT = Duration.ofSeconds(3);
 
-  /** One timer checks all proposals, which is cheaper than a timer for each of them. */
+  /** One periodic sweep enforces all timeouts, which is cheaper than a timer per proposal. */
   private static final Executor NEXT_SWEEP =
       CompletableFuture.delayedExecutor(250, TimeUnit.MILLISECONDS, Runnable::run);
 
-  /** A request that weighs more has an entry for itself. */
+  /** The weight limit of a batch. A heavier proposal is sent on its own. */
   private static final int SHARED_MAX = 1 << 20;
 
-  /** Each change of a value also rewrites its history. */
+  /** Every change to a value also rewrites its version history. */
   private static final int CHANGE_WEIGHT = 1 << 8;
 
-  /** Each change of access rewrites the rules of a name. */
+  /** Every access change rewrites all of the principal's rules. */
   private static final int ACCESS_WEIGHT = 1 << 14;
 
-  /** What Ratis adds to an entry. */
+  /** Room for the framing that Ratis adds to an entry. */
   private static final int OVERHEAD_MAX = 1 << 10;
 
-  /** A request is in memory about four times while it is appended. */
+  /**
+   * Limits the queue to a fraction of the heap. Appending holds about four copies of a proposal.
+   */
   private static final long HEAP_PART = 16;
 
   private static final long BYTES_MIN = 32L << 20;
@@ -81,8 +83,8 @@ final class Batches {
   }
 
   /**
-   * @param sender sends a batch, and returns a result for each proposal. Its future fails with a
-   *     {@link Fault} only if the batch will certainly never be appended
+   * @param sender sends a batch and returns one result per proposal. Its future may fail with a
+   *     {@link Fault} only if the batch is certain never to be appended
    */
   Batches(Function<ByteString, CompletableFuture<List<Result>>> sender, Duration timeout) {
     this.sender = sender;
@@ -95,7 +97,7 @@ final class Batches {
         UnsafeByteOperations.unsafeWrap(Proposal.encode(List.of(proposal)).toArray());
     if (bytes.size() > RatisSettings.ENTRY_MAX - OVERHEAD_MAX) {
       return refused(
-          Sentinel.LOG_ENTRY_TOO_LARGE, "The request has %s bytes.".formatted(bytes.size()));
+          Sentinel.LOG_ENTRY_TOO_LARGE, "The proposal is %s bytes long.".formatted(bytes.size()));
     }
     Waiting added =
         new Waiting(
@@ -105,7 +107,7 @@ final class Batches {
             new CompletableFuture<>());
     synchronized (this) {
       if (waiting.size() >= WAITING_MAX || waitingBytes + bytes.size() > bytesMax) {
-        return refused(Sentinel.OVERLOADED, "Too many requests are waiting.");
+        return refused(Sentinel.OVERLOADED, "The proposal queue is full.");
       }
       waiting.add(added);
       waitingBytes += bytes.size();
@@ -118,8 +120,9 @@ final class Batches {
   }
 
   /**
-   * What a command weighs beside its bytes. All changes of an entry are in memory at once when it
-   * is applied, and they can be much longer than the entry: an undo copies a text.
+   * Estimates the memory that applying a command needs beyond its encoded size. All changes of an
+   * entry are held in memory at once, and can be far larger than the entry: an undo, for example,
+   * copies a whole ciphertext.
    */
   private static int weight(Command command) {
     if (command instanceof Command.Write write) {
@@ -134,7 +137,7 @@ final class Batches {
     return CompletableFuture.completedFuture(new Result.Refused(reason, detail));
   }
 
-  /** Sends the queued proposals, at once if no batch is in flight. */
+  /** Sends the queued proposals now, or as soon as the batch in flight completes. */
   void flush() {
     // A loop, because recursion could overflow the stack when every batch fails immediately.
     while (true) {
@@ -152,7 +155,7 @@ final class Batches {
             results.thenAccept(
                 received -> {
                   endFlight();
-                  // The next batch travels while the callers of this one get their results.
+                  // Send the next batch first, so that it overlaps with this batch's callbacks.
                   flush();
                   complete(batch, received);
                 });
@@ -204,7 +207,7 @@ final class Batches {
   }
 
   /**
-   * Completes overdue proposals. An overdue batch stays in flight, so that a stalled log does not
+   * Times out overdue proposals. An overdue batch stays in flight, so that a stalled log does not
    * accumulate entries.
    */
   private void sweep() {

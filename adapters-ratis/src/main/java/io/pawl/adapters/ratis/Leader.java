@@ -6,15 +6,15 @@ import io.pawl.domain.Result;
 import io.pawl.ports.Member;
 import java.util.concurrent.CompletableFuture;
 
-/** The operations that only the leader can perform, whether it is this member or another one. */
+/** The operations that only the leader can perform, whether it is this member or a remote one. */
 interface Leader {
 
-  /** Never fails. */
+  /** Makes one attempt to append a proposal. The future never completes exceptionally. */
   CompletableFuture<Result> propose(Proposal proposal);
 
   /**
-   * Returns a commit index that covers everything any member had applied before the call. Fails if
-   * a quorum does not confirm the leader.
+   * Returns a commit index that covers everything any member had applied before the call. Fails
+   * unless a quorum confirms the leadership.
    */
   CompletableFuture<Long> readIndex();
 

@@ -25,7 +25,10 @@ import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
-/** This member in the role of the leader. Refuses with {@code NO_LEADER} while it has another. */
+/**
+ * Performs the leader's operations on this member. Refuses them with {@code NO_LEADER} while it is
+ * not the leader.
+ */
 final class LocalLeader implements Leader {
   private final RaftServer.Division division;
   private final ReadConfirmation confirmation;
@@ -45,8 +48,8 @@ final class LocalLeader implements Leader {
   }
 
   /**
-   * Whether this member leads and has applied the first entry of its term. Until then, its commit
-   * index may be behind that of an earlier leader.
+   * Returns whether this member is the leader and has applied the first entry of its term. Until
+   * then, its commit index may be behind that of an earlier leader.
    */
   boolean isReady() {
     DivisionInfo info = division.getInfo();
@@ -57,7 +60,7 @@ final class LocalLeader implements Leader {
   /**
    * Checks the sender of a relayed request.
    *
-   * @throws Fault {@code NO_LEADER}: this member does not lead, or the sender is not a member
+   * @throws Fault {@code NO_LEADER} if this member is not the leader, or the sender is not a member
    */
   void requireLeaderOf(String sender) {
     if (!isReady()) {
@@ -102,11 +105,11 @@ final class LocalLeader implements Leader {
             .setGroupId(division.getMemberId().getGroupId())
             .setCallId(CallId.getAndIncrement())
             .setType(RaftClientRequest.writeRequestType())
-            // Ratis logs messages, so this one must not show its content.
+            // Ratis logs messages, so keep the content out of toString().
             .setMessage(Message.valueOf(entry, () -> "entry"))
             .build();
     try {
-      // The division appends on this thread. The server would hand the request to another one.
+      // The division appends on this thread, whereas the server would hand off to another.
       return ((RaftClientAsynchronousProtocol) division)
           .submitClientRequestAsync(request)
           .thenApply(this::resultsOf);
@@ -115,7 +118,11 @@ final class LocalLeader implements Leader {
     }
   }
 
-  /** A NotLeaderException is no refusal: Ratis also reports it for entries that it has appended. */
+  /**
+   * Extracts the results from a reply, or returns an empty list if the outcome is unknown. A {@code
+   * NotLeaderException} is not a refusal, because Ratis also reports it for entries that it has
+   * appended.
+   */
   private List<Result> resultsOf(RaftClientReply reply) {
     if (reply.getException() instanceof LeaderSteppingDownException) {
       throw notLeading();
@@ -131,9 +138,9 @@ final class LocalLeader implements Leader {
   }
 
   /**
-   * Returns the read index for a member.
+   * Returns a read index on behalf of a member.
    *
-   * @param term the term that the requester was in after all of its reads had arrived
+   * @param term the requester's term, sampled after all the reads in this round had arrived
    */
   CompletableFuture<Long> readIndex(RaftPeerId requester, long term) {
     if (!isReadyIn(term)) {

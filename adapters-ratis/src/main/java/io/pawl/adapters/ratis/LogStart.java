@@ -24,22 +24,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What this member has on its disk before Ratis starts. Ratis waits forever, without a message, for
- * entries that are neither in the log nor in a snapshot.
+ * A member's Raft log and snapshots, as found on disk before Ratis starts. They must be checked up
+ * front, because Ratis hangs silently on entries that are in neither the log nor a snapshot.
  *
- * @param folder the folder with the log and the snapshots
- * @param first the index of the first entry in the log; {@link #NONE} if the log is empty
- * @param snapshot the index of the last entry in the newest snapshot; {@link #NONE} if there is
- *     none
+ * @param folder the directory that contains the log and the snapshots
+ * @param first the index of the first log entry, or {@link #NONE} if the log is empty
+ * @param snapshot the last index that the latest snapshot covers, or {@link #NONE} if there is no
+ *     snapshot
  */
 record LogStart(Path folder, long first, long snapshot) {
   private static final long NONE = -1;
   private static final Logger LOG = LoggerFactory.getLogger(LogStart.class);
 
   /**
-   * Reads the names of the files. Changes nothing.
+   * Determines the indexes from the file names, without modifying anything.
    *
-   * @throws Fault {@code LOG_FAILED}: the folder cannot be read
+   * @throws Fault {@code LOG_FAILED} if the directory cannot be read
    */
   static LogStart of(Path logs, ClusterId cluster) {
     Path folder = RatisSettings.groupFolder(logs, cluster);
@@ -52,15 +52,15 @@ record LogStart(Path folder, long first, long snapshot) {
               .map(newest -> SnapshotFolder.positionOf(newest).getIndex())
               .orElse(NONE));
     } catch (IOException e) {
-      throw new Fault(Sentinel.LOG_FAILED, "%s cannot be read.".formatted(folder), e);
+      throw new Fault(Sentinel.LOG_FAILED, "Cannot read %s.".formatted(folder), e);
     }
   }
 
   /**
-   * Whether an empty store can be filled from the newest snapshot and the log. Both are empty if
-   * this member was killed before its first entry.
+   * Returns whether the store can be rebuilt from the latest snapshot and the log. This includes a
+   * member that was killed before its first entry, and so has neither.
    *
-   * @throws Fault {@code LOG_FAILED}: the snapshot cannot be read
+   * @throws Fault {@code LOG_FAILED} if the snapshot cannot be read
    */
   boolean isWhole() {
     try {
@@ -68,7 +68,7 @@ record LogStart(Path folder, long first, long snapshot) {
           && Files.exists(folder.resolve(StoredLog.SEGMENTS))
           && new SnapshotFolder(folder).isNewestSound();
     } catch (IOException e) {
-      throw new Fault(Sentinel.LOG_FAILED, "%s cannot be read.".formatted(folder), e);
+      throw new Fault(Sentinel.LOG_FAILED, "Cannot read %s.".formatted(folder), e);
     }
   }
 
@@ -76,7 +76,10 @@ record LogStart(Path folder, long first, long snapshot) {
     return first == NONE;
   }
 
-  /** Ratis keeps the newest members in this file. It is missing before the first entry. */
+  /**
+   * Returns whether the latest Raft configuration has a single member. Ratis does not write the
+   * configuration file until the first entry.
+   */
   boolean isOnlyMember() {
     Path members = folder.resolve(StoredLog.SEGMENTS).resolve("raft-meta.conf");
     try (InputStream in = Files.newInputStream(members)) {
@@ -84,13 +87,13 @@ record LogStart(Path folder, long first, long snapshot) {
     } catch (NoSuchFileException e) {
       return true;
     } catch (IOException e) {
-      throw new Fault(Sentinel.LOG_FAILED, "%s cannot be read.".formatted(members), e);
+      throw new Fault(Sentinel.LOG_FAILED, "Cannot read %s.".formatted(members), e);
     }
   }
 
   /**
-   * Applies the entries that the store lacks. Some of them may never have been acknowledged: they
-   * take effect late.
+   * Applies every entry that the store is missing, committed or not. A write that was never
+   * acknowledged may therefore take effect late.
    */
   void applyRest(Applier applier) {
     try {
@@ -113,7 +116,8 @@ record LogStart(Path folder, long first, long snapshot) {
 
                 @Override
                 public void sealed(long index, DekId key, Bytes envelope) {
-                  throw new Fault(Sentinel.LOG_DAMAGED, "Entry %s is sealed.".formatted(index));
+                  throw new Fault(
+                      Sentinel.LOG_DAMAGED, "Entry %s is unexpectedly encrypted.".formatted(index));
                 }
 
                 @Override
@@ -122,23 +126,25 @@ record LogStart(Path folder, long first, long snapshot) {
                 }
               });
     } catch (IOException e) {
-      throw new Fault(Sentinel.LOG_FAILED, "%s cannot be read.".formatted(folder), e);
+      throw new Fault(Sentinel.LOG_FAILED, "Cannot read %s.".formatted(folder), e);
     }
   }
 
   /**
-   * Makes the log ready for Ratis.
+   * Checks that the log, the snapshots and the store fit together, and repairs what a crash may
+   * have left behind, so that Ratis can start.
    *
-   * @param isFounder whether the log may begin after the state in the store, which is from a backup
-   * @throws Fault {@code STATE_MISMATCH}: entries are neither in the log, nor in a snapshot, nor in
-   *     the store; {@code LOG_DAMAGED}: the log is damaged before the last applied entry; {@code
-   *     LOG_FAILED}: a file cannot be read or written
+   * @param isFounder whether this member bootstraps the cluster, in which case a store restored
+   *     from a backup may exist without a log
+   * @throws Fault {@code STATE_MISMATCH} if entries are missing from the log, the snapshots and the
+   *     store alike, {@code LOG_DAMAGED} if the log is corrupted at or before the last applied
+   *     entry, or {@code LOG_FAILED} if a file cannot be read or written
    */
   void prepare(LogStateMachine machine, Applier applier, boolean isFounder) {
     long applied = applier.applied().index();
     boolean isLost = first == NONE && snapshot == NONE && applied > 0 && !isFounder;
     if (isLost || first > Math.max(snapshot, applied) + 1) {
-      // Never begin a new log here: this member could vote twice in one term.
+      // Never start a new log here: having lost its vote, the member could vote twice in a term.
       throw new Fault(Sentinel.STATE_MISMATCH, describe(applied));
     }
     if (first == NONE) {
@@ -149,17 +155,17 @@ record LogStart(Path folder, long first, long snapshot) {
       makeDurable(new SnapshotFolder(folder).path());
       new StoredLog(folder).removeTornEnd(snapshot, Math.max(snapshot, applied));
       if (first > snapshot + 1) {
-        LOG.warn("The snapshots end before the log. Writing a new one. {}", describe(applied));
+        LOG.warn("Writing a snapshot to cover the purged part of the log. {}", describe(applied));
         machine.writeSnapshot();
       }
     } catch (IOException | UncheckedIOException e) {
-      throw new Fault(Sentinel.LOG_FAILED, "%s cannot be prepared.".formatted(folder), e);
+      throw new Fault(Sentinel.LOG_FAILED, "Cannot recover the log in %s.".formatted(folder), e);
     }
   }
 
   /**
-   * Syncs the log and the votes, or the snapshots. Ratis assumes that everything it reads at its
-   * start is durable, but after a kill, some of it may only be in the memory of the system.
+   * Syncs a directory and the files in it. Ratis assumes that whatever it reads at startup is
+   * durable, but after the process was killed, some of it may only be in the page cache.
    */
   static void makeDurable(Path folder) throws IOException {
     if (Files.isDirectory(folder)) {
@@ -173,13 +179,13 @@ record LogStart(Path folder, long first, long snapshot) {
   }
 
   private String describe(long applied) {
-    return "In %s %s, and %s; %s."
+    return "In %s, %s and %s; %s."
         .formatted(
             folder,
-            first == NONE ? "is no log" : "the log begins at index " + first,
+            first == NONE ? "there is no log" : "the log starts at index " + first,
             snapshot == NONE
                 ? "there is no snapshot"
-                : "the newest snapshot is of index " + snapshot,
+                : "the latest snapshot is at index " + snapshot,
             applied == 0 ? "the store is empty" : "the store is at index " + applied);
   }
 }

@@ -32,11 +32,11 @@ import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes the committed log from Ratis to the {@link Applier}, and its snapshots.
+ * Adapts the {@link Applier} to Ratis' state machine interface, for both entries and snapshots.
  *
- * <p>If an entry cannot be applied, the member halts before it: skipping the entry would give it
- * another state than the others have. Never return a failed future for an entry. Ratis would take
- * it for a result and continue with the next entry.
+ * <p>If an entry cannot be applied, the member halts, because skipping the entry would make its
+ * state diverge. Never return a failed future for an entry: Ratis would treat the failure as the
+ * entry's result and move on to the next one.
  */
 final class LogStateMachine extends BaseStateMachine {
   private final Applier applier;
@@ -46,16 +46,19 @@ final class LogStateMachine extends BaseStateMachine {
   private final SnapshotTaker taker;
   private final AppliedIndex appliedIndex = new AppliedIndex();
 
-  /** The highest index that Ratis has delivered. It accepts no snapshot beyond it. */
+  /** The highest index that Ratis has delivered. Ratis rejects a snapshot beyond it. */
   private volatile long delivered = RaftLog.INVALID_LOG_INDEX;
 
-  /** Held while an entry is applied, because Ratis pauses from another thread, without waiting. */
+  /**
+   * Held while applying an entry, because Ratis calls {@link #pause} from another thread without
+   * waiting for the entry.
+   */
   private final ReentrantLock applying = new ReentrantLock();
 
-  /** The newest snapshot that Ratis knows of; null before the first. */
+  /** The latest snapshot that has been reported to Ratis, or null if there is none. */
   private volatile @Nullable SnapshotInfo reportedSnapshot;
 
-  /** The results of an entry. They stay in this process, so they are never encoded. */
+  /** The results of an entry. Ratis never sends them over the network, so they need no encoding. */
   record Results(List<Result> results) implements Message {
     @Override
     public ByteString getContent() {
@@ -64,7 +67,7 @@ final class LogStateMachine extends BaseStateMachine {
   }
 
   /**
-   * @param halt ends this member. Ignored while it stops
+   * @param halt halts this member. It must ignore calls during a normal shutdown
    */
   LogStateMachine(RatisSettings settings, Applier applier, Consumer<Fault> halt) {
     this.applier = applier;
@@ -84,7 +87,7 @@ final class LogStateMachine extends BaseStateMachine {
     return appliedIndex;
   }
 
-  /** This member in Ratis. Waits until Ratis has opened the log. */
+  /** Returns this member's Ratis division, blocking until Ratis has opened the log. */
   RaftServer.Division division() {
     try {
       return getServer().join().getDivision(getGroupId());
@@ -93,7 +96,7 @@ final class LogStateMachine extends BaseStateMachine {
     }
   }
 
-  /** Writes a snapshot before Ratis starts. */
+  /** Writes a snapshot synchronously. For use before Ratis starts. */
   void writeSnapshot() throws IOException {
     folder.open();
     var unused = taker.write();
@@ -105,15 +108,15 @@ final class LogStateMachine extends BaseStateMachine {
     super.initialize(server, group, storage);
     folder.init(storage);
     if (startsNewLog && folder.getLatestSnapshot() == null && applier.applied().index() > 0) {
-      // The state is from a backup. The log begins after it.
+      // The store was restored from a backup. A snapshot makes the new log start after it.
       var unused = taker.write();
     }
     getLifeCycle().startAndTransition(this::adoptSnapshot);
   }
 
   /**
-   * Waits until the current entry is applied. If an installation fails, Ratis pauses again for the
-   * next one.
+   * Blocks until the current entry has been applied. Idempotent, because Ratis pauses again when it
+   * retries a failed snapshot installation.
    */
   @Override
   public void pause() {
@@ -128,7 +131,7 @@ final class LogStateMachine extends BaseStateMachine {
     }
   }
 
-  /** Called when the leader has sent a snapshot, because this member lacks purged entries. */
+  /** Installs a snapshot that the leader has sent in place of purged entries. */
   @Override
   public void reinitialize() throws IOException {
     try {
@@ -139,14 +142,14 @@ final class LogStateMachine extends BaseStateMachine {
       halt.accept(
           e instanceof Fault fault
               ? fault
-              : new Fault(Sentinel.STORE_UNAVAILABLE, "The snapshot cannot be read.", e));
+              : new Fault(Sentinel.STORE_UNAVAILABLE, "Cannot install the leader's snapshot.", e));
       throw e;
     }
   }
 
   /**
-   * Reads the newest snapshot if it is ahead of the store. It was just received, or received before
-   * a crash, or the store is new.
+   * Loads the latest snapshot if it is ahead of the store. That happens when the snapshot has just
+   * been received, when a crash interrupted its installation, or when the store is being rebuilt.
    */
   private void adoptSnapshot() {
     SingleFileSnapshotInfo latest = folder.getLatestSnapshot();
@@ -169,8 +172,8 @@ final class LogStateMachine extends BaseStateMachine {
   }
 
   /**
-   * Called when the member stops, and when Ratis closes only its log. The second is a halt, because
-   * the process would still look alive.
+   * Called on shutdown, but also when Ratis closes the log on its own. The latter must halt the
+   * member, or the process would still look healthy.
    */
   @Override
   public void close() {
@@ -208,15 +211,15 @@ final class LogStateMachine extends BaseStateMachine {
   }
 
   private static Fault haltedAt(LogPosition at, Throwable failure) {
-    String where = "This member stops before the entry at %s. ".formatted(at);
+    String where = "Cannot apply the entry at %s, so this member is halting. ".formatted(at);
     return failure instanceof Fault fault
         ? new Fault(fault.sentinel(), where + fault.detail(), fault)
         : new Fault(Sentinel.INTERNAL_ERROR, where + failure, failure);
   }
 
   /**
-   * Also called for entries without requests, such as those of a new leader. After a restart, Ratis
-   * repeats entries that the store has.
+   * Advances the applied index. Ratis calls this for entries without proposals, such as a new
+   * leader's first entry. After a restart, it replays entries that the store already contains.
    */
   @Override
   public void notifyTermIndexUpdated(long term, long index) {
@@ -227,7 +230,7 @@ final class LogStateMachine extends BaseStateMachine {
     }
   }
 
-  /** Halts. Without its log, a member can neither follow nor lead. */
+  /** Halts the member, which can neither follow nor lead without its log. */
   @Override
   public void notifyLogFailed(Throwable cause, @Nullable LogEntryProto failedEntry) {
     halt.accept(new Fault(Sentinel.LOG_FAILED, String.valueOf(cause), cause));
@@ -239,9 +242,9 @@ final class LogStateMachine extends BaseStateMachine {
   }
 
   /**
-   * Returns the newest finished snapshot, once, so that Ratis purges the log before it. Otherwise,
-   * starts one in the background if it is due. Does nothing while Ratis repeats entries that the
-   * store has.
+   * Reports each finished snapshot once, so that Ratis purges the log up to it. If there is nothing
+   * to report, starts a snapshot in the background when one is due. Does nothing while Ratis is
+   * replaying entries that the store already contains.
    */
   @Override
   public long takeSnapshot() {
@@ -266,8 +269,9 @@ final class LogStateMachine extends BaseStateMachine {
   }
 
   /**
-   * The newest snapshot that Ratis knows of. If Ratis saw a newer one here, it would not call
-   * {@link #takeSnapshot} for it.
+   * Returns the latest snapshot that {@link #takeSnapshot} has reported or that was found on disk.
+   * If Ratis saw a newer one here first, it would not call {@code takeSnapshot}, and so would not
+   * purge the log.
    */
   @Override
   public @Nullable SnapshotInfo getLatestSnapshot() {

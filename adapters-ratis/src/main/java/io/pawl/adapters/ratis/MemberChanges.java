@@ -30,20 +30,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Changes the members of the cluster, on the leader (ADR 0049).
+ * Carries out membership changes on the leader (ADR 0049).
  *
- * <p>Each change adds or removes one member, and never both, or replaces an address. Ratis does not
- * finish a change that a leader has left half done: the next leader forgets the old members. If two
- * had changed at once, two leaders could be elected in one term, and acknowledged entries would be
- * lost.
+ * <p>Each change adds one member, removes one member, or updates one member's addresses. Ratis does
+ * not complete a joint consensus that a failed leader left unfinished: the next leader drops the
+ * old configuration. If two members changed at once, two leaders could then be elected in the same
+ * term, and acknowledged entries could be lost.
  */
 final class MemberChanges {
   private static final Logger LOG = LoggerFactory.getLogger(MemberChanges.class);
 
-  /** How long a member that is up stays silent at most. The leader sends more often. */
+  /** A member that has not responded for this long is unreachable. Heartbeats are more frequent. */
   private static final long SILENT_MILLIS = 2_000;
 
-  /** How long to wait for the answers of members before a change. */
+  /** How long to wait for a quorum to respond before refusing a change. */
   private static final long ANSWER_MILLIS = 1_000;
 
   private static final long HANDOVER_MILLIS = 3_000;
@@ -54,7 +54,7 @@ final class MemberChanges {
   private final ClientId client = ClientId.randomId();
   private CompletableFuture<?> pending = CompletableFuture.completedFuture(null);
 
-  /** When the changes were asked for that have not begun, by the members that they lead to. */
+  /** When each change that has yet to start was first requested, keyed by its target membership. */
   private final Map<List<RaftPeer>, Long> askedNanos = new HashMap<>();
 
   MemberChanges(RaftServer server, RaftServer.Division division, ReadConfirmation confirmation) {
@@ -63,7 +63,12 @@ final class MemberChanges {
     this.confirmation = confirmation;
   }
 
-  /** Takes the next step to make a node a member. Returns what it has acknowledged if it is one. */
+  /**
+   * Advances the process of adding a node by one step.
+   *
+   * @return the last index that the node has acknowledged, once it is a member
+   * @throws Fault if the change is still in progress or was refused
+   */
   synchronized long join(Member node, boolean wasMember) {
     List<RaftPeer> now = settled();
     RaftPeer wanted = RatisSettings.peer(node);
@@ -76,31 +81,37 @@ final class MemberChanges {
       }
     }
     if (wasMember) {
-      throw new Fault(Sentinel.MEMBER_REMOVED, "It was %s.".formatted(node.id()));
+      throw new Fault(Sentinel.MEMBER_REMOVED, "Its member id was %s.".formatted(node.id()));
     }
     for (RaftPeer known : now) {
       NodeName name = RatisSettings.member(known).name();
       if (name.equals(node.name())) {
         if (confirmation.leadsSinceMillis() < SILENT_MILLIS) {
-          // This leader does not know yet who is silent.
+          // A new leader cannot tell yet which members are unreachable.
           throw changing(now);
         }
         if (answers(known)) {
           throw new Fault(
-              Sentinel.NAME_IN_USE, "%s is at %s.".formatted(known.getId(), known.getAddress()));
+              Sentinel.NAME_IN_USE,
+              "%s is running at %s.".formatted(known.getId(), known.getAddress()));
         }
         throw begin(now, without(now, known.getId()));
       }
       if (NodeId.of(name).slot().equals(NodeId.of(node.name()).slot())) {
         throw new Fault(
             Sentinel.SLOT_TAKEN,
-            "The nodes %s and %s have one slot.".formatted(name.value(), node.name().value()));
+            "The node names %s and %s hash to the same slot."
+                .formatted(name.value(), node.name().value()));
       }
     }
     throw begin(now, ImmutableList.<RaftPeer>builder().addAll(now).add(wanted).build());
   }
 
-  /** Takes the next step to remove a member. Returns if it is none any more. */
+  /**
+   * Advances the removal of a member by one step, and returns normally once it has been removed.
+   *
+   * @throws Fault if the change is still in progress or was refused
+   */
   synchronized void remove(String member) {
     List<RaftPeer> now = settled();
     RaftPeerId id = RaftPeerId.valueOf(member);
@@ -111,7 +122,8 @@ final class MemberChanges {
     if (rest.isEmpty()) {
       throw new Fault(
           Sentinel.INPUT_MALFORMED,
-          "%s is the only member. To end the cluster, stop its node.".formatted(member));
+          "Cannot remove %s, the only member. To shut down the cluster, stop that node."
+              .formatted(member));
     }
     if (id.equals(division.getId())) {
       requireMajority(now, rest);
@@ -120,10 +132,13 @@ final class MemberChanges {
     throw begin(now, rest);
   }
 
-  /** The members, if this one leads them and no change is under way. */
+  /**
+   * Returns the current members, provided that this member is the leader and no change is in
+   * progress.
+   */
   private List<RaftPeer> settled() {
     if (!division.getInfo().isLeader() || !division.getInfo().isLeaderReady()) {
-      throw new Fault(Sentinel.NO_LEADER, "This member does not lead.");
+      throw new Fault(Sentinel.NO_LEADER, "This member is not the leader.");
     }
     RaftConfiguration members = division.getRaftConf();
     if (!pending.isDone() || !members.getPreviousPeers().isEmpty()) {
@@ -133,7 +148,8 @@ final class MemberChanges {
   }
 
   private static Fault changing(Collection<RaftPeer> now) {
-    return new Fault(Sentinel.MEMBERS_CHANGING, "Now: %s.".formatted(names(now, any -> true)));
+    return new Fault(
+        Sentinel.MEMBERS_CHANGING, "Current members: %s.".formatted(names(now, any -> true)));
   }
 
   private static String names(Collection<RaftPeer> members, Predicate<RaftPeer> which) {
@@ -159,8 +175,8 @@ final class MemberChanges {
   }
 
   /**
-   * Replaces the addresses of a member. Ratis sees a change only if a priority is another one. So
-   * all priorities change, and stay equal.
+   * Replaces a member's addresses. Ratis ignores a new configuration with the same ids and
+   * priorities, so this also toggles the priority of every member, which keeps them all equal.
    */
   private static List<RaftPeer> withAddresses(List<RaftPeer> members, RaftPeer moved) {
     int priority = 1 - members.get(0).getPriority();
@@ -171,10 +187,12 @@ final class MemberChanges {
   }
 
   /**
-   * Requires that those who answer can elect a leader among the next members without the newcomer,
-   * because it may die at once. This is impossible for the second member.
+   * Checks that the reachable members form a quorum of the new configuration. A joining node does
+   * not count, because it might fail immediately. A single-member cluster is exempt, since it could
+   * never grow otherwise.
    *
-   * <p>Only answers from after the question count: a member that has just died answered before it.
+   * <p>Only responses received after the change was requested count. A member that has just crashed
+   * would otherwise still appear reachable.
    */
   private void requireMajority(List<RaftPeer> now, List<RaftPeer> next) {
     long nanos = System.nanoTime();
@@ -197,19 +215,21 @@ final class MemberChanges {
     }
     throw new Fault(
         Sentinel.MEMBERS_MISSING,
-        "These do not answer: %s.".formatted(names(now, hasAnswered.negate())));
+        "Unreachable members: %s.".formatted(names(now, hasAnswered.negate())));
   }
 
   private static long millis(long nanos) {
     return TimeUnit.NANOSECONDS.toMillis(nanos);
   }
 
-  /** Begins a change. Returns that it is under way. */
+  /** Starts a change, and returns the fault that tells the caller it is in progress. */
   private Fault begin(List<RaftPeer> now, List<RaftPeer> next) {
     requireMajority(now, next);
     askedNanos.clear();
     LOG.info(
-        "The members change from {} to {}.", names(now, any -> true), names(next, any -> true));
+        "Changing the membership from [{}] to [{}].",
+        names(now, any -> true),
+        names(next, any -> true));
     try {
       pending =
           server.setConfigurationAsync(
@@ -224,12 +244,15 @@ final class MemberChanges {
                       .setServersInNewConf(next)
                       .build()));
     } catch (IOException e) {
-      LOG.info("The members cannot change now.", e);
+      LOG.info("Could not start the membership change.", e);
     }
     return changing(now);
   }
 
-  /** Lets the member lead that is least behind. It removes this one when it is asked again. */
+  /**
+   * Transfers leadership to the most up-to-date reachable member, which removes this one when the
+   * caller retries.
+   */
   private Fault handOver(List<RaftPeer> others) {
     RaftPeerId next =
         others.stream()
@@ -248,8 +271,8 @@ final class MemberChanges {
                   next,
                   HANDOVER_MILLIS));
     } catch (IOException e) {
-      LOG.info("The leadership cannot be handed over now.", e);
+      LOG.info("Could not start the leadership transfer.", e);
     }
-    return new Fault(Sentinel.NO_LEADER, "%s leads from now on.".formatted(next));
+    return new Fault(Sentinel.NO_LEADER, "Leadership is being transferred to %s.".formatted(next));
   }
 }

@@ -36,11 +36,12 @@ import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.util.ExitUtils;
 import org.jspecify.annotations.Nullable;
 
-/** The log of a cluster, replicated by Apache Ratis. Its port is for members only. */
+/** A {@link ReplicatedLog} backed by Apache Ratis. Its network port serves only members. */
 public final class RatisLog implements ReplicatedLog {
   /**
-   * The value of {@code -Djdk.serialFilter} for the process of a member. Ratis sends exceptions as
-   * Java objects, and reads them without a check. This accepts exceptions and their parts only.
+   * The value of {@code -Djdk.serialFilter} for a member's process. Ratis sends exceptions with
+   * Java serialization and deserializes them unchecked. This filter allows only exceptions and the
+   * classes they contain.
    */
   public static final String SERIAL_FILTER =
       "maxdepth=64;maxrefs=20000;maxbytes=1048576;maxarray=4096;"
@@ -70,7 +71,7 @@ public final class RatisLog implements ReplicatedLog {
   private final ReadBarrier barrier;
   private final ClientId self = ClientId.randomId();
 
-  /** Completes with the first reason why this member cannot continue. Cancelled when it stops. */
+  /** Completes with the first fatal error, or is cancelled by a normal shutdown. */
   private final CompletableFuture<Fault> halted = new CompletableFuture<>();
 
   private RatisLog(RatisSettings settings, Applier applier, InstantSource clock)
@@ -106,21 +107,22 @@ public final class RatisLog implements ReplicatedLog {
     return local;
   }
 
-  /** Ratis asks for each log that it finds in the folder. */
+  /** Called by Ratis for each Raft group that it finds in the storage directory. */
   private LogStateMachine machineOf(RaftGroupId found, RaftGroupId own) {
     if (!found.equals(own)) {
-      throw new Fault(Sentinel.STATE_MISMATCH, "The folder has the log of another cluster.");
+      throw new Fault(
+          Sentinel.STATE_MISMATCH, "The data directory contains another cluster's log.");
     }
     return machine;
   }
 
   /**
-   * Starts this member. It applies the committed log from now on.
+   * Starts this member, which applies committed entries from then on.
    *
-   * @param halt ends the process, on a thread of its own. Called at most once: if an entry cannot
-   *     be applied, if the log fails, or if Ratis closes it because this node is no member any more
-   * @throws Fault {@code ADDRESS_UNAVAILABLE}, {@code LOG_FAILED}, {@code LOG_DAMAGED}, or {@code
-   *     STATE_MISMATCH}: entries are neither in the log, nor in a snapshot, nor in the store
+   * @param halt terminates the process. Called at most once, on a dedicated thread, if an entry
+   *     cannot be applied, the log fails, or Ratis closes the log because this member was removed
+   * @throws Fault {@code ADDRESS_UNAVAILABLE}, {@code LOG_FAILED} or {@code LOG_DAMAGED}, or {@code
+   *     STATE_MISMATCH} if entries are missing from the log, the snapshots and the store alike
    */
   public static RatisLog start(RatisSettings settings, Applier applier, Consumer<Fault> halt) {
     return start(settings, applier, halt, InstantSource.system());
@@ -132,7 +134,7 @@ public final class RatisLog implements ReplicatedLog {
     try {
       log = new RatisLog(settings, applier, clock);
       log.server.start();
-      // On a thread of its own: Ratis waits for its threads when the process ends.
+      // Halt on a dedicated thread, because shutdown waits for Ratis' own threads to finish.
       var unused = log.halted.thenAcceptAsync(halt, task -> new Thread(task, "pawl-halt").start());
       return log;
     } catch (IOException | RuntimeException e) {
@@ -160,9 +162,9 @@ public final class RatisLog implements ReplicatedLog {
   }
 
   /**
-   * Sizes the event loop group that all of gRPC's servers and channels share: one loop per two
-   * cores, and no more than a few connections can use. Ratis' own settings would create separate
-   * groups for each direction, which take two seconds to shut down.
+   * Sizes the event loop group that all gRPC servers and channels share: one loop per two cores,
+   * and at most four, since a member has few connections. Ratis' own settings would create a
+   * separate group for each direction, and those take two seconds to shut down.
    */
   private static void limitEventLoops() {
     int loops = Ints.constrainToRange(Runtime.getRuntime().availableProcessors() / 2, 1, 4);
@@ -170,8 +172,8 @@ public final class RatisLog implements ReplicatedLog {
   }
 
   /**
-   * Ratis would end the process when it cannot listen, and when any thread dies, even one that it
-   * did not start. Here, such a failure is an ordinary exception.
+   * Stops Ratis from calling {@code System.exit}, which it does when it cannot bind its port and
+   * when any thread dies, even one that it did not start. Such failures become ordinary exceptions.
    */
   private static void disableExitByRatis() {
     Thread.@Nullable UncaughtExceptionHandler before = Thread.getDefaultUncaughtExceptionHandler();
@@ -180,21 +182,21 @@ public final class RatisLog implements ReplicatedLog {
   }
 
   /**
-   * Whether an empty store can be filled from the snapshot and the log of a stopped member. Changes
-   * nothing.
+   * Returns whether a stopped member's store can be rebuilt from its snapshot and log. Does not
+   * modify any files.
    *
-   * @param folder the one in its settings
+   * @param folder the directory given in the member's {@link RatisSettings}
    */
   public static boolean canFillStore(Path folder, ClusterId cluster) {
     return LogStart.of(folder, cluster).isWhole();
   }
 
-  /** Whether a stopped member has no others in its cluster. */
+  /** Returns whether a stopped member is the only member of its cluster. */
   public static boolean isOnlyMember(Path folder, ClusterId cluster) {
     return LogStart.of(folder, cluster).isOnlyMember();
   }
 
-  /** Applies what a stopped member has in its log, and not in its store yet. */
+  /** Applies the entries in a stopped member's log that its store is missing, committed or not. */
   public static void applyRest(Path folder, ClusterId cluster, Applier applier) {
     LogStart.of(folder, cluster).applyRest(applier);
   }
@@ -206,7 +208,7 @@ public final class RatisLog implements ReplicatedLog {
 
   @Override
   public CompletableFuture<Boolean> readBarrier() {
-    // Without a leader, do not wait behind a request to the previous one.
+    // Fail fast instead of queueing behind a request to the previous leader.
     return division.getInfo().getLeaderId() == null
         ? CompletableFuture.completedFuture(false)
         : barrier.await();
@@ -276,12 +278,12 @@ public final class RatisLog implements ReplicatedLog {
             PURGE_AFTER_ENTRIES));
   }
 
-  /** This member in Ratis, for tests. */
+  /** Returns this member's Ratis division. Visible for testing. */
   RaftServer.Division division() {
     return division;
   }
 
-  /** On return, no thread of the log uses the applier any more. */
+  /** Stops the log. Once this method returns, the applier is no longer in use. */
   @Override
   public void close() {
     halted.cancel(false);

@@ -30,16 +30,18 @@ import org.apache.ratis.util.TimeDuration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a member takes part in the log.
+ * The configuration of one member's {@link RatisLog}.
  *
- * @param isFounder whether this is the first member of the cluster. The others join it
- * @param folder the log, the votes and the snapshots of this member. Never copy it
- * @param snapshotEvery how many entries are applied between two snapshots, unless they are long
- * @param obstacle why this member must not be elected now, for example because it cannot unwrap its
- *     keys; empty if it may
- * @param tls accepts only certificates of members; null for connections without TLS
+ * @param isFounder whether this member bootstraps the cluster, as opposed to joining it
+ * @param folder holds this member's log, vote and snapshots. It must never be copied to another
+ *     member
+ * @param snapshotEvery the number of entries between snapshots. Large entries trigger one sooner
+ * @param obstacle supplies the reason why this member must not be elected at the moment, such as
+ *     being unable to unwrap its keys, or empty if it is eligible
+ * @param tls must trust only member certificates; null disables TLS
  * @param admission called on the leader for every proposal, local or relayed, before it is queued.
- *     A present result is returned instead of appending. Must neither block nor throw
+ *     If it returns a result, the proposal completes with that result and is not appended. Must
+ *     neither block nor throw
  */
 public record RatisSettings(
     Member self,
@@ -50,15 +52,18 @@ public record RatisSettings(
     Supplier<Optional<String>> obstacle,
     @Nullable SSLContext tls,
     Function<Proposal, Optional<Result>> admission) {
-  /** The longest entry that Ratis sends. A leader that appends a longer one steps down. */
+  /**
+   * The size of the largest entry that Ratis replicates. Appending a larger one makes the leader
+   * step down.
+   */
   static final int ENTRY_MAX = 4 << 20;
 
-  /** The longest gRPC message between members. */
+  /** The maximum size of a gRPC message between members. */
   static final int MESSAGE_MAX = 8 << 20;
 
   private static final long SNAPSHOT_CHECK_EVERY = 100;
 
-  /** The shortest time that a follower waits for a silent leader. The longest is twice that. */
+  /** The minimum election timeout. The actual one is randomized, up to twice this value. */
   private static final TimeDuration ELECTION_TIMEOUT = millis(600);
 
   private static final TimeDuration NEVER = TimeDuration.valueOf(365, TimeUnit.DAYS);
@@ -67,7 +72,9 @@ public record RatisSettings(
     checkArgument(snapshotEvery > 0, "The number of entries between snapshots must be positive.");
   }
 
-  /** The members with which this one begins. Later, its log has them. */
+  /**
+   * Returns the initial Raft group. Once the log contains a configuration, that takes precedence.
+   */
   RaftGroup group() {
     return RaftGroup.valueOf(groupId(cluster), isFounder ? List.of(peer(self)) : List.of());
   }
@@ -76,7 +83,7 @@ public record RatisSettings(
     return RaftGroupId.valueOf(new UUID(cluster.high(), cluster.low()));
   }
 
-  /** Where Ratis keeps the log and the snapshots. */
+  /** Returns the directory in which Ratis keeps the log and the snapshots. */
   Path groupFolder() {
     return groupFolder(folder, cluster);
   }
@@ -89,7 +96,7 @@ public record RatisSettings(
     return RaftPeerId.valueOf(self.id());
   }
 
-  /** Ratis stores the address for callers, and does not use it itself. */
+  /** Ratis replicates a peer's client address without using it, so it carries the HTTP address. */
   static RaftPeer peer(Member member) {
     return RaftPeer.newBuilder()
         .setId(member.id())
@@ -102,7 +109,6 @@ public record RatisSettings(
     return new Member(peer.getId().toString(), peer.getAddress(), peer.getClientAddress());
   }
 
-  /** The settings of Ratis, with the reasons. */
   RaftProperties properties() {
     RaftProperties properties = new RaftProperties();
     RaftServerConfigKeys.setStorageDir(properties, List.of(folder.toFile()));
@@ -110,7 +116,7 @@ public record RatisSettings(
     GrpcConfigKeys.Server.setHost(properties, address.getHost());
     GrpcConfigKeys.Server.setPort(properties, address.getPort());
     RaftConfigKeys.Rpc.setType(properties, new PatchedRpc());
-    // An appender sends up to four megabytes at once, and Ratis wants one more for the rest.
+    // An append carries up to 4 MiB of entries, and Ratis requires another 1 MiB of headroom.
     GrpcConfigKeys.setMessageSizeMax(properties, SizeInBytes.valueOf(MESSAGE_MAX));
     RaftServerConfigKeys.Log.Appender.setBufferByteLimit(
         properties, SizeInBytes.valueOf(ENTRY_MAX));
@@ -125,38 +131,39 @@ public record RatisSettings(
     RaftServerConfigKeys.Rpc.setTimeoutMax(properties, ELECTION_TIMEOUT.multiply(2));
     RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, millis(100));
     RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, ELECTION_TIMEOUT);
-    // Ratis would close a member that was suspended for a minute, without a message, and the
-    // process would still look alive. A leader that was suspended steps down anyway.
+    // By default, Ratis silently closes a server that was paused for a minute, leaving a process
+    // that still looks healthy. A paused leader steps down in any case.
     RaftServerConfigKeys.setCloseThreshold(properties, NEVER);
-    // Ratis would keep a leader that has lost the others from leading again for ten seconds, even
-    // if only its log has everything. A leader that was suspended for longer than this steps down.
+    // By default, a leader that lost its quorum cannot be reelected for ten seconds, even if it has
+    // the only up-to-date log. A leader that is paused for longer than this also steps down.
     RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, millis(1000));
-    // The replicated state recognizes retries.
+    // The state machine deduplicates retries, so Ratis need not cache replies.
     RaftServerConfigKeys.RetryCache.setExpiryTime(properties, TimeDuration.ZERO);
   }
 
   private static void setLog(RaftProperties properties) {
-    // An entry is committed when a majority has synced it.
+    // An entry must not commit until a quorum has synced it.
     RaftServerConfigKeys.Log.setUnsafeFlushEnabled(properties, false);
     RaftServerConfigKeys.Log.setAsyncFlushEnabled(properties, false);
-    // No metadata entries: each commit would append and sync a second entry, only to make the next
-    // start a little faster.
+    // Metadata entries would append and sync a second entry for every commit, only to make the next
+    // startup slightly faster.
     RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
-    // Waiting requests share a sync. FollowerAcks delays their acknowledgements until then.
+    // Let queued appends share an fsync. FollowerAcks holds back their acknowledgements until it
+    // completes.
     RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
-    // ResendingAppender decides how long to wait between two requests.
+    // ResendingAppender paces the requests itself.
     RaftServerConfigKeys.Log.Appender.setWaitTimeMin(properties, TimeDuration.ZERO);
-    // Refuse a damaged log. LogStart has removed what a crash may leave at its end.
+    // Refuse to start with a corrupted log. A torn tail has already been truncated by then.
     RaftServerConfigKeys.Log.setCorruptionPolicy(
         properties, RaftServerConfigKeys.Log.CorruptionPolicy.EXCEPTION);
     RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf("8MB"));
-    // What Ratis keeps in memory: two closed segments, and the entries that are not written yet.
-    // Small entries take five times as much memory as space on the disk. Followers that lack older
-    // entries get them from the disk.
+    // Bound Ratis' memory to two closed segments plus the entries waiting to be written. Small
+    // entries take five times as much space in memory as on disk. Older entries are read from disk
+    // when a follower needs them.
     RaftServerConfigKeys.Log.setSegmentCacheSizeMax(properties, SizeInBytes.valueOf("16MB"));
     RaftServerConfigKeys.Log.setQueueByteLimit(properties, SizeInBytes.valueOf("16MB"));
     RaftServerConfigKeys.Log.setPreallocatedSize(properties, SizeInBytes.valueOf("1MB"));
-    // Purge the log even if a member that is down lacks these entries: it gets a snapshot.
+    // Purge entries even if an unreachable member still needs them. It will be sent a snapshot.
     RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, true);
     RaftServerConfigKeys.Log.setPurgeGap(properties, 1);
   }
@@ -166,10 +173,11 @@ public record RatisSettings(
     RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(
         properties, SizeInBytes.valueOf("1MB"));
     RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, true);
-    // LogStateMachine decides whether a snapshot is due, because long entries need one earlier.
+    // This is only a polling interval. LogStateMachine decides when a snapshot is due, because
+    // large entries call for one sooner.
     RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(
         properties, Math.min(snapshotEvery, SNAPSHOT_CHECK_EVERY));
-    // No snapshot on shutdown: it would delay the stop, and the log has the entries.
+    // A final snapshot would only delay shutdown, since the entries are in the log.
     RaftServerConfigKeys.Snapshot.setTriggerWhenStopEnabled(properties, false);
     RaftServerConfigKeys.Snapshot.setTriggerWhenRemoveEnabled(properties, false);
     RaftServerConfigKeys.Snapshot.setCreationGap(properties, 1);

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * Makes reads linearizable on any member: obtains a read index from the leader, and waits until
  * this member has applied it (ADR 0051).
  *
- * <p>One request is in flight at a time. Reads that arrive meanwhile share the next round, because
- * the leader may have chosen the current index before a write that they must see.
+ * <p>One request is in flight at a time. Reads that arrive in the meantime share the next round,
+ * because the leader may have chosen the current round's index before a write that they must see.
  */
 final class ReadBarrier {
   static final Duration TIMEOUT = Duration.ofSeconds(2);
@@ -30,8 +30,8 @@ final class ReadBarrier {
   private boolean isInFlight;
 
   /**
-   * @param readIndex asks the leader. Its future must complete eventually
-   * @param timeout counts from the first read of a round
+   * @param readIndex requests a read index from the leader. Its future must eventually complete
+   * @param timeout measured from the first read of a round
    */
   ReadBarrier(Supplier<CompletableFuture<Long>> readIndex, AppliedIndex applied, Duration timeout) {
     this.readIndex = readIndex;
@@ -49,12 +49,12 @@ final class ReadBarrier {
       next = round;
     }
     sendNext();
-    // After sending, so that a round that completes at once needs no timer.
+    // Set the timeout after sending, so that a round that completes immediately needs no timer.
     return round.completeOnTimeout(false, timeoutMillis, TimeUnit.MILLISECONDS).copy();
   }
 
   private void sendNext() {
-    // A loop, because the only member of a cluster has every index immediately.
+    // Loop rather than recurse: in a single-member cluster, every request completes immediately.
     for (var round = takeNext(); round != null; round = takeNext()) {
       CompletableFuture<Boolean> sent = round;
       CompletableFuture<Long> index = readIndex.get();
@@ -63,7 +63,7 @@ final class ReadBarrier {
             index.whenComplete(
                 (value, failure) -> {
                   endFlight();
-                  // The next request travels while the reads of this round are served.
+                  // Send the next request first, so that it overlaps with serving this round.
                   sendNext();
                   complete(sent, index);
                 });

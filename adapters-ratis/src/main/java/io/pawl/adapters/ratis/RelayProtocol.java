@@ -24,16 +24,16 @@ import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
  * The gRPC methods through which a member reaches the leader, and their wire format (ADR 0051).
  *
  * <pre>
- * request     cluster 16 | receiver text | sender text | arguments
- * response    01 | value, or 02 | sentinel text | detail text if the leader did nothing
+ * request     cluster 16 | receiver string | sender string | arguments
+ * response    01 | value, or 02 | sentinel string | detail string if the leader refused
  *
  * method      arguments                                      value
  * Propose     proposals, as in a log entry                   one result each
  * ReadIndex   the sender's term u64                          commit index u64
- * Join        id text | address text | http text | flag      acknowledged index u64
- * Remove      id text                                        nothing
+ * Join        id, address, http strings | wasMember flag     acknowledged index u64
+ * Remove      id string                                      none
  *
- * result      01 | revision u64 | version u64, or 02 | sentinel text | detail text, or 03
+ * result      01 | revision u64 | version u64, or 02 | sentinel string | detail string, or 03
  * </pre>
  */
 final class RelayProtocol {
@@ -90,8 +90,8 @@ final class RelayProtocol {
   /**
    * Returns the value of a response.
    *
-   * @throws Fault the leader refused the request
-   * @throws IllegalStateException the response is malformed, so the outcome is unknown
+   * @throws Fault if the leader refused the request
+   * @throws IllegalStateException if the response is malformed, so the outcome is unknown
    */
   static <T> T valueOf(Bytes response, Function<ByteCursor, T> value) {
     if (response.startsWith(response(Bytes.EMPTY))) {

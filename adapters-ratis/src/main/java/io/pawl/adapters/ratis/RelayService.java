@@ -35,8 +35,8 @@ final class RelayService {
   private static final Logger LOG = LoggerFactory.getLogger(RelayService.class);
 
   /**
-   * Ratis' own calls may block, and membership changes take its locks. Idle threads exit by
-   * themselves.
+   * Runs the calls that may block: Ratis' own, and membership changes, which take its locks. Idle
+   * threads time out, so the pool needs no shutdown.
    */
   private static final Executor BLOCKING =
       Executors.newCachedThreadPool(
@@ -46,7 +46,7 @@ final class RelayService {
   private final Supplier<LocalLeader> leader;
 
   /**
-   * @param leader first called once the server has started
+   * @param leader not called until the server has started
    */
   RelayService(RatisSettings settings, Supplier<LocalLeader> leader) {
     this.settings = settings;
@@ -105,7 +105,7 @@ final class RelayService {
     return leader.get().remove(id).thenApply(removed -> Bytes.EMPTY);
   }
 
-  /** A non-member may only ask about itself, which is how it learns that it was removed. */
+  /** A non-member may only make requests about itself, which is how it learns of its removal. */
   private void requireMayChange(String sender, String subject) {
     if (!sender.equals(subject)) {
       leader.get().requireLeaderOf(sender);
@@ -122,7 +122,10 @@ final class RelayService {
                 .whenComplete((value, failure) -> respond(response, value, failure)));
   }
 
-  /** The node at the leader's last known address may be a new one, even of another cluster. */
+  /**
+   * Parses a request and checks that it is addressed to this member. The leader's last known
+   * address may now belong to a different node, even one in another cluster.
+   */
   private Request accept(Bytes message) {
     Request request = parse(message, Request::read);
     if (!request.cluster().equals(settings.cluster())

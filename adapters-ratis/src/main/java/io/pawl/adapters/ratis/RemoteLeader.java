@@ -33,8 +33,8 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The leader as a follower reaches it, over the member port. Every call is a single attempt, and
- * completes on gRPC's event loop.
+ * Relays the leader's operations from a follower to the leader, over the member port. Every call is
+ * a single attempt, and completes on gRPC's event loop.
  */
 final class RemoteLeader implements Leader, AutoCloseable {
   private static final long DEADLINE_MILLIS = 2_000;
@@ -54,8 +54,8 @@ final class RemoteLeader implements Leader, AutoCloseable {
   private record Connection(Member leader, ManagedChannel channel) {}
 
   /**
-   * @param leader the leader as far as this member knows
-   * @param term this member's current term
+   * @param leader supplies the current leader, if known
+   * @param term supplies this member's current term
    */
   RemoteLeader(RatisSettings settings, Supplier<Optional<Member>> leader, LongSupplier term) {
     this.settings = settings;
@@ -100,7 +100,7 @@ final class RemoteLeader implements Leader, AutoCloseable {
         .thenAccept(removed -> {});
   }
 
-  /** A membership step is safe to repeat, so a lost response just asks the caller to retry. */
+  /** Membership steps are idempotent, so a lost response becomes a retryable {@code NO_LEADER}. */
   private static <T> CompletableFuture<T> asFault(Throwable failure) {
     return CompletableFuture.failedFuture(
         failure.getCause() instanceof Fault refusal
@@ -120,7 +120,7 @@ final class RemoteLeader implements Leader, AutoCloseable {
   }
 
   private static Fault noLeader() {
-    return new Fault(Sentinel.NO_LEADER, "This member knows of no leader.");
+    return new Fault(Sentinel.NO_LEADER, "No leader is currently known.");
   }
 
   private CompletableFuture<Bytes> send(
@@ -175,8 +175,8 @@ final class RemoteLeader implements Leader, AutoCloseable {
   }
 
   /**
-   * Makes the next call use a new connection. gRPC would keep using one that a partition has
-   * silenced, and would back off for up to two minutes after failing to connect. Calls in flight
+   * Makes the next call use a new channel. gRPC would keep using a connection that a partition has
+   * black-holed, and would back off for up to two minutes after failing to connect. Calls in flight
    * continue until their deadline.
    */
   private synchronized void discard(Connection stale) {

@@ -24,15 +24,16 @@ import org.apache.ratis.util.MD5FileUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The snapshots of this member, in the folder where Ratis looks for them. Each is one portable
- * file, with its position in the name. A file gets this name only when it is complete and durable.
+ * This member's snapshots, stored where Ratis expects them. Each is a single engine-independent
+ * file named after its log position, and is renamed into place only once it is complete and
+ * durable.
  */
 final class SnapshotFolder implements StateMachineStorage {
   private final Path folder;
   private volatile @Nullable SingleFileSnapshotInfo latest;
 
   /**
-   * @param group the folder of the log and the snapshots
+   * @param group the Raft group's storage directory
    */
   SnapshotFolder(Path group) {
     this.folder = group.resolve("sm");
@@ -48,8 +49,8 @@ final class SnapshotFolder implements StateMachineStorage {
   }
 
   /**
-   * Finds the newest snapshot. Call this again after Ratis has installed one, because it replaces
-   * the folder. After a crash meanwhile, the folder is missing.
+   * Locates the latest snapshot. Call this again after Ratis installs a snapshot, because it
+   * replaces the entire directory. A crash during that replacement can leave the directory missing.
    */
   synchronized void open() throws IOException {
     Files.createDirectories(folder);
@@ -57,7 +58,7 @@ final class SnapshotFolder implements StateMachineStorage {
     latest = newest.isPresent() ? describe(newest.get()) : null;
   }
 
-  /** Ratis compares this digest with that of the file it receives. */
+  /** Includes the MD5 digest, against which a follower verifies the file it receives. */
   private static SingleFileSnapshotInfo describe(Path file) throws IOException {
     MD5Hash digest = MD5FileUtil.readStoredMd5ForFile(file.toFile());
     if (digest == null) {
@@ -66,18 +67,18 @@ final class SnapshotFolder implements StateMachineStorage {
     return new SingleFileSnapshotInfo(new FileInfo(file, digest), positionOf(file));
   }
 
-  /** The newest snapshot; null before the first, as Ratis expects. */
+  /** Returns the latest snapshot, or null if there is none. */
   @Override
   public @Nullable SingleFileSnapshotInfo getLatestSnapshot() {
     return latest;
   }
 
   /**
-   * Prepares for the next snapshot. Deletes all but the newest one: the others only served members
-   * that were still receiving them.
+   * Deletes all but the latest snapshot, to make room for the next. Older ones are kept until now
+   * because a follower may still have been receiving them.
    */
   synchronized void makeRoom() throws IOException {
-    // The folder is missing if Ratis failed to replace it.
+    // The directory is missing if Ratis failed to replace it.
     Files.createDirectories(folder);
     for (Path old : newestFirst().stream().skip(1).toList()) {
       Files.delete(old);
@@ -86,8 +87,8 @@ final class SnapshotFolder implements StateMachineStorage {
   }
 
   /**
-   * Moves a complete file here. It is durable on return. Does nothing if a newer snapshot was
-   * installed meanwhile.
+   * Durably moves a finished snapshot into this directory. Does nothing if a snapshot at least as
+   * recent has been installed in the meantime.
    */
   void publish(Path written, LogPosition position) throws IOException {
     MD5Hash digest = MD5FileUtil.computeMd5ForFile(written.toFile());
@@ -109,15 +110,15 @@ final class SnapshotFolder implements StateMachineStorage {
 
   @Override
   public void format() {
-    // An empty folder needs no preparation.
+    // An empty directory needs no formatting.
   }
 
   @Override
   public void cleanupOldSnapshots(SnapshotRetentionPolicy policy) {
-    // Ratis calls this after nearly every entry. makeRoom does it once for each snapshot.
+    // Ratis calls this after nearly every entry. Cleaning up once per snapshot is enough.
   }
 
-  /** The file of the newest snapshot; empty if there is none, or no folder. */
+  /** Returns the latest snapshot file, or empty if there is none or the directory is missing. */
   Optional<Path> newest() throws IOException {
     return newestFirst().stream().findFirst();
   }
@@ -142,7 +143,7 @@ final class SnapshotFolder implements StateMachineStorage {
     return SimpleStateMachineStorage.getTermIndexFromSnapshotFile(file.toFile());
   }
 
-  /** Whether the newest snapshot, if there is one, is as it was written. */
+  /** Returns false if the latest snapshot does not match its stored digest. */
   boolean isNewestSound() throws IOException {
     Optional<File> newest = newest().map(Path::toFile);
     MD5Hash written = newest.isPresent() ? MD5FileUtil.readStoredMd5ForFile(newest.get()) : null;

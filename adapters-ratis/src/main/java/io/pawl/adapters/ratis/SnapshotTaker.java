@@ -18,15 +18,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes snapshots in the background, one at a time, while entries are applied. Decides when the
- * next one is due: after a number of entries, or earlier if they are long.
+ * Writes snapshots in the background, one at a time, while entries continue to be applied. A
+ * snapshot is due after a configured number of entries, or sooner if the entries are large.
  */
 final class SnapshotTaker implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotTaker.class);
   private static final Duration AFTER_FAILURE = Duration.ofSeconds(10);
   private static final Duration STOPPING_MAX = Duration.ofSeconds(10);
 
-  /** How much log may follow a snapshot. A start reads all of it. */
+  /** Limits the log that accumulates after a snapshot, since startup reads all of it. */
   private static final long BYTES_MAX = 256L << 20;
 
   private final Applier applier;
@@ -40,15 +40,15 @@ final class SnapshotTaker implements AutoCloseable {
   /** Held while a snapshot is written or read. */
   private final Object using = new Object();
 
-  /** The index of the newest snapshot. Only the thread that applies entries uses it. */
+  /** The index of the latest snapshot. Confined to the thread that applies entries. */
   private long lastIndex;
 
-  /** How much log has followed since. */
+  /** The total size of the entries applied since the latest snapshot. */
   private final AtomicLong bytes = new AtomicLong();
 
   private long notBefore = System.nanoTime();
   private CompletableFuture<LogPosition> running =
-      CompletableFuture.failedFuture(new IllegalStateException("There was no snapshot yet."));
+      CompletableFuture.failedFuture(new IllegalStateException("No snapshot has been started."));
 
   SnapshotTaker(RatisSettings settings, Applier applier, SnapshotFolder folder) {
     this.applier = applier;
@@ -59,18 +59,19 @@ final class SnapshotTaker implements AutoCloseable {
   }
 
   /**
-   * Deletes what a failure or a kill leaves of a snapshot. On a full disk, the log needs its space.
+   * Deletes the partial snapshot left by a failure or a crash. If the disk is full, the log needs
+   * the space.
    */
   private void deletePart() {
     var unused = file.toFile().delete();
   }
 
-  /** An entry was applied. */
+  /** Records that an entry of the given size was applied. */
   void applied(int length) {
     bytes.addAndGet(length);
   }
 
-  /** There is a snapshot up to this index. */
+  /** Records that a snapshot covers the log up to {@code index}. */
   void written(long index) {
     lastIndex = index;
     bytes.set(0);
@@ -80,7 +81,10 @@ final class SnapshotTaker implements AutoCloseable {
     return index - lastIndex >= entriesMax || bytes.get() >= BYTES_MAX;
   }
 
-  /** Returns the snapshot that is being written. If there is none, starts one. */
+  /**
+   * Returns the snapshot in progress, starting one if necessary. Shortly after a failure, returns
+   * that failure instead.
+   */
   synchronized CompletableFuture<LogPosition> take() {
     if (applier.applied().index() == 0) {
       return CompletableFuture.failedFuture(new Fault(Sentinel.SNAPSHOT_EMPTY, ""));
@@ -89,7 +93,7 @@ final class SnapshotTaker implements AutoCloseable {
     return running;
   }
 
-  /** Starts a snapshot, unless one is being written or has just failed. */
+  /** Starts a snapshot, unless one is in progress or the last one failed recently. */
   synchronized void begin() {
     if (running.isDone() && System.nanoTime() - notBefore >= 0) {
       running = CompletableFuture.supplyAsync(this::write, thread);
@@ -100,12 +104,12 @@ final class SnapshotTaker implements AutoCloseable {
   private synchronized LogPosition failed(Throwable cause) {
     notBefore = System.nanoTime() + AFTER_FAILURE.toNanos();
     LOG.error(
-        "Writing a snapshot failed. No data is lost, but the log keeps growing until one succeeds.",
+        "Snapshot failed. No data was lost, but the log will keep growing until one succeeds.",
         cause);
     return new LogPosition(0, 0);
   }
 
-  /** Writes a snapshot now, and publishes it in the folder. */
+  /** Writes and publishes a snapshot on the calling thread. */
   LogPosition write() {
     synchronized (using) {
       try {
@@ -115,23 +119,21 @@ final class SnapshotTaker implements AutoCloseable {
         return position;
       } catch (IOException e) {
         throw new Fault(
-            Sentinel.LOG_FAILED,
-            "The snapshot cannot be written: %s.".formatted(e.getMessage()),
-            e);
+            Sentinel.LOG_FAILED, "Cannot write the snapshot: %s.".formatted(e.getMessage()), e);
       } finally {
         deletePart();
       }
     }
   }
 
-  /** Replaces the state by a snapshot. */
+  /** Replaces the state with a snapshot, after waiting for any snapshot in progress. */
   void read(Path snapshot) {
     synchronized (using) {
       applier.readSnapshot(snapshot);
     }
   }
 
-  /** Waits until the current snapshot is written. */
+  /** Waits a limited time for a snapshot in progress to finish. */
   @Override
   public void close() {
     var unused = MoreExecutors.shutdownAndAwaitTermination(thread, STOPPING_MAX);

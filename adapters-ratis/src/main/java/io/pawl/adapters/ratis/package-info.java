@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The replicated log of a cluster, by Apache Ratis. Start at {@link
- * io.pawl.adapters.ratis.RatisLog}, then {@link io.pawl.adapters.ratis.LogStateMachine}.
+ * The replicated log, implemented with Apache Ratis. Start with {@link
+ * io.pawl.adapters.ratis.RatisLog}, and then read {@link io.pawl.adapters.ratis.LogStateMachine}.
  */
 @NullMarked
 package io.pawl.adapters.ratis;

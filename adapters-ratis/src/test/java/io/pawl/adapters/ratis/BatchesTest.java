@@ -24,7 +24,7 @@ import java.util.stream.LongStream;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.Test;
 
-/** Requests that wait share an entry. The test completes the entries. */
+/** The test stands in for the log, and decides when each batch completes. */
 final class BatchesTest {
   private final List<Entry> entries = new ArrayList<>();
   private final Batches batches = new Batches(this::append, Duration.ofHours(1));
@@ -120,7 +120,7 @@ final class BatchesTest {
         .isLessThan(65);
   }
 
-  /** How many of a hundred such requests share an entry. */
+  /** Submits the command a hundred times, and returns the size of the largest batch. */
   private long longestEntry(Command command) {
     entries.clear();
     for (int i = 0; i < 100; i++) {

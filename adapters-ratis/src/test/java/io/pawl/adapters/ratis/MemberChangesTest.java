@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** The leader adds and removes members, one at a time. */
+/** Membership changes on a real cluster. */
 @Execution(ExecutionMode.CONCURRENT)
 final class MemberChangesTest {
   @TempDir Path home;
@@ -91,7 +91,7 @@ final class MemberChangesTest {
     }
   }
 
-  /** Those who answer must have a majority without the newcomer. */
+  /** The reachable members must form a quorum of the new configuration without the joining node. */
   @Test
   void no_member_is_added_or_removed_while_too_few_answer() {
     try (TestCluster cluster = TestCluster.started(home, 3)) {
@@ -125,7 +125,8 @@ final class MemberChangesTest {
       assertThat(names(cluster)).doesNotContain("n4");
 
       await(() -> refusal(follower, added, true).sentinel() == Sentinel.MEMBER_REMOVED);
-      assertThat(refusal(follower, added, true).detail()).isEqualTo("It was %s.", added.id());
+      assertThat(refusal(follower, added, true).detail())
+          .isEqualTo("Its member id was %s.", added.id());
     }
   }
 
@@ -141,13 +142,16 @@ final class MemberChangesTest {
     }
   }
 
-  /** The leader first waits for answers: a member that has just stopped seems to be up. */
+  /**
+   * Waits for {@code MEMBERS_MISSING}. The leader reports {@code MEMBERS_CHANGING} at first, while
+   * it gives the members time to respond.
+   */
   private static void awaitRefusal(Supplier<CompletableFuture<?>> change) {
     await(
         () -> {
           try {
             outcome(change.get());
-            throw new AssertionError("The members have changed.");
+            throw new AssertionError("The membership change should have been refused.");
           } catch (Fault refusal) {
             assertThat(refusal.sentinel())
                 .isIn(Sentinel.MEMBERS_CHANGING, Sentinel.MEMBERS_MISSING);
@@ -159,7 +163,7 @@ final class MemberChangesTest {
   private static Fault refusal(RatisLog member, Member node, boolean wasMember) {
     try {
       outcome(member.join(node, wasMember));
-      throw new AssertionError("%s is a member.".formatted(node));
+      throw new AssertionError("%s should have been refused.".formatted(node));
     } catch (Fault refusal) {
       return refusal;
     }

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Remembers the numbers of all requests that it has applied, with their positions. */
+/** A fake applier that records the number and log position of every proposal it applies. */
 final class MemoryApplier implements Applier {
   private static final LogPosition NOTHING = new LogPosition(0, 0);
 
@@ -25,10 +25,10 @@ final class MemoryApplier implements Applier {
 
   private int snapshotsRead;
 
-  /** Applying an entry waits for this. */
+  /** Blocks {@link #apply} while incomplete. */
   private volatile CompletableFuture<Boolean> gate = CompletableFuture.completedFuture(true);
 
-  /** A request with this number cannot be applied. */
+  /** Applying the proposal with this number throws. */
   private final long poison;
 
   private record Applied(LogPosition at, List<Long> requests) {}
@@ -46,7 +46,9 @@ final class MemoryApplier implements Applier {
     return entries.isEmpty() ? NOTHING : entries.get(entries.size() - 1).at();
   }
 
-  /** Applies nothing until {@link #resume}, or for a minute, so that a failed test can end. */
+  /**
+   * Blocks {@link #apply} until {@link #resume}, or for a minute so that a failed test cannot hang.
+   */
   void block() {
     gate = new CompletableFuture<Boolean>().completeOnTimeout(true, 1, TimeUnit.MINUTES);
   }
@@ -81,7 +83,9 @@ final class MemoryApplier implements Applier {
     return entries.stream().flatMap(entry -> entry.requests().stream()).toList();
   }
 
-  /** The state that a crash leaves: without the entries since the last snapshot. */
+  /**
+   * Returns the state that would survive a crash, which loses everything since the last snapshot.
+   */
   synchronized MemoryApplier afterCrash() {
     MemoryApplier left = new MemoryApplier(poison);
     entries.stream().filter(entry -> !entry.at().isAfter(synced)).forEach(left.entries::add);

@@ -63,7 +63,7 @@ final class RatisLogTest {
     }
   }
 
-  /** A crash can lose what the store has not synced. It gets that again from the log. */
+  /** A crash can lose what the store has not synced, and the log must replay it. */
   @Test
   void each_request_is_applied_once_after_a_stop_a_crash_and_the_loss_of_the_store() {
     try (TestCluster cluster = TestCluster.started(home, 1)) {
@@ -90,7 +90,7 @@ final class RatisLogTest {
       cluster.append(1);
       cluster.stop("n3");
       cluster.append(2);
-      // A new term begins a new segment. Ratis purges only whole ones.
+      // Ratis purges only whole segments, and a new term starts a new segment.
       cluster.stop("n2");
       cluster.start("n2");
       cluster.append(3);
@@ -121,7 +121,7 @@ final class RatisLogTest {
     }
   }
 
-  /** Otherwise, the part that was written would leave no space for the log. */
+  /** The partial snapshot would otherwise leave no space for the log. */
   @Test
   void a_member_without_space_for_a_snapshot_deletes_it_and_goes_on() throws IOException {
     try (TestCluster cluster = TestCluster.started(home, 1)) {
@@ -161,7 +161,7 @@ final class RatisLogTest {
     }
   }
 
-  /** Otherwise, the process would look alive. */
+  /** The process would otherwise still look healthy. */
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void a_member_halts_when_its_log_fails_or_is_closed_by_ratis(boolean isFailure) {
@@ -183,7 +183,9 @@ final class RatisLogTest {
     }
   }
 
-  /** Its store may be damaged then, and is filled again. */
+  /**
+   * A node that is killed this early may leave a corrupted store, which must not block its restart.
+   */
   @Test
   void a_new_node_that_has_no_entry_yet_can_fill_its_store() {
     try (TestCluster cluster = new TestCluster(home, 2)) {
@@ -194,7 +196,7 @@ final class RatisLogTest {
     }
   }
 
-  /** Ratis would end the process. */
+  /** By default, Ratis would exit the process. */
   @Test
   void a_port_that_is_in_use_is_reported() throws IOException {
     TestCluster cluster = new TestCluster(home, 1);
@@ -207,7 +209,7 @@ final class RatisLogTest {
     cluster.close();
   }
 
-  /** With a new log, the member could vote twice in one term. */
+  /** With a fresh log, the member could vote twice in the same term. */
   @Test
   void a_store_without_its_log_is_refused() throws IOException {
     try (TestCluster cluster = TestCluster.started(home, 1)) {

@@ -80,7 +80,10 @@ final class RelayTest {
     }
   }
 
-  /** A leader that used its applied index would miss what its followers have applied already. */
+  /**
+   * If the read index were the leader's applied index, it would miss entries that followers have
+   * already applied.
+   */
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void a_member_does_not_pass_the_barrier_before_it_has_applied_what_another_has(boolean isLeader) {

@@ -14,7 +14,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Ratis finds complete snapshots in its folder. */
 final class SnapshotsTest {
   @TempDir Path home;
   private SnapshotFolder folder = new SnapshotFolder(Path.of(""));

@@ -44,13 +44,13 @@ import javax.net.ssl.SSLContext;
 import org.apache.ratis.protocol.RaftGroup;
 import org.jspecify.annotations.Nullable;
 
-/** Members in this process. Each has its own folder, and a {@link MemoryApplier}. */
+/** An in-process cluster. Each member has its own directory and {@link MemoryApplier}. */
 final class TestCluster implements AutoCloseable {
   static final String HOST = "127.0.0.1";
   static final int SNAPSHOT_EVERY = 100;
   static final ClusterId CLUSTER = new ClusterId(1, 2);
 
-  /** Below those that operating systems choose themselves. */
+  /** Starts below the ephemeral port range. */
   private static final AtomicInteger NEXT_PORT =
       new AtomicInteger(ThreadLocalRandom.current().nextInt(10_000, 30_000));
 
@@ -65,7 +65,10 @@ final class TestCluster implements AutoCloseable {
   private boolean isFounded;
   private int folders;
 
-  /** The nodes are {@code n1}, {@code n2}, and so on. None is started. The first one founds. */
+  /**
+   * Defines nodes {@code n1}, {@code n2} and so on, without starting them. {@code n1} bootstraps
+   * the cluster.
+   */
   TestCluster(Path home, int size) {
     this.home = home;
     for (int n = 1; n <= size; n++) {
@@ -73,7 +76,7 @@ final class TestCluster implements AutoCloseable {
     }
   }
 
-  /** Adds a node with an empty folder, which may replace one with the same name. */
+  /** Defines a node with a new member id, replacing any node with the same name. */
   void add(String name) {
     String id = Member.id(new NodeName(name), ++folders);
     members.put(name, new Member(id, HOST + ":" + freePort(), "http-of-" + name));
@@ -86,7 +89,7 @@ final class TestCluster implements AutoCloseable {
     return cluster;
   }
 
-  /** A group of all nodes, for tests without a leader. */
+  /** Returns a Raft group of all nodes, for tests that run without a leader. */
   RaftGroup group() {
     return RaftGroup.valueOf(
         RatisSettings.groupId(CLUSTER),
@@ -97,12 +100,14 @@ final class TestCluster implements AutoCloseable {
     return requireNonNull(members.get(name));
   }
 
-  /** Asks until the node is a member. */
+  /** Retries joining until the node is a member. */
   void join(String name) {
     awaitHere(() -> isMember(name));
   }
 
-  /** Whether the leader has given up to add a node, and is ready to add another one. */
+  /**
+   * Returns whether the leader has given up on adding the node, and is ready for another change.
+   */
   boolean hasFailedToJoin(String name) {
     try {
       outcome(log(awaitLeader()).join(member(name), true));
@@ -130,7 +135,9 @@ final class TestCluster implements AutoCloseable {
     }
   }
 
-  /** No other program gets this port while its member is down. */
+  /**
+   * Returns a free port that the OS will not assign to another process while its member is down.
+   */
   static int freePort() {
     int port = NEXT_PORT.incrementAndGet();
     try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
@@ -152,7 +159,7 @@ final class TestCluster implements AutoCloseable {
         proposal -> admissions.getOrDefault(name, any -> Optional.empty()).apply(proposal));
   }
 
-  /** Sets the clock by which members check certificates. */
+  /** Advances the clock that members use to validate certificates. */
   void setClockAhead(Duration offset) {
     clockOffset = offset;
   }
@@ -161,7 +168,7 @@ final class TestCluster implements AutoCloseable {
     admissions.put(name, admission);
   }
 
-  /** Changes where a member takes requests, from its next start on. */
+  /** Changes a member's client address, effective from its next start. */
   void setHttp(String name, String http) {
     members.put(name, new Member(member(name).id(), member(name).address(), http));
   }
@@ -190,7 +197,7 @@ final class TestCluster implements AutoCloseable {
             settings(name, tls), applier, halts::add, () -> Instant.now().plus(clockOffset)));
   }
 
-  /** The names of the members, by their ports. */
+  /** Returns the member names, keyed by port. */
   Map<Integer, String> ports() {
     return members.values().stream()
         .collect(
@@ -203,7 +210,7 @@ final class TestCluster implements AutoCloseable {
     requireNonNull(logs.remove(name)).close();
   }
 
-  /** Empties the folder and the store of a stopped member. It gets a new id. */
+  /** Erases a stopped member's directory and store, and gives it a new id. */
   void wipe(String name) throws IOException {
     appliers.remove(name);
     add(name);
@@ -222,7 +229,7 @@ final class TestCluster implements AutoCloseable {
     return halts;
   }
 
-  /** Waits for a leader that can answer reads, and returns its name. */
+  /** Waits for a leader that can serve reads, and returns its name. */
   String awaitLeader() {
     List<String> found = new ArrayList<>();
     awaitHere(
@@ -253,7 +260,7 @@ final class TestCluster implements AutoCloseable {
     return found;
   }
 
-  /** Sends a request until it is done, as the member that received it does. */
+  /** Proposes through the leader, retrying until the proposal succeeds. */
   void append(long number) {
     awaitHere(
         () ->
@@ -272,13 +279,13 @@ final class TestCluster implements AutoCloseable {
                 new ValueChange.Delete(new ValueName("name"), ValueChange.Condition.NONE, false))));
   }
 
-  /** Waits until all running members have applied the same requests. */
+  /** Waits until all running members have applied the same proposals. */
   void awaitSameState() {
     awaitHere(
         () -> logs.keySet().stream().map(name -> applier(name).requests()).distinct().count() == 1);
   }
 
-  /** Says what the members do if the condition does not become true. */
+  /** Like {@link #await}, but reports the status of each member on timeout. */
   private void awaitHere(BooleanSupplier condition) {
     try {
       await(condition);
@@ -295,7 +302,7 @@ final class TestCluster implements AutoCloseable {
     long start = System.nanoTime();
     while (!condition.getAsBoolean()) {
       if (System.nanoTime() - start > TimeUnit.SECONDS.toNanos(60)) {
-        throw new AssertionError("This did not happen within a minute.");
+        throw new AssertionError("The condition was not met within a minute.");
       }
       try {
         TimeUnit.MILLISECONDS.sleep(5);

@@ -24,7 +24,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A power failure can leave a part of the entries that were not synced, in any order of pages. */
+/**
+ * Recovery from a power failure, which can persist any subset of the pages that were not yet
+ * synced.
+ */
 final class TornLogTest {
   private static final int REQUESTS = 6;
   private static final int HEADER_LENGTH = 8;
@@ -33,10 +36,10 @@ final class TornLogTest {
   private TestCluster cluster;
   private MemoryApplier store;
 
-  /** The open segment as it is while the member runs. */
+  /** The content of the open segment, captured while the member was running. */
   private byte[] whole;
 
-  /** Where each entry of the segment ends. The index of the first one is 0. */
+  /** The end offset of each entry in the segment, by log index. */
   private List<Integer> ends;
 
   @BeforeEach
@@ -76,7 +79,7 @@ final class TornLogTest {
     return new StoredLog(LogStart.of(cluster.folder("n1"), TestCluster.CLUSTER).folder());
   }
 
-  /** The end of an entry, counted from the last one. */
+  /** Returns the end offset of an entry, counting back from the last. */
   private int end(int fromLast) {
     return ends.get(ends.size() - 1 - fromLast);
   }
@@ -102,7 +105,7 @@ final class TornLogTest {
     }
   }
 
-  /** The end of the last entry whose bytes are all there. */
+  /** Returns the end offset of the last intact entry. */
   private int soundEnd(byte[] torn) {
     return ends.stream()
         .filter(end -> end <= torn.length && Arrays.equals(whole, 0, end, torn, 0, end))
@@ -126,7 +129,7 @@ final class TornLogTest {
     assertThat(segment).hasBinaryContent(Arrays.copyOf(whole, end(2)));
   }
 
-  /** Zeroes look like the end of the log. */
+  /** Zeroed bytes are indistinguishable from the end of the log. */
   @Test
   void a_log_that_ends_before_the_store_is_damaged_unless_there_is_a_snapshot() throws IOException {
     byte[] zeroed = whole.clone();
@@ -137,7 +140,7 @@ final class TornLogTest {
     assertThat(segment("log_inprogress_")).hasBinaryContent(zeroed);
     log().removeTornEnd(ends.size() - 1L, ends.size() - 1L);
 
-    // Ratis continues after the snapshot, and this segment would have a gap.
+    // Ratis resumes after the snapshot, so keeping this segment would leave a gap in it.
     assertThat(log().folder().resolve(StoredLog.SEGMENTS))
         .isDirectoryNotContaining("glob:**log_inprogress_*");
   }
@@ -156,7 +159,7 @@ final class TornLogTest {
     cluster.close();
   }
 
-  /** As {@code pawl log scan} does while the server runs. */
+  /** This happens when {@code pawl log scan} runs against a live server. */
   @Test
   void a_reader_visits_each_entry_once_although_the_segment_is_closed_meanwhile()
       throws IOException {
@@ -192,7 +195,7 @@ final class TornLogTest {
 
   private void close(Path open, Path closed) {
     try {
-      // The reader still has the open file, which ends here.
+      // The reader keeps its handle on the deleted file, which lacks the remaining entries.
       Files.delete(open);
       Files.write(closed, whole);
     } catch (IOException e) {
