@@ -46,7 +46,7 @@ final class BatchesTest {
   }
 
   @Test
-  void requests_that_wait_share_the_next_entry_and_get_their_own_results() {
+  void queued_proposals_share_the_next_batch_and_get_their_own_results() {
     List<CompletableFuture<Result>> results = submit(3);
     assertThat(entries).hasSize(1);
 
@@ -61,7 +61,7 @@ final class BatchesTest {
   }
 
   @Test
-  void after_a_failure_the_result_is_unknown_and_the_next_entry_is_appended() {
+  void a_failed_batch_has_an_unknown_outcome_and_does_not_block_the_next() {
     List<CompletableFuture<Result>> results = submit(2);
 
     entries.get(0).results().completeExceptionally(new IllegalStateException("The log is closed."));
@@ -73,7 +73,7 @@ final class BatchesTest {
   }
 
   @Test
-  void proposals_that_are_added_before_a_flush_share_a_batch() {
+  void proposals_added_before_a_flush_share_a_batch() {
     var first = batches.add(TestCluster.request(1));
     var second = batches.add(TestCluster.request(2));
     batches.flush();
@@ -83,7 +83,7 @@ final class BatchesTest {
   }
 
   @Test
-  void a_stalled_batch_is_unknown_and_proposals_behind_it_are_refused_and_never_sent() {
+  void a_stalled_batch_times_out_as_unknown_and_proposals_behind_it_are_refused_unsent() {
     Batches stalled = new Batches(this::append, Duration.ofSeconds(1));
     CompletableFuture<Result> sent = stalled.add(TestCluster.request(1));
     stalled.flush();
@@ -97,7 +97,7 @@ final class BatchesTest {
   }
 
   @Test
-  void a_request_is_refused_if_too_many_are_waiting() {
+  void a_proposal_is_refused_when_the_queue_is_full() {
     submit(1 + Batches.WAITING_MAX);
 
     assertThat(submit(TestCluster.request(0)).join())
@@ -107,7 +107,7 @@ final class BatchesTest {
   }
 
   @Test
-  void short_requests_that_change_much_share_an_entry_with_few_others() {
+  void proposals_that_are_expensive_to_apply_form_small_batches() {
     List<ValueChange> deletions =
         IntStream.range(0, Command.Write.CHANGES_MAX)
             .<ValueChange>mapToObj(n -> new Delete(new ValueName("v" + n), Condition.NONE, true))

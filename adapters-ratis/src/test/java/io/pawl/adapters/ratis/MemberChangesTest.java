@@ -44,7 +44,7 @@ final class MemberChangesTest {
   }
 
   @Test
-  void an_emptied_member_replaces_its_old_self_and_gets_everything() throws IOException {
+  void a_wiped_node_replaces_its_old_member_and_catches_up() throws IOException {
     try (TestCluster cluster = TestCluster.started(home, 3)) {
       cluster.append(1);
       Member old = cluster.member("n3");
@@ -64,7 +64,7 @@ final class MemberChangesTest {
   }
 
   @Test
-  void a_removed_leader_hands_over_first_and_is_not_added_again() {
+  void a_leader_transfers_leadership_before_its_removal_and_cannot_rejoin() {
     try (TestCluster cluster = TestCluster.started(home, 3)) {
       String leader = cluster.awaitLeader();
       Member removed = cluster.member(leader);
@@ -79,7 +79,7 @@ final class MemberChangesTest {
   }
 
   @Test
-  void a_node_with_the_name_of_a_member_that_is_up_is_refused() {
+  void a_node_cannot_take_the_name_of_a_running_member() {
     try (TestCluster cluster = TestCluster.started(home, 3)) {
       Member member = cluster.member("n2");
       String leader = cluster.awaitLeader();
@@ -93,7 +93,7 @@ final class MemberChangesTest {
 
   /** The reachable members must form a quorum of the new configuration without the joining node. */
   @Test
-  void no_member_is_added_or_removed_while_too_few_answer() {
+  void a_membership_change_is_refused_without_a_reachable_quorum() {
     try (TestCluster cluster = TestCluster.started(home, 3)) {
       String leader = cluster.awaitLeader();
       List<String> others =

@@ -41,7 +41,7 @@ final class RatisLogTest {
   }
 
   @Test
-  void members_know_where_the_others_take_requests_also_after_a_change() {
+  void a_changed_client_address_propagates_to_every_member() {
     try (TestCluster cluster = TestCluster.started(home, 3)) {
       awaitAddresses(cluster, List.of("http-of-n1", "http-of-n2", "http-of-n3"));
 
@@ -65,7 +65,7 @@ final class RatisLogTest {
 
   /** A crash can lose what the store has not synced, and the log must replay it. */
   @Test
-  void each_request_is_applied_once_after_a_stop_a_crash_and_the_loss_of_the_store() {
+  void each_proposal_is_applied_once_after_a_restart_a_crash_or_the_loss_of_the_store() {
     try (TestCluster cluster = TestCluster.started(home, 1)) {
       cluster.append(1);
       cluster.stop("n1");
@@ -110,7 +110,7 @@ final class RatisLogTest {
   }
 
   @Test
-  void a_snapshot_is_written_after_a_number_of_entries() {
+  void a_snapshot_is_taken_after_the_configured_number_of_entries() {
     try (TestCluster cluster = TestCluster.started(home, 1)) {
       cluster.awaitLeader();
       for (int number = 0; number < 2 * TestCluster.SNAPSHOT_EVERY; number++) {
@@ -123,7 +123,7 @@ final class RatisLogTest {
 
   /** The partial snapshot would otherwise leave no space for the log. */
   @Test
-  void a_member_without_space_for_a_snapshot_deletes_it_and_goes_on() throws IOException {
+  void a_snapshot_that_fills_the_disk_is_deleted_and_the_member_keeps_running() throws IOException {
     try (TestCluster cluster = TestCluster.started(home, 1)) {
       cluster.append(1);
       Path part = cluster.folder("n1").resolve(".pawl-snapshot.new");
@@ -187,7 +187,7 @@ final class RatisLogTest {
    * A node that is killed this early may leave a corrupted store, which must not block its restart.
    */
   @Test
-  void a_new_node_that_has_no_entry_yet_can_fill_its_store() {
+  void a_new_node_with_an_empty_log_can_rebuild_its_store() {
     try (TestCluster cluster = new TestCluster(home, 2)) {
       cluster.start("n2");
       cluster.stop("n2");
@@ -198,7 +198,7 @@ final class RatisLogTest {
 
   /** By default, Ratis would exit the process. */
   @Test
-  void a_port_that_is_in_use_is_reported() throws IOException {
+  void a_port_conflict_is_reported() throws IOException {
     TestCluster cluster = new TestCluster(home, 1);
     int port = HostAndPort.fromString(cluster.member("n1").address()).getPort();
     try (ServerSocket other = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
@@ -211,7 +211,7 @@ final class RatisLogTest {
 
   /** With a fresh log, the member could vote twice in the same term. */
   @Test
-  void a_store_without_its_log_is_refused() throws IOException {
+  void a_member_refuses_to_start_with_a_store_but_no_log() throws IOException {
     try (TestCluster cluster = TestCluster.started(home, 1)) {
       cluster.append(1);
       MemoryApplier store = cluster.applier("n1");

@@ -44,7 +44,7 @@ final class RelayTest {
   @TempDir Path home;
 
   @Test
-  void every_member_proposes_and_then_every_member_reads_the_result() {
+  void a_write_through_any_member_is_visible_on_every_member_after_a_barrier() {
     try (TestCluster cluster = TestCluster.started(home, 3)) {
       List<String> names = List.of("n1", "n2", "n3");
       long number = 0;
@@ -60,7 +60,7 @@ final class RelayTest {
   }
 
   @Test
-  void the_leader_admits_each_relayed_proposal_and_each_gets_its_own_result() {
+  void admission_control_applies_to_each_relayed_proposal_individually() {
     try (TestCluster cluster = TestCluster.started(home, 3)) {
       RatisLog follower = cluster.log(cluster.awaitFollowers().get(0));
       String leader = cluster.awaitLeader();
@@ -105,7 +105,7 @@ final class RelayTest {
   }
 
   @Test
-  void followers_serve_again_after_the_loss_of_the_leader_but_not_without_a_quorum() {
+  void followers_resume_serving_after_a_failover_but_not_without_a_quorum() {
     try (TestCluster cluster = TestCluster.started(home, 3)) {
       List<String> followers = cluster.awaitFollowers();
       RatisLog stopped = cluster.log(cluster.awaitLeader());
@@ -126,7 +126,7 @@ final class RelayTest {
 
   /** The socket accepts connections and never responds, like a paused process. */
   @Test
-  void calls_to_an_unresponsive_leader_complete() throws IOException {
+  void calls_to_an_unresponsive_leader_time_out() throws IOException {
     try (ServerSocket paused = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
         RemoteLeader leader =
             new RemoteLeader(

@@ -25,7 +25,7 @@ final class SnapshotsTest {
   }
 
   @Test
-  void a_snapshot_has_its_position_in_its_name_and_a_digest() throws IOException {
+  void a_published_snapshot_is_named_after_its_position_and_has_a_digest() throws IOException {
     folder.publish(written("seven"), new LogPosition(2, 7));
 
     Path file = folder.newest().orElseThrow();
@@ -36,7 +36,7 @@ final class SnapshotsTest {
   }
 
   @Test
-  void a_snapshot_that_is_older_than_an_installed_one_is_ignored() throws IOException {
+  void a_snapshot_older_than_the_installed_one_is_ignored() throws IOException {
     folder.publish(written("received"), new LogPosition(2, 1000));
     folder.publish(written("late"), new LogPosition(2, 700));
 
@@ -44,7 +44,7 @@ final class SnapshotsTest {
   }
 
   @Test
-  void before_the_next_snapshot_only_the_newest_is_kept() throws IOException {
+  void cleanup_keeps_only_the_latest_snapshot() throws IOException {
     for (int index = 9; index <= 11; index++) {
       folder.publish(written("n" + index), new LogPosition(1, index));
     }

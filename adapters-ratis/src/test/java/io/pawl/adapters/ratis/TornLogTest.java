@@ -85,7 +85,7 @@ final class TornLogTest {
   }
 
   @Test
-  void entries_that_are_cut_at_any_byte_are_removed() throws IOException {
+  void an_entry_torn_at_any_byte_is_truncated() throws IOException {
     Path segment = segment("log_inprogress_");
     long applied = ends.size() - 3L;
     for (int cut = end(2); cut < end(0); cut++) {
@@ -114,7 +114,7 @@ final class TornLogTest {
   }
 
   @Test
-  void a_page_that_is_missing_between_sound_entries_removes_those_after_it() throws IOException {
+  void the_log_is_truncated_at_a_lost_page_even_if_intact_entries_follow() throws IOException {
     Path segment = segment("log_inprogress_");
     byte[] torn = whole.clone();
     Arrays.fill(torn, end(2), end(1), (byte) 0);
@@ -131,7 +131,8 @@ final class TornLogTest {
 
   /** Zeroed bytes are indistinguishable from the end of the log. */
   @Test
-  void a_log_that_ends_before_the_store_is_damaged_unless_there_is_a_snapshot() throws IOException {
+  void a_log_missing_applied_entries_is_corrupted_unless_a_snapshot_covers_them()
+      throws IOException {
     byte[] zeroed = whole.clone();
     Arrays.fill(zeroed, end(1), end(0), (byte) 0);
     Files.write(segment("log_inprogress_"), zeroed);
@@ -161,7 +162,7 @@ final class TornLogTest {
 
   /** This happens when {@code pawl log scan} runs against a live server. */
   @Test
-  void a_reader_visits_each_entry_once_although_the_segment_is_closed_meanwhile()
+  void a_reader_visits_each_entry_once_even_if_the_segment_rolls_during_the_scan()
       throws IOException {
     Path open = segment("log_inprogress_");
     Files.write(open, Arrays.copyOf(whole, end(2)));
@@ -214,7 +215,7 @@ final class TornLogTest {
   }
 
   @Test
-  void a_damaged_closed_segment_is_refused_and_not_changed() throws IOException {
+  void a_corrupted_closed_segment_is_reported_and_left_unchanged() throws IOException {
     cluster.start("n1", store);
     cluster.append(REQUESTS + 1L);
     cluster.stop("n1");

@@ -32,7 +32,8 @@ final class RocksEngineTest extends StoreContract {
 
   /** The distinction matters because a member deletes a store that is reported as corrupted. */
   @Test
-  void files_of_another_version_are_not_damaged(@TempDir Path home) throws IOException {
+  void files_from_another_rocksdb_version_are_unsupported_rather_than_corrupted(@TempDir Path home)
+      throws IOException {
     try (WriterRegistryStore store = engine().open(home)) {
       store.commit(Map.of(Bytes.ofHex("01"), Optional.of(Bytes.ofHex("02"))));
     }
@@ -60,7 +61,7 @@ final class RocksEngineTest extends StoreContract {
 
   @ParameterizedTest
   @EnumSource(names = "Corruption", mode = EnumSource.Mode.EXCLUDE)
-  void other_failures_are_not_damage(Status.Code code) {
+  void other_status_codes_are_not_reported_as_corruption(Status.Code code) {
     Status status = new Status(code, Status.SubCode.NoSpace, "full");
 
     assertThat(RocksEngine.fault("write", new RocksDBException(status)).sentinel())

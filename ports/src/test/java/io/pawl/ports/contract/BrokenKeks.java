@@ -34,7 +34,7 @@ final class BrokenKeks {
     abstract Kek broken(int number);
   }
 
-  @Breaks("a_wrapped_key_unwraps_to_itself")
+  @Breaks("unwrap_returns_the_original_key")
   static final class WrapsZeroes extends Broken {
     @Override
     Kek broken(int number) {
@@ -47,7 +47,7 @@ final class BrokenKeks {
     }
   }
 
-  @Breaks("a_wrapped_key_does_not_unwrap_under_another_binding")
+  @Breaks("unwrap_rejects_a_different_binding")
   static final class IgnoresTheBinding extends Broken {
     @Override
     Kek broken(int number) {
@@ -65,7 +65,7 @@ final class BrokenKeks {
     }
   }
 
-  @Breaks("a_changed_key_does_not_unwrap")
+  @Breaks("unwrap_rejects_a_tampered_key")
   static final class IgnoresExtraBytes extends Broken {
     @Override
     Kek broken(int number) {
@@ -80,7 +80,7 @@ final class BrokenKeks {
     }
   }
 
-  @Breaks("another_kek_cannot_unwrap_a_key")
+  @Breaks("unwrap_rejects_a_key_wrapped_by_another_kek")
   static final class AlsoTriesAnotherKek extends Broken {
     @Override
     Kek broken(int number) {
@@ -94,7 +94,7 @@ final class BrokenKeks {
     }
   }
 
-  @Breaks("no_two_wrapped_keys_share_a_nonce")
+  @Breaks("wrap_never_reuses_a_nonce")
   static final class CountsNoncesFromZero extends Broken {
     @Override
     Kek broken(int number) {
@@ -109,7 +109,7 @@ final class BrokenKeks {
     }
   }
 
-  @Breaks("an_id_belongs_to_one_kek")
+  @Breaks("the_id_is_stable_and_differs_between_keks")
   static final class HasTheIdOfAnother extends Broken {
     @Override
     Kek broken(int number) {
@@ -122,7 +122,7 @@ final class BrokenKeks {
     }
   }
 
-  @Breaks("a_closed_kek_refuses_every_call")
+  @Breaks("a_closed_kek_rejects_further_use")
   static final class WorksAfterClose extends Broken {
     @Override
     Kek broken(int number) {
@@ -133,7 +133,7 @@ final class BrokenKeks {
     }
   }
 
-  @Breaks("no_text_contains_bytes_of_a_key")
+  @Breaks("string_representations_contain_no_key_material")
   static final class PrintsWhatItWraps extends Broken {
     @Override
     Kek broken(int number) {
@@ -154,7 +154,7 @@ final class BrokenKeks {
     }
   }
 
-  @Breaks("the_caller_owns_the_keys_that_it_gets")
+  @Breaks("keys_held_by_the_caller_are_never_modified")
   static final class SharesUnwrappedKeys extends Broken {
     @Override
     Kek broken(int number) {
@@ -170,7 +170,7 @@ final class BrokenKeks {
     }
   }
 
-  @Breaks("any_thread_may_use_a_kek")
+  @Breaks("a_kek_is_thread_safe")
   static final class AcceptsOnlyOneThread extends Broken {
     @Override
     Kek broken(int number) {

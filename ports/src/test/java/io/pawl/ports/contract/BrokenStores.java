@@ -68,7 +68,7 @@ final class BrokenStores {
     void a_killed_process_loses_only_its_last_commits() {}
 
     @Override
-    void damage_is_reported_or_harmless() {}
+    void corruption_is_reported_or_harmless() {}
   }
 
   /** Forwards every call to a correct store. */
@@ -105,7 +105,7 @@ final class BrokenStores {
     }
   }
 
-  @Breaks("a_row_is_found_until_it_is_removed")
+  @Breaks("get_returns_the_latest_row_until_it_is_deleted")
   static final class KeepsRemovedRows extends BrokenInMemory {
     @Override
     WriterRegistryStore broken(WriterRegistryStore sound, Path file) {
@@ -133,7 +133,7 @@ final class BrokenStores {
     }
   }
 
-  @Breaks("a_scan_visits_rows_in_the_order_of_unsigned_bytes")
+  @Breaks("a_scan_visits_keys_in_unsigned_lexicographic_order")
   static final class SortsSignedBytes extends BrokenInMemory {
     @Override
     WriterRegistryStore broken(WriterRegistryStore sound, Path file) {
@@ -151,7 +151,7 @@ final class BrokenStores {
     }
   }
 
-  @Breaks("a_scan_ends_when_its_visitor_returns_false")
+  @Breaks("a_scan_stops_when_its_visitor_returns_false")
   static final class VisitsAllRows extends BrokenInMemory {
     @Override
     WriterRegistryStore broken(WriterRegistryStore sound, Path file) {
@@ -164,7 +164,7 @@ final class BrokenStores {
     }
   }
 
-  @Breaks("a_scan_shows_whole_commits_of_one_moment")
+  @Breaks("a_scan_sees_a_consistent_snapshot")
   static final class ScansLaterRows extends BrokenInMemory {
     @Override
     WriterRegistryStore broken(WriterRegistryStore sound, Path file) {
@@ -177,7 +177,7 @@ final class BrokenStores {
     }
   }
 
-  @Breaks("a_scan_shows_whole_commits_of_one_moment")
+  @Breaks("a_scan_sees_a_consistent_snapshot")
   static final class CommitsRowByRow extends BrokenInMemory {
     @Override
     WriterRegistryStore broken(WriterRegistryStore sound, Path file) {
@@ -194,7 +194,7 @@ final class BrokenStores {
     }
   }
 
-  @Breaks("commits_survive_closing")
+  @Breaks("commits_survive_a_clean_restart")
   static final class ForgetsUnsyncedCommits extends Broken {
     @Override
     WriterRegistryStore broken(WriterRegistryStore sound, Path file) {
@@ -217,7 +217,7 @@ final class BrokenStores {
     }
   }
 
-  @Breaks("a_closed_store_refuses_every_call")
+  @Breaks("a_closed_store_rejects_further_use")
   static final class AnswersAfterClosing extends BrokenInMemory {
     @Override
     WriterRegistryStore broken(WriterRegistryStore sound, Path file) {
@@ -254,7 +254,7 @@ final class BrokenStores {
     }
   }
 
-  @Breaks("old_rows_do_not_fill_the_disk")
+  @Breaks("overwritten_rows_do_not_fill_the_disk")
   static final class KeepsOldRows extends Broken {
     @Override
     WriterRegistryStore broken(WriterRegistryStore sound, Path file) {
@@ -300,7 +300,7 @@ final class BrokenStores {
     }
   }
 
-  @Breaks("damage_is_reported_or_harmless")
+  @Breaks("corruption_is_reported_or_harmless")
   static final class IgnoresDamage extends Broken {
     @Override
     public WriterRegistryStore open(Path folder) {
@@ -312,7 +312,7 @@ final class BrokenStores {
     }
   }
 
-  @Breaks("damage_is_reported_or_harmless")
+  @Breaks("corruption_is_reported_or_harmless")
   static final class ReportsDamageOnce extends Broken {
     private boolean reported;
 

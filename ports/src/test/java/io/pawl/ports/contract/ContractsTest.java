@@ -30,7 +30,7 @@ final class ContractsTest {
   static final List<Class<?>> BROKEN =
       Stream.of(BrokenStores.class, BrokenKeks.class).flatMap(ContractsTest::broken).toList();
 
-  private static final String MODEL = "any_history_gives_the_rows_of_a_sorted_map";
+  private static final String MODEL = "the_store_behaves_like_a_sorted_map";
 
   /** The failures are expected, so jqwik should not print, store or shrink them. */
   private static final Map<String, String> QUIET =
@@ -45,7 +45,7 @@ final class ContractsTest {
 
   @ParameterizedTest
   @FieldSource("BROKEN")
-  void a_broken_class_fails_only_the_test_of_its_rule(Class<?> broken) {
+  void a_broken_implementation_fails_only_the_rule_it_violates(Class<?> broken) {
     assertThat(failures(broken, "junit-jupiter"))
         .containsExactly(broken.getAnnotation(Breaks.class).value());
   }
@@ -59,7 +59,7 @@ final class ContractsTest {
         BrokenStores.SortsSignedBytes.class,
         BrokenStores.ForgetsUnsyncedCommits.class
       })
-  void random_histories_reveal_a_broken_store(Class<?> broken) {
+  void the_model_based_property_catches_a_broken_store(Class<?> broken) {
     assertThat(failures(broken, "jqwik")).containsExactly(MODEL);
   }
 
@@ -83,8 +83,8 @@ final class ContractsTest {
         + " adding-an-engine.md",
     "io.pawl.ports.contract.KekContract, io.pawl.ports.contract.BrokenKeks, contracts/kek.md"
   })
-  void every_rule_has_a_broken_class_and_a_reason(Class<?> contract, Class<?> broken, String page)
-      throws IOException {
+  void every_rule_is_documented_and_has_a_broken_implementation(
+      Class<?> contract, Class<?> broken, String page) throws IOException {
     Set<String> tests =
         AnnotationSupport.findAnnotatedMethods(
                 contract, Test.class, HierarchyTraversalMode.TOP_DOWN)

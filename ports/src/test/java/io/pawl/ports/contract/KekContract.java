@@ -30,7 +30,7 @@ public interface KekContract {
   Kek openAnother();
 
   @Test
-  default void a_wrapped_key_unwraps_to_itself() {
+  default void unwrap_returns_the_original_key() {
     for (KeyBinding binding : KekSample.manyBindings()) {
       for (byte value : new byte[] {0, 1, Byte.MAX_VALUE, Byte.MIN_VALUE, -1}) {
         try (Kek kek = open();
@@ -45,7 +45,7 @@ public interface KekContract {
   }
 
   @Test
-  default void a_wrapped_key_does_not_unwrap_under_another_binding() {
+  default void unwrap_rejects_a_different_binding() {
     WrappedDek wrapped = wrappedOnce();
     try (Kek kek = open()) {
       for (KeyBinding other : KekSample.otherBindings()) {
@@ -55,7 +55,7 @@ public interface KekContract {
   }
 
   @Test
-  default void a_changed_key_does_not_unwrap() {
+  default void unwrap_rejects_a_tampered_key() {
     byte[] wrapped = wrappedOnce().bytes().toArray();
     try (Kek kek = open()) {
       for (int bit = 0; bit < 8 * KeyWrap.LENGTH; bit++) {
@@ -70,14 +70,14 @@ public interface KekContract {
   }
 
   @Test
-  default void another_kek_cannot_unwrap_a_key() {
+  default void unwrap_rejects_a_key_wrapped_by_another_kek() {
     try (Kek kek = openAnother()) {
       assertThat(unwraps(kek, wrappedOnce().bytes().toArray())).isFalse();
     }
   }
 
   @Test
-  default void no_two_wrapped_keys_share_a_nonce() {
+  default void wrap_never_reuses_a_nonce() {
     Set<Bytes> nonces = new HashSet<>();
     for (int opening = 0; opening < 2; opening++) {
       try (Kek kek = open();
@@ -93,7 +93,7 @@ public interface KekContract {
   }
 
   @Test
-  default void an_id_belongs_to_one_kek() {
+  default void the_id_is_stable_and_differs_between_keks() {
     try (Kek kek = open();
         Kek openedAgain = open();
         Kek another = openAnother()) {
@@ -103,7 +103,7 @@ public interface KekContract {
   }
 
   @Test
-  default void a_closed_kek_refuses_every_call() {
+  default void a_closed_kek_rejects_further_use() {
     WrappedDek wrapped = wrappedOnce();
     Kek kek = open();
     kek.close();
@@ -117,7 +117,7 @@ public interface KekContract {
   }
 
   @Test
-  default void no_text_contains_bytes_of_a_key() {
+  default void string_representations_contain_no_key_material() {
     try (Kek kek = open();
         SecretBytes dek = KekSample.dek()) {
       WrappedDek wrapped = kek.wrap(KekSample.BINDING, dek);
@@ -128,7 +128,7 @@ public interface KekContract {
   }
 
   @Test
-  default void the_caller_owns_the_keys_that_it_gets() {
+  default void keys_held_by_the_caller_are_never_modified() {
     WrappedDek wrapped = wrappedOnce();
     Kek kek = open();
     try (SecretBytes dek = KekSample.dek();
@@ -145,7 +145,7 @@ public interface KekContract {
   }
 
   @Test
-  default void any_thread_may_use_a_kek() {
+  default void a_kek_is_thread_safe() {
     try (Kek kek = open()) {
       assertThat(IntStream.range(0, 200).parallel().allMatch(n -> unwrapsWhatItWraps(kek)))
           .isTrue();

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
  */
 public abstract class StoreContract extends StoreFilesContract {
   @Test
-  void a_row_is_found_until_it_is_removed() {
+  void get_returns_the_latest_row_until_it_is_deleted() {
     try (WriterRegistryStore store = open()) {
       assertThat(store.get(bytes("key"))).isEmpty();
       put(store, "key", "old");
@@ -64,7 +64,7 @@ public abstract class StoreContract extends StoreFilesContract {
   }
 
   @Test
-  void a_scan_visits_rows_in_the_order_of_unsigned_bytes() {
+  void a_scan_visits_keys_in_unsigned_lexicographic_order() {
     List<Bytes> keys =
         List.of("00", "0001", "01", "7f", "7fff", "80", "8000", "ff", "ff00", "ffff").stream()
             .map(Bytes::ofHex)
@@ -84,7 +84,7 @@ public abstract class StoreContract extends StoreFilesContract {
   }
 
   @Test
-  void a_scan_ends_when_its_visitor_returns_false() {
+  void a_scan_stops_when_its_visitor_returns_false() {
     try (WriterRegistryStore store = open()) {
       List.of("a", "b", "c", "d").forEach(key -> put(store, key, key));
       List<Bytes> seen = new ArrayList<>();
@@ -96,7 +96,7 @@ public abstract class StoreContract extends StoreFilesContract {
   }
 
   @Test
-  void a_scan_shows_whole_commits_of_one_moment() throws Exception {
+  void a_scan_sees_a_consistent_snapshot() throws Exception {
     try (WriterRegistryStore store = open()) {
       SummedRows rows = new SummedRows();
       rows.commitTo(store);
@@ -117,7 +117,7 @@ public abstract class StoreContract extends StoreFilesContract {
   }
 
   @Test
-  void a_closed_store_refuses_every_call()
+  void a_closed_store_rejects_further_use()
       throws InterruptedException, ExecutionException, TimeoutException {
     WriterRegistryStore store = open();
     put(store, "a", "1");
@@ -194,7 +194,7 @@ public abstract class StoreContract extends StoreFilesContract {
   }
 
   @Property
-  void any_history_gives_the_rows_of_a_sorted_map(@ForAll("histories") List<Step> history)
+  void the_store_behaves_like_a_sorted_map(@ForAll("histories") List<Step> history)
       throws IOException {
     Path home = Files.createTempDirectory("pawl-store");
     NavigableMap<Bytes, Bytes> expected = new TreeMap<>();

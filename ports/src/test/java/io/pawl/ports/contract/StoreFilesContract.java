@@ -71,7 +71,7 @@ abstract class StoreFilesContract {
   }
 
   @Test
-  void commits_survive_closing() {
+  void commits_survive_a_clean_restart() {
     open().close();
     try (WriterRegistryStore store = open()) {
       put(store, "a", "1");
@@ -88,7 +88,7 @@ abstract class StoreFilesContract {
   }
 
   @Test
-  void old_rows_do_not_fill_the_disk() throws IOException {
+  void overwritten_rows_do_not_fill_the_disk() throws IOException {
     try (WriterRegistryStore store = open()) {
       SummedRows rows = new SummedRows();
       for (int n = 0; n < 400; n++) {
@@ -146,7 +146,7 @@ abstract class StoreFilesContract {
   }
 
   @Test
-  void damage_is_reported_or_harmless() throws IOException {
+  void corruption_is_reported_or_harmless() throws IOException {
     Path sound = Files.createDirectory(folder.resolve("sound"));
     SummedRows rows = new SummedRows();
     for (int n = 0; n < 3; n++) {

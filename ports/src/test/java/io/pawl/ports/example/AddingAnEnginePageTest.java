@@ -14,7 +14,7 @@ final class AddingAnEnginePageTest {
 
   @ParameterizedTest
   @ValueSource(classes = {SortedFileEngine.class, SortedFileEngineTest.class})
-  void the_page_shows_the_whole_class(Class<?> shown) throws IOException {
+  void the_page_contains_the_current_source(Class<?> shown) throws IOException {
     String page = Files.readString(Path.of("..", "docs", "adding-an-engine.md"));
     String source =
         Files.readString(Path.of("src/test/java", shown.getName().replace('.', '/') + ".java"));

@@ -14,7 +14,7 @@ final class ClosedFilesTest {
   @TempDir Path folder;
 
   @Test
-  void changed_and_lost_files_are_noticed() throws IOException {
+  void modified_and_deleted_files_are_detected() throws IOException {
     ClosedFiles files = new ClosedFiles(folder, "*.data");
     Path file = Files.writeString(folder.resolve("a.data"), "old");
     assertThat(files.state()).isEqualTo(State.NOT_CLOSED);

@@ -25,7 +25,7 @@ final class DurableFileTest {
   }
 
   @Test
-  void the_file_has_the_new_content_and_no_other_file_is_left() throws IOException {
+  void replace_overwrites_the_file_and_leaves_no_temporary_file() throws IOException {
     DurableFile.replace(file, utf8("old and longer"));
     DurableFile.replace(file, utf8("new"));
 
@@ -34,7 +34,7 @@ final class DurableFileTest {
   }
 
   @Test
-  void a_temporary_file_of_an_earlier_crash_is_replaced() throws IOException {
+  void a_temporary_file_left_by_a_crash_is_cleaned_up() throws IOException {
     Files.writeString(folder.resolve("file.pawl-tmp"), "half of something longer");
 
     DurableFile.replace(file, utf8("new"));
@@ -44,7 +44,7 @@ final class DurableFileTest {
   }
 
   @Test
-  void a_users_file_with_a_similar_name_is_kept() throws IOException {
+  void an_unrelated_file_with_a_similar_name_is_kept() throws IOException {
     Path sibling = Files.writeString(folder.resolve("file.new"), "user data");
 
     DurableFile.replace(file, utf8("new"));
@@ -53,7 +53,7 @@ final class DurableFileTest {
   }
 
   @Test
-  void only_the_owner_can_read_a_private_file_and_no_other_file_is_left() throws IOException {
+  void a_private_file_is_owner_only_and_leaves_no_temporary_file() throws IOException {
     DurableFile.replacePrivately(file, utf8("old and longer"));
     DurableFile.replacePrivately(file, utf8("new"));
 
@@ -64,7 +64,7 @@ final class DurableFileTest {
   }
 
   @Test
-  void a_private_file_replaces_a_link_and_not_its_target() throws IOException {
+  void a_private_file_replaces_a_symlink_rather_than_its_target() throws IOException {
     Path target = Files.writeString(folder.resolve("target"), "untouched");
     Files.createSymbolicLink(file, target);
 
@@ -76,7 +76,7 @@ final class DurableFileTest {
   }
 
   @Test
-  void a_file_that_cannot_be_renamed_is_deleted() throws IOException {
+  void the_temporary_file_is_deleted_if_the_rename_fails() throws IOException {
     Files.createDirectory(file);
 
     assertThatThrownBy(() -> DurableFile.replace(file, utf8("discarded")))
@@ -88,7 +88,7 @@ final class DurableFileTest {
   }
 
   @Test
-  void creating_a_file_never_uses_an_existing_one() throws IOException {
+  void create_fails_on_an_existing_file_or_symlink() throws IOException {
     Path target = Files.writeString(folder.resolve("target"), "untouched");
     Files.createSymbolicLink(file, target);
 
@@ -101,7 +101,7 @@ final class DurableFileTest {
   }
 
   @Test
-  void a_private_file_is_written_on_an_interrupted_thread() throws IOException {
+  void an_interrupted_thread_can_write_a_private_file() throws IOException {
     Thread.currentThread().interrupt();
     DurableFile.replacePrivately(file, utf8("new"));
 
@@ -110,7 +110,7 @@ final class DurableFileTest {
   }
 
   @Test
-  void all_missing_folders_are_created() throws IOException {
+  void missing_parent_directories_are_created() throws IOException {
     Path deep = folder.resolve("a").resolve("b").resolve("c");
 
     DurableFile.makeFolders(deep);

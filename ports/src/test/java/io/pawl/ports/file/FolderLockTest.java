@@ -24,7 +24,7 @@ final class FolderLockTest {
   @TempDir private Path home;
 
   @Test
-  void a_locked_home_is_refused_until_it_is_released() throws IOException {
+  void a_directory_cannot_be_locked_again_until_it_is_released() throws IOException {
     FolderLock held = FolderLock.acquire(home, NAME);
 
     expectLocked(home);
@@ -35,7 +35,7 @@ final class FolderLockTest {
   }
 
   @Test
-  void a_home_is_locked_under_all_its_paths() throws IOException {
+  void the_lock_covers_every_path_to_the_directory() throws IOException {
     Path other = Files.createSymbolicLink(home.resolveSibling(home.getFileName() + "-link"), home);
     try (FolderLock held = FolderLock.acquire(home, NAME)) {
       assertThat(held).isNotNull();
@@ -47,7 +47,7 @@ final class FolderLockTest {
   }
 
   @Test
-  void after_a_failed_attempt_a_home_can_be_locked() throws IOException {
+  void a_failed_attempt_does_not_leave_the_directory_locked() throws IOException {
     Path obstacle = Files.createDirectory(home.resolve(NAME));
     assertThatThrownBy(() -> FolderLock.acquire(home, NAME)).isInstanceOf(IOException.class);
     Files.delete(obstacle);
@@ -57,7 +57,7 @@ final class FolderLockTest {
 
   /** A copy of the class in another class loader would share nothing but the file lock. */
   @Test
-  void a_home_that_another_class_loader_has_locked_is_refused() throws IOException {
+  void a_lock_held_by_another_class_loader_is_respected() throws IOException {
     try (FileChannel channel =
             FileChannel.open(
                 home.resolve(NAME), StandardOpenOption.CREATE, StandardOpenOption.WRITE);

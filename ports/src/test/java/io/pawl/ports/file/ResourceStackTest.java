@@ -14,7 +14,7 @@ final class ResourceStackTest {
   private final ResourceStack parts = new ResourceStack();
 
   @Test
-  void parts_are_closed_in_reverse_order_and_once() {
+  void resources_are_closed_once_in_reverse_order() {
     parts.add(part("first"));
     parts.add(part("second"));
 
@@ -25,7 +25,7 @@ final class ResourceStackTest {
   }
 
   @Test
-  void the_others_are_closed_even_if_one_fails_to_close() {
+  void remaining_resources_are_closed_after_one_fails() {
     IllegalStateException second = new IllegalStateException("second");
     IOException third = new IOException("third");
     parts.add(part("first"));
@@ -37,7 +37,7 @@ final class ResourceStackTest {
   }
 
   @Test
-  void the_first_failure_contains_the_failures_of_closing() {
+  void close_failures_are_added_to_the_original_failure_as_suppressed() {
     IllegalStateException closing = new IllegalStateException("closing");
     parts.add(part("first"));
     parts.add(failing("second", closing));
