@@ -53,7 +53,7 @@ final class OfflineCommandsTest {
 
     Output audit = Output.of("check-nonces", data.toString(), "--json");
 
-    assertThat(audit.out()).startsWith("{\"schema\":\"pawl.audit/1\",\"envelopes\":4,");
+    assertThat(audit.out()).startsWith("{\"schema\":\"pawl.check-nonces/1\",\"envelopes\":4,");
     assertThat(audit.out()).endsWith("\"repeated\":0,\"repetitions\":[],\"problems\":[]}\n");
     assertThat(audit.code()).isZero();
     assertThat(Output.of("check-nonces", snapshot().toString()).out()).matches("(?s).*\\d+ +3\n");
