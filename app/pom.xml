@@ -11,7 +11,7 @@
   <artifactId>pawl-app</artifactId>
 
   <name>Pawl :: app</name>
-  <description>The node, its HTTP server, and the command line.</description>
+  <description>The node, its HTTP server, and the command-line interface.</description>
 
   <dependencies>
     <dependency>
@@ -116,7 +116,7 @@
 
   <build>
     <plugins>
-      <!-- These tests mostly wait for elections and for nodes to stop, so two JVMs share them. -->
+      <!-- These tests spend most of their time waiting for elections and shutdowns, so they run in parallel JVMs. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
@@ -127,14 +127,14 @@
           </systemPropertyVariables>
         </configuration>
       </plugin>
-      <!-- Applications that others wrote, for the tests of SealedLog. Their jar also has copies of
-           Ratis, so it cannot be a dependency. -->
+      <!-- The SealedLog tests run Ratis' example applications. Their jar bundles its own copy of Ratis,
+           so the examples are unpacked instead of being declared as a dependency. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <id>examples-of-ratis</id>
+            <id>unpack-ratis-examples</id>
             <goals>
               <goal>unpack</goal>
             </goals>
@@ -154,7 +154,7 @@
         </executions>
       </plugin>
 
-      <!-- The package: target/pawl, which app/pawl runs. -->
+      <!-- Assembles the distribution in target/pawl, which the app/pawl script runs. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-assembly-plugin</artifactId>
@@ -177,7 +177,7 @@
         </executions>
       </plugin>
 
-      <!-- RocksDB's jar has native code for 13 systems. The package takes that of the usual ones. -->
+      <!-- RocksDB's jar bundles native libraries for 13 platforms. The distribution keeps only the common ones. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>

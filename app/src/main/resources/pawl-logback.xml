@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- What goes wrong, on standard error, one line each. PAWL_LOG=INFO or DEBUG says more. -->
+<!-- Logs warnings and errors to standard error, one line each. Set PAWL_LOG=INFO or DEBUG for more. -->
 <configuration>
   <import class="ch.qos.logback.classic.encoder.PatternLayoutEncoder"/>
   <import class="ch.qos.logback.core.ConsoleAppender"/>
@@ -11,13 +11,13 @@
     </encoder>
   </appender>
 
-  <!-- Ratis warns of what is daily life in a cluster: a member that is down, an election, a retry. -->
+  <!-- Ratis warns about routine events, such as an unreachable member, an election or a retry. -->
   <logger name="org.apache.ratis" level="${pawl.log.level:-${PAWL_LOG:-ERROR}}"/>
-  <!-- What it says when a replica halts, the replica says better, and in one line. -->
+  <!-- Duplicates the one-line error that Pawl itself prints when a replica halts. -->
   <logger name="org.apache.ratis.server.impl.StateMachineUpdater" level="${pawl.log.level:-${PAWL_LOG:-OFF}}"/>
-  <!-- It reports each request that it refuses while it stops. The other member gets the same answer. -->
+  <!-- Logs every request rejected during shutdown, although the sender already receives the error. -->
   <logger name="org.apache.ratis.server.RaftServer$Division" level="${pawl.log.level:-${PAWL_LOG:-OFF}}"/>
-  <!-- A client passes each failure on to its caller. -->
+  <!-- Logs failures that the Ratis client also returns to its caller. -->
   <logger name="org.apache.ratis.client.impl.OrderedAsync" level="${pawl.log.level:-${PAWL_LOG:-OFF}}"/>
 
   <root level="${pawl.log.level:-${PAWL_LOG:-WARN}}">
