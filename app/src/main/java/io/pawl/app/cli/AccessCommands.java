@@ -26,15 +26,18 @@ final class AccessCommands {
 
   /** A command about one name. */
   abstract static class OfOneName extends ClusterCommand {
-    @Parameters(paramLabel = "NAME", description = "The name in a certificate or a token.")
+    @Parameters(
+        paramLabel = "PRINCIPAL",
+        description = "Name of the principal, as it appears in a client certificate or token.")
     String name = "";
   }
 
   @Command(
       description = {
-        "Let a name read or change values whose names begin like this. Takes effect at once.",
-        "By itself, billing has the values below billing/. Without a right and a prefix, give it"
-            + " these back after `pawl deny`."
+        "Grant a principal read or write access to the values under a prefix.",
+        "The change takes effect immediately. By default, a principal can read and write the values"
+            + " under its own name: billing has access to billing/. To restore that default after"
+            + " `pawl deny`, specify only the principal."
       },
       footer = "pawl allow billing read app/shared/")
   static final class Allow extends OfOneName {
@@ -42,14 +45,15 @@ final class AccessCommands {
         index = "1",
         arity = "0..1",
         paramLabel = "read|write",
-        description = "To write includes to read.")
+        description = "Access to grant. Write access includes read access.")
     private @Nullable Right right;
 
     @Parameters(
         index = "2",
         arity = "0..1",
         paramLabel = "PREFIX",
-        description = "What the names begin with. End it with a slash for a folder.")
+        description =
+            "Prefix of the value names. Without a trailing slash, app also matches apple.")
     private @Nullable String prefix;
 
     private record Allowed(String name, @Nullable Right right, @Nullable String prefix) {
@@ -76,8 +80,9 @@ final class AccessCommands {
 
   @Command(
       description = {
-        "Take everything from a name at once, its own values and open connections included.",
-        "With a prefix, only remove the rule for it."
+        "Revoke all of a principal's permissions, or only its rules for one prefix.",
+        "The change takes effect immediately, even on open connections. Without a prefix, the"
+            + " principal also loses access to the values under its own name."
       },
       footer = "pawl deny billing app/shared/")
   static final class Deny extends OfOneName {
@@ -85,7 +90,7 @@ final class AccessCommands {
         index = "1",
         arity = "0..1",
         paramLabel = "PREFIX",
-        description = "That of a rule, see `pawl access`.")
+        description = "Remove only the rules for this prefix, as shown by `pawl access`.")
     private @Nullable String prefix;
 
     private record Denied(String name, @Nullable String prefix) {
@@ -110,10 +115,10 @@ final class AccessCommands {
 
   @Command(
       name = "access",
-      description = "List the names with rules, and what each may do.",
+      description = "List the principals that have access rules, and their permissions.",
       footer = "pawl access billing")
   static final class ListAccess extends ClusterCommand {
-    @Parameters(arity = "0..1", paramLabel = "NAME", description = "Only this name.")
+    @Parameters(arity = "0..1", paramLabel = "PRINCIPAL", description = "Show only this principal.")
     private @Nullable String name;
 
     private record Access(String name, boolean denied, List<Api.Rule> rules) {
@@ -149,8 +154,8 @@ final class AccessCommands {
   @Command(
       name = "token",
       description = {
-        "Make, list and revoke tokens, for callers without a certificate.",
-        "Commands take a token from the variable PAWL_TOKEN, and HTTP clients send it in a header."
+        "Create, list and revoke bearer tokens, an alternative to client certificates.",
+        "pawl reads its token from $PAWL_TOKEN. HTTP clients send it in the Authorization header."
       },
       footer = "pawl token create billing --ttl 30d",
       subcommands = {Create.class, ListTokens.class, Revoke.class})
@@ -166,13 +171,16 @@ final class AccessCommands {
 
   @Command(
       name = "create",
-      description = "Make a token, and print it. It is shown only once.",
+      description = "Create a token and print it. The token cannot be retrieved later.",
       footer = "pawl token create billing --ttl 30d")
   static final class Create extends OfOneName {
-    @Option(names = "--ttl", description = "How long it is valid: 12h, 30d. Default: for ever.")
+    @Option(
+        names = "--ttl",
+        paramLabel = "DURATION",
+        description = "Time to live, such as 15m, 12h or 30d. Default: the token never expires.")
     private @Nullable String ttl;
 
-    @Option(names = "--operator", description = "It may do everything.")
+    @Option(names = "--operator", description = "Give the token full administrative access.")
     private boolean operator;
 
     @Override
@@ -184,7 +192,10 @@ final class AccessCommands {
     }
   }
 
-  @Command(name = "list", description = "List all tokens.", footer = "pawl token list")
+  @Command(
+      name = "list",
+      description = "List all tokens, without their secrets.",
+      footer = "pawl token list")
   static final class ListTokens extends ClusterCommand {
 
     private record AllTokens(List<Api.Token> tokens) {
@@ -215,10 +226,10 @@ final class AccessCommands {
 
   @Command(
       name = "revoke",
-      description = "Revoke a token at once, on open connections, too.",
+      description = "Revoke a token. Takes effect immediately, even on open connections.",
       footer = "pawl token revoke 5f1c09ab3e")
   static final class Revoke extends ClusterCommand {
-    @Parameters(paramLabel = "ID", description = "See `pawl token list`.")
+    @Parameters(paramLabel = "ID", description = "Token ID, as shown by `pawl token list`.")
     private String id = "";
 
     private record Revoked(String id) {

@@ -26,23 +26,32 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     description = {
-      "Show who has read or changed which value, from the files of `pawl serve --audit-log`.",
-      "Name the files of all members: each has the requests that it answered."
+      "Search the audit logs written by `pawl serve --audit-log`.",
+      "Each member logs only the requests that it served, so pass the logs of all members."
     },
     footer = "pawl audit audit-*.log --name app/db --since yesterday")
 final class AuditCommand extends PawlCommand {
-  @Parameters(arity = "1..*", paramLabel = "FILE", description = "One or more audit trails.")
+  @Parameters(arity = "1..*", paramLabel = "FILE", description = "Audit log files to search.")
   private List<Path> files = List.of();
 
-  @Option(names = "--name", description = "Only values whose names begin like this.")
+  @Option(
+      names = "--name",
+      paramLabel = "PREFIX",
+      description = "Show only requests for values whose names start with PREFIX.")
   private String name = "";
 
-  @Option(names = "--caller", description = "Only what this name has done.")
+  @Option(
+      names = "--caller",
+      paramLabel = "PRINCIPAL",
+      description = "Show only requests made by this principal.")
   private @Nullable String caller;
 
   @Option(
       names = "--since",
-      description = "From when on: yesterday, 2h (ago), 2026-12-24, or 2026-12-24T08:00:00Z.")
+      paramLabel = "TIME",
+      description =
+          "Show only requests since TIME: today, yesterday, an age (2h), a date (2026-12-24) or a"
+              + " timestamp (2026-12-24T08:00:00Z).")
   private @Nullable String since;
 
   @Override

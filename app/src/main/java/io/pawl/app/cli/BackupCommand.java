@@ -20,8 +20,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "backup",
     description = {
-      "Write a backup of the whole cluster while it runs. To restore it, see `pawl init`.",
-      "It has all values with their versions. They stay encrypted, so keep the KEK, too."
+      "Back up a running cluster to a file. Restore it with `pawl init --from`.",
+      "The backup contains all retained versions of every value. They remain encrypted, so restoring"
+          + " also requires the key encryption key (KEK)."
     },
     footer = "pawl backup pawl.backup",
     subcommands = BackupCommand.Check.class)
@@ -29,7 +30,7 @@ final class BackupCommand extends ClusterCommand {
   @Parameters(
       arity = "0..1",
       paramLabel = "FILE",
-      description = "The file to create. It must not exist.")
+      description = "File to create. Must not already exist.")
   private @Nullable Path file;
 
   private record Written(String file, long length) {
@@ -52,10 +53,10 @@ final class BackupCommand extends ClusterCommand {
 
   @Command(
       name = "check",
-      description = "Check a backup without a cluster. With the KEK, also that every text opens.",
+      description = "Verify a backup offline. Given the KEK, also check that every value decrypts.",
       footer = "pawl backup check pawl.backup --kek-file kek")
   static final class Check extends PawlCommand {
-    @Parameters(paramLabel = "FILE", description = "The backup.")
+    @Parameters(paramLabel = "FILE", description = "Backup file to verify.")
     private Path file = Path.of("");
 
     @Mixin private final KekOptions options = new KekOptions();

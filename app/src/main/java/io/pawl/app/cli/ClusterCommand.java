@@ -22,15 +22,22 @@ abstract class ClusterCommand extends PawlCommand {
 
   @Option(
       names = "--addr",
-      description = "Members, such as http://127.0.0.1:8200,http://... Default: $PAWL_ADDR.")
+      paramLabel = "URL,...",
+      description = "Member URLs, such as http://127.0.0.1:8200. Default: $PAWL_ADDR.")
   private @Nullable String urls;
 
-  @Option(names = "--timeout", description = "Seconds to wait for a response. Default: 10.")
+  @Option(
+      names = "--timeout",
+      paramLabel = "SECONDS",
+      description = "Request timeout, including retries. Default: 10.")
   private double seconds = 10;
 
   @Mixin private final TlsOptions tls = new TlsOptions();
 
-  @Option(names = "--insecure", description = "Use a network without TLS. Others can read it.")
+  @Option(
+      names = "--insecure",
+      description =
+          "Allow unencrypted connections to other hosts, exposing secrets on the network.")
   private boolean insecure;
 
   /** Does what {@link PawlCommand#run} describes. The client is closed after the last record. */

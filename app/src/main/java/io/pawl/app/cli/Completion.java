@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 
 /** Prints what a shell needs to complete the arguments of {@code pawl}. */
 @Command(
-    description = "Print a completion script for bash and zsh.",
+    description = "Print a shell completion script for bash and zsh.",
     footer = "source <(pawl generate-completion)")
 final class Completion extends PawlCommand {
 

@@ -20,9 +20,9 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     description = {
-      "Run a program with values as environment variables, and exit with its code.",
-      "With app/billing/, the value app/billing/db/password is DB_PASSWORD, and so is the field"
-          + " password of a secret app/billing/db."
+      "Run a command with values as environment variables, and return its exit code.",
+      "With the prefix app/billing/, the value app/billing/db/password becomes DB_PASSWORD. So does"
+          + " the password field of a JSON object stored as app/billing/db."
     },
     footer = "pawl exec app/billing/ -- java -jar billing.jar")
 final class ExecCommand extends ClusterCommand {
@@ -32,14 +32,17 @@ final class ExecCommand extends ClusterCommand {
   private static final CharMatcher OF_VARIABLES =
       CharMatcher.inRange('A', 'Z').or(CharMatcher.inRange('0', '9'));
 
-  @Parameters(index = "0", paramLabel = "PREFIX", description = "What their names begin with.")
+  @Parameters(
+      index = "0",
+      paramLabel = "PREFIX",
+      description = "Export the values whose names start with PREFIX.")
   private String prefix = "";
 
   @Parameters(
       index = "1..*",
       arity = "1..*",
       paramLabel = "COMMAND",
-      description = "The program and its arguments, after two hyphens.")
+      description = "Command to run and its arguments. Put -- before it.")
   private List<String> command = List.of();
 
   /** Only the program prints. */

@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 /** Creates, checks and replaces a KEK. */
 @Command(
     name = "kek",
-    description = "Create, check or replace a KEK, the key that wraps all others.",
+    description = "Manage the key encryption key (KEK), which wraps the data encryption keys.",
     footer = "pawl kek generate /etc/pawl/kek",
     subcommands = {
       KekCommand.Generate.class,
@@ -27,10 +27,10 @@ final class KekCommand extends PawlCommand {
 
   @Command(
       name = "generate",
-      description = "Create a KEK in a new file that only you can read.",
+      description = "Generate a KEK and write it to a new file that only you can read.",
       footer = "pawl kek generate /etc/pawl/kek")
   static final class Generate extends PawlCommand {
-    @Parameters(paramLabel = "FILE", description = "The file to create. It must not exist.")
+    @Parameters(paramLabel = "FILE", description = "File to create. Must not already exist.")
     private Path file = Path.of("");
 
     private record Generated(String kind, String source) {
@@ -53,7 +53,7 @@ final class KekCommand extends PawlCommand {
 
   @Command(
       name = "check",
-      description = "Check that a KEK can be used. Exits with 12 if it cannot.",
+      description = "Check that a KEK is usable. Exits with code 12 if it is not.",
       footer = "pawl kek check --kek-file /etc/pawl/kek")
   static final class Check extends PawlCommand {
     @Mixin private final KekOptions options = new KekOptions();
@@ -77,9 +77,10 @@ final class KekCommand extends PawlCommand {
   @Command(
       name = "replace",
       description = {
-        "Wrap all keys of the cluster with the new KEK.",
-        "First restart every node with the new KEK and the old one. The keys themselves do not",
-        "change. A second call changes nothing."
+        "Rewrap all data encryption keys with a new KEK.",
+        "First restart every node with both the new KEK and the old one (--old-kek-file or"
+            + " --old-pkcs11-key). The data encryption keys themselves do not change. This command"
+            + " is idempotent."
       },
       footer = "pawl kek replace")
   static final class Replace extends ClusterCommand {

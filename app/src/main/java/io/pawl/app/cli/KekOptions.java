@@ -11,27 +11,47 @@ import picocli.CommandLine.Option;
 
 /** Names a KEK, in a file or in a token, and the old one while it is being replaced. */
 public final class KekOptions {
-  @Option(names = "--kek-file", description = "The KEK: 32 raw bytes that only you can read.")
+  @Option(
+      names = "--kek-file",
+      paramLabel = "FILE",
+      description = "Key encryption key (KEK): a file of 32 raw bytes, readable only by you.")
   private @Nullable Path file;
 
-  @Option(names = "--pkcs11-library", description = "The library of the token with the KEK.")
+  @Option(
+      names = "--pkcs11-library",
+      paramLabel = "FILE",
+      description = "PKCS#11 library, for a KEK kept in an HSM or other PKCS#11 token.")
   private @Nullable Path library;
 
-  @Option(names = "--pkcs11-slot", description = "The slot number of the token.")
+  @Option(
+      names = "--pkcs11-slot",
+      paramLabel = "SLOT",
+      description = "Slot number of the PKCS#11 token.")
   private @Nullable Long slot;
 
-  @Option(names = "--pkcs11-key", description = "The label of the KEK in the token.")
+  @Option(
+      names = "--pkcs11-key",
+      paramLabel = "LABEL",
+      description = "Label of the KEK in the PKCS#11 token.")
   private @Nullable String label;
 
   @Option(
       names = "--pkcs11-pin-file",
-      description = "The PIN, which only you can read. Default: the variable PAWL_PKCS11_PIN.")
+      paramLabel = "FILE",
+      description =
+          "File containing the PIN, readable only by you. Default: the PIN in $PAWL_PKCS11_PIN.")
   private @Nullable Path pinFile;
 
-  @Option(names = "--old-kek-file", description = "The old KEK, while it is being replaced.")
+  @Option(
+      names = "--old-kek-file",
+      paramLabel = "FILE",
+      description = "Previous KEK file, needed until `pawl kek replace` has run.")
   private @Nullable Path oldFile;
 
-  @Option(names = "--old-pkcs11-key", description = "The label of the old KEK in the token.")
+  @Option(
+      names = "--old-pkcs11-key",
+      paramLabel = "LABEL",
+      description = "Label of the previous KEK in the PKCS#11 token.")
   private @Nullable String oldLabel;
 
   /**

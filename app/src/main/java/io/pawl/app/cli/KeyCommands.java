@@ -22,7 +22,8 @@ final class KeyCommands {
   private KeyCommands() {}
 
   @Command(
-      description = "List the cluster's keys, and how many texts and writers each has.",
+      description =
+          "List the data encryption keys (DEKs), with their ciphertext and writer counts.",
       footer = "pawl keys")
   static final class Keys extends ClusterCommand {
 
@@ -95,15 +96,17 @@ final class KeyCommands {
 
   @Command(
       description = {
-        "Make a new key, and make it the active one of its purpose. Each call rotates again.",
-        "Old keys are kept to open what they sealed."
+        "Generate a new data encryption key and make it the active key.",
+        "Old keys are retained to decrypt existing data; see `pawl rewrite`. This command is not"
+            + " idempotent: every run generates another key."
       },
       footer = "pawl rotate --purpose storage")
   static final class Rotate extends ClusterCommand {
     @Option(
         names = "--purpose",
         required = true,
-        description = "storage for values, or raft for the logs of Ratis applications.")
+        paramLabel = "storage|raft",
+        description = "Key to rotate: storage for values, raft for Apache Ratis application logs.")
     private Purpose purpose = Purpose.STORAGE;
 
     private record NewKey(long id, Purpose purpose) {}
@@ -125,8 +128,8 @@ final class KeyCommands {
 
   @Command(
       description = {
-        "Encrypt the values of old keys again, under the active key.",
-        "You can interrupt the command, and run it again at any time."
+        "Re-encrypt values that still use an old key with the active key.",
+        "It is safe to interrupt this command and run it again."
       },
       footer = "pawl rewrite")
   static final class Rewrite extends ClusterCommand {
@@ -158,10 +161,17 @@ final class KeyCommands {
   }
 
   @Command(
-      description = "List the registered writers, of one key or of all.",
+      description = {
+        "List the writers registered under each key, with their nonce slots and epochs.",
+        "A writer is a member or an application that encrypts data. Its slot and epoch are part of"
+            + " every nonce it uses."
+      },
       footer = "pawl writers --dek 1926352102")
   static final class Writers extends ClusterCommand {
-    @Option(names = "--dek", description = "Only the writers of the key with this id.")
+    @Option(
+        names = "--dek",
+        paramLabel = "KEY_ID",
+        description = "List only the writers of this key, as shown by `pawl keys`.")
     private @Nullable Long dek;
 
     private record Writer(

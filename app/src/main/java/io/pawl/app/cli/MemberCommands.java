@@ -29,8 +29,8 @@ final class MemberCommands {
 
   @Command(
       description = {
-        "Show the members, where they are, and how far each one is.",
-        "Exits with 10 unless a majority follows one leader."
+        "List the members, with their addresses, roles and replication progress.",
+        "Exits with code 10 unless a majority of the members agrees on a leader."
       },
       footer = "pawl members",
       subcommands = Remove.class)
@@ -134,12 +134,13 @@ final class MemberCommands {
   @Command(
       name = "remove",
       description = {
-        "Remove a member, which may be down. Its node stops, and does not join again by itself.",
-        "To replace a machine, start the new one with the same name: no removal is needed."
+        "Remove a member from the cluster, even if it is down.",
+        "The removed node exits and does not rejoin automatically. Replacing a machine requires no"
+            + " removal: start the new node under the same name."
       },
       footer = "pawl members remove n3")
   static final class Remove extends ClusterCommand {
-    @Parameters(paramLabel = "NAME", description = "The name of the member.")
+    @Parameters(paramLabel = "NAME", description = "Name of the member to remove.")
     private String name = "";
 
     private record Removed(String member) {
@@ -157,8 +158,7 @@ final class MemberCommands {
   }
 
   @Command(
-      description =
-          "Write a snapshot on the first member of --addr that answers, and purge its log.",
+      description = "Take a snapshot on the first reachable member in --addr, and compact its log.",
       footer = "pawl snapshot --addr http://127.0.0.1:8200")
   static final class Snapshot extends ClusterCommand {
     private record Written(String member, long term, long index) {
@@ -201,12 +201,17 @@ final class MemberCommands {
 
   @Command(
       description = {
-        "Found a cluster, once. The first node of --addr is its first member, and makes its keys.",
-        "From a backup, the new cluster has all values. Its nodes need the KEK of the old one."
+        "Initialize a new cluster, either empty or from a backup.",
+        "Run this once. The first node in --addr becomes the first member and generates the"
+            + " cluster's keys. To restore a backup, the nodes need the original cluster's key"
+            + " encryption key (KEK)."
       },
       footer = "pawl init --from pawl.backup")
   static final class Init extends ClusterCommand {
-    @Option(names = "--from", paramLabel = "FILE", description = "A backup to restore.")
+    @Option(
+        names = "--from",
+        paramLabel = "FILE",
+        description = "Backup to restore, as written by `pawl backup`.")
     private @Nullable Path backup;
 
     @Override
@@ -217,13 +222,15 @@ final class MemberCommands {
 
   @Command(
       description = {
-        "Found a new cluster from one member after a majority was lost for good.",
-        "The first node of --addr keeps what it has. Without --yes, only show how much that is.",
-        "Then start the other nodes with empty folders."
+        "Rebuild a cluster from one surviving member after permanently losing quorum.",
+        "The first node in --addr keeps its data and becomes the first member of a new cluster."
+            + " Afterwards, start the other nodes with empty data directories."
       },
       footer = "pawl recover --addr http://127.0.0.1:8001 --yes")
   static final class Recover extends ClusterCommand {
-    @Option(names = "--yes", description = "Found the new cluster.")
+    @Option(
+        names = "--yes",
+        description = "Perform the recovery. Without --yes, only show the member's log position.")
     private boolean yes;
 
     private record Plan(String member, long index, long revision, List<String> missing) {

@@ -61,27 +61,40 @@ final class NodeCommands {
   @Command(
       sortOptions = false,
       description = {
-        "Run a node until it is stopped (SIGTERM).",
-        "With an empty folder, it joins the cluster of --join, or waits for `pawl init`.",
-        "If the node cannot start or go on, print the reason, and exit with its code."
+        "Run a node in the foreground until it receives SIGTERM.",
+        "A node with an empty data directory joins the cluster given by --join, or waits for"
+            + " `pawl init`. On a fatal error, it prints the reason and exits with a nonzero code."
       },
       footer =
           "pawl serve --node n4 --data n4 --listen 7004 --http 8004 --join 127.0.0.1:8001"
               + " --kek-file kek")
   static final class Serve extends PawlCommand {
-    @Option(names = "--node", required = true, description = "The name of this node.")
+    @Option(
+        names = "--node",
+        required = true,
+        paramLabel = "NAME",
+        description = "Name of this node, unique within the cluster.")
     private String node = "";
 
-    @Option(names = "--data", required = true, description = "The folder that the node stores in.")
+    @Option(
+        names = "--data",
+        required = true,
+        paramLabel = "DIRECTORY",
+        description = "Data directory.")
     private Path data = Path.of("");
 
     @Option(
         names = "--listen",
         required = true,
-        description = "For the other members: HOST:PORT, or a port of this machine.")
+        paramLabel = "[HOST:]PORT",
+        description = "Address for traffic between members. HOST defaults to 127.0.0.1.")
     private String listen = "";
 
-    @Option(names = "--http", required = true, description = "For callers, in the same way.")
+    @Option(
+        names = "--http",
+        required = true,
+        paramLabel = "[HOST:]PORT",
+        description = "Address of the client API. HOST defaults to 127.0.0.1.")
     private String http = "";
 
     @Option(
@@ -89,38 +102,60 @@ final class NodeCommands {
         split = ",",
         hideParamSyntax = true,
         paramLabel = "HOST:PORT,...",
-        description = "The --http of some members. This node may be among them.")
+        description =
+            "Client API addresses (--http) of one or more members. May include this node."
+                + " Default: $PAWL_JOIN.")
     private List<String> join = List.of();
 
-    @Option(names = "--store", description = "The engine: rocksdb (the default) or mvstore.")
+    @Option(
+        names = "--store",
+        paramLabel = "ENGINE",
+        description = "Storage engine: rocksdb or mvstore. Default: rocksdb.")
     private String store = "rocksdb";
 
     @Mixin private final KekOptions kek = new KekOptions();
     @Mixin private final TlsOptions tls = new TlsOptions();
 
-    @Option(names = "--members-ca", description = "The CA of the nodes. It signs no callers.")
+    @Option(
+        names = "--members-ca",
+        paramLabel = "FILE",
+        description =
+            "CA certificate for authenticating other members (PEM). This CA must not issue client"
+                + " certificates. Default: $PAWL_MEMBERS_CA.")
     private @Nullable Path membersCa;
 
     @Option(
         names = "--operators",
         split = ",",
-        description = "Names that may do everything. Default: none.")
+        hideParamSyntax = true,
+        paramLabel = "PRINCIPAL,...",
+        description = "Principals whose certificates grant full administrative access.")
     private Set<String> operators = Set.of();
 
-    @Option(names = "--audit-log", description = "Record who reads and changes which value here.")
+    @Option(
+        names = "--audit-log",
+        paramLabel = "FILE",
+        description = "Audit log to append to. It records the requests that this member serves.")
     private @Nullable Path trail;
 
-    @Option(names = "--insecure", description = "Serve a network without TLS, to anyone.")
+    @Option(
+        names = "--insecure",
+        description =
+            "Allow non-loopback addresses without TLS. Anyone who can connect has full access.")
     private boolean insecure;
 
     @Option(
         names = "--snapshot-every",
-        description = "The entries between two snapshots. Default: 200000.")
+        paramLabel = "ENTRIES",
+        description = "Number of log entries between snapshots. Default: 200000.")
     private long snapshotEvery = Limits.SNAPSHOT_EVERY;
 
     @Option(
         names = "--reserve",
-        description = "Disk space to keep free, such as 2g. Default: 5 %%, from 512m to 4g.")
+        paramLabel = "SIZE",
+        description =
+            "Reject new values when free disk space falls below SIZE, such as 2g. Default: 5%% of"
+                + " the disk, but at least 512m and at most 4g.")
     private @Nullable String reserve;
 
     private record Up(String node, String address, String http) {
@@ -170,12 +205,15 @@ final class NodeCommands {
 
   @Command(
       description = {
-        "Run a new and empty node to try things out, only for this machine.",
-        "All its values are gone when it stops."
+        "Run a temporary single-node cluster for development.",
+        "It listens on loopback only, without TLS. All data is deleted when it exits."
       },
       footer = "pawl dev --port 8200")
   static final class Dev extends PawlCommand {
-    @Option(names = "--port", description = "Where callers connect. Default: 8200.")
+    @Option(
+        names = "--port",
+        paramLabel = "PORT",
+        description = "Port of the client API. Default: 8200.")
     private int port = 8200;
 
     private record Ready(String addr, String token) {
@@ -210,7 +248,7 @@ final class NodeCommands {
   }
 
   @Command(
-      description = "Show on three nodes how a cluster survives failures and repeats no nonce.",
+      description = "Demonstrate failover and nonce uniqueness on a temporary three-node cluster.",
       footer = "pawl demo")
   static final class Play extends PawlCommand {
     @Override

@@ -35,9 +35,11 @@ import picocli.CommandLine.ParameterException;
 @Command(
     name = "pawl",
     description = {
-      "Stores encrypted values in a cluster, and keeps AES-GCM nonces unique.",
-      "The cluster and your certificate can be in variables: PAWL_ADDR for --addr, PAWL_TLS_CERT"
-          + " for --tls-cert."
+      "A replicated store for secrets and configuration that encrypts every value and keeps"
+          + " AES-GCM nonces unique.",
+      "Commands connect to the cluster at --addr or $PAWL_ADDR. They authenticate with a client"
+          + " certificate (--tls-cert) or with the token in $PAWL_TOKEN.",
+      "Run `pawl COMMAND --help` for a command's options."
     },
     footer = "pawl dev")
 public final class Pawl extends PawlCommand {
@@ -91,7 +93,7 @@ public final class Pawl extends PawlCommand {
   @Option(
       names = {"-V", "--version"},
       versionHelp = true,
-      description = "Show the version.")
+      description = "Print the version and exit.")
   boolean showVersion;
 
   /** A failure as JSON. */

@@ -30,7 +30,10 @@ final class SealCommands {
     @Mixin private final ValueInput input = new ValueInput();
     @Mixin private final ValueOutput output = new ValueOutput();
 
-    @Option(names = "--context", description = "A text that is needed again to open the file.")
+    @Option(
+        names = "--context",
+        paramLabel = "STRING",
+        description = "Additional authenticated data. Decryption requires the same string.")
     private String context = "";
 
     final byte[] read(Console console, int lengthMax) {
@@ -58,13 +61,16 @@ final class SealCommands {
 
   @Command(
       description = {
-        "Seal a file of up to 64 MiB with the active storage key, which your KEK unwraps here.",
-        "Each call uses one of the writer's 65,536 epochs. The Java library needs one for any"
-            + " number."
+        "Encrypt a file of up to 64 MiB locally with the cluster's active storage key.",
+        "Requires the KEK. Each run consumes one of the writer's 65,536 epochs, so use the Java"
+            + " library for bulk encryption: it encrypts any number of files in one epoch."
       },
       footer = "pawl seal --kek-file kek --context report --in report --out report.sealed")
   static final class Seal extends VaultCommand {
-    @Option(names = "--node", description = "The name of the writer. Default: this machine's.")
+    @Option(
+        names = "--node",
+        paramLabel = "NAME",
+        description = "Writer name to register under. Default: the hostname.")
     private @Nullable String node;
 
     private record Sealed(
@@ -108,7 +114,7 @@ final class SealCommands {
   }
 
   @Command(
-      description = "Open a sealed file. Your KEK unwraps the key in this process.",
+      description = "Decrypt a file written by `pawl seal`. Runs locally and requires the KEK.",
       footer = "pawl open --kek-file kek --context report --in report.sealed --out report")
   static final class Open extends VaultCommand {
     private record Opened(int bytes) {

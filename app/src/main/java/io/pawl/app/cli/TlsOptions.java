@@ -13,13 +13,24 @@ import picocli.CommandLine.Option;
 
 /** The certificate of a command or a node. Without it, connections have no TLS. */
 final class TlsOptions {
-  @Option(names = "--tls-cert", description = "Your certificate, and its chain.")
+  @Option(
+      names = "--tls-cert",
+      paramLabel = "FILE",
+      description = "Certificate chain to present (PEM). Default: $PAWL_TLS_CERT.")
   private @Nullable Path cert;
 
-  @Option(names = "--tls-key", description = "The private key of the certificate.")
+  @Option(
+      names = "--tls-key",
+      paramLabel = "FILE",
+      description = "Private key for --tls-cert (PEM). Default: $PAWL_TLS_KEY.")
   private @Nullable Path key;
 
-  @Option(names = "--tls-ca", description = "The CAs whose certificates you accept.")
+  @Option(
+      names = "--tls-ca",
+      paramLabel = "FILE",
+      description =
+          "CA certificates to trust (PEM): the members' CA for client commands, the clients' CA"
+              + " for `pawl serve`. Default: $PAWL_TLS_CA.")
   private @Nullable Path ca;
 
   /** For a command, which can have a token instead of a certificate. Null without TLS. */

@@ -29,7 +29,7 @@ final class ValueCommands {
 
   /** A command about one value. */
   abstract static class OfOneValue extends ClusterCommand {
-    @Parameters(description = "The name of the value, such as app/db/password.")
+    @Parameters(paramLabel = "NAME", description = "Name of the value, such as app/db/password.")
     String name = "";
 
     final Fault unknown(Sentinel reason) {
@@ -39,13 +39,19 @@ final class ValueCommands {
 
   /** A command about values whose names begin alike. */
   abstract static class OfManyValues extends ClusterCommand {
-    @Parameters(arity = "0..1", description = "What the names begin with. Default: all.")
+    @Parameters(
+        arity = "0..1",
+        paramLabel = "PREFIX",
+        description = "Include only values whose names start with PREFIX. Default: all values.")
     String prefix = "";
   }
 
   /** A change of one value. */
   abstract static class Change extends OfOneValue {
-    @Option(names = "--if-version", description = "Only if the value has this version; 0: none.")
+    @Option(
+        names = "--if-version",
+        paramLabel = "VERSION",
+        description = "Fail unless the value is at this version. 0 means that it must not exist.")
     private @Nullable Long version;
 
     private record Changed(String outcome, String name, long version) {
@@ -95,7 +101,10 @@ final class ValueCommands {
   static final class Put extends Change {
     @Mixin private final ValueInput input = new ValueInput();
 
-    @Option(names = "--type", description = "The media type, for readers with HTTP.")
+    @Option(
+        names = "--type",
+        paramLabel = "MEDIA_TYPE",
+        description = "Content-Type to return to HTTP clients. Default: application/octet-stream.")
     private String type = "application/octet-stream";
 
     @Override
@@ -106,10 +115,10 @@ final class ValueCommands {
   }
 
   @Command(
-      description = "Delete a value. `pawl undo` brings it back.",
+      description = "Delete a value. `pawl undo` can restore it.",
       footer = "pawl delete app/db/password --if-version 3")
   static final class Delete extends Change {
-    @Option(names = "--history", description = "Remove all its versions for good.")
+    @Option(names = "--history", description = "Permanently delete all of its versions.")
     private boolean history;
 
     @Override
@@ -119,7 +128,7 @@ final class ValueCommands {
   }
 
   @Command(
-      description = "Store the version before the current one again, or the one that was deleted.",
+      description = "Restore a value's previous version, or undelete it. Creates a new version.",
       footer = "pawl undo app/db/password")
   static final class Undo extends Change {
     @Override
@@ -129,12 +138,15 @@ final class ValueCommands {
   }
 
   @Command(
-      description = "Read a value. The output has its bytes and nothing else.",
+      description = "Print a value exactly as it was stored, without adding a newline.",
       footer = "pawl get app/db/password --out password")
   static final class Get extends OfOneValue {
     @Mixin private final ValueOutput output = new ValueOutput();
 
-    @Option(names = "--version", description = "Read this version. Default: the current one.")
+    @Option(
+        names = "--version",
+        paramLabel = "VERSION",
+        description = "Version to read. Default: the current version.")
     private @Nullable Long version;
 
     private record Written(String name, long version, int bytes) {
@@ -187,7 +199,7 @@ final class ValueCommands {
   }
 
   @Command(
-      description = "List values: the version, the length, when it was stored, and the name.",
+      description = "List values, showing version, size in bytes, modification time and name.",
       footer = "pawl list app/")
   static final class ListValues extends OfManyValues {
     @Override
@@ -197,7 +209,7 @@ final class ValueCommands {
   }
 
   @Command(
-      description = "List the versions of a value, oldest first. A value keeps its last ten.",
+      description = "List a value's versions, oldest first. The last ten are retained.",
       footer = "pawl history app/db/password")
   static final class History extends OfOneValue {
     @Override
@@ -212,8 +224,8 @@ final class ValueCommands {
 
   @Command(
       description = {
-        "Store and delete several values at once: all of them, or none.",
-        "The input is JSON, as in the HTTP API:",
+        "Store and delete multiple values in one atomic transaction.",
+        "The input is the same JSON document that the HTTP API accepts:",
         "{\"changes\": [{\"put\": \"app/db/user\", \"text\": \"billing\"}, {\"delete\":"
             + " \"app/db/old\"}]}"
       },
@@ -221,7 +233,10 @@ final class ValueCommands {
   static final class Apply extends ClusterCommand {
     private static final int LENGTH_MAX = 2 << 20;
 
-    @Parameters(arity = "0..1", description = "The file with the changes. Default: standard input.")
+    @Parameters(
+        arity = "0..1",
+        paramLabel = "FILE",
+        description = "JSON file listing the changes. Default: standard input.")
     private @Nullable Path file;
 
     private record Applied(long revision, int changes) {
@@ -241,12 +256,16 @@ final class ValueCommands {
 
   @Command(
       description = {
-        "Print each change of a value as soon as it is committed, until this command is stopped.",
-        "Each line has the revision, stored or deleted, the version and the name."
+        "Print changes to values as they are committed, until interrupted.",
+        "Each line shows the revision, the kind of change (stored or deleted), the version and the"
+            + " name."
       },
       footer = "pawl watch app/ --from 17")
   static final class Watch extends OfManyValues {
-    @Option(names = "--from", description = "Begin after this revision. Default: with the next.")
+    @Option(
+        names = "--from",
+        paramLabel = "REVISION",
+        description = "Start after this revision. Default: the current revision.")
     private @Nullable Long from;
 
     private record Event(long revision, String change, String name, long version) {

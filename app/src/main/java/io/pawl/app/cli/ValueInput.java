@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 
 /** Where a command reads bytes. */
 final class ValueInput {
-  @Option(names = "--in", description = "The file to read. Default: standard input.")
+  @Option(names = "--in", paramLabel = "FILE", description = "Input file. Default: standard input.")
   private @Nullable Path file;
 
   /**

@@ -17,7 +17,10 @@ import picocli.CommandLine.Option;
 final class ValueOutput {
   private static final Path STANDARD_OUTPUT = Path.of("/dev/stdout");
 
-  @Option(names = "--out", description = "The file to write. Default: standard output.")
+  @Option(
+      names = "--out",
+      paramLabel = "FILE",
+      description = "Output file. Default: standard output.")
   private @Nullable Path file;
 
   /** Whether the standard output is free for a description of the bytes. */

@@ -49,6 +49,15 @@ final class PawlTest {
             });
   }
 
+  /** picocli's default label is the field name, so renaming a field would change the help. */
+  @Test
+  void every_argument_has_an_explicit_label() {
+    assertThat(withSubcommands(Pawl.line()).flatMap(line -> line.getCommandSpec().args().stream()))
+        .filteredOn(argument -> argument.arity().max() > 0)
+        .isNotEmpty()
+        .noneMatch(argument -> argument.paramLabel().startsWith("<"));
+  }
+
   @Test
   void the_page_about_the_command_line_has_every_command() throws IOException {
     Path page =

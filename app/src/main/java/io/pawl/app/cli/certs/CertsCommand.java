@@ -29,13 +29,12 @@ import picocli.CommandLine.Parameters;
     name = "certs",
     sortOptions = false,
     description = {
-      "Create certificates in a folder, to try out TLS, and show how to use them.",
-      "Nodes have a CA of their own: only its certificates can join the cluster.",
-      "Existing files are kept, so you can add names later. A certificate is valid for a year. To"
-          + " renew it,",
-      "delete its two files and run this command again."
+      "Generate certificates for trying out TLS, and print the commands that use them.",
+      "Members and clients get separate CAs, so a client certificate cannot be used to join the"
+          + " cluster. Existing files are kept, so you can add names later. Certificates are valid"
+          + " for one year. To renew one, delete its .pem and .key files and run this command again."
     },
-    footer = "pawl certs certs --members n1,n2,n3 --operator admin --writer billing")
+    footer = "pawl certs ./certs --members n1,n2,n3 --operator admin --writer billing")
 public final class CertsCommand extends PawlCommand {
   /** These need no quotes in a certificate or in a shell, and are names of files. */
   private static final Pattern NAME =
@@ -53,7 +52,9 @@ public final class CertsCommand extends PawlCommand {
     }
   }
 
-  @Parameters(paramLabel = "FOLDER", description = "The folder. Created if it does not exist.")
+  @Parameters(
+      paramLabel = "DIRECTORY",
+      description = "Output directory. Created if it does not exist.")
   private Path folder = Path.of("");
 
   @Option(
@@ -62,7 +63,9 @@ public final class CertsCommand extends PawlCommand {
       split = ",",
       hideParamSyntax = true,
       paramLabel = "NAME[=HOST:PORT],...",
-      description = "The nodes. Without addresses, they are on this machine.")
+      description =
+          "Members to issue certificates for, each with an optional --listen address. Default"
+              + " addresses: 127.0.0.1:7001, 127.0.0.1:7002 and so on.")
   private List<String> members = List.of();
 
   @Option(
@@ -70,7 +73,7 @@ public final class CertsCommand extends PawlCommand {
       split = ",",
       hideParamSyntax = true,
       paramLabel = "NAME,...",
-      description = "Who administers the cluster.")
+      description = "Operators (administrators) to issue client certificates for.")
   private List<String> operators = List.of();
 
   @Option(
@@ -78,7 +81,7 @@ public final class CertsCommand extends PawlCommand {
       split = ",",
       hideParamSyntax = true,
       paramLabel = "NAME,...",
-      description = "Programs that store values, or seal them.")
+      description = "Applications to issue client certificates for.")
   private List<String> writers = List.of();
 
   private record Certificates(List<Certificate> certificates, String commands) {

@@ -20,13 +20,13 @@ import picocli.CommandLine.Spec;
 public abstract class PawlCommand {
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  @Option(names = "--json", description = "Print JSON.")
+  @Option(names = "--json", description = "Print results and errors as JSON.")
   private boolean json;
 
   @Option(
       names = {"-h", "--help"},
       usageHelp = true,
-      description = "Show this help.")
+      description = "Print this help and exit.")
   boolean help;
 
   /**

@@ -15,16 +15,16 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "check-nonces",
     description = {
-      "Check that no nonce was used for two texts. Exits with 14 if one was.",
-      "Searches the folders of stopped nodes, other Ratis logs, snapshots and sealed files. Needs"
-          + " no key."
+      "Scan stored ciphertexts for nonce reuse. Exits with code 14 if any is found.",
+      "Reads the data directories of stopped nodes, other Apache Ratis logs, snapshots and files"
+          + " written by `pawl seal`. Requires no keys."
     },
     footer = "pawl check-nonces /var/lib/pawl/data /var/backups/pawl")
 public final class CheckNoncesCommand extends PawlCommand {
   @Parameters(
       arity = "1..*",
-      paramLabel = "FOLDER",
-      description = "A folder, which is searched with everything in it, or a file.")
+      paramLabel = "PATH",
+      description = "Files or directories to scan. Directories are scanned recursively.")
   private List<Path> paths = new ArrayList<>();
 
   @Override

@@ -16,13 +16,13 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "inspect",
     description = {
-      "Show what is in a snapshot, in a file of a log, or in a sealed value. Prints no texts and no"
-          + " keys.",
-      "Members with the same state have the same snapshot, so diff can compare them."
+      "Decode a snapshot, log segment or encrypted file, without revealing secrets.",
+      "Never prints plaintext or key material. Members with the same state write identical"
+          + " snapshots, so you can diff the output to compare members."
     },
     footer = "pawl inspect /var/lib/pawl/data/n1-*/log/*/sm/snapshot.1_42")
 public final class InspectCommand extends PawlCommand {
-  @Parameters(paramLabel = "FILE", description = "What a node or `pawl seal` has written.")
+  @Parameters(paramLabel = "FILE", description = "File written by a node or by `pawl seal`.")
   private Path file = Path.of("");
 
   private record Inspected(String place, String content) {

@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
 /** Reads the logs of Ratis applications. */
 @Command(
     name = "log",
-    description = "Read the log of any Ratis application.",
+    description = "Examine the Raft log of any Apache Ratis application.",
     footer = "pawl log scan /var/lib/app/raft",
     subcommands = LogCommand.Scan.class)
 public final class LogCommand extends PawlCommand {
@@ -37,16 +37,19 @@ public final class LogCommand extends PawlCommand {
   /** Counts entries, and never prints their data. The server can run meanwhile. */
   @Command(
       name = "scan",
-      description = "Count the sealed and the plain entries. Needs no key, and changes nothing.",
+      description =
+          "Count a Ratis log's encrypted and plaintext entries. Read-only; needs no keys.",
       footer = "pawl log scan --require-sealed /var/lib/app/raft")
   static final class Scan extends PawlCommand {
-    @Option(names = "--require-sealed", description = "Exit with 11 if there are plain entries.")
+    @Option(
+        names = "--require-sealed",
+        description = "Exit with code 11 if any entry is in plaintext.")
     private boolean sealedOnly;
 
     @Parameters(
         arity = "1..*",
-        paramLabel = "FOLDER",
-        description = "The storage folder of a Ratis server, or the folder of one group in it.")
+        paramLabel = "DIRECTORY",
+        description = "Storage directory of a Ratis server, or of one of its Raft groups.")
     private List<Path> folders = new ArrayList<>();
 
     @Override
