@@ -60,7 +60,7 @@ final class AccessCommands {
       @Override
       public String toString() {
         return right == null
-            ? name + " is not denied any more"
+            ? name + " is no longer denied"
             : "%s may %s %s".formatted(name, right, prefix);
       }
     }
@@ -70,7 +70,7 @@ final class AccessCommands {
       if (right == null) {
         pawl.access().restore(name);
       } else if (prefix == null) {
-        throw unusable("Name the prefix that %s may %s.".formatted(name, right));
+        throw unusable("Missing PREFIX. Specify which values %s may %s.".formatted(name, right));
       } else {
         pawl.access().allow(name, right, prefix);
       }
@@ -97,8 +97,8 @@ final class AccessCommands {
       @Override
       public String toString() {
         return prefix == null
-            ? name + " may do nothing"
-            : "%s has no rule for %s any more".formatted(name, prefix);
+            ? name + " no longer has any permissions"
+            : "%s no longer has a rule for %s".formatted(name, prefix);
       }
     }
 
@@ -202,7 +202,7 @@ final class AccessCommands {
       @Override
       public String toString() {
         return Table.of(
-            "ID, NAME, OPERATOR, CREATED, EXPIRES",
+            "ID, PRINCIPAL, OPERATOR, CREATED, EXPIRES",
             tokens,
             token ->
                 Arrays.asList(

@@ -92,7 +92,7 @@ final class AuditCommand extends PawlCommand {
     try {
       return Optional.of(Json.read(line, AuditRecord.class));
     } catch (Fault torn) {
-      console.warn("%s has a line that is not whole.".formatted(file));
+      console.warn("%s: skipping a truncated or malformed line.".formatted(file));
       return Optional.empty();
     }
   }

@@ -36,17 +36,18 @@ final class BackupCommand extends ClusterCommand {
   private record Written(String file, long length) {
     @Override
     public String toString() {
-      return "%s: a backup of %s bytes. Check it with `pawl backup check`.".formatted(file, length);
+      return "Wrote %s bytes to %s. Verify the backup with `pawl backup check`."
+          .formatted(length, file);
     }
   }
 
   @Override
   protected Stream<Written> run(PawlClient pawl, Console console) throws IOException {
     if (file == null) {
-      throw unusable("Name the file to create.");
+      throw unusable("Missing FILE. Specify where to write the backup.");
     }
     if (Files.exists(file)) {
-      throw unusable("%s exists. Choose another name.".formatted(file));
+      throw unusable("%s already exists. Choose a different file name.".formatted(file));
     }
     return Stream.of(new Written(file.toString(), pawl.backup(file).length()));
   }
@@ -64,7 +65,7 @@ final class BackupCommand extends ClusterCommand {
     @Override
     protected Stream<BackupCheck> run(Console console) {
       if (!Files.isReadable(file)) {
-        throw unusable("There is no file %s that you can read.".formatted(file));
+        throw unusable("%s does not exist or is not readable.".formatted(file));
       }
       KekSource source = argument(options::source);
       if (source instanceof KekSource.NotGiven) {

@@ -58,8 +58,8 @@ abstract class ClusterCommand extends PawlCommand {
   private ClientSettings settings() {
     checkArgument(
         urls != null,
-        "Name a member of the cluster: export PAWL_ADDR=http://127.0.0.1:8200, or use --addr.");
-    checkArgument(seconds > 0, "A timeout is more than 0 seconds.");
+        "No cluster address. Pass --addr or set PAWL_ADDR, for example to http://127.0.0.1:8200.");
+    checkArgument(seconds > 0, "--timeout must be positive.");
     ClientSettings settings =
         connection(urls).within(Duration.ofMillis(Math.round(seconds * MILLIS_A_SECOND)));
     // Not an option: others on this machine can read those.
@@ -78,7 +78,7 @@ abstract class ClusterCommand extends PawlCommand {
   /** Refuses to mix JSON with the bytes of a value. */
   final void requireFree(ValueOutput output) {
     if (isJson() && !output.isFile()) {
-      throw unusable("The value goes to the standard output: --json needs --out.");
+      throw unusable("--json requires --out, because the value would also go to standard output.");
     }
   }
 }

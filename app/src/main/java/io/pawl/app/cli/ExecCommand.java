@@ -55,7 +55,7 @@ final class ExecCommand extends ClusterCommand {
     try {
       running = program.start();
     } catch (IOException e) {
-      console.warn("There is no program %s that can be run.".formatted(command.get(0)));
+      console.warn("Cannot run '%s': not found or not executable.".formatted(command.get(0)));
       return Stream.of(new Exit(NOT_FOUND));
     }
     // The program may need some time to end.
@@ -84,7 +84,7 @@ final class ExecCommand extends ClusterCommand {
               });
     }
     if (found.isEmpty()) {
-      throw new Fault(Sentinel.VALUE_UNKNOWN, "No name begins with %s.".formatted(prefix));
+      throw new Fault(Sentinel.VALUE_UNKNOWN, "No values match prefix '%s'.".formatted(prefix));
     }
     return found;
   }
@@ -92,7 +92,9 @@ final class ExecCommand extends ClusterCommand {
   private static void put(Map<String, String> variables, String name, String text) {
     String variable = OF_VARIABLES.negate().replaceFrom(Ascii.toUpperCase(name), '_');
     if (variables.put(variable, text) != null) {
-      throw new Fault(Sentinel.INPUT_MALFORMED, "Two values would be %s.".formatted(variable));
+      throw new Fault(
+          Sentinel.INPUT_MALFORMED,
+          "More than one value maps to the variable %s.".formatted(variable));
     }
   }
 
@@ -121,6 +123,7 @@ final class ExecCommand extends ClusterCommand {
             () ->
                 new Fault(
                     Sentinel.INPUT_MALFORMED,
-                    "%s is not a text, so it cannot be a variable.".formatted(name)));
+                    "%s contains binary data and cannot be an environment variable."
+                        .formatted(name)));
   }
 }

@@ -37,8 +37,8 @@ final class KekCommand extends PawlCommand {
       @Override
       public String toString() {
         return """
-        %s: a new KEK. Every node needs a copy, and you need one in a safe place:
-        without it, no one can open what the cluster seals.\
+        Wrote a new KEK to %s. Copy it to every node, and keep a backup in a safe place:
+        without it, the cluster's data cannot be decrypted.\
         """
             .formatted(source);
       }
@@ -61,7 +61,7 @@ final class KekCommand extends PawlCommand {
     private record Checked(String kind, String source, String id) {
       @Override
       public String toString() {
-        return "%s: a KEK of kind %s with the id %s, fit to be used".formatted(source, kind, id);
+        return "%s: usable %s KEK, ID %s".formatted(source, kind, id);
       }
     }
 
@@ -89,8 +89,8 @@ final class KekCommand extends PawlCommand {
       @Override
       public String toString() {
         return keys == 0
-            ? "unchanged: all keys have the new KEK"
-            : "accepted: %s keys have the new KEK, revision %s".formatted(keys, revision);
+            ? "unchanged: all keys are already wrapped with the new KEK"
+            : "rewrapped: %s keys, revision %s".formatted(keys, revision);
       }
     }
 

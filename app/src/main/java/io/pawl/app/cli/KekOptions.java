@@ -66,12 +66,15 @@ public final class KekOptions {
       return current;
     }
     checkArgument(
-        !(current instanceof KekSource.NotGiven), "Beside the old KEK, name the new one.");
+        !(current instanceof KekSource.NotGiven),
+        "An old KEK was given without a new one. Add --kek-file or --pkcs11-key.");
     return new KekSource.Replacing(current, old);
   }
 
   private KekSource source(@Nullable Path inFile, @Nullable String inToken) {
-    checkArgument(inFile == null || inToken == null, "Name a KEK in a file, or one in a token.");
+    checkArgument(
+        inFile == null || inToken == null,
+        "A KEK cannot be both a file and a PKCS#11 key. Specify only one.");
     if (inFile != null) {
       return new KekSource.InFile(inFile);
     }
@@ -79,7 +82,8 @@ public final class KekOptions {
       return new KekSource.NotGiven();
     }
     if (library == null || slot == null) {
-      throw new IllegalArgumentException("A token needs --pkcs11-library and --pkcs11-slot.");
+      throw new IllegalArgumentException(
+          "A PKCS#11 key requires --pkcs11-library and --pkcs11-slot.");
     }
     return new KekSource.InToken(library, slot, inToken, pin());
   }
@@ -89,7 +93,7 @@ public final class KekOptions {
       return Pin.inFile(pinFile);
     }
     String pin = System.getenv("PAWL_PKCS11_PIN");
-    checkArgument(pin != null, "The token needs --pkcs11-pin-file, or PAWL_PKCS11_PIN.");
+    checkArgument(pin != null, "No PKCS#11 PIN. Pass --pkcs11-pin-file or set PAWL_PKCS11_PIN.");
     return Pin.of(pin);
   }
 }

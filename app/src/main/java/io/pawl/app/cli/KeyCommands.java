@@ -74,7 +74,7 @@ final class KeyCommands {
       @Override
       public String toString() {
         return Table.of(
-            "KEY, PURPOSE, STATE, CREATED, TEXTS, WRITERS, EPOCHS LEFT",
+            "KEY, PURPOSE, STATE, CREATED, CIPHERTEXTS, WRITERS, EPOCHS LEFT",
             keys,
             key ->
                 Arrays.asList(
@@ -114,7 +114,7 @@ final class KeyCommands {
     private record Rotated(String outcome, long revision, List<NewKey> keys) {
       @Override
       public String toString() {
-        return "%s: key %s, revision %s".formatted(outcome, keys.get(0).id(), revision);
+        return "rotated: new key %s, revision %s".formatted(keys.get(0).id(), revision);
       }
     }
 

@@ -121,7 +121,7 @@ final class MemberCommands {
         return members.stream()
             .filter(member -> member.detail() != null)
             .map(member -> "\n%s: %s".formatted(member.name(), member.detail()))
-            .collect(Collectors.joining("", table, quorum ? "" : "\nThere is no quorum."));
+            .collect(Collectors.joining("", table, quorum ? "" : "\nThe cluster has no quorum."));
       }
     }
 
@@ -192,8 +192,8 @@ final class MemberCommands {
     public String toString() {
       return """
       %s is the first member of cluster %s.
-      Nodes that start with --join %s and a copy of its KEK join by themselves.
-      This token of an operator is shown only once: %s\
+      To add members, start more nodes with --join %s and the same KEK.
+      Operator token (shown only once): %s\
       """
           .formatted(member, cluster, address, token);
     }
@@ -237,9 +237,9 @@ final class MemberCommands {
       @Override
       public String toString() {
         return """
-        %s has entries up to %s, and revision %s. These members do not answer: %s.
-        What only they have would be lost. If `pawl members` shows a higher APPLIED elsewhere,
-        recover from that member. Else, add --yes.\
+        %s has applied the log up to index %s (revision %s). Unreachable members: %s.
+        Recovery loses any changes that only those members have. If `pawl members` shows a member
+        with a higher APPLIED index, recover from that one. Otherwise, run again with --yes.\
         """
             .formatted(member, index, revision, String.join(", ", missing));
       }

@@ -161,7 +161,8 @@ final class NodeCommands {
     private record Up(String node, String address, String http) {
       @Override
       public String toString() {
-        return "%s serves callers at %s, and members at %s".formatted(node, http, address);
+        return "%s is listening on %s for clients and on %s for members"
+            .formatted(node, http, address);
       }
     }
 
@@ -180,9 +181,9 @@ final class NodeCommands {
       TlsFiles files = tls.files();
       checkArgument(
           files != null || operators.isEmpty(),
-          "Operators are known by their certificates: add --tls-cert, --tls-key and --tls-ca.");
+          "--operators requires TLS. Add --tls-cert, --tls-key and --tls-ca.");
       checkArgument(
-          files == null || !insecure, "With a certificate, the node is secure: remove --insecure.");
+          files == null || !insecure, "--insecure cannot be combined with TLS. Remove --insecure.");
       return new NodeSettings(
           new NodeName(node),
           data,
@@ -197,7 +198,8 @@ final class NodeCommands {
     }
 
     private static long bytes(String size) {
-      checkArgument(size.matches("\\d{1,15}[kmgtKMGT]?"), "%s is no size, such as 500m.", size);
+      checkArgument(
+          size.matches("\\d{1,15}[kmgtKMGT]?"), "Invalid size '%s'. Examples: 500m, 2g.", size);
       int unit = 1 + "kmgt".indexOf(Ascii.toLowerCase(size.charAt(size.length() - 1)));
       return Long.parseLong(unit == 0 ? size : size.substring(0, size.length() - 1)) << (10 * unit);
     }
@@ -220,10 +222,10 @@ final class NodeCommands {
       @Override
       public String toString() {
         return """
-        A node is up. All its values are gone when it stops. In another terminal:
+        The development node is ready. All data is deleted when it exits. In another terminal:
           export PAWL_ADDR=%s
           echo s3cret | curl -T - %s/v1/values/app/db/password
-        For Vault's clients:
+        For Vault clients:
           export VAULT_ADDR=%s VAULT_TOKEN=%s\
         """
             .formatted(addr, addr, addr, token);

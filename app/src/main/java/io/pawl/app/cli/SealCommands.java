@@ -88,7 +88,7 @@ final class SealCommands {
 
       @Override
       public String toString() {
-        return "sealed: %s bytes, by %s under key %s, epoch %s"
+        return "encrypted: %s bytes, writer %s, key %s, epoch %s"
             .formatted(bytes, name, keyId, epoch);
       }
     }
@@ -108,7 +108,7 @@ final class SealCommands {
       try {
         return InetAddress.getLocalHost().getHostName();
       } catch (UnknownHostException e) {
-        throw unusable("This machine has no name. Name the writer with --node.");
+        throw unusable("Cannot determine the hostname. Specify the writer name with --node.");
       }
     }
   }
@@ -120,7 +120,7 @@ final class SealCommands {
     private record Opened(int bytes) {
       @Override
       public String toString() {
-        return "opened: %s bytes".formatted(bytes);
+        return "decrypted: %s bytes".formatted(bytes);
       }
     }
 

@@ -15,7 +15,10 @@ final class TimeArguments {
 
   /** Takes {@code 15m}, {@code 12h} or {@code 30d} apart. */
   static Duration duration(String text) {
-    checkArgument(text.matches("[1-9]\\d{0,5}[smhd]"), "%s is no time such as 12h or 30d.", text);
+    checkArgument(
+        text.matches("[1-9]\\d{0,5}[smhd]"),
+        "Invalid duration '%s'. Examples: 15m, 12h, 30d.",
+        text);
     return Duration.parse((text.endsWith("d") ? "P" : "PT") + text);
   }
 
@@ -35,7 +38,9 @@ final class TimeArguments {
       };
     } catch (DateTimeParseException | IllegalArgumentException e) {
       throw new IllegalArgumentException(
-          "%s is neither yesterday, 2h, 2026-12-24 nor 2026-12-24T08:00:00Z.".formatted(text), e);
+          "Invalid time '%s'. Examples: yesterday, 2h, 2026-12-24, 2026-12-24T08:00:00Z."
+              .formatted(text),
+          e);
     }
   }
 }

@@ -49,7 +49,7 @@ final class TlsOptions {
     }
     checkArgument(
         cert == null && key == null && ca == null,
-        "TLS needs all three: --tls-cert, --tls-key and --tls-ca.");
+        "--tls-cert, --tls-key and --tls-ca must be specified together.");
     return null;
   }
 }

@@ -88,10 +88,13 @@ final class ValueCommands {
     }
 
     private Fault mismatch(Optional<Api.Version> current, long expected) {
-      String found = current.map(newest -> "version " + newest.version()).orElse("no value");
-      return new Fault(
-          Sentinel.VERSION_MISMATCH,
-          "%s: %s. Expected: version %s.".formatted(name, found, expected));
+      String detail =
+          current
+              .map(
+                  newest ->
+                      "%s is at version %s, not %s.".formatted(name, newest.version(), expected))
+              .orElse("%s does not exist, but version %s was expected.".formatted(name, expected));
+      return new Fault(Sentinel.VERSION_MISMATCH, detail);
     }
   }
 

@@ -30,7 +30,7 @@ final class ValueInput {
     try (InputStream source = file == null ? console.in() : new FileInputStream(file.toFile())) {
       byte[] bytes = source.readNBytes(most);
       if (source.read() >= 0) {
-        throw new Fault(tooLarge, "It has more than %s bytes.".formatted(most));
+        throw new Fault(tooLarge, "The input exceeds %s bytes.".formatted(most));
       }
       return bytes;
     } catch (IOException e) {

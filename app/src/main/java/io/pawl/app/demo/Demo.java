@@ -120,7 +120,7 @@ public final class Demo {
     outcome.add("The epochs of its sessions: " + sealWithClones());
     tell("A program that encrypts values itself is cloned and restored, and repeats no epoch.");
 
-    run("", "accepted: key ", "rotate", "--purpose", "storage");
+    run("", "rotated: ", "rotate", "--purpose", "storage");
     run("", "left: 0", "rewrite");
     readAll();
     tell("All values are encrypted again, under a new key.");

@@ -51,7 +51,7 @@ final class AuditCommandTest {
             2026-12-24T07:59:00Z  NOT_PERMITTED  alice  10.0.0.7  value.get  app/db
             2026-12-24T08:00:00Z  ok  billing  10.0.0.7  value.get  app/db  version 3
             """);
-    assertThat(found.err()).contains("has a line that is not whole");
+    assertThat(found.err()).contains("skipping a truncated or malformed line");
     assertThat(Output.of("audit", one.toString(), "--caller", "alice").out()).isEmpty();
     assertThat(Output.of("audit", one.toString(), "--since", "2026-12-25").out()).isEmpty();
   }
@@ -82,7 +82,7 @@ final class AuditCommandTest {
   @Test
   void a_malformed_time_is_refused_with_an_example() {
     assertThat(TimeArguments.duration("30d")).isEqualTo(Duration.ofDays(30));
-    assertThat(Output.of("audit", "file", "--since", "soon").err()).contains("neither yesterday");
+    assertThat(Output.of("audit", "file", "--since", "soon").err()).contains("Examples: yesterday");
     assertThat(Output.of("audit", "file", "--since", "2026-13-01").err()).contains("yesterday");
   }
 }

@@ -52,8 +52,8 @@ final class CertsCommandTest {
     assertThat(new Shell(home).run(script)).endsWith("s3cret\n");
     assertHosts(folder);
     assertThat(Output.of("certs", folder.toString(), "--members=n1").out())
-        .contains("kept")
-        .doesNotContain("new");
+        .contains("existing")
+        .doesNotContain("created");
   }
 
   @Test

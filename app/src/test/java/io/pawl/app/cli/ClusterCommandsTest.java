@@ -71,7 +71,7 @@ final class ClusterCommandsTest {
             "{\"schema\":\"pawl.put/1\",\"outcome\":\"stored\",\"name\":\"app/a\",\"version\":2}\n");
     Output late = pawl("delete", "app/a", "--if-version", "1");
     assertThat(late.code()).isEqualTo(11);
-    assertThat(late.err()).contains("app/a: version 2. Expected: version 1.");
+    assertThat(late.err()).contains("app/a is at version 2, not 1.");
 
     assertThat(pawl("get", "app/a")).isEqualTo(new Output(0, "two", ""));
     assertThat(pawl("get", "app/a", "--version", "1").out()).isEqualTo("one");
@@ -105,15 +105,14 @@ final class ClusterCommandsTest {
     pawl("allow", "alice", "write", "app/mail/");
     assertThat(pawl("access").out())
         .isEqualTo("alice  write  alice/\nalice  read   app/\nalice  write  app/mail/\n");
-    assertThat(pawl("deny", "alice", "app/").out()).contains("has no rule for app/ any more");
+    assertThat(pawl("deny", "alice", "app/").out()).contains("no longer has a rule for app/");
     assertThat(pawl("deny", "alice", "app/").err()).startsWith("RULE_UNKNOWN: ");
     pawl("deny", "alice");
     assertThat(pawl("access", "alice").out()).isEqualTo("alice  denied\n");
-    assertThat(pawl("allow", "alice").out()).isEqualTo("alice is not denied any more\n");
+    assertThat(pawl("allow", "alice").out()).isEqualTo("alice is no longer denied\n");
     assertThat(pawl("access").out()).isEmpty();
     assertThat(pawl("access", "alice").out()).isEqualTo("alice  write  alice/\n");
-    assertThat(pawl("allow", "alice", "read").err())
-        .contains("Name the prefix that alice may read.");
+    assertThat(pawl("allow", "alice", "read").err()).contains("Missing PREFIX.");
   }
 
   @Test
@@ -133,10 +132,11 @@ final class ClusterCommandsTest {
     assertThat(Output.of(missing).code()).isEqualTo(127);
 
     put("env/db-password", "y");
-    assertThat(Output.of(exec).err()).contains("Two values would be DB_PASSWORD.");
+    assertThat(Output.of(exec).err())
+        .contains("More than one value maps to the variable DB_PASSWORD.");
     put("env/db-password", "\0");
     pawl("delete", "env/db/password");
-    assertThat(Output.of(exec).err()).contains("env/db-password is not a text");
+    assertThat(Output.of(exec).err()).contains("env/db-password contains binary data");
   }
 
   @Test
@@ -215,7 +215,7 @@ final class ClusterCommandsTest {
   void after_a_rotation_all_values_move_to_the_new_key() {
     put("app/old", "text");
 
-    assertThat(pawl("rotate", "--purpose", "storage").out()).startsWith("accepted: key ");
+    assertThat(pawl("rotate", "--purpose", "storage").out()).startsWith("rotated: new key ");
     assertThat(pawl("rewrite").out()).matches("rewritten: [1-9]\\d*, left: 0\n");
     assertThat(pawl("keys").out()).hasLineCount(4);
     assertThat(pawl("get", "app/old").out()).isEqualTo("text");
@@ -241,7 +241,7 @@ final class ClusterCommandsTest {
                     "--out",
                     sealed)
                 .out())
-        .startsWith("sealed: 52 bytes, by w under key ");
+        .startsWith("encrypted: 52 bytes, writer w, key ");
     assertThat(pawl("writers", "--json").out()).contains("\"last_seen\":0");
     assertThat(pawl("open", "--kek-file", kek, "--context", "c", "--in", sealed).out())
         .isEqualTo("report");

@@ -20,9 +20,9 @@ final class KekCommandTest {
   void a_new_kek_can_be_used_and_is_never_overwritten() {
     String kek = folder.resolve("kek").toString();
 
-    assertThat(Output.of("kek", "generate", kek).out()).startsWith(kek + ": a new KEK.");
+    assertThat(Output.of("kek", "generate", kek).out()).startsWith("Wrote a new KEK to " + kek);
     assertThat(Output.of("kek", "check", "--kek-file", kek).out())
-        .startsWith(kek + ": a KEK of kind file with the id ");
+        .startsWith(kek + ": usable file KEK, ID ");
 
     Output again = Output.of("kek", "generate", kek);
     assertThat(again.code()).isEqualTo(12);
@@ -53,9 +53,9 @@ final class KekCommandTest {
     Node node = Node.start(settings, halted -> {});
     try {
       String[] replace = {"kek", "replace", "--addr", old.http().url()};
+      assertThat(Output.of(replace).out()).startsWith("rewrapped: 2 keys, revision ");
       assertThat(Output.of(replace).out())
-          .startsWith("accepted: 2 keys have the new KEK, revision ");
-      assertThat(Output.of(replace).out()).isEqualTo("unchanged: all keys have the new KEK\n");
+          .isEqualTo("unchanged: all keys are already wrapped with the new KEK\n");
     } finally {
       node.close();
     }

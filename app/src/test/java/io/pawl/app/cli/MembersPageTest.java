@@ -38,12 +38,12 @@ final class MembersPageTest {
             "n1 is the first member of cluster ",
             "stored: app/db/password, version 1",
             "removed: n3",
-            "pawl.backup: a backup of ",
-            "Every text opens.",
+            " bytes to pawl.backup.",
+            "All ciphertexts were decrypted successfully.",
             "m1 is the first member of cluster ",
             "s3cret",
             "no majority",
-            "These members do not answer: n1.",
+            "Unreachable members: n1.",
             "n2 is the first member of cluster ",
             "s3cret");
   }

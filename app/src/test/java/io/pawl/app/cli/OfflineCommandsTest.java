@@ -72,7 +72,7 @@ final class OfflineCommandsTest {
 
     assertThat(repeated.code()).isEqualTo(14);
     assertThat(repeated.out())
-        .contains("repeated: key ", "value app/", " in " + copy, "NONCE_REPEATED: ")
+        .contains("reused nonce: key ", "value app/", " in " + copy, "NONCE_REPEATED: ")
         .doesNotContain(SECRET);
   }
 
@@ -147,7 +147,7 @@ final class OfflineCommandsTest {
     Files.write(snapshot, rows.and(Bytes.ofHex("%08x".formatted(rows.crc32c()))).toArray());
 
     assertThat(Output.of("inspect", snapshot.toString()).out())
-        .endsWith("!forgotten: the result " + id + "\n");
+        .endsWith("!forgotten: last evicted result " + id + "\n");
   }
 
   @Test
@@ -156,7 +156,7 @@ final class OfflineCommandsTest {
     Output strict = Output.of("log", "scan", "--require-sealed", log.toString());
 
     assertThat(scan.code()).isZero();
-    assertThat(scan.out()).startsWith("GROUP").contains("PLAIN INDEXES");
+    assertThat(scan.out()).startsWith("GROUP").contains("PLAINTEXT INDEXES");
     assertThat(strict.code()).isEqualTo(11);
     assertThat(strict.out()).contains("LOG_NOT_SEALED: ");
     assertThat(Output.of("log", "scan", folder.toString()).code()).isEqualTo(2);

@@ -100,7 +100,8 @@ final class PawlTest {
     assertThat(Output.of("keys", "--jsn").err())
         .isEqualTo("Unknown option: '--jsn'. See pawl keys --help.\n");
     assertThat(Output.of("kek").err())
-        .isEqualTo("Name a command: generate, check, replace. See pawl kek --help.\n");
+        .isEqualTo(
+            "Missing subcommand. Available: generate, check, replace. See pawl kek --help.\n");
   }
 
   @Test

@@ -76,7 +76,7 @@ record CertificateFolder(Path folder) {
     if (isNew && Files.exists(folder.resolve(key))) {
       throw new Fault(
           Sentinel.CERTIFICATE_UNUSABLE,
-          "%s exists, but %s does not. Restore the certificate, or move the key away."
+          "%s exists, but %s does not. Restore the certificate, or move the key elsewhere."
               .formatted(folder.resolve(key), file));
     }
     try {
@@ -94,7 +94,8 @@ record CertificateFolder(Path folder) {
     } catch (GeneralSecurityException e) {
       throw new Fault(
           Sentinel.CERTIFICATE_UNUSABLE,
-          "%s is not of %s in this folder. Move it and its key away.".formatted(file, ca),
+          "%s cannot be verified with %s.pem in the same directory. Move it and its key elsewhere."
+              .formatted(file, ca),
           e);
     }
   }
@@ -138,7 +139,9 @@ record CertificateFolder(Path folder) {
     Process keytool = new ProcessBuilder(command).redirectErrorStream(true).start();
     String output = new String(keytool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     if (keytool.onExit().join().exitValue() != 0) {
-      throw new Fault(Sentinel.CERTIFICATE_UNUSABLE, "%s: %s".formatted(folder, output.strip()));
+      throw new Fault(
+          Sentinel.CERTIFICATE_UNUSABLE,
+          "keytool failed for %s: %s".formatted(folder, output.strip()));
     }
   }
 

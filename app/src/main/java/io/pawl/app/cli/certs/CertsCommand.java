@@ -88,14 +88,14 @@ public final class CertsCommand extends PawlCommand {
     @Override
     public String toString() {
       return Table.of(
-              "CERTIFICATE, KEY, VALID UNTIL, NEW",
+              "CERTIFICATE, KEY, EXPIRES, STATUS",
               certificates,
               each ->
                   List.of(
                       each.certificate(),
                       each.key(),
                       Instant.ofEpochMilli(each.expiresAtMs()),
-                      each.new_() ? "new" : "kept"))
+                      each.new_() ? "created" : "existing"))
           + "\n\n"
           + commands;
     }
@@ -146,9 +146,9 @@ public final class CertsCommand extends PawlCommand {
     for (String name : names) {
       if (!NAME.matcher(name).matches() || names.indexOf(name) != names.lastIndexOf(name)) {
         throw unusable(
-            ("\"%s\" cannot be used: a name has up to 64 letters, digits, dots, hyphens and"
-                    + " underscores, is not that of a CA, and is that of one member, operator or"
-                    + " writer.")
+            ("Invalid name '%s'. Names must be unique, must not be ca or members-ca, and must"
+                    + " consist of up to 64 letters, digits, dots, hyphens and underscores, starting"
+                    + " with a letter or digit.")
                 .formatted(name));
       }
     }

@@ -33,7 +33,9 @@ public record Console(InputStream in, OutputStream out, OutputStream err) {
       out.flush();
     } catch (IOException e) {
       throw new Fault(
-          Sentinel.OUTPUT_FAILED, "The standard output: %s.".formatted(e.getMessage()), e);
+          Sentinel.OUTPUT_FAILED,
+          "Cannot write to standard output: %s.".formatted(e.getMessage()),
+          e);
     }
   }
 

@@ -40,7 +40,8 @@ public abstract class PawlCommand {
    * @throws IOException a file cannot be read
    */
   protected Stream<? extends Record> run(Console console) throws IOException {
-    throw unusable("Name a command: " + String.join(", ", spec.subcommands().keySet()));
+    throw unusable(
+        "Missing subcommand. Available: " + String.join(", ", spec.subcommands().keySet()));
   }
 
   /** Ends the command with this code. */
@@ -69,7 +70,7 @@ public abstract class PawlCommand {
   protected static HostAndPort address(String text) {
     boolean isPort = CharMatcher.inRange('0', '9').matchesAllOf(text);
     HostAndPort address = HostAndPort.fromString(isPort ? "127.0.0.1:" + text : text);
-    checkArgument(address.hasPort(), "%s is neither HOST:PORT nor a port.", text);
+    checkArgument(address.hasPort(), "Invalid address '%s'. Expected HOST:PORT or PORT.", text);
     return address;
   }
 

@@ -46,7 +46,7 @@ public record BackupCheck(
 
   @Override
   public String toString() {
-    return "%s: revision %s of cluster %s, %s values, %s texts, %s keys. %s"
+    return "%s: revision %s of cluster %s, %s values, %s ciphertexts, %s keys. %s"
         .formatted(
             file,
             revision,
@@ -55,8 +55,8 @@ public record BackupCheck(
             texts,
             keys,
             opened
-                ? "Every text opens."
-                : "With --kek-file, this also checks that all texts open.");
+                ? "All ciphertexts were decrypted successfully."
+                : "Pass --kek-file to also check that they can be decrypted.");
   }
 
   private static final class Reading {

@@ -84,7 +84,7 @@ record EnvelopeSearch(
       } catch (OverlappingFileLockException e) {
         // The server is in this process.
       }
-      throw new Fault(Sentinel.STORE_LOCKED, "%s is held.".formatted(lock));
+      throw new Fault(Sentinel.STORE_LOCKED, "%s is locked by a running server.".formatted(lock));
     }
   }
 

@@ -59,7 +59,7 @@ public final class LogCommand extends PawlCommand {
       for (Path folder : folders) {
         List<StoredLog> found = Files.isDirectory(folder) ? StoredLog.in(folder) : List.of();
         if (found.isEmpty()) {
-          throw unusable("%s has no log of a Ratis server.".formatted(folder));
+          throw unusable("No Ratis log found in %s.".formatted(folder));
         }
         for (StoredLog stored : found) {
           Counter counter = new Counter(stored.folder(), problems);
@@ -72,7 +72,8 @@ public final class LogCommand extends PawlCommand {
           problems.add(
               new Problem(
                   Sentinel.LOG_NOT_SEALED.name(),
-                  "%s in %s, with index %s.".formatted(log.plain, log.folder, log.plainIndexes())));
+                  "%s has %s plaintext entries, at indexes %s."
+                      .formatted(log.folder, log.plain, log.plainIndexes())));
         }
       }
       return Stream.of(new Logs(logs, problems));
@@ -119,7 +120,10 @@ public final class LogCommand extends PawlCommand {
     @Override
     public String toString() {
       String table =
-          Table.of("GROUP, SEALED, PLAIN, PLAIN INDEXES, OTHER, SEALED BY KEY", groups, Log::cells);
+          Table.of(
+              "GROUP, ENCRYPTED, PLAINTEXT, PLAINTEXT INDEXES, OTHER, ENCRYPTED PER KEY",
+              groups,
+              Log::cells);
       return Stream.concat(Stream.of(table), problems.stream())
           .map(Object::toString)
           .collect(Collectors.joining("\n"));
@@ -179,7 +183,7 @@ public final class LogCommand extends PawlCommand {
       problems.add(
           new Problem(
               Sentinel.LOG_DAMAGED.name(),
-              "%s in %s, from byte %s on: %s".formatted(file, folder, offset, reason)));
+              "%s in %s, at offset %s: %s".formatted(file, folder, offset, reason)));
     }
   }
 }

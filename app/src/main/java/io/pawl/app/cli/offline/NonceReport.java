@@ -58,7 +58,7 @@ public record NonceReport(
 
     @Override
     public String toString() {
-      return "repeated: key %s, slot %s, epoch %s, count %s\n  %s"
+      return "reused nonce: key %s, slot %s, epoch %s, count %s\n  %s"
           .formatted(keyId, slot, epoch, writeCount, String.join("\n  ", places));
     }
   }
@@ -84,7 +84,7 @@ public record NonceReport(
     if (!repeated.isEmpty()) {
       problems.add(
           new Problem(
-              Sentinel.NONCE_REPEATED.name(), "Repeated nonces: %s.".formatted(repeated.size())));
+              Sentinel.NONCE_REPEATED.name(), "Reused nonces: %s.".formatted(repeated.size())));
     }
     return new NonceReport(
         digests.size(),
@@ -128,7 +128,7 @@ public record NonceReport(
 
   @Override
   public String toString() {
-    String table = Table.of("KEY, ENVELOPES", keys, key -> List.of(key.id(), key.envelopes()));
+    String table = Table.of("KEY, CIPHERTEXTS", keys, key -> List.of(key.id(), key.envelopes()));
     return Stream.of(Stream.of(table), repetitions.stream(), problems.stream())
         .flatMap(lines -> lines)
         .map(Object::toString)

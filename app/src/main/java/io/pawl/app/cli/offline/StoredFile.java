@@ -55,7 +55,8 @@ final class StoredFile {
       if (!StoredLog.readSegment(file, new Entries(file, parts))) {
         throw new Fault(
             Sentinel.FILE_UNREADABLE,
-            "%s is a part of a log, and needs the name that Ratis gave it.".formatted(file));
+            "%s is a log segment that has been renamed. Restore its original file name."
+                .formatted(file));
       }
     } else if (start.startsWith(SnapshotFile.MAGIC)) {
       // Check all of it first: a text with a damaged byte looks like another one.
@@ -97,7 +98,7 @@ final class StoredFile {
               key.equals(KeyRingCodec.KEY)
                   ? tables.keys().ring().orElseThrow()
                   : StoredRowCodec.decode(key, row).orElseThrow();
-          case "!forgotten" -> "the result " + row.suffix("!result|".length()).toHex();
+          case "!forgotten" -> "last evicted result " + row.suffix("!result|".length()).toHex();
           case "!result" -> StoredResult.decode(row).orElseThrow().toResult();
           case "!rights" -> tables.access().grants();
           case "!token" -> tables.access().tokens();
@@ -150,8 +151,7 @@ final class StoredFile {
 
     @Override
     public void damaged(long offset, String reason) {
-      throw new Fault(
-          Sentinel.LOG_DAMAGED, "%s, from byte %s on: %s".formatted(file, offset, reason));
+      throw new Fault(Sentinel.LOG_DAMAGED, "%s, at offset %s: %s".formatted(file, offset, reason));
     }
   }
 }
