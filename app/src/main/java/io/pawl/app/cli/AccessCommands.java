@@ -20,11 +20,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands about who may do what. */
+/** Commands that manage permissions and tokens. */
 final class AccessCommands {
   private AccessCommands() {}
 
-  /** A command about one name. */
+  /** A command that operates on a single principal. */
   abstract static class OfOneName extends ClusterCommand {
     @Parameters(
         paramLabel = "PRINCIPAL",
@@ -124,7 +124,7 @@ final class AccessCommands {
     private record Access(String name, boolean denied, List<Api.Rule> rules) {
       @Override
       public String toString() {
-        // A name with a slash has no values of its own.
+        // A principal can write under its own name by default, unless the name contains a slash.
         Stream<String> own =
             name.contains("/") ? Stream.of() : Stream.of("%1$s  write  %1$s/".formatted(name));
         return Stream.concat(
@@ -161,7 +161,7 @@ final class AccessCommands {
       subcommands = {Create.class, ListTokens.class, Revoke.class})
   static final class Tokens extends PawlCommand {}
 
-  /** A new token, and its secret. */
+  /** A newly created token, including its secret. */
   record CreatedToken(String token, String id, String name) {
     @Override
     public String toString() {

@@ -64,7 +64,7 @@ final class AuditCommand extends PawlCommand {
             .orElse(Instant.MIN);
     List<AuditRecord> found = new ArrayList<>();
     for (Path file : files) {
-      // Unlike Files.lines, this accepts half a character.
+      // Unlike Files.lines, this reader tolerates a truncated UTF-8 sequence.
       try (BufferedReader lines =
           new BufferedReader(
               new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8))) {
@@ -81,13 +81,13 @@ final class AuditCommand extends PawlCommand {
   }
 
   private boolean concerns(AuditRecord line) {
-    // A request that was refused before it was parsed has only its path.
+    // A request that was rejected before parsing has no resources, so match on its path.
     return line.resources().isEmpty()
         ? line.request().contains("/" + name)
         : line.resources().stream().anyMatch(each -> each.startsWith(name));
   }
 
-  /** A full disk can have torn a line. */
+  /** Parses a line, or skips it with a warning: a full disk can leave a line truncated. */
   private static Optional<AuditRecord> read(Path file, String line, Console console) {
     try {
       return Optional.of(Json.read(line, AuditRecord.class));

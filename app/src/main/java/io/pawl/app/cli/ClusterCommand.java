@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** A command that talks to a cluster. */
+/** Base class for commands that connect to a cluster. */
 abstract class ClusterCommand extends PawlCommand {
   private static final double MILLIS_A_SECOND = 1000;
 
@@ -40,7 +40,10 @@ abstract class ClusterCommand extends PawlCommand {
           "Allow unencrypted connections to other hosts, exposing secrets on the network.")
   private boolean insecure;
 
-  /** Does what {@link PawlCommand#run} describes. The client is closed after the last record. */
+  /**
+   * Like {@link PawlCommand#run}, but with a client that stays open until the returned stream is
+   * closed.
+   */
   protected abstract Stream<? extends Record> run(PawlClient pawl, Console console)
       throws IOException;
 
@@ -62,7 +65,7 @@ abstract class ClusterCommand extends PawlCommand {
     checkArgument(seconds > 0, "--timeout must be positive.");
     ClientSettings settings =
         connection(urls).within(Duration.ofMillis(Math.round(seconds * MILLIS_A_SECOND)));
-    // Not an option: others on this machine can read those.
+    // There is deliberately no --token option: other users can see a process's arguments.
     String token = Strings.nullToEmpty(System.getenv("PAWL_TOKEN"));
     return token.isEmpty() ? settings : settings.withToken(token);
   }
@@ -75,7 +78,7 @@ abstract class ClusterCommand extends PawlCommand {
     return insecure ? ClientSettings.insecure(members) : ClientSettings.of(members);
   }
 
-  /** Refuses to mix JSON with the bytes of a value. */
+  /** Fails with a usage error if JSON and a value's raw bytes would share standard output. */
   final void requireFree(ValueOutput output) {
     if (isJson() && !output.isFile()) {
       throw unusable("--json requires --out, because the value would also go to standard output.");

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import picocli.AutoComplete;
 import picocli.CommandLine.Command;
 
-/** Prints what a shell needs to complete the arguments of {@code pawl}. */
+/** Prints the shell completion script for {@code pawl}. */
 @Command(
     description = "Print a shell completion script for bash and zsh.",
     footer = "source <(pawl generate-completion)")

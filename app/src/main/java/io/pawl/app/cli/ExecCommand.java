@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
     },
     footer = "pawl exec app/billing/ -- java -jar billing.jar")
 final class ExecCommand extends ClusterCommand {
-  /** As shells exit. */
+  /** The exit code that shells use for "command not found". */
   private static final int NOT_FOUND = 127;
 
   private static final CharMatcher OF_VARIABLES =
@@ -45,7 +45,7 @@ final class ExecCommand extends ClusterCommand {
       description = "Command to run and its arguments. Put -- before it.")
   private List<String> command = List.of();
 
-  /** Only the program prints. */
+  /** Prints no result of its own, because standard output belongs to the child process. */
   @Override
   protected Stream<Exit> run(PawlClient pawl, Console console) {
     ProcessBuilder program = new ProcessBuilder(command).inheritIO();
@@ -58,7 +58,7 @@ final class ExecCommand extends ClusterCommand {
       console.warn("Cannot run '%s': not found or not executable.".formatted(command.get(0)));
       return Stream.of(new Exit(NOT_FOUND));
     }
-    // The program may need some time to end.
+    // If this process is terminated, terminate the child too and wait for it to exit.
     Runtime.getRuntime()
         .addShutdownHook(
             new Thread(
@@ -98,7 +98,10 @@ final class ExecCommand extends ClusterCommand {
     }
   }
 
-  /** The fields of a secret that a client of Vault has stored. */
+  /**
+   * Returns the fields of a JSON object, which is how Vault clients store secrets, or an empty map
+   * for any other content.
+   */
   private static Map<String, String> fields(String text) {
     Map<String, String> found = new HashMap<>();
     try {
@@ -110,7 +113,7 @@ final class ExecCommand extends ClusterCommand {
                     field instanceof String plain ? plain : Json.write(field)));
       }
     } catch (Fault noJson) {
-      // It is any other text.
+      // Not JSON after all, so there are no fields to export.
     }
     return found;
   }

@@ -9,7 +9,10 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Names a KEK, in a file or in a token, and the old one while it is being replaced. */
+/**
+ * Options that locate the KEK, in a file or a PKCS#11 token, and the previous KEK during a
+ * replacement.
+ */
 public final class KekOptions {
   @Option(
       names = "--kek-file",
@@ -55,9 +58,9 @@ public final class KekOptions {
   private @Nullable String oldLabel;
 
   /**
-   * Opens and reads nothing yet.
+   * Returns the configured KEK source, without opening it.
    *
-   * @throws IllegalArgumentException the options do not fit together
+   * @throws IllegalArgumentException if the options are incomplete or conflict
    */
   public KekSource source() {
     KekSource current = source(file, label);

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** The commands about keys, and about the writers that register under them. */
+/** Commands that manage data encryption keys and list the writers registered under them. */
 final class KeyCommands {
   private KeyCommands() {}
 

@@ -23,7 +23,7 @@ import picocli.CommandLine.IExitCodeGenerator;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands about the members of a cluster. */
+/** Commands that initialize or recover a cluster and manage its members. */
 final class MemberCommands {
   private MemberCommands() {}
 
@@ -176,12 +176,14 @@ final class MemberCommands {
     }
   }
 
-  /** The first token of a cluster. With it, an operator can make others, also without TLS. */
+  /**
+   * Creates a cluster's initial operator token, which can create further tokens even without TLS.
+   */
   static String operatorToken(PawlClient pawl) {
     return pawl.access().createToken("operator", true, Optional.empty()).token();
   }
 
-  /** Founds a cluster, and says how the next nodes join it. */
+  /** A newly initialized cluster, printed with instructions for adding members. */
   private record Founded(String cluster, String member, String address, String token) {
     static Founded of(Api.Founded founded, PawlClient pawl) {
       Api.Member first = pawl.status();

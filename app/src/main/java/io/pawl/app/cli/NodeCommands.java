@@ -33,11 +33,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The commands that run nodes in this process. */
+/** Commands that run nodes in this process. */
 final class NodeCommands {
   private NodeCommands() {}
 
-  /** Waits until this process is stopped, and then closes the node. */
+  /** Blocks until the process is terminated, then closes the node. */
   private static void runUntilStopped(AutoCloseable node, Runnable whenOpened) {
     ResourceStack opened = new ResourceStack();
     opened.add(node);
@@ -52,7 +52,7 @@ final class NodeCommands {
     }
   }
 
-  /** Ends the process at once: a node that has halted cannot stop in order. */
+  /** Exits without running shutdown hooks, because a halted node cannot shut down cleanly. */
   private static void halt(Console console, Fault reason) {
     console.warn(String.valueOf(reason.getMessage()));
     Runtime.getRuntime().halt(ExitClass.HALTED.code());

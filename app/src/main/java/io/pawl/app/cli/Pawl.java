@@ -31,7 +31,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/** The command {@code pawl}: runs one of its commands, and prints the result or the failure. */
+/** The entry point of {@code pawl}: runs a subcommand and prints its results or its error. */
 @Command(
     name = "pawl",
     description = {
@@ -43,7 +43,7 @@ import picocli.CommandLine.ParameterException;
     },
     footer = "pawl dev")
 public final class Pawl extends PawlCommand {
-  /** All commands, in the order of the help. */
+  /** All subcommands, in the order in which {@code --help} lists them. */
   static final ImmutableMap<String, Class<? extends PawlCommand>> COMMANDS =
       ImmutableMap.<String, Class<? extends PawlCommand>>builder()
           .put("put", ValueCommands.Put.class)
@@ -84,7 +84,7 @@ public final class Pawl extends PawlCommand {
 
   private static final Set<String> NODES = Set.of("serve", "dev", "demo");
 
-  /** These can also come from a variable, for example {@code --tls-cert} from PAWL_TLS_CERT. */
+  /** Options that default to an environment variable, such as PAWL_TLS_CERT for --tls-cert. */
   private static final Set<String> FROM_ENVIRONMENT =
       Set.of("--addr", "--join", "--members-ca", "--tls-ca", "--tls-cert", "--tls-key");
 
@@ -96,7 +96,7 @@ public final class Pawl extends PawlCommand {
       description = "Print the version and exit.")
   boolean showVersion;
 
-  /** A failure as JSON. */
+  /** The JSON representation of an error. */
   private record Failure(String sentinel, String meaning, String detail, String remedy) {}
 
   public static void main(String[] args) {
@@ -104,25 +104,25 @@ public final class Pawl extends PawlCommand {
     System.exit(run(Console.ofThisProcess(), args));
   }
 
-  /** Sets what a process can set only once, before anything else runs. */
+  /** Configures JVM-wide settings that are read only once, so it must run first. */
   private static void prepare(String command) {
     if (NODES.contains(command)) {
       System.setProperty(
           "jdk.serialFilter", System.getProperty("jdk.serialFilter", RatisLog.SERIAL_FILTER));
     }
     if (NODES.contains(command) || System.getenv("PAWL_LOG") != null) {
-      // Not logback.xml: a program that embeds Pawl has its own.
+      // Not named logback.xml, which would clash with that of an application embedding Pawl.
       System.setProperty("logback.configurationFile", "pawl-logback.xml");
       SLF4JBridgeHandler.removeHandlersForRootLogger();
       SLF4JBridgeHandler.install();
     } else {
-      // To load a logging backend takes longer than most commands.
+      // Loading a logging backend would take longer than running most commands.
       System.setProperty("slf4j.internal.verbosity", "ERROR");
       System.setProperty("slf4j.provider", NOP_FallbackServiceProvider.class.getName());
     }
   }
 
-  /** Runs a command, and returns its exit code. */
+  /** Runs a command and returns its exit code. */
   static int run(Console console, String... args) {
     try {
       return execute(console, args);
@@ -131,7 +131,7 @@ public final class Pawl extends PawlCommand {
     }
   }
 
-  /** Fails only if the output does. */
+  /** Converts every failure to an exit code, except {@code OUTPUT_FAILED}, which it throws. */
   private static int execute(Console console, String... args) {
     boolean json = false;
     try {
@@ -167,8 +167,9 @@ public final class Pawl extends PawlCommand {
   }
 
   /**
-   * All commands, or only the one that the arguments name: to read the options of all takes longer
-   * than most commands.
+   * Returns a parser for the subcommand that {@code args} selects, or for all subcommands if it
+   * selects none. Reflecting over every subcommand's options would take longer than running most
+   * commands.
    */
   static CommandLine line(String... args) {
     CommandLine line = new CommandLine(new Pawl());
@@ -208,9 +209,9 @@ public final class Pawl extends PawlCommand {
     return sentinel.exitClass().code();
   }
 
-  /** Whether the reader has seen enough, as in {@code pawl list | head -1}. */
+  /** Returns whether the reader closed the pipe early, as in {@code pawl list | head -1}. */
   private static boolean isClosedPipe(Fault lost) {
-    // The C library's message for EPIPE. Java has no type for it.
+    // Java has no exception type for EPIPE, so match the C library's message.
     return Ascii.toLowerCase(lost.detail()).contains("broken pipe");
   }
 }

@@ -18,7 +18,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The commands that seal and open files with the cluster's keys. */
+/** Commands that encrypt and decrypt files locally with the cluster's keys. */
 final class SealCommands {
   private static final int TEXT_LENGTH_MAX = 64 << 20;
 
@@ -52,7 +52,7 @@ final class SealCommands {
       }
     }
 
-    /** Writes the bytes, and describes them if the standard output is free. */
+    /** Writes the bytes, and returns a summary unless they went to standard output. */
     final Stream<Record> write(Console console, byte[] bytes, Record description) {
       output.write(console, bytes);
       return output.isFile() ? Stream.of(description) : Stream.empty();
@@ -127,7 +127,7 @@ final class SealCommands {
     @Override
     protected Stream<Record> run(PawlClient pawl, Console console) {
       byte[] envelope = read(console, Envelope.lengthOf(TEXT_LENGTH_MAX));
-      // It registers no writer, so any name will do.
+      // Decrypting registers no writer, so the name is irrelevant.
       byte[] text = use(pawl, "reader", vault -> vault.open(envelope, context()));
       return write(console, text, new Opened(text.length));
     }

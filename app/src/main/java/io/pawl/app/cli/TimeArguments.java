@@ -9,11 +9,11 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.format.DateTimeParseException;
 
-/** Times and durations as people write them. */
+/** Parsers for human-friendly durations and times. */
 final class TimeArguments {
   private TimeArguments() {}
 
-  /** Takes {@code 15m}, {@code 12h} or {@code 30d} apart. */
+  /** Parses a duration such as {@code 15m}, {@code 12h} or {@code 30d}. */
   static Duration duration(String text) {
     checkArgument(
         text.matches("[1-9]\\d{0,5}[smhd]"),
@@ -22,7 +22,10 @@ final class TimeArguments {
     return Duration.parse((text.endsWith("d") ? "P" : "PT") + text);
   }
 
-  /** Takes {@code yesterday}, {@code 2h}, a date, or a time with its zone apart. */
+  /**
+   * Parses {@code today}, {@code yesterday}, an age such as {@code 2h}, or an ISO 8601 date or
+   * timestamp. Days start at midnight in {@code zone}.
+   */
   static Instant past(String text, Instant now, ZoneId zone) {
     LocalDate today = LocalDate.ofInstant(now, zone);
     try {

@@ -11,7 +11,7 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The certificate of a command or a node. Without it, connections have no TLS. */
+/** TLS options for client commands and nodes. If none is given, TLS is disabled. */
 final class TlsOptions {
   @Option(
       names = "--tls-cert",
@@ -33,7 +33,10 @@ final class TlsOptions {
               + " for `pawl serve`. Default: $PAWL_TLS_CA.")
   private @Nullable Path ca;
 
-  /** For a command, which can have a token instead of a certificate. Null without TLS. */
+  /**
+   * Returns a client's TLS context, or null if TLS is disabled. The CA alone is enough, because a
+   * client can authenticate with a token instead of a certificate.
+   */
   @Nullable SSLContext context() {
     if (ca != null && cert == null && key == null) {
       return Credentials.trusting(ca);
@@ -42,7 +45,7 @@ final class TlsOptions {
     return files == null ? null : Credentials.of(files).context();
   }
 
-  /** Null if no file is named. */
+  /** Returns the configured files, or null if TLS is disabled. */
   @Nullable TlsFiles files() {
     if (cert != null && key != null && ca != null) {
       return new TlsFiles(cert, key, List.of(ca));

@@ -23,11 +23,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands that store and read values. */
+/** Commands that store and read values. */
 final class ValueCommands {
   private ValueCommands() {}
 
-  /** A command about one value. */
+  /** A command that operates on a single value. */
   abstract static class OfOneValue extends ClusterCommand {
     @Parameters(paramLabel = "NAME", description = "Name of the value, such as app/db/password.")
     String name = "";
@@ -37,7 +37,7 @@ final class ValueCommands {
     }
   }
 
-  /** A command about values whose names begin alike. */
+  /** A command that operates on all values under a prefix. */
   abstract static class OfManyValues extends ClusterCommand {
     @Parameters(
         arity = "0..1",
@@ -46,7 +46,7 @@ final class ValueCommands {
     String prefix = "";
   }
 
-  /** A change of one value. */
+  /** A command that modifies a single value, optionally with a compare-and-swap. */
   abstract static class Change extends OfOneValue {
     @Option(
         names = "--if-version",
@@ -70,7 +70,10 @@ final class ValueCommands {
       return Stream.of(new Changed(outcome, name, done.version()));
     }
 
-    /** The cluster compares revisions: unlike versions, they never repeat. */
+    /**
+     * Translates {@code --if-version} into a condition on the revision, which is what the cluster
+     * compares: unlike version numbers, revisions are never reused.
+     */
     private Condition condition(PawlClient pawl) {
       if (version == null) {
         return Condition.NONE;
@@ -173,7 +176,7 @@ final class ValueCommands {
     }
   }
 
-  /** A version of a value, without its text. */
+  /** The metadata of one version of a value. */
   private record Version(
       String name,
       long version,
@@ -194,7 +197,7 @@ final class ValueCommands {
           found.key());
     }
 
-    /** The name comes last, because it can have spaces. */
+    /** The name comes last because it may contain spaces. */
     @Override
     public String toString() {
       return "%-4s  %7s  %s  %s".formatted(version, deleted ? "deleted" : bytes, stored, name);

@@ -11,21 +11,21 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Where a command reads bytes. */
+/** The {@code --in} option: reads a file, or standard input by default. */
 final class ValueInput {
   @Option(names = "--in", paramLabel = "FILE", description = "Input file. Default: standard input.")
   private @Nullable Path file;
 
   /**
-   * Reads everything.
+   * Reads the entire input.
    *
-   * @param tooLarge refuses more bytes than {@code most}
+   * @param tooLarge the sentinel to fail with if the input exceeds the limit
    */
   byte[] read(Console console, int most, Sentinel tooLarge) {
     return read(file, console, most, tooLarge);
   }
 
-  /** Reads a file, or the standard input if none is named. */
+  /** Reads {@code file}, or standard input if it is null. */
   static byte[] read(@Nullable Path file, Console console, int most, Sentinel tooLarge) {
     try (InputStream source = file == null ? console.in() : new FileInputStream(file.toFile())) {
       byte[] bytes = source.readNBytes(most);

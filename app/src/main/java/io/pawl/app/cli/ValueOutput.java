@@ -13,7 +13,10 @@ import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Where a command writes bytes. A new file is only for the user. */
+/**
+ * The {@code --out} option: writes to a file, or standard output by default. Files are created
+ * readable only by their owner.
+ */
 final class ValueOutput {
   private static final Path STANDARD_OUTPUT = Path.of("/dev/stdout");
 
@@ -23,7 +26,7 @@ final class ValueOutput {
       description = "Output file. Default: standard output.")
   private @Nullable Path file;
 
-  /** Whether the standard output is free for a description of the bytes. */
+  /** Returns whether the bytes go to a file, leaving standard output free for a summary. */
   boolean isFile() {
     return file != null && !file.equals(STANDARD_OUTPUT);
   }
@@ -46,8 +49,8 @@ final class ValueOutput {
   }
 
   /**
-   * Whether other programs use the file while it is open, so that it must not be replaced: a pipe,
-   * a device, or a file that {@code /dev/fd/3} stands for.
+   * Returns whether the file must be appended to rather than replaced, because another process has
+   * it open: a pipe, a device, or a descriptor link such as {@code /dev/fd/3}.
    */
   private static boolean isStream(Path file) {
     Path absolute = file.toAbsolutePath();

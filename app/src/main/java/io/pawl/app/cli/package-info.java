@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The command line. {@link io.pawl.app.cli.Pawl} lists the commands, runs one, and prints its
- * result or failure.
+ * The command-line interface. {@link io.pawl.app.cli.Pawl} registers the commands, dispatches to
+ * one, and prints its results or its error.
  *
- * <p>To add a command, extend {@link io.pawl.app.cli.command.PawlCommand}, and add the class to
+ * <p>To add a command, extend {@link io.pawl.app.cli.command.PawlCommand} and add the class to
  * {@code Pawl.COMMANDS}:
  *
  * <pre>{@code
  * @Command(description = "Greet someone.", footer = "pawl greet Ada")
  * public final class Greet extends PawlCommand {
- *   @Parameters(paramLabel = "NAME", description = "Whom to greet.")
+ *   @Parameters(paramLabel = "NAME", description = "Name of the person to greet.")
  *   private String name = "";
  *
  *   record Greeting(String greeted) {
@@ -26,10 +26,10 @@
  * }
  * }</pre>
  *
- * <p>{@code pawl greet Ada} prints the record as text, and {@code pawl greet Ada --json} its
- * fields: <code>{"schema":"pawl.greet/1","greeted":"Ada"}</code>. The footer is the example in the
- * help. A command fails with a {@link io.pawl.domain.fault.Fault}, which becomes one line and an
- * exit code.
+ * <p>{@code pawl greet Ada} prints the record's {@code toString()}, and {@code pawl greet Ada
+ * --json} prints its components: <code>{"schema":"pawl.greet/1","greeted":"Ada"}</code>. The footer
+ * appears as the example in {@code --help}. To fail, throw a {@link io.pawl.domain.fault.Fault},
+ * which is reported as a one-line message and an exit code.
  */
 @NullMarked
 package io.pawl.app.cli;

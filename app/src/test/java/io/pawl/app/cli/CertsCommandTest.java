@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Makes certificates, and starts a cluster with the commands that are shown. */
+/** Generates certificates and starts a cluster with the commands that {@code pawl certs} prints. */
 final class CertsCommandTest {
   private static final String SERVER = "1.3.6.1.5.5.7.3.1";
   private static final String CLIENT = "1.3.6.1.5.5.7.3.2";
@@ -58,12 +58,12 @@ final class CertsCommandTest {
 
   @Test
   void a_private_key_without_a_certificate_is_not_overwritten() throws IOException {
-    Path key = Files.writeString(home.resolve("ca.p12"), "the user's");
+    Path key = Files.writeString(home.resolve("ca.p12"), "existing key");
 
     Output refused = Output.of("certs", home.toString(), "--members=n1");
 
     assertThat(refused.err()).contains("ca.p12 exists");
-    assertThat(key).hasContent("the user's");
+    assertThat(key).hasContent("existing key");
   }
 
   private static void assertHosts(Path folder) throws IOException, GeneralSecurityException {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Other programs use Pawl as docs/clients.md says. */
+/** Runs the examples in docs/clients.md against a node. */
 final class ClientsPageTest {
   private static LocalCluster cluster;
   private static String settings;
@@ -58,7 +58,7 @@ final class ClientsPageTest {
     Shell shell = new Shell(home);
     assumeTrue(
         shell.run(needed + " > program 2>&1 && echo found || true").equals("found\n"),
-        () -> "This needs a program from conda-forge: " + needed);
+        () -> "Required tool is not installed: " + needed);
     Matcher block =
         Pattern.compile("(?s)\n## " + section + "(?=\n).*?\n```\n(.*?\n)```\n")
             .matcher(Files.readString(Path.of("..", "docs", "clients.md")));

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands that talk to a cluster, on one that has one node. */
+/** Runs the client commands against a single-node cluster. */
 final class ClusterCommandsTest {
   private static LocalCluster cluster;
 
@@ -188,7 +188,7 @@ final class ClusterCommandsTest {
     assertThat(link).isSymbolicLink();
   }
 
-  /** {@code pawl get app/log --out /dev/stdout >> log}. */
+  /** Simulates {@code pawl get app/log --out /dev/stdout >> log}. */
   @Test
   void a_file_that_a_shell_appends_to_keeps_its_lines() throws Exception {
     put("app/log", "s3cret");
@@ -257,7 +257,7 @@ final class ClusterCommandsTest {
       two.start();
       two.stop("n3");
       String[] members = {"members", "--addr", two.addresses()};
-      Http.await(() -> "there is no majority", () -> Output.of(members).code() == 10);
+      Http.await(() -> "the cluster loses its quorum", () -> Output.of(members).code() == 10);
       assertThat(Output.of(members).out()).contains("n3: Unreachable.");
     }
   }

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** KEKs are created, checked and replaced. */
+/** Tests generating, checking and replacing a KEK. */
 final class KekCommandTest {
   @TempDir private Path folder;
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the commands of docs/members.md, in their order. */
+/** Runs the commands in docs/members.md, in order. */
 @Tag("faults")
 final class MembersPageTest {
   private static final Pattern BLOCK = Pattern.compile("(?s)\n```\n(.*?)```\n");

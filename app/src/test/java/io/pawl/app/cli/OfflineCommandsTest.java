@@ -20,9 +20,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Reads the files of a stopped node, and of one that runs. */
+/** Runs the offline commands on a node's data directory. */
 final class OfflineCommandsTest {
-  private static final String SECRET = "an-unmistakable-text";
+  private static final String SECRET = "distinctive-plaintext";
 
   @TempDir private static Path home;
   private static Path data;
@@ -31,7 +31,7 @@ final class OfflineCommandsTest {
 
   @TempDir private Path folder;
 
-  /** Three texts are in a snapshot. The log has these, and one more. */
+  /** Leaves three ciphertexts in a snapshot, and the same three plus a fourth in the log. */
   @BeforeAll
   static void a_node_has_stored_values() throws IOException {
     try (TestNode node = new TestNode(home).start();
@@ -124,7 +124,7 @@ final class OfflineCommandsTest {
     assertThat(Output.of("inspect", "no-file").code()).isEqualTo(2);
   }
 
-  /** A node has this row only after it has decided more requests than it remembers. */
+  /** The snapshot is built by hand, because a node writes this row only once it evicts results. */
   @Test
   void the_last_result_that_was_removed_can_be_inspected() throws IOException {
     String id = "0123456789abcdef".repeat(3);
@@ -166,7 +166,7 @@ final class OfflineCommandsTest {
     return HexFormat.of().formatHex(ascii.getBytes(java.nio.charset.StandardCharsets.US_ASCII));
   }
 
-  /** The first envelope in the snapshot. */
+  /** Returns the first envelope in the snapshot, in hex. */
   private static String envelope() throws IOException {
     String snapshot = HexFormat.of().formatHex(Files.readAllBytes(snapshot()));
     int key = snapshot.indexOf(hex("!text|"));

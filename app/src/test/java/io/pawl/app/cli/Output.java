@@ -6,7 +6,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 
-/** What a command has printed, and its exit code. */
+/** The exit code and output of a command that was run in-process. */
 record Output(int code, String out, String err) {
 
   static Output of(String... command) {

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
-/** What all commands have in common: help, errors and outputs that fail. */
+/** Tests behavior shared by all commands: help, error reporting and output failures. */
 final class PawlTest {
   private static final Pattern NAMED_COMMAND = Pattern.compile("`pawl ([a-z]+)");
 
@@ -69,7 +69,7 @@ final class PawlTest {
     String rows =
         withSubcommands(Pawl.line())
             .skip(1)
-            // Others are only groups.
+            // Skip groups that cannot be run on their own.
             .filter(
                 line ->
                     line.getSubcommands().isEmpty() || line.getCommand() instanceof ClusterCommand)

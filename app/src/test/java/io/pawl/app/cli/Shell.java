@@ -10,13 +10,14 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 
 /**
- * Runs scripts as a reader of the docs would, in a folder.
+ * Runs bash scripts the way a reader of the docs would, with this build on the PATH as {@code
+ * pawl}.
  *
- * @param home the folder. {@code pawl} is this build there
+ * @param home the working directory
  */
 record Shell(Path home) {
 
-  /** Returns what the script has printed. It must succeed. */
+  /** Runs a script, asserts that it succeeds, and returns its combined output. */
   String run(String script) throws IOException, InterruptedException {
     Path pawl = home.resolve("pawl");
     Files.writeString(

@@ -19,34 +19,35 @@ import java.util.Base64;
 import java.util.List;
 
 /**
- * Issues certificates with the JDK's {@code keytool}, in one folder: {@code NAME.pem} and {@code
- * NAME.key} for each name, and {@code ca.pem} and {@code ca.p12} for a CA and its key.
+ * A directory of certificates issued with the JDK's {@code keytool}. A certificate and its key are
+ * stored as {@code NAME.pem} and {@code NAME.key}, or as {@code NAME.pem} and {@code NAME.p12} for
+ * a CA.
  */
 record CertificateFolder(Path folder) {
-  /** Signs callers. */
+  /** The name of the CA that issues client certificates. */
   static final String CALLERS = "ca";
 
-  /** Signs members. */
+  /** The name of the CA that issues member certificates. */
   static final String MEMBERS = "members-ca";
 
   private static final String STORE = ".p12";
 
-  /** Keytool requires one. The permissions of the file protect the key. */
+  /** A placeholder that keytool requires. The key is protected by file permissions instead. */
   private static final String PASSWORD = "changeit";
 
-  /** On the curve P-256. The clock of another machine may be an hour behind. */
+  /** Generates a P-256 key pair. The certificate is backdated an hour to allow for clock skew. */
   private static final String OPTIONS =
       "-J-XX:TieredStopAtLevel=1 -genkeypair -keyalg EC -groupname secp256r1 -startdate -1H"
           + " -storetype PKCS12 -storepass %s -alias %s -dname CN=%s %s -keystore";
 
   /**
-   * A certificate in the folder.
+   * A certificate in the directory.
    *
-   * @param new_ whether it has just been issued
+   * @param new_ whether this run issued it
    */
   record Certificate(String name, String certificate, String key, boolean new_, long expiresAtMs) {}
 
-  /** Makes a CA if there is none. */
+  /** Returns the CA with this name, generating it if it does not exist. */
   Certificate ca(String name) throws IOException {
     Files.createDirectories(folder);
     return issue(
@@ -57,10 +58,10 @@ record CertificateFolder(Path folder) {
   }
 
   /**
-   * Issues a certificate if there is none with this name.
+   * Returns the certificate with this name, issuing it if it does not exist.
    *
-   * @param ca the name of the CA that signs it
-   * @param extensions options of keytool
+   * @param ca the name of the issuing CA
+   * @param extensions keytool {@code -ext} options
    */
   Certificate issue(String ca, String name, String extensions) throws IOException {
     return issue(
@@ -106,7 +107,10 @@ record CertificateFolder(Path folder) {
     }
   }
 
-  /** Lets keytool work on a copy of the store: it adds the new key, and the store is for the CA. */
+  /**
+   * Runs keytool on a temporary copy of the CA's keystore, because keytool adds the new key to the
+   * keystore that it signs with.
+   */
   private void generate(String ca, String name, String key, String options)
       throws IOException, GeneralSecurityException {
     Path work = Files.createTempDirectory("pawl-certs-");

@@ -24,7 +24,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Creates a CA and certificates, and shows the commands that use them. */
+/** Generates CAs and certificates, and prints the commands that start a cluster with them. */
 @Command(
     name = "certs",
     sortOptions = false,
@@ -36,14 +36,14 @@ import picocli.CommandLine.Parameters;
     },
     footer = "pawl certs ./certs --members n1,n2,n3 --operator admin --writer billing")
 public final class CertsCommand extends PawlCommand {
-  /** These need no quotes in a certificate or in a shell, and are names of files. */
+  /** Names that are safe to use unquoted in a certificate subject, a shell and a file name. */
   private static final Pattern NAME =
       Pattern.compile("(?!ca$|members-ca$)[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
 
   private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_./-]+");
   private static final int FIRST_PORT = 7001;
 
-  /** From the port for members to that for callers. */
+  /** The offset from a member's {@code --listen} port to its {@code --http} port. */
   private static final int TO_HTTP = 1000;
 
   private record Node(String name, HostAndPort listen) {
@@ -121,7 +121,7 @@ public final class CertsCommand extends PawlCommand {
                   .formatted(kind, host)));
     }
     for (String client : clients) {
-      // Names no host, and is not for servers: so it cannot pose as a node.
+      // Without a host name or serverAuth, a client certificate cannot impersonate a node.
       all.add(certificates.issue(CALLERS, client, "-ext eku=clientAuth"));
     }
     return Stream.of(new Certificates(all, commands(nodes, clients)));
@@ -141,7 +141,7 @@ public final class CertsCommand extends PawlCommand {
         .toList();
   }
 
-  /** Checks all names before the first file is written. */
+  /** Validates all names up front, so that an invalid one leaves no files behind. */
   private void requireNames(List<String> names) {
     for (String name : names) {
       if (!NAME.matcher(name).matches() || names.indexOf(name) != names.lastIndexOf(name)) {
@@ -154,9 +154,9 @@ public final class CertsCommand extends PawlCommand {
     }
   }
 
-  /** What to enter in a shell to start the nodes on this machine, and to connect to them. */
+  /** Returns the shell commands that start the nodes on this machine and connect to them. */
   private String commands(List<Node> nodes, List<String> clients) {
-    // The launcher says how it was called.
+    // The launcher script sets PAWL_COMMAND to the path that it was invoked with.
     String pawl = quoted(System.getenv().getOrDefault("PAWL_COMMAND", "pawl"));
     String files = quoted(folder.toString()) + "/";
     List<String> lines = new ArrayList<>();

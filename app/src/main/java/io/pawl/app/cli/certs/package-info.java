@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Creates a CA and certificates, to try out TLS. */
+/** Generates CAs and certificates for trying out TLS. */
 @NullMarked
 package io.pawl.app.cli.certs;
 

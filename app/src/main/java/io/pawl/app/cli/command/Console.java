@@ -12,7 +12,10 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 
-/** The standard streams. Text is always UTF-8: the terminal's character set could change names. */
+/**
+ * The standard streams. Text is always written as UTF-8, because the platform charset could mangle
+ * value names.
+ */
 public record Console(InputStream in, OutputStream out, OutputStream err) {
 
   public static Console ofThisProcess() {
@@ -23,9 +26,10 @@ public record Console(InputStream in, OutputStream out, OutputStream err) {
   }
 
   /**
-   * Writes to the standard output. Nothing is buffered, because the next line may come much later.
+   * Writes to standard output and flushes, because a streaming command may not write again for a
+   * long time.
    *
-   * @throws Fault {@code OUTPUT_FAILED}: the disk is full, or the reader has closed the pipe
+   * @throws Fault {@code OUTPUT_FAILED} if the disk is full or the reader has closed the pipe
    */
   public void write(byte[] bytes) {
     try {
@@ -39,24 +43,24 @@ public record Console(InputStream in, OutputStream out, OutputStream err) {
     }
   }
 
-  /** Prints a line to the standard output. */
+  /** Prints a line to standard output. */
   public void print(String line) {
     write((line + "\n").getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Prints the fields of a record as JSON, after one that says which they are. */
+  /** Prints a record as a one-line JSON object whose first field is {@code schema}. */
   public void print(String schema, Record fields) {
     print("{\"schema\":\"%s/1\",%s".formatted(schema, Json.write(fields).substring(1)));
   }
 
-  /** Prints one line to the standard error. If that fails, there is no other place to say so. */
+  /** Prints a message to standard error, collapsed to a single line. */
   public void warn(String text) {
     CharMatcher gaps = CharMatcher.whitespace().or(CharMatcher.javaIsoControl());
     try {
       err.write((gaps.trimAndCollapseFrom(text, ' ') + "\n").getBytes(StandardCharsets.UTF_8));
       err.flush();
     } catch (IOException e) {
-      // The exit code still tells of the failure.
+      // There is nowhere left to report this. The exit code still signals the original failure.
     }
   }
 }

@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** A command, or a group of commands. Its options are fields with picocli's annotations. */
+/** Base class for commands and command groups. Options are fields annotated for picocli. */
 public abstract class PawlCommand {
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -30,29 +30,29 @@ public abstract class PawlCommand {
   boolean help;
 
   /**
-   * Runs the command. Returns records, which are printed one by one: their {@code toString} for
-   * people, or their fields as JSON. A record that is a {@link
-   * picocli.CommandLine.IExitCodeGenerator} decides on the exit code, and an {@link Exit} does
-   * nothing else. The stream is closed after the last one.
+   * Runs the command and returns its results. Each record is printed as it is consumed, using its
+   * {@code toString()} or, with {@code --json}, as a JSON object. A record that implements {@link
+   * picocli.CommandLine.IExitCodeGenerator} also sets the exit code; an {@link Exit} sets it
+   * without printing anything. The caller closes the stream.
    *
-   * <p>A group does not override this method: it names its commands in its annotation.
+   * <p>A command group does not override this method. It lists its subcommands in its annotation.
    *
-   * @throws IOException a file cannot be read
+   * @throws IOException if a file cannot be read
    */
   protected Stream<? extends Record> run(Console console) throws IOException {
     throw unusable(
         "Missing subcommand. Available: " + String.join(", ", spec.subcommands().keySet()));
   }
 
-  /** Ends the command with this code. */
+  /** A result that sets the exit code and prints nothing. */
   public record Exit(int code) {}
 
-  /** For arguments that do not fit together. The message says what does. */
+  /** Returns a usage error, for missing or conflicting arguments that picocli cannot detect. */
   protected final ParameterException unusable(String message) {
     return new ParameterException(spec.commandLine(), message);
   }
 
-  /** Takes an argument apart, or ends the command with the message of what refuses it. */
+  /** Runs a parser, converting an {@link IllegalArgumentException} into a usage error. */
   protected final <T> T argument(Supplier<T> parsing) {
     try {
       return parsing.get();
@@ -62,10 +62,9 @@ public abstract class PawlCommand {
   }
 
   /**
-   * Takes an address apart.
+   * Parses {@code HOST:PORT}, or a bare port, which implies the loopback address.
    *
-   * @param text {@code HOST:PORT}, or a port of this machine
-   * @throws IllegalArgumentException it has another form
+   * @throws IllegalArgumentException if the address is malformed
    */
   protected static HostAndPort address(String text) {
     boolean isPort = CharMatcher.inRange('0', '9').matchesAllOf(text);
@@ -81,7 +80,10 @@ public abstract class PawlCommand {
     }
   }
 
-  /** Prints a result now, for a command that goes on. Returns the exit code that it asks for. */
+  /**
+   * Prints a result immediately and returns its exit code. Long-running commands call this
+   * directly.
+   */
   @CanIgnoreReturnValue
   protected final int print(Console console, Record result) {
     if (result instanceof Exit exit) {

@@ -11,17 +11,17 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Aligns text in columns. */
+/** Formats rows as a plain-text table with aligned columns. */
 public final class Table {
   private static final String GAP = "  ";
 
   private Table() {}
 
   /**
-   * Returns a header and a line for each row.
+   * Returns a header line followed by one line per row.
    *
-   * @param header the names of the columns, separated by commas
-   * @param cells takes the cells of a row. Without a value, a cell has a hyphen
+   * @param header the comma-separated column names
+   * @param cells extracts a row's cells. Null and empty cells are shown as a hyphen
    */
   public static <T> String of(
       String header, List<T> rows, Function<T, List<? extends @Nullable Object>> cells) {

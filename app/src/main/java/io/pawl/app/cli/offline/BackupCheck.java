@@ -15,20 +15,20 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is in a backup, after every byte of it was checked.
+ * A summary of a backup that has passed verification.
  *
- * @param values how many values it has, deleted ones included
- * @param texts how many versions have their text
- * @param opened whether all texts were opened, too
+ * @param values the number of values, including deleted ones
+ * @param texts the number of ciphertexts, across all retained versions
+ * @param opened whether every ciphertext was also decrypted
  */
 public record BackupCheck(
     String file, String cluster, long revision, long values, long texts, int keys, boolean opened) {
 
   /**
-   * Checks a backup.
+   * Verifies a backup.
    *
-   * @param kek opens every text; null to check without it
-   * @throws Fault what is wrong with the backup or the KEK
+   * @param kek the KEK to decrypt every ciphertext with, or null to skip decryption
+   * @throws Fault if the backup is corrupt or the KEK does not match
    */
   public static BackupCheck of(Path file, @Nullable Kek kek) {
     ClusterId cluster = SnapshotFile.read(file, (key, row) -> {});
@@ -72,7 +72,7 @@ public record BackupCheck(
       this.keystore = new Keystore(cluster);
     }
 
-    /** The rows are in order: the keys come before the texts. */
+    /** Relies on the row order: the key ring precedes the ciphertexts. */
     void row(Bytes key, Bytes row) {
       Object content = StoredFile.row(key, row).content();
       if (content instanceof KeyRing ring) {

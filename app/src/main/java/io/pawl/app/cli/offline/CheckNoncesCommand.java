@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Looks for texts that were sealed with one nonce. */
+/** Scans files for distinct ciphertexts that share a nonce. */
 @Command(
     name = "check-nonces",
     description = {

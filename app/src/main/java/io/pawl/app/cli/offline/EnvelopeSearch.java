@@ -26,33 +26,33 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /**
- * Finds envelopes in folders: in logs, in snapshots, and in files of their own.
+ * Finds the envelopes in log segments, snapshots and standalone files.
  *
- * <p>It does not open the stores of nodes. A store has no text that is neither in the newest
- * snapshot nor in the log after it: a node can fill an empty store from these two.
+ * <p>Storage engine files are skipped. A node can rebuild its store from the latest snapshot and
+ * the log that follows it, so those two contain every ciphertext in the store.
  *
- * @param found receives every copy of every envelope, and where it is
+ * @param found receives every occurrence of every envelope, with a description of its location
  */
 record EnvelopeSearch(
     BiConsumer<Envelope, String> found, Set<Path> visited, List<Problem> problems) {
 
-  /** In the folder of each log. Ratis holds it while the server runs. */
+  /** The lock file in each log directory. Ratis holds it while the server is running. */
   private static final String LOCK = "in_use.lock";
 
-  /** Where Ratis receives snapshots, beside the folder of the log. They can be incomplete. */
+  /** The directory, next to the log, where Ratis stages incoming and possibly partial snapshots. */
   private static final String RECEIVED = "tmp";
 
-  /** Searches files, and folders with everything in them. Returns what could not be read. */
+  /** Searches the paths recursively and returns the problems encountered. */
   static List<Problem> in(List<Path> paths, BiConsumer<Envelope, String> found) {
     EnvelopeSearch search = new EnvelopeSearch(found, new HashSet<>(), new ArrayList<>());
     paths.forEach(search::search);
     return search.problems;
   }
 
-  /** Continues after a failure, so that one damaged file does not hide what the others have. */
+  /** Records failures and continues, so that one corrupt file does not end the search. */
   private void search(Path path) {
     try {
-      // A link can lead to a folder around it.
+      // Symbolic links can form cycles.
       if (visited.add(path.toRealPath())) {
         if (Files.isDirectory(path)) {
           requireStopped(path.resolve(LOCK));
@@ -74,7 +74,7 @@ record EnvelopeSearch(
     return path.endsWith(RECEIVED) && Files.exists(path.resolveSibling(StoredLog.SEGMENTS));
   }
 
-  /** A server that runs deletes old entries, perhaps before they are found. */
+  /** Rejects the log of a running server, which could purge entries before they are scanned. */
   private static void requireStopped(Path lock) throws IOException {
     if (Files.exists(lock)) {
       try (FileChannel file = FileChannel.open(lock)) {
@@ -82,7 +82,7 @@ record EnvelopeSearch(
           return;
         }
       } catch (OverlappingFileLockException e) {
-        // The server is in this process.
+        // The lock is held by a server in this JVM.
       }
       throw new Fault(Sentinel.STORE_LOCKED, "%s is locked by a running server.".formatted(lock));
     }

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Shows what stored bytes mean. */
+/** Prints the decoded contents of a snapshot, log segment or envelope. */
 @Command(
     name = "inspect",
     description = {
@@ -38,7 +38,7 @@ public final class InspectCommand extends PawlCommand {
 
   @Override
   protected Stream<Inspected> run(Console console) {
-    // Prints each part when it is read, because a snapshot can be larger than the memory.
+    // Stream the parts, because a snapshot may not fit in memory.
     return Stream.of(file).mapMulti(InspectCommand::read).map(Inspected::of);
   }
 

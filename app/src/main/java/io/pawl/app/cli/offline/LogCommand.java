@@ -26,7 +26,7 @@ import picocli.CommandLine.IExitCodeGenerator;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Reads the logs of Ratis applications. */
+/** Commands that examine the logs of Ratis applications. */
 @Command(
     name = "log",
     description = "Examine the Raft log of any Apache Ratis application.",
@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
     subcommands = LogCommand.Scan.class)
 public final class LogCommand extends PawlCommand {
 
-  /** Counts entries, and never prints their data. The server can run meanwhile. */
+  /** Counts entries without printing their data. Safe to use while the server is running. */
   @Command(
       name = "scan",
       description =
@@ -83,10 +83,10 @@ public final class LogCommand extends PawlCommand {
   private record Key(long id, long sealed) {}
 
   /**
-   * How many entries of a log are sealed.
+   * The entry counts of one Raft group's log.
    *
-   * @param group the name of its folder, which Ratis derives from the id of the group
-   * @param other entries without data of the application, such as changes of the members
+   * @param group the name of the log's directory, which Ratis derives from the group ID
+   * @param other the number of entries without application data, such as configuration changes
    */
   private record Log(
       String group,

@@ -21,12 +21,13 @@ import java.util.stream.Stream;
 import picocli.CommandLine.IExitCodeGenerator;
 
 /**
- * Whether two texts were sealed with one key, salt and nonce, as far as files show it. Copies of an
- * envelope count once.
+ * The result of scanning files for distinct ciphertexts that share a key, salt and nonce. Identical
+ * copies of an envelope count once.
  *
- * @param repeated how many nonces repeat
- * @param repetitions the first of them
- * @param problems also why envelopes may be missing
+ * @param repeated the number of reused nonces
+ * @param repetitions details of the first few reused nonces
+ * @param problems everything that went wrong, including unreadable files whose envelopes were
+ *     missed
  */
 public record NonceReport(
     long envelopes,
@@ -37,13 +38,13 @@ public record NonceReport(
     implements IExitCodeGenerator {
   private static final int REPETITIONS_MAX = 5;
 
-  /** How many envelopes are under a key. */
+  /** The number of envelopes encrypted under one key. */
   public record Key(long id, long envelopes) {}
 
   /**
-   * A nonce that several texts have.
+   * A nonce shared by several distinct ciphertexts.
    *
-   * @param places where each text is
+   * @param places the location of each ciphertext
    */
   public record Repetition(
       long keyId, String slot, int epoch, long writeCount, List<String> places) {
@@ -63,7 +64,7 @@ public record NonceReport(
     }
   }
 
-  /** Searches files and folders. Needs about 150 bytes of memory for each envelope. */
+  /** Scans files and directories. Uses about 150 bytes of memory per envelope. */
   public static NonceReport of(List<Path> paths) {
     SortedMap<DekId, Long> keys = new TreeMap<>();
     Map<Bytes, Long> digests = new HashMap<>();
@@ -94,7 +95,10 @@ public record NonceReport(
         problems);
   }
 
-  /** Searches again, because remembering all places would need much more memory. */
+  /**
+   * Locates the reused nonces in a second pass, because recording every location during the first
+   * would take much more memory.
+   */
   private static List<Repetition> locate(Set<Bytes> repeated, List<Path> paths) {
     Map<Envelope, Map<Long, String>> found = new LinkedHashMap<>();
     EnvelopeSearch.in(

@@ -5,10 +5,10 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import java.util.List;
 
-/** Something that is wrong in files, or a reason why they were not read completely. */
+/** A defect found in the scanned files, or an error that prevented reading them completely. */
 public record Problem(String sentinel, String detail) {
 
-  /** The highest exit code of these problems; 0 if there are none. */
+  /** Returns the highest exit code among the problems, or 0 if there are none. */
   static int exitCode(List<Problem> problems) {
     return problems.stream()
         .mapToInt(problem -> Sentinel.valueOf(problem.sentinel).exitClass().code())
@@ -16,7 +16,7 @@ public record Problem(String sentinel, String detail) {
         .orElse(0);
   }
 
-  /** With the meaning and the remedy. */
+  /** Returns the full error message, including the sentinel's meaning and remedy. */
   @Override
   public String toString() {
     return String.valueOf(new Fault(Sentinel.valueOf(sentinel), detail).getMessage());

@@ -27,15 +27,15 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 
-/** Reads what nodes and other Ratis servers have stored, with the decoders of a node. */
+/** Decodes files written by Pawl nodes and other Ratis servers, using the node's own codecs. */
 final class StoredFile {
-  /** Where a node keeps its identity, seen from a segment of its log. */
+  /** The path of a node's identity file, relative to the directory of its log segments. */
   private static final String NODE = "../../../../node";
 
   private StoredFile() {}
 
   /**
-   * A part of a file. Its text has neither texts of values nor keys.
+   * One decoded item of a file. Its string form contains neither plaintext nor key material.
    *
    * @param content {@link Proposal}, {@link Envelope}, {@link ValueTable.StoredEnvelope}, or
    *     anything else
@@ -43,8 +43,8 @@ final class StoredFile {
   record Part(String place, Object content) {}
 
   /**
-   * Passes the parts of a file on, one by one: the requests and envelopes in a segment of a log,
-   * the rows of a snapshot, or one envelope. Other files have no parts.
+   * Passes each item in a file to {@code parts}: the proposals and envelopes of a log segment, the
+   * rows of a snapshot, or a standalone envelope. Files of any other type are ignored.
    */
   static void read(Path file, Consumer<Part> parts) throws IOException {
     Bytes start;
@@ -59,7 +59,7 @@ final class StoredFile {
                 .formatted(file));
       }
     } else if (start.startsWith(SnapshotFile.MAGIC)) {
-      // Check all of it first: a text with a damaged byte looks like another one.
+      // Verify the checksum first: a corrupted copy of a ciphertext would look like nonce reuse.
       SnapshotFile.read(file, (key, row) -> {});
       SnapshotFile.read(file, (key, row) -> parts.accept(row(key, row)));
     } else if (isEnvelope(start)) {
@@ -68,8 +68,8 @@ final class StoredFile {
   }
 
   /**
-   * Other files can begin like an envelope. They hardly ever have a number in the place of the
-   * write count that a session could reach.
+   * An unrelated file can happen to start like an envelope, but is very unlikely to also have a
+   * plausible write count.
    */
   private static boolean isEnvelope(Bytes start) {
     return Envelope.decode(start) instanceof Decoded.Value<Envelope> header
@@ -85,7 +85,7 @@ final class StoredFile {
     return new String(key.toArray(), StandardCharsets.ISO_8859_1).replaceFirst("(?s)\\|.*", "");
   }
 
-  /** Reads a row as a node does, in tables that have no other row. */
+  /** Decodes a row with the node's own code, by presenting it as a store with only that row. */
   static Part row(Bytes key, Bytes row) {
     State tables = new State(new OneRow(key, row));
     String name = name(key);
@@ -134,7 +134,9 @@ final class StoredFile {
       add(index, envelope(envelope));
     }
 
-    /** Only a node must have requests. Other applications have any data. */
+    /**
+     * A Pawl node's entries must decode as proposals. Other applications can log arbitrary data.
+     */
     @Override
     public void plain(long index, Bytes data) {
       Decoded<List<Proposal>> entry = Proposal.decode(data);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Commands that read the files of nodes and of other Ratis servers. They need no key, no cluster
- * and no store, and change nothing.
+ * Read-only commands that examine the files of Pawl nodes and other Ratis servers. They need no
+ * keys, no running cluster and no storage engine.
  */
 @NullMarked
 package io.pawl.app.cli.offline;
