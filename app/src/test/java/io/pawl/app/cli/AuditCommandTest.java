@@ -30,7 +30,7 @@ final class AuditCommandTest {
   }
 
   @Test
-  void it_shows_who_has_used_a_value_in_the_order_of_time() throws IOException {
+  void audit_logs_are_filtered_and_merged_in_chronological_order() throws IOException {
     Instant now = Instant.parse("2026-12-24T08:00:00.123Z");
     Path one =
         trail(
@@ -57,7 +57,7 @@ final class AuditCommandTest {
   }
 
   @Test
-  void a_request_that_was_denied_before_it_was_parsed_is_found_by_its_path() throws IOException {
+  void a_request_denied_before_parsing_is_matched_by_its_path() throws IOException {
     String record = line(Instant.EPOCH, "", "app/db", ",\"outcome\":\"TOKEN_UNKNOWN\"");
     String file = trail("one", record.replace("[\"app/db\"]", "[]")).toString();
 
@@ -73,14 +73,14 @@ final class AuditCommandTest {
     "2026-12-01, 2026-11-30T23:00:00Z",
     "2026-12-01T10:00:00Z, 2026-12-01T10:00:00Z",
   })
-  void a_time_in_the_past_can_be_written_in_several_ways(String text, Instant expected) {
+  void relative_and_absolute_times_are_parsed(String text, Instant expected) {
     Instant now = Instant.parse("2026-12-24T08:00:00Z");
 
     assertThat(TimeArguments.past(text, now, ZoneId.of("Europe/Berlin"))).isEqualTo(expected);
   }
 
   @Test
-  void a_malformed_time_is_refused_with_an_example() {
+  void a_malformed_time_is_rejected_with_examples() {
     assertThat(TimeArguments.duration("30d")).isEqualTo(Duration.ofDays(30));
     assertThat(Output.of("audit", "file", "--since", "soon").err()).contains("Examples: yesterday");
     assertThat(Output.of("audit", "file", "--since", "2026-13-01").err()).contains("yesterday");

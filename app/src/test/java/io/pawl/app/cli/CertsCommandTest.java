@@ -27,7 +27,7 @@ final class CertsCommandTest {
   @TempDir private Path home;
 
   @Test
-  void the_commands_that_are_shown_start_a_cluster_and_use_it()
+  void the_printed_commands_start_a_working_cluster()
       throws IOException, GeneralSecurityException, InterruptedException {
     Path folder = home.resolve("my certs");
     Output made =
@@ -96,7 +96,7 @@ final class CertsCommandTest {
         "--members=n1,n1",
         "--members=n1=host",
       })
-  void names_that_cannot_be_used_leave_no_files(String options) {
+  void invalid_arguments_are_rejected_before_any_file_is_written(String options) {
     String[] command =
         Iterables.toArray(
             Iterables.concat(List.of("certs", home + "/certs"), List.of(options.split(" ", -1))),

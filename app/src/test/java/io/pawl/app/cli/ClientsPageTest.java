@@ -54,7 +54,8 @@ final class ClientsPageTest {
     "Node, node --version, s3cret",
     "Any program, true, The password has 6 characters.",
   })
-  void the_page_is_true(String section, String needed, String printed) throws Exception {
+  void the_documented_example_works(String section, String needed, String printed)
+      throws Exception {
     Shell shell = new Shell(home);
     assumeTrue(
         shell.run(needed + " > program 2>&1 && echo found || true").equals("found\n"),

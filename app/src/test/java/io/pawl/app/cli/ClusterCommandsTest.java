@@ -62,7 +62,7 @@ final class ClusterCommandsTest {
   }
 
   @Test
-  void a_value_changes_only_if_it_has_the_expected_version() {
+  void a_conditional_write_requires_the_expected_version() {
     assertThat(put("app/a", "one", "--if-version", "0").out())
         .isEqualTo("stored: app/a, version 1\n");
     assertThat(put("app/a", "two", "--if-version", "0").err()).startsWith("VERSION_MISMATCH: ");
@@ -78,7 +78,7 @@ final class ClusterCommandsTest {
   }
 
   @Test
-  void a_deleted_value_comes_back_until_its_history_is_deleted() {
+  void a_deleted_value_can_be_restored_until_its_history_is_deleted() {
     put("app/b", "text");
     assertThat(pawl("delete", "app/b").out()).isEqualTo("deleted: app/b, version 1\n");
     assertThat(pawl("get", "app/b").err()).startsWith("VALUE_UNKNOWN: ");
@@ -93,7 +93,7 @@ final class ClusterCommandsTest {
   }
 
   @Test
-  void tokens_and_rules_are_there_until_they_are_taken_back() {
+  void tokens_and_permissions_can_be_granted_listed_and_revoked() {
     assertThat(pawl("token", "create", "alice", "--ttl", "30d").out()).matches("pawl_[\\w-]{32}\n");
     String listed = pawl("token", "list").out();
     assertThat(listed).containsPattern("\\w+  alice +no ");
@@ -116,7 +116,7 @@ final class ClusterCommandsTest {
   }
 
   @Test
-  void a_program_gets_values_as_variables_and_its_exit_code_is_that_of_the_command() {
+  void exec_exports_values_as_variables_and_propagates_the_exit_code() {
     put("env/db/password", "s3cret");
     put("env/other", "x");
     String[] exec = {"exec", "--addr", cluster.addresses(), "env/", "--", "sh", "-c", ""};
@@ -140,7 +140,7 @@ final class ClusterCommandsTest {
   }
 
   @Test
-  void several_values_change_at_once() {
+  void apply_changes_multiple_values_atomically() {
     String changes =
         "{\"changes\": [{\"put\": \"many/1\", \"text\": \"a\"}, {\"put\": \"many/2\", \"text\":"
             + " \"b\"%s}]}";
@@ -154,7 +154,7 @@ final class ClusterCommandsTest {
   }
 
   @Test
-  void a_watch_ends_when_its_reader_does() {
+  void watch_exits_when_its_output_pipe_is_closed() {
     put("watched/1", "a");
     put("watched/2", "b");
     ByteArrayOutputStream oneLine =
@@ -175,7 +175,7 @@ final class ClusterCommandsTest {
   }
 
   @Test
-  void a_value_replaces_a_file_that_only_the_user_can_read() throws IOException {
+  void get_replaces_the_output_file_with_one_that_only_the_owner_can_read() throws IOException {
     put("app/file", "s3cret");
     Path file = Files.writeString(folder.resolve("file"), "a longer text");
     Path link = Files.createSymbolicLink(folder.resolve("link"), file);
@@ -190,7 +190,7 @@ final class ClusterCommandsTest {
 
   /** Simulates {@code pawl get app/log --out /dev/stdout >> log}. */
   @Test
-  void a_file_that_a_shell_appends_to_keeps_its_lines() throws Exception {
+  void get_does_not_truncate_a_file_that_the_shell_opened_for_appending() throws Exception {
     put("app/log", "s3cret");
     Path log = Files.writeString(folder.resolve("log"), "earlier\n");
     ProcessBuilder pawl =
@@ -212,7 +212,7 @@ final class ClusterCommandsTest {
   }
 
   @Test
-  void after_a_rotation_all_values_move_to_the_new_key() {
+  void rewrite_moves_all_values_to_the_new_key_after_a_rotation() {
     put("app/old", "text");
 
     assertThat(pawl("rotate", "--purpose", "storage").out()).startsWith("rotated: new key ");
@@ -222,7 +222,7 @@ final class ClusterCommandsTest {
   }
 
   @Test
-  void a_file_is_sealed_and_opened_with_the_same_context() throws IOException {
+  void an_encrypted_file_decrypts_only_with_the_same_context() throws IOException {
     Path text = Files.writeString(folder.resolve("text"), "report");
     String kek = cluster.kek().toString();
     String sealed = folder.resolve("sealed").toString();
@@ -249,7 +249,7 @@ final class ClusterCommandsTest {
   }
 
   @Test
-  void the_list_of_members_says_whether_a_majority_follows_a_leader() throws IOException {
+  void members_reports_whether_the_cluster_has_a_quorum() throws IOException {
     assertThat(pawl("members"))
         .matches(status -> status.code() == 0 && status.out().contains("leader"));
 
@@ -263,7 +263,7 @@ final class ClusterCommandsTest {
   }
 
   @Test
-  void the_demo_has_the_expected_result() {
+  void the_demo_runs_to_completion() {
     Output demo = Output.of("demo");
 
     assertThat(demo.err()).isEmpty();

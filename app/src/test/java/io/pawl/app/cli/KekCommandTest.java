@@ -17,7 +17,7 @@ final class KekCommandTest {
   @TempDir private Path folder;
 
   @Test
-  void a_new_kek_can_be_used_and_is_never_overwritten() {
+  void a_generated_kek_is_usable_and_is_never_overwritten() {
     String kek = folder.resolve("kek").toString();
 
     assertThat(Output.of("kek", "generate", kek).out()).startsWith("Wrote a new KEK to " + kek);
@@ -30,7 +30,7 @@ final class KekCommandTest {
   }
 
   @Test
-  void all_keys_of_a_cluster_get_the_new_kek() {
+  void replacing_the_kek_rewraps_all_keys_and_is_idempotent() {
     TestNode old = new TestNode(folder).start();
     old.stop();
     KekSource both =

@@ -21,7 +21,7 @@ final class MembersPageTest {
   @TempDir Path home;
 
   @Test
-  void the_commands_of_the_page_do_what_it_says() throws IOException, InterruptedException {
+  void the_documented_commands_work() throws IOException, InterruptedException {
     String commands =
         BLOCK
             .matcher(Files.readString(Path.of("..", "docs", "members.md")))

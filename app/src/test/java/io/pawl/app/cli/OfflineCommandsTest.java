@@ -33,7 +33,7 @@ final class OfflineCommandsTest {
 
   /** Leaves three ciphertexts in a snapshot, and the same three plus a fourth in the log. */
   @BeforeAll
-  static void a_node_has_stored_values() throws IOException {
+  static void populateDataDirectory() throws IOException {
     try (TestNode node = new TestNode(home).start();
         PawlClient pawl = PawlClient.connect(node.http().url())) {
       data = node.data;
@@ -48,7 +48,7 @@ final class OfflineCommandsTest {
   }
 
   @Test
-  void an_audit_counts_each_text_once_and_changes_nothing() throws IOException {
+  void the_nonce_check_counts_each_ciphertext_once_and_modifies_no_files() throws IOException {
     Map<Path, String> before = contents();
 
     Output audit = Output.of("check-nonces", data.toString(), "--json");
@@ -61,7 +61,7 @@ final class OfflineCommandsTest {
   }
 
   @Test
-  void an_audit_finds_two_texts_with_one_nonce() throws IOException {
+  void the_nonce_check_detects_a_reused_nonce() throws IOException {
     Path copy = folder.resolve("copy");
     byte[] other = HexFormat.of().parseHex(envelope());
     other[other.length - 1] ^= 1;
@@ -77,13 +77,13 @@ final class OfflineCommandsTest {
   }
 
   @Test
-  void an_audit_refuses_a_node_that_runs() {
+  void the_nonce_check_refuses_to_scan_a_running_node() {
     assertThat(whileRunning.code()).isEqualTo(11);
     assertThat(whileRunning.out()).contains("STORE_LOCKED: ");
   }
 
   @Test
-  void a_damaged_file_is_reported_and_the_others_are_still_read() throws IOException {
+  void the_nonce_check_reports_a_corrupt_file_and_scans_the_rest() throws IOException {
     Folders.copy(data, folder.resolve("copy"));
     Folders.damage(folder.resolve("copy").resolve(data.relativize(snapshot())));
 
@@ -94,7 +94,7 @@ final class OfflineCommandsTest {
   }
 
   @Test
-  void every_part_of_a_snapshot_and_of_a_log_can_be_inspected() throws IOException {
+  void inspect_decodes_snapshots_and_logs_without_revealing_plaintext() throws IOException {
     Output snapshot = Output.of("inspect", snapshot().toString());
     Output log = Output.of("inspect", segment().toString());
 
@@ -116,7 +116,7 @@ final class OfflineCommandsTest {
   }
 
   @Test
-  void a_sealed_value_can_be_inspected() throws IOException {
+  void inspect_decodes_a_standalone_envelope() throws IOException {
     Path sealed = folder.resolve("sealed");
     Files.write(sealed, HexFormat.of().parseHex(envelope()));
 
@@ -126,7 +126,7 @@ final class OfflineCommandsTest {
 
   /** The snapshot is built by hand, because a node writes this row only once it evicts results. */
   @Test
-  void the_last_result_that_was_removed_can_be_inspected() throws IOException {
+  void inspect_decodes_the_last_evicted_result() throws IOException {
     String id = "0123456789abcdef".repeat(3);
     Bytes rows =
         SnapshotFile.MAGIC.and(
@@ -151,7 +151,7 @@ final class OfflineCommandsTest {
   }
 
   @Test
-  void a_scan_of_a_log_that_is_not_sealed_says_so() {
+  void log_scan_fails_on_plaintext_entries_only_if_encryption_is_required() {
     Output scan = Output.of("log", "scan", log.toString());
     Output strict = Output.of("log", "scan", "--require-sealed", log.toString());
 

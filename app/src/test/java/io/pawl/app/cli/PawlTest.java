@@ -37,7 +37,7 @@ final class PawlTest {
   }
 
   @Test
-  void every_example_in_a_help_can_be_typed() {
+  void every_help_example_parses() {
     assertThat(withSubcommands(Pawl.line()))
         .allSatisfy(
             line -> {
@@ -59,7 +59,7 @@ final class PawlTest {
   }
 
   @Test
-  void the_page_about_the_command_line_has_every_command() throws IOException {
+  void the_cli_reference_matches_the_help_of_every_command() throws IOException {
     Path page =
         Stream.of("docs/cli.md", "../docs/cli.md")
             .map(Path::of)
@@ -84,7 +84,7 @@ final class PawlTest {
   }
 
   @Test
-  void errors_name_only_commands_that_exist() {
+  void error_messages_mention_only_commands_that_exist() {
     assertThat(
             Arrays.stream(Sentinel.values())
                 .flatMap(error -> NAMED_COMMAND.matcher(error.remedy()).results())
@@ -94,7 +94,7 @@ final class PawlTest {
   }
 
   @Test
-  void wrong_arguments_are_named_with_the_help_to_read() {
+  void a_usage_error_states_the_problem_and_points_to_the_help() {
     assertThat(Output.of("lsit"))
         .isEqualTo(new Output(2, "", "Unmatched argument at index 0: 'lsit'. See pawl --help.\n"));
     assertThat(Output.of("keys", "--jsn").err())
@@ -105,7 +105,7 @@ final class PawlTest {
   }
 
   @Test
-  void an_error_is_one_line_or_one_document_with_the_code_of_its_sentinel() {
+  void an_error_prints_one_line_of_text_or_json_and_sets_the_exit_code() {
     String[] command = {
       "get", "a", "--addr", "http://127.0.0.1:1", "--timeout", "0.1", "--out", "a"
     };
@@ -124,13 +124,13 @@ final class PawlTest {
   }
 
   @Test
-  void a_secret_is_not_sent_to_another_machine_without_tls() {
+  void a_secret_is_not_sent_to_a_remote_host_without_tls() {
     assertThat(Output.withInput("s3cret", "put", "a", "--addr", "http://192.0.2.1:8200").err())
         .startsWith("TLS_REQUIRED: ");
   }
 
   @Test
-  void an_output_that_fails_ends_the_command() {
+  void a_failed_write_to_standard_output_aborts_the_command() {
     ByteArrayOutputStream err = new ByteArrayOutputStream();
 
     assertThat(Pawl.run(withOutput("No space left on device", err), "--help"))
