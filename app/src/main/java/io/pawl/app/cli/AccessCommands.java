@@ -119,7 +119,7 @@ final class AccessCommands {
       footer = "pawl access billing")
   static final class ListAccess extends ClusterCommand {
     @Parameters(arity = "0..1", paramLabel = "PRINCIPAL", description = "Show only this principal.")
-    private @Nullable String name;
+    private @Nullable String principal;
 
     private record Access(String name, boolean denied, List<Api.Rule> rules) {
       @Override
@@ -141,13 +141,13 @@ final class AccessCommands {
           pawl.access().rules().stream()
               .map(each -> new Access(each.name(), each.denied(), each.rules()))
               .toList();
-      return name == null
+      return principal == null
           ? all.stream()
           : Stream.of(
               all.stream()
-                  .filter(each -> each.name().equals(name))
+                  .filter(each -> each.name().equals(principal))
                   .findFirst()
-                  .orElse(new Access(name, false, List.of())));
+                  .orElse(new Access(principal, false, List.of())));
     }
   }
 

@@ -71,9 +71,9 @@ final class AuditCommand extends PawlCommand {
         lines
             .lines()
             .flatMap(line -> read(file, line, console).stream())
-            .filter(line -> !line.time().isBefore(from))
-            .filter(line -> caller == null || caller.equals(line.principal()))
-            .filter(line -> name.isEmpty() || concerns(line))
+            .filter(entry -> !entry.time().isBefore(from))
+            .filter(entry -> caller == null || caller.equals(entry.principal()))
+            .filter(entry -> name.isEmpty() || concerns(entry))
             .forEach(found::add);
       }
     }
