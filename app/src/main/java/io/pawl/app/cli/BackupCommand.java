@@ -21,8 +21,8 @@ import picocli.CommandLine.Parameters;
     name = "backup",
     description = {
       "Back up a running cluster to a file. Restore it with `pawl init --from`.",
-      "The backup contains all retained versions of every value. They remain encrypted, so restoring"
-          + " also requires the key encryption key (KEK)."
+      "The backup contains all retained versions of every value. They remain encrypted, so"
+          + " restoring also requires the key encryption key (KEK)."
     },
     footer = "pawl backup pawl.backup",
     subcommands = BackupCommand.Check.class)

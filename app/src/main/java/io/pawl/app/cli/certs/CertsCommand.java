@@ -32,7 +32,8 @@ import picocli.CommandLine.Parameters;
       "Generate certificates for trying out TLS, and print the commands that use them.",
       "Members and clients get separate CAs, so a client certificate cannot be used to join the"
           + " cluster. Existing files are kept, so you can add names later. Certificates are valid"
-          + " for one year. To renew one, delete its .pem and .key files and run this command again."
+          + " for one year. To renew one, delete its .pem and .key files and run this command"
+          + " again."
     },
     footer = "pawl certs ./certs --members n1,n2,n3 --operator admin --writer billing")
 public final class CertsCommand extends PawlCommand {
@@ -147,8 +148,8 @@ public final class CertsCommand extends PawlCommand {
       if (!NAME.matcher(name).matches() || names.indexOf(name) != names.lastIndexOf(name)) {
         throw unusable(
             ("Invalid name '%s'. Names must be unique, must not be ca or members-ca, and must"
-                    + " consist of up to 64 letters, digits, dots, hyphens and underscores, starting"
-                    + " with a letter or digit.")
+                    + " consist of up to 64 letters, digits, dots, hyphens and underscores,"
+                    + " starting with a letter or digit.")
                 .formatted(name));
       }
     }
