@@ -1,4 +1,4 @@
-<!-- Tests break things on purpose. Only what Pawl says about it is of interest. -->
+<!-- Tests inject failures, so libraries are silenced and only Pawl's warnings are logged. -->
 <configuration>
   <appender name="stderr" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>

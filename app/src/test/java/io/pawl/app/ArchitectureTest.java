@@ -46,7 +46,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
-/** The boundaries that carry the design, see docs/architecture.md. */
+/** Enforces the dependency rules in docs/architecture.md. */
 @AnalyzeClasses(
     packages = "io.pawl",
     importOptions = {ImportOption.DoNotIncludeTests.class, ArchitectureTest.WithoutTestJars.class})
@@ -71,7 +71,7 @@ class ArchitectureTest {
     }
   }
 
-  /** So a reader of the domain needs to know nothing else, and its tests need no machine. */
+  /** The domain can be read on its own, and tested without any infrastructure. */
   @ArchTest
   static final ArchRule the_domain_uses_no_file_no_network_and_no_randomness =
       classes()
@@ -91,7 +91,7 @@ class ArchitectureTest {
                       "org.jspecify..")
                   .and(not(assignableTo(Random.class))));
 
-  /** Decisions are the same on every member, whatever the machine does. */
+  /** Every member must reach the same result for a command, regardless of its environment. */
   @ArchTest
   static final ArchRule the_domain_reads_no_clock_and_no_setting =
       classes()
@@ -99,9 +99,9 @@ class ArchitectureTest {
           .resideInAPackage("io.pawl.domain..")
           .should()
           .onlyAccessMembersThat(
-              describe("are the same everywhere", member -> !DIFFERENT.contains(member.getName())));
+              describe("are deterministic", member -> !DIFFERENT.contains(member.getName())));
 
-  /** So an adapter can be exchanged, and needs no other one. */
+  /** An adapter can be replaced by changing only the wiring. */
   @ArchTest
   static final ArchRule only_the_node_knows_the_adapters =
       noClasses()
@@ -111,7 +111,7 @@ class ArchitectureTest {
           .dependOnClassesThat()
           .resideInAPackage("io.pawl.adapters..");
 
-  /** Members are equal only if every change comes from the log or a snapshot. */
+  /** Replicas stay identical only if every write comes from the log or a snapshot. */
   @ArchTest
   static final ArchRule only_the_applier_changes_the_store =
       noClasses()
@@ -120,14 +120,14 @@ class ArchitectureTest {
           .should()
           .callMethodWhere(
               describe(
-                  "it changes a store",
+                  "it commits to a store",
                   call ->
                       call.getTarget().getName().equals("commit")
                           && call.getTarget()
                               .getOwner()
                               .isAssignableTo(WriterRegistryStore.class)));
 
-  /** Any other sequence could repeat the nonces of one that is in use. */
+  /** A sequence created any other way could repeat the nonces of one that is in use. */
   @ArchTest
   static final ArchRule only_a_confirmed_registration_opens_nonces =
       noClasses()
@@ -136,9 +136,9 @@ class ArchitectureTest {
           .should()
           .accessTargetWhere(
               JavaAccess.Predicates.target(
-                  describe("it makes nonces", ArchitectureTest::makesNonces)));
+                  describe("it creates a nonce sequence", ArchitectureTest::makesNonces)));
 
-  /** So use cases can be tested, and simulated, without a network, a disk or a wire format. */
+  /** Use cases can be tested and simulated without a network, a disk or a wire format. */
   @ArchTest
   static final ArchRule use_cases_reach_the_outside_only_through_ports =
       noClasses()
@@ -193,7 +193,7 @@ class ArchitectureTest {
   static final ArchRule the_two_apis_are_independent =
       slices().matching("io.pawl.app.http.(*)..").should().notDependOnEachOther();
 
-  /** {@code Context} has no public constructor, so the compiler keeps others from creating one. */
+  /** {@code Context} has no public constructor, so the compiler also prevents creating one. */
   @ArchTest
   static final ArchRule only_the_pipeline_authorizes_and_audits =
       noClasses()

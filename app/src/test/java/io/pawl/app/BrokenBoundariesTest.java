@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each rule of {@link ArchitectureTest} finds the class that breaks it. */
+/** Proves that every rule in {@link ArchitectureTest} can fail. */
 public final class BrokenBoundariesTest {
   private static final JavaClasses BROKEN =
       new ClassFileImporter()
@@ -28,7 +28,7 @@ public final class BrokenBoundariesTest {
               BreaksTheRoutes.class,
               VaultApi.class);
 
-  /** Found by reflection, so that a new rule fails here until something breaks it. */
+  /** Uses reflection, so that a new rule fails this test until it has a violating fixture. */
   static Stream<ArchRule> rules() throws IllegalAccessException {
     Stream.Builder<ArchRule> rules = Stream.builder();
     for (Field field : ArchitectureTest.class.getDeclaredFields()) {

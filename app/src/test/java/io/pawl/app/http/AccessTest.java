@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** "Who may do what" in docs/api.md. */
+/** Authentication and access control with mutual TLS, as described in docs/api.md. */
 final class AccessTest {
   @TempDir static Path folder;
   private static TestCa ca;
@@ -69,7 +69,7 @@ final class AccessTest {
     return new Http(node.port(), files(name).context());
   }
 
-  /** Callers know the nodes by the CA of the members. */
+  /** Issues a client certificate. Clients verify nodes against the member CA. */
   private static Credentials files(String name) {
     return Credentials.of(ca.issue(name).accepting(members.file()));
   }
@@ -138,7 +138,7 @@ final class AccessTest {
     }
   }
 
-  /** Members could not read it in the log, and would all halt. */
+  /** Such a log entry could not be decoded, which would halt every member. */
   @ParameterizedTest
   @CsvSource({
     "POST, /v1/access/a, '{\"right\": \"read\", \"prefix\": \"%s\"}'",
@@ -153,7 +153,7 @@ final class AccessTest {
         .contains("INPUT_MALFORMED");
   }
 
-  /** Otherwise, everyone with a certificate could receive all values. */
+  /** Otherwise, anyone with a client certificate could replicate all values. */
   @Test
   void only_a_certificate_of_a_member_can_join() {
     String joining =
@@ -191,7 +191,7 @@ final class AccessTest {
     Http watcher = new Http(node.port(), Credentials.of(expiring).context());
     assertThat(client.get("/v1/values/billing/a").statusCode()).isEqualTo(200);
 
-    // Returns when the stream ends. The refusal below shows that it lasted until the expiry.
+    // Blocks until the stream ends. The refusal below shows that it stayed open until the expiry.
     assertThatThrownBy(() -> watcher.get("/v1/changes?prefix=billing/"))
         .isInstanceOf(UncheckedIOException.class);
 
@@ -204,7 +204,7 @@ final class AccessTest {
   void the_port_of_the_log_accepts_only_members() throws Exception {
     HttpRequest request = HttpRequest.newBuilder(URI.create("https://" + node.listen)).build();
 
-    // Any answer shows that the handshake succeeded.
+    // Any response shows that the handshake succeeded.
     assertThat(http2(ofNode).send(request, BodyHandlers.discarding()).statusCode()).isPositive();
     for (String name : List.of("ops", "billing")) {
       assertThatThrownBy(
@@ -238,12 +238,12 @@ final class AccessTest {
     try {
       for (int i = 0; i < 2 * Connections.MAX; i++) {
         Socket socket = node.http().connect();
-        // The begin of a handshake.
+        // The first bytes of a TLS handshake record.
         socket.getOutputStream().write(new byte[] {22, 3, 1});
         attack.add(socket);
       }
       assertThat(as("ops").get("/v1/values/other/a").statusCode()).isEqualTo(200);
-      // Much earlier than the end of a slow handshake.
+      // Far below the handshake timeout, so only eviction can have closed the connection.
       attack.get(0).setSoTimeout(1000);
       assertThat(attack.get(0).getInputStream().read()).isNegative();
     } finally {

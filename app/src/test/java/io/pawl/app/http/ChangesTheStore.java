@@ -8,7 +8,7 @@ import io.pawl.ports.WriterRegistryStore;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** Breaks three boundaries: it knows an adapter, commits, and is in a cycle of packages. */
+/** Violates three rules: it uses an adapter, commits to the store, and forms a package cycle. */
 public final class ChangesTheStore {
   static final Class<?> CYCLE = BrokenBoundariesTest.class;
 

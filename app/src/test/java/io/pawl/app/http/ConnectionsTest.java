@@ -23,13 +23,13 @@ final class ConnectionsTest {
     THREAD.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
   }
 
-  /** Whether a connection in this phase is open after so many seconds. */
+  /** Returns whether a connection is still open after the given time in the given phase. */
   private boolean isOpenAfter(long seconds, Consumer<Connections.Watched> phase) {
     NioSocketChannel channel = new NioSocketChannel();
     THREAD.register(channel).syncUninterruptibly();
     phase.accept(connections.watch(channel));
     connections.closeSlow(System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds));
-    // Follows the task that closes the channel.
+    // Runs on the event loop after any task that closes the channel.
     return channel.eventLoop().submit(channel::isOpen).syncUninterruptibly().getNow();
   }
 

@@ -220,11 +220,11 @@ final class HttpServerTest {
     assertThat(http.get(part(first, 0)).body()).contains("OVERLOADED", "replaced by a newer");
     String last = part(second, second.length());
     assertThat(http.get(last).statusCode()).isEqualTo(200);
-    // The answer with the last part was lost.
+    // A client retries after losing the response that carried the last part.
     assertThat(http.get(last).body()).contains("OVERLOADED", "read to its end");
   }
 
-  /** Returns how many backups were whole. The others were refused. */
+  /** Downloads ten backups, verifies each one that is not refused, and returns their count. */
   private static int backups(int client) {
     int whole = 0;
     try (PawlClient pawl = PawlClient.connect(http.url())) {

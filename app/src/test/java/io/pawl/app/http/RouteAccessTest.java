@@ -46,7 +46,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tries every route as every kind of principal, on the leader and on a follower. The routes come
- * from the route tables; what should happen is written down separately, in {@code routes.txt}.
+ * from the route tables, and the expected behavior is specified independently in {@code
+ * routes.txt}.
  */
 final class RouteAccessTest {
   @TempDir static Path directory;
@@ -56,7 +57,7 @@ final class RouteAccessTest {
   private static final Map<Sender, String> TOKENS = new HashMap<>();
   private static final Map<String, Http> CONNECTIONS = new HashMap<>();
 
-  /** Who sends a request: the name it should be audited under, and its certificate if any. */
+  /** A kind of caller: the principal it is audited as, and whether it presents a certificate. */
   private enum Sender {
     ANONYMOUS("", false),
     INVALID_TOKEN("", false),
@@ -81,7 +82,7 @@ final class RouteAccessTest {
     }
   }
 
-  /** The audiences in {@code routes.txt}, with the senders that each one admits. */
+  /** Maps each audience in {@code routes.txt} to a regex of the senders that it admits. */
   private static final Map<String, String> AUDIENCES =
       Map.of(
           "anyone", ".*",
@@ -137,7 +138,7 @@ final class RouteAccessTest {
 
   @Test
   void every_route_has_an_expectation() throws Exception {
-    // Declaring routes calls no service.
+    // Declaring routes does not call the services, so they can be null.
     Constructor<?> constructor = Services.class.getDeclaredConstructors()[0];
     Services none = (Services) constructor.newInstance(new Object[constructor.getParameterCount()]);
     InitService init =
@@ -229,7 +230,7 @@ final class RouteAccessTest {
         .revision();
   }
 
-  /** The status and the audited outcome for a sender that is admitted. */
+  /** Returns the expected status and audit outcome for an authorized sender. */
   private static List<String> result(Expectation expected, int member, Sender sender) {
     List<String> result = Splitter.on(' ').splitToList(expected.result() + " ok");
     return switch (result.get(0)) {

@@ -24,13 +24,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The command {@code vault} prints the same with Pawl as with a server of Vault. */
+/** The {@code vault} CLI prints the same output against Pawl as against a real Vault server. */
 final class VaultClientTest {
   @TempDir static Path folder;
   private static TestNode pawl;
   private static Process vault;
 
-  /** Of the client, for each of the two servers. */
+  /** The CLI's environment variables for each server. */
   private static Map<String, String> forPawl;
 
   private static Map<String, String> forVault;
@@ -40,7 +40,7 @@ final class VaultClientTest {
     boolean isInstalled =
         Stream.of(System.getenv("PATH").split(File.pathSeparator))
             .anyMatch(path -> Files.isExecutable(Path.of(path, "vault")));
-    assumeTrue(isInstalled, "The command vault is not installed: it is in conda-forge.");
+    assumeTrue(isInstalled, "The vault CLI is not installed. It is available from conda-forge.");
     TestCa callers = new TestCa(folder, "ca");
     TestCa members = new TestCa(folder, "members-ca");
     TlsFiles operator = callers.issue("ops");
@@ -89,7 +89,7 @@ final class VaultClientTest {
     login(forVault);
   }
 
-  /** The token is in a file of its own, as for a user at a terminal. */
+  /** Logs in as an interactive user would, which saves the token to a file. */
   private static void login(Map<String, String> server) {
     assertThat(run("vault login -method=cert", server))
         .contains("Success! You are now authenticated.")
@@ -111,7 +111,7 @@ final class VaultClientTest {
     ProcessBuilder shell = new ProcessBuilder("sh", "-c", script).redirectErrorStream(true);
     shell.environment().keySet().removeIf(name -> name.startsWith("VAULT_"));
     shell.environment().putAll(environment);
-    // The client keeps its token there.
+    // The CLI saves its token in the home directory, so each server needs its own.
     Path home = folder.resolve("home-" + environment.hashCode());
     home.toFile().mkdirs();
     shell.environment().put("HOME", home.toString());
@@ -128,10 +128,10 @@ final class VaultClientTest {
     }
   }
 
-  /** Without what differs each time. */
+  /** Masks timestamps, addresses and request IDs. */
   private static String normal(String output) {
     return output
-        // Vault knows who has changed a secret. In Pawl, the audit trail does.
+        // Vault's metadata records who changed a secret. Pawl records that in the audit log.
         .replaceAll("(?m)^(created|deleted|last_updated)_by .*\n", "")
         .replaceAll("\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z", "TIME")
         .replaceAll("https://127.0.0.1:\\d+", "ADDRESS")

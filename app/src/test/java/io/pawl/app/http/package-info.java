@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Tests of what callers can do to a node, and what not. */
+/** Tests of the HTTP API: parsing, limits and access control. */
 @NullMarked
 package io.pawl.app.http;
 

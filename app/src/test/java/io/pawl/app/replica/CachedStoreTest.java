@@ -27,7 +27,7 @@ final class CachedStoreTest {
   private final ObservedStore engine = new ObservedStore();
   private final CachedStore cache = new CachedStore(engine);
 
-  /** Counts reads, and runs a step of the test right after the next read or commit. */
+  /** Counts reads, and runs a queued step right after each read or commit to force a race. */
   private static final class ObservedStore implements WriterRegistryStore {
     private final InMemoryStore rows = new InMemoryStore();
     private final Deque<Runnable> steps = new ArrayDeque<>();

@@ -40,7 +40,7 @@ final class StoreApplierTest {
   private final InMemoryStore complete = new InMemoryStore();
   private Path snapshot;
 
-  /** Loses everything that follows after some commits, like a process that is killed. */
+  /** Drops all writes after a given number of commits, as if the process had been killed. */
   private static final class BreakingStore implements WriterRegistryStore {
     private final InMemoryStore rows = new InMemoryStore();
     private int commitsLeft = Integer.MAX_VALUE;
@@ -87,7 +87,7 @@ final class StoreApplierTest {
         new LogPosition(1, index), List.of(new Proposal(new RequestId(0, 0, index), command)));
   }
 
-  /** It is so large that an installation needs several commits. */
+  /** Writes a snapshot large enough that installing it takes several commits. */
   @BeforeEach
   void writeSnapshot() {
     Optional<Bytes> large = Optional.of(Bytes.owning(new byte[3 << 20]));
@@ -154,7 +154,7 @@ final class StoreApplierTest {
     assertThat(rows(store)).isEqualTo(rows(complete));
   }
 
-  /** A missing denial would otherwise read as a permission. */
+  /** Otherwise, a deny rule that is not restored yet would grant access. */
   @Test
   void readers_see_no_state_while_a_snapshot_is_being_installed() {
     List<Throwable> reads = new ArrayList<>();

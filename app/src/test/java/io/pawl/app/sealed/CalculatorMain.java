@@ -26,7 +26,7 @@ import org.apache.ratis.util.TimeDuration;
 /**
  * Runs one member of the calculator until it is killed.
  *
- * <p>{@code NAME PORT,... FOLDER MODE PAWL_URL KEK}
+ * <p>Arguments: {@code NAME PORT,... DIRECTORY MODE PAWL_URL KEK_FILE}
  */
 final class CalculatorMain {
   private static final UUID GROUP = new UUID(7, 7);
@@ -53,7 +53,7 @@ final class CalculatorMain {
         .start();
   }
 
-  /** The members are n0, n1 and so on. */
+  /** Returns a group with one member per port, named n0, n1 and so on. */
   static RaftGroup group(List<Integer> ports) {
     return RaftGroup.valueOf(
         RaftGroupId.valueOf(GROUP),
@@ -77,7 +77,7 @@ final class CalculatorMain {
         properties, TimeDuration.valueOf(500, TimeUnit.MILLISECONDS));
     RaftServerConfigKeys.Rpc.setTimeoutMax(
         properties, TimeDuration.valueOf(1000, TimeUnit.MILLISECONDS));
-    // Deletes old entries after each snapshot.
+    // Purge the log after every snapshot.
     RaftServerConfigKeys.Log.setPurgeGap(properties, 1);
     return properties;
   }

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The code on the pages for programmers is code that runs. */
+/** The code snippets in the documentation are quoted verbatim from programs that are tested. */
 final class PagesTest {
   private static final Path ROOT = Path.of("..");
   private static final Pattern BLOCK = Pattern.compile("(?s)```(?:java|xml)\\n(.*?)```");

@@ -10,7 +10,7 @@ import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.statemachine.TransactionContext;
 
-/** The calculator of Ratis' examples, with a sealed log. */
+/** Ratis' arithmetic example, with an encrypted log. */
 public class SealedCalculator extends ArithmeticStateMachine {
   private final SealedLog log;
 

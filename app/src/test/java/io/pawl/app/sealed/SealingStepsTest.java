@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Sealing is introduced in an application that runs, and survives a killed leader. */
+/** Rolls out log encryption in a running application, and then kills its leader. */
 @Tag("faults")
 final class SealingStepsTest {
   private static final String PLAIN = "aVariableOfTheFirstStep";
@@ -100,12 +100,12 @@ final class SealingStepsTest {
     }
   }
 
-  /** Restarts the members one by one. The others work meanwhile. */
+  /** Performs a rolling restart into the given mode. */
   private void startAll(TestNode pawl, Mode mode) throws IOException {
     for (RaftPeerId member : group.getPeers().stream().map(peer -> peer.getId()).toList()) {
       kill(member);
       start(member, pawl, mode);
-      Http.await(() -> member + " answers", () -> role(member) != null);
+      Http.await(() -> member + " responds", () -> role(member) != null);
     }
   }
 
@@ -172,7 +172,7 @@ final class SealingStepsTest {
         .findFirst();
   }
 
-  /** Null if the member does not answer. */
+  /** Returns null if the member is unreachable. */
   private @Nullable RaftPeerRole role(RaftPeerId member) {
     try {
       return client
@@ -185,10 +185,10 @@ final class SealingStepsTest {
     }
   }
 
-  /** Ratis deletes entries that are in a snapshot. */
+  /** Takes snapshots until Ratis has purged every plaintext entry. */
   private void purgePlainEntries() {
     Http.await(
-        () -> "no log has plain entries",
+        () -> "no log has plaintext entries",
         () -> {
           for (RaftPeerId member : members.keySet()) {
             try {

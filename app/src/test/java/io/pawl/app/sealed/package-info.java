@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** An example of Apache Ratis, with a sealed log and a Pawl cluster. */
+/** Tests that encrypt the log of a Ratis example application with keys from a Pawl cluster. */
 @NullMarked
 package io.pawl.app.sealed;
 

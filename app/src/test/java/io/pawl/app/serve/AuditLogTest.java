@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The audit log: no one reads a value without a line. */
+/** No value is read or written without a record in the audit log. */
 final class AuditLogTest {
   private static final String SECRET = "s3cret-7Yq";
 
@@ -119,7 +119,7 @@ final class AuditLogTest {
       Files.createSymbolicLink(trail, Path.of("/dev/full"));
 
       Http.await(
-          () -> "the node uses the new file",
+          () -> "the node reopens the audit log",
           () -> node.http().get("/v1/values/a").statusCode() != 200);
       HttpResponse<String> read = node.http().get("/v1/values/a");
       assertThat(read.statusCode()).isEqualTo(507);
@@ -131,7 +131,6 @@ final class AuditLogTest {
     }
   }
 
-  /** A process that is killed loses no line, and a file that is moved away loses none either. */
   @Test
   void each_answer_has_a_line_while_the_file_is_rotated_and_the_node_is_killed()
       throws IOException {
@@ -146,11 +145,11 @@ final class AuditLogTest {
               .toList();
       for (int i = 1; i <= 3; i++) {
         int enough = 100 * i;
-        Http.await(() -> "there are answers", () -> answered.size() > enough);
+        Http.await(() -> "more reads complete", () -> answered.size() > enough);
         Files.move(folder.resolve("audit.log"), folder.resolve("audit.log." + i));
-        Http.await(() -> "there is a new file", () -> Files.exists(folder.resolve("audit.log")));
+        Http.await(() -> "the log is recreated", () -> Files.exists(folder.resolve("audit.log")));
       }
-      Http.await(() -> "there are answers", () -> answered.size() > 400);
+      Http.await(() -> "more reads complete", () -> answered.size() > 400);
       node.kill();
       readers.forEach(CompletableFuture::join);
     }
@@ -160,7 +159,7 @@ final class AuditLogTest {
     assertThat(recorded).containsAll(answered);
   }
 
-  /** Reads until the node is gone. */
+  /** Reads distinct names until the node is killed, and collects those that got a response. */
   private static void read(TestNode node, AtomicInteger next, Queue<String> answered) {
     try {
       while (true) {
@@ -169,7 +168,7 @@ final class AuditLogTest {
         answered.add(name);
       }
     } catch (UncheckedIOException gone) {
-      // As it should be.
+      // Expected: the test has killed the node.
     }
   }
 }

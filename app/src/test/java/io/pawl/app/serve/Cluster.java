@@ -25,8 +25,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Members that are numbered from 0. Tests store only texts with {@link #SECRET}. At the end, it
- * must be in no file.
+ * A real cluster whose nodes are indexed from 0. Tests include {@link #SECRET} in the values they
+ * write, and {@link #close} asserts that it appears in no file.
  */
 public final class Cluster implements AutoCloseable {
   static final String SECRET = "s3cret-Vq8x-";
@@ -36,12 +36,12 @@ public final class Cluster implements AutoCloseable {
   /** How the members run. */
   public enum Kind {
     IN_THIS_PROCESS,
-    /** In this process, with TLS and audit logs. */
+    /** In this JVM, with TLS and audit logs. */
     AUDITED,
     PROCESSES,
-    /** Processes that a test can cut off, see {@link Network}. */
+    /** Child processes that a test can partition with {@link Network}. */
     NETWORK,
-    /** Processes with TLS. */
+    /** Child processes with TLS. */
     TLS
   }
 
@@ -53,7 +53,7 @@ public final class Cluster implements AutoCloseable {
   private final @Nullable Credentials operator;
   private final @Nullable Network network;
 
-  /** Starts a member for each of these engines. */
+  /** Starts one member per storage engine, and waits until all have joined. */
   public Cluster(Path folder, Kind kind, String... engines) throws IOException {
     this.folder = folder;
     this.kind = kind;
@@ -85,13 +85,13 @@ public final class Cluster implements AutoCloseable {
     }
   }
 
-  /** Adds a node that does not run yet, and returns its number. */
+  /** Adds a node without starting it, and returns its index. */
   @CanIgnoreReturnValue
   int add(String engine) throws IOException {
     return add(engine, "n" + (nodes.size() + 1));
   }
 
-  /** Adds a machine. Its node can have the name of one that is gone. */
+  /** Adds a node with an empty data directory. Reusing a name simulates a replaced machine. */
   int add(String engine, String name) throws IOException {
     TestNode node =
         new TestNode(
@@ -129,7 +129,7 @@ public final class Cluster implements AutoCloseable {
     return nodes.get(i).http();
   }
 
-  /** Starts a node, which can join the others if it has lost its folder. */
+  /** Starts a node. If its data directory is empty, it joins through the running nodes. */
   void start(int i) {
     nodes.get(i).join =
         nodes.stream()
@@ -151,7 +151,7 @@ public final class Cluster implements AutoCloseable {
     nodes.forEach(TestNode::awaitReady);
   }
 
-  /** Waits until these nodes, and no others, are the members. */
+  /** Waits until exactly these nodes are members. */
   void awaitMembers(Integer... expected) {
     List<String> names = Stream.of(expected).map(i -> nodes.get(i).name).sorted().toList();
     for (int i : expected) {
@@ -170,11 +170,11 @@ public final class Cluster implements AutoCloseable {
                             .equals(names)));
   }
 
-  /** The leader that all members know. */
+  /** Waits until all running members agree on a leader, and returns its index. */
   public int leader() {
     List<String> known = new ArrayList<>();
     Http.await(
-        () -> "all members know one leader: " + known,
+        () -> "all members agree on a leader: " + known,
         () -> {
           known.clear();
           nodes.stream()
@@ -190,7 +190,7 @@ public final class Cluster implements AutoCloseable {
         .orElseThrow();
   }
 
-  /** A client that asks this member first, and repeats its requests for a minute. */
+  /** Returns a client that tries the given member first and retries for up to a minute. */
   public PawlClient client(int first) {
     String urls =
         IntStream.range(0, size())

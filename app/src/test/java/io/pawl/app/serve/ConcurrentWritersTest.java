@@ -54,7 +54,7 @@ final class ConcurrentWritersTest {
     }
   }
 
-  /** Random salts would hide a reused epoch from the check above. */
+  /** Random salts would hide a reused epoch from {@link NonceReport}. */
   private static void assertNoncesAreUniqueWithoutSalts(TestNode node) throws IOException {
     List<Envelope> envelopes = new ArrayList<>();
     try (WriterRegistryStore store =

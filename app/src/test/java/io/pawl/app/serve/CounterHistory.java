@@ -10,29 +10,30 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * What clients have seen of a counter that they increment with compare-and-set, from 0 on.
+ * A linearizability checker for a counter that starts at 0 and that clients increment with
+ * compare-and-set.
  *
- * <p>Each number is stored once, so the numbers show the order of the writes. This makes it easy to
- * decide whether the history is linearizable: whether each operation can have happened at one
- * moment between its begin and its end.
+ * <p>Each value is written exactly once, so the values determine the order of the writes. No search
+ * is needed to decide whether every operation could have taken effect at a single instant between
+ * its start and its end.
  */
 final class CounterHistory {
   private final Queue<Seen> all = new ConcurrentLinkedQueue<>();
 
-  /** What an operation has shown. */
+  /** The outcome of an operation. */
   enum Shown {
-    /** The counter had this number. */
+    /** A read returned the value. */
     READ,
-    /** It got this number. */
+    /** A compare-and-set wrote the value. */
     WRITTEN,
-    /** It had another one than this, which was read before. */
+    /** A compare-and-set that expected the value failed. */
     REFUSED
   }
 
   /**
-   * An operation of a client.
+   * A completed operation.
    *
-   * @param from when it began, in nanoseconds
+   * @param from when it started, from {@link System#nanoTime}
    * @param to when it ended
    */
   record Seen(Shown shown, long number, long from, long to) {}
@@ -46,19 +47,20 @@ final class CounterHistory {
   }
 
   /**
-   * Why no order explains the history; empty if one does.
+   * Returns why the history is not linearizable, or empty if it is.
    *
-   * @param last the number at the end
+   * @param last the final value of the counter
    */
   Optional<String> flaw(long last) {
     Map<Long, Long> begins = new HashMap<>(Map.of(0L, Long.MIN_VALUE));
     for (Seen seen : all) {
       if (seen.shown == Shown.WRITTEN && begins.putIfAbsent(seen.number, seen.from) != null) {
-        return Optional.of("%s, for the second time.".formatted(seen));
+        return Optional.of("%s wrote a value that was already written.".formatted(seen));
       }
     }
     if (begins.size() != last + 1) {
-      return Optional.of("%s writes have led to %s.".formatted(begins.size() - 1, last));
+      return Optional.of(
+          "%s writes succeeded, but the final value is %s.".formatted(begins.size() - 1, last));
     }
     List<Seen> byBegin = all.stream().sorted(Comparator.comparing(Seen::from)).toList();
     List<Seen> byEnd = all.stream().sorted(Comparator.comparing(Seen::to)).toList();
@@ -70,16 +72,17 @@ final class CounterHistory {
       }
       if ((seen.number < newest && seen.shown != Shown.REFUSED)
           || (seen.number == newest && seen.shown == Shown.WRITTEN)) {
-        return Optional.of("%s, but %s was seen before.".formatted(seen, newest));
+        return Optional.of(
+            "%s is stale: %s was observed before it started.".formatted(seen, newest));
       }
       if (begins.getOrDefault(leastAfter(seen), Long.MAX_VALUE) > seen.to) {
-        return Optional.of("%s, before the write began.".formatted(seen));
+        return Optional.of("%s observed a write that had not started.".formatted(seen));
       }
     }
     return Optional.empty();
   }
 
-  /** The counter has at least this number after the operation. */
+  /** Returns a lower bound on the counter once the operation has ended. */
   private static long leastAfter(Seen seen) {
     return seen.shown == Shown.REFUSED ? seen.number + 1 : seen.number;
   }

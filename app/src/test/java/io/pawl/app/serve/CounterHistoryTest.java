@@ -28,7 +28,7 @@ final class CounterHistoryTest {
   void a_read_of_an_old_number_is_found() {
     history.add(Shown.READ, 1, 41, 50);
 
-    assertThat(history.flaw(2).orElseThrow()).contains("number=1", "2 was seen before");
+    assertThat(history.flaw(2).orElseThrow()).contains("number=1", "stale: 2 was observed");
   }
 
   @Test
@@ -36,37 +36,37 @@ final class CounterHistoryTest {
     history.add(Shown.READ, 2, 30, 32);
     history.add(Shown.READ, 1, 33, 39);
 
-    assertThat(history.flaw(2).orElseThrow()).contains("number=1", "2 was seen before");
+    assertThat(history.flaw(2).orElseThrow()).contains("number=1", "stale: 2 was observed");
   }
 
   @Test
   void a_lost_write_is_found() {
-    assertThat(history.flaw(1).orElseThrow()).contains("2 writes have led to 1");
+    assertThat(history.flaw(1).orElseThrow()).contains("2 writes", "final value is 1");
   }
 
   @Test
   void a_write_that_nobody_was_told_is_found() {
-    assertThat(history.flaw(3).orElseThrow()).contains("2 writes have led to 3");
+    assertThat(history.flaw(3).orElseThrow()).contains("2 writes", "final value is 3");
   }
 
   @Test
   void a_write_after_a_lost_one_is_found() {
     history.add(Shown.WRITTEN, 2, 50, 60);
 
-    assertThat(history.flaw(2).orElseThrow()).contains("for the second time");
+    assertThat(history.flaw(2).orElseThrow()).contains("already written");
   }
 
   @Test
   void a_read_from_the_future_is_found() {
     history.add(Shown.READ, 2, 21, 29);
 
-    assertThat(history.flaw(2).orElseThrow()).contains("before the write began");
+    assertThat(history.flaw(2).orElseThrow()).contains("had not started");
   }
 
   @Test
   void a_refusal_without_a_reason_is_found() {
     history.add(Shown.REFUSED, 1, 21, 29);
 
-    assertThat(history.flaw(2).orElseThrow()).contains("before the write began");
+    assertThat(history.flaw(2).orElseThrow()).contains("had not started");
   }
 }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is left after the worst days. */
+/** Restoring a backup, recovering from the loss of a quorum, and detecting diverged state. */
 final class DisasterTest {
   @TempDir Path folder;
   private Cluster cluster;
@@ -87,13 +87,13 @@ final class DisasterTest {
     try (PawlClient left = PawlClient.connect(cluster.member(2).url())) {
       assertThat(left.recover().cluster()).hasSize(32);
       requireEverything(left);
-      // It was empty before there was a new cluster, and has waited for one.
+      // The wiped node has been waiting for a cluster with a leader, and joins the new one.
       cluster.awaitMembers(0, 2);
     }
-    // This one belongs to the old cluster.
+    // This node still belongs to the old cluster, and must stay out of the new one.
     cluster.start(1);
     Http.await(
-        () -> "it says so: " + cluster.member(1).missing(),
+        () -> "the old member reports no leader: " + cluster.member(1).missing(),
         () -> cluster.member(1).missing().contains("No leader is known"));
     assertThat(cluster.member(2).members()).hasSize(2);
   }

@@ -13,11 +13,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Does to folders what operators and disks do. */
+/** Copies, searches and corrupts data directories. */
 public final class Folders {
   private Folders() {}
 
-  /** Restores a folder from a copy. A copy of a running node is what a crash would leave. */
+  /** Replaces {@code to} with a copy of {@code from}. Copying a running node simulates a crash. */
   public static void copy(Path from, Path to) throws IOException {
     delete(to);
     for (Path file : tree(from)) {
@@ -31,14 +31,14 @@ public final class Folders {
     }
   }
 
-  /** The files and folders in a folder, itself first. */
+  /** Lists a directory recursively, starting with the directory itself. */
   public static List<Path> tree(Path folder) throws IOException {
     try (Stream<Path> found = Files.walk(folder)) {
       return found.toList();
     }
   }
 
-  /** The files that have these bytes anywhere. */
+  /** Returns the files under a directory that contain the given string. */
   public static List<Path> containing(String text, Path folder) throws IOException {
     byte[] wanted = text.getBytes(StandardCharsets.UTF_8);
     List<Path> found = new ArrayList<>();
@@ -50,7 +50,7 @@ public final class Folders {
     return found;
   }
 
-  /** Changes a byte in the middle of a file. */
+  /** Flips a bit in the middle of a file. */
   public static void damage(Path file) throws IOException {
     byte[] bytes = Files.readAllBytes(file);
     if (bytes.length == 0) {

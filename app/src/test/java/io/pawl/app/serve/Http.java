@@ -27,15 +27,15 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** Sends requests to one member as they are, without the repetitions of a {@code PawlClient}. */
+/** An HTTP client for a single node. Unlike {@code PawlClient}, it never retries or fails over. */
 public final class Http {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
   private static final long AWAITED_NANOS = TimeUnit.SECONDS.toNanos(60);
 
-  /** Systems give higher ports to outgoing connections, also while a member is down. */
+  /** Stays below the ephemeral range, where a port could be taken while its node is stopped. */
   private static final int PORT_MIN = 10_000;
 
-  /** Each of the two test JVMs takes its ports in turn from a range of its own. */
+  /** Each of the two Surefire forks allocates ports sequentially from its own range. */
   private static final int PORTS_PER_FORK = 10_000;
 
   private static final int FORK = Integer.getInteger("pawl.fork", 0) % 2;
@@ -56,7 +56,7 @@ public final class Http {
     this.client = tls == null ? builder.build() : builder.sslContext(tls).build();
   }
 
-  /** A port of this machine that nothing uses. */
+  /** Returns an unused local port. */
   public static int freePort() {
     while (true) {
       int port = PORT_MIN + FORK * PORTS_PER_FORK + NEXT_PORT.incrementAndGet() % PORTS_PER_FORK;
@@ -72,7 +72,7 @@ public final class Http {
     long deadline = System.nanoTime() + AWAITED_NANOS;
     while (!condition.getAsBoolean()) {
       if (System.nanoTime() > deadline) {
-        throw new AssertionError("Not within a minute: " + what.get());
+        throw new AssertionError("Timed out after one minute waiting until " + what.get());
       }
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
     }
@@ -89,13 +89,13 @@ public final class Http {
   /**
    * Sends a request once.
    *
-   * @param headers names and values, in turn
+   * @param headers alternating names and values
    */
   public HttpResponse<String> send(String method, String target, String body, String... headers) {
     return send(method, target, body, BodyHandlers.ofString(), headers);
   }
 
-  /** Sends a request once, and does not wait for the end of an endless response. */
+  /** Sends a request once. If the response is a stream, closes it after the headers. */
   public HttpResponse<?> open(String method, String target, String body, String... headers)
       throws IOException {
     HttpResponse<InputStream> response =
@@ -139,20 +139,20 @@ public final class Http {
     return send("PUT", "/v1/values/" + name, text, headers);
   }
 
-  /** How the member sees itself. */
+  /** Returns the status that the node reports for itself. */
   public Api.Member status() {
     return Json.readAnswer(
         get("/v1/status").body().getBytes(StandardCharsets.UTF_8), Api.Member.class);
   }
 
-  /** All members, as this one sees them. */
+  /** Returns the member list as this node sees it. */
   List<Api.Member> members() {
     return Json.readAnswer(
             get("/v1/members").body().getBytes(StandardCharsets.UTF_8), Api.Members.class)
         .members();
   }
 
-  /** What the node lacks to take full part in its cluster; empty if it does. */
+  /** Returns why the node is not ready, or an empty string if it is ready. */
   public String missing() {
     try {
       HttpResponse<String> ready = get("/readyz");
@@ -162,7 +162,7 @@ public final class Http {
     }
   }
 
-  /** Whether the node answers at all. */
+  /** Returns whether the node passes its liveness probe. */
   boolean isUp() {
     try {
       return get("/healthz").statusCode() == 200;
@@ -172,7 +172,7 @@ public final class Http {
   }
 
   public void awaitReady() {
-    await(() -> url + " lacks nothing: " + missing(), () -> missing().isEmpty());
+    await(() -> url + " is ready: " + missing(), () -> missing().isEmpty());
   }
 
   public Socket connect() throws IOException {
@@ -181,7 +181,7 @@ public final class Http {
     return socket;
   }
 
-  /** Sends any text, and returns what the member sends until it closes the connection. */
+  /** Sends a request verbatim, and returns all that the node sends until it disconnects. */
   public String raw(String request) throws IOException {
     try (Socket socket = connect()) {
       socket.getOutputStream().write(request.getBytes(StandardCharsets.ISO_8859_1));

@@ -65,7 +65,7 @@ final class LaggingFollowerTest {
       assertThat(freshRead.join().body()).endsWith("new");
       assertThat(freshWrite.join().statusCode()).isEqualTo(204);
       assertThat(revokedRead.join().statusCode()).isEqualTo(401);
-      // If the link stalled with the proposal in flight, the follower cannot know its fate.
+      // If the link stalled with the proposal in flight, the follower cannot know the outcome.
       assertThat(revokedWrite.join().body()).containsAnyOf("TOKEN_UNKNOWN", "OUTCOME_UNKNOWN");
       assertThat(operator.get("app/evil")).isEmpty();
     }

@@ -34,14 +34,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Clients on every member use the same values while leaders and followers fail. No write is lost or
- * takes effect twice, and no read is stale.
+ * Clients read and write through every member while leaders and followers fail. No write is lost or
+ * applied twice, and no read is stale.
  */
 final class LinearizabilityTest {
 
   private static final int OLD_READS = 20;
 
-  /** How many writes follow a failure before the member returns. */
+  /** The number of increments that a test waits for before and during each failure. */
   private static final int PROGRESS = 20;
 
   private static final String COUNTER = "counter";
@@ -57,12 +57,12 @@ final class LinearizabilityTest {
     PARTITIONED,
     KILLED,
     SUSPENDED,
-    /** What it sends is lost. */
+    /** One-way partition: the member's outbound traffic stalls. */
     MUTE,
-    /** What is sent to it is lost. */
+    /** One-way partition: the member's inbound traffic stalls. */
     DEAF,
     STOPPED,
-    /** Together with all other members. */
+    /** All members are killed at once. */
     ALL_KILLED;
 
     boolean needsNetwork() {
@@ -116,7 +116,7 @@ final class LinearizabilityTest {
     }
   }
 
-  /** Reads from one member only, whatever happens to it. */
+  /** Reads from one member without failing over. */
   private void keepReading(Http member) {
     while (!isOver) {
       long from = System.nanoTime();
@@ -126,13 +126,13 @@ final class LinearizabilityTest {
           history.add(Shown.READ, numberIn(body), from, System.nanoTime());
         }
       } catch (UncheckedIOException down) {
-        // It will be back.
+        // Expected while the member is down.
       }
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
     }
   }
 
-  /** A client moves on when its member fails, so each failure starts with a new one. */
+  /** Clients fail over and stay there, so each phase uses a new one to return to the member. */
   private void work(Cluster cluster, int member) {
     String own = "own/" + member;
     PawlClient client = cluster.client(member);
@@ -144,7 +144,7 @@ final class LinearizabilityTest {
         client = cluster.client(member);
       }
       increment(client);
-      // A change that takes effect twice adds two versions.
+      // A write that is applied twice would skip a version.
       assertThat(client.put(own, SECRET + version).orThrow().version()).isEqualTo(version);
       assertThat(client.get(own).orElseThrow().text()).isEqualTo(SECRET + version);
     }
@@ -170,7 +170,7 @@ final class LinearizabilityTest {
     return Long.parseLong(text.substring(text.indexOf(SECRET) + SECRET.length()));
   }
 
-  /** Lets a member fail until clients have made some progress without it. */
+  /** Injects a failure, waits until clients make progress despite it, and then heals it. */
   private void fail(Cluster cluster, Kind kind, Step step) throws IOException {
     cluster.awaitReady();
     phase.incrementAndGet();
@@ -222,7 +222,7 @@ final class LinearizabilityTest {
     return history.newest() >= before + PROGRESS;
   }
 
-  /** The member gets these requests before it can know that it has fallen behind. */
+  /** Sends reads that reach the member before it can learn that it is behind. */
   private static List<Socket> read(Http member) throws IOException {
     String request = "GET /v1/values/%s HTTP/1.1\r\nConnection: close\r\n\r\n".formatted(COUNTER);
     List<Socket> sent = new ArrayList<>();

@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Members come and go while a client stores values. None is lost, and none is stored twice. Prints
- * the longest pause between two answers for each change.
+ * Membership changes under write load. No write is lost or applied twice. Logs the longest pause
+ * between two responses during each change.
  */
 @Tag("faults")
 final class MembersTest {
@@ -37,7 +37,7 @@ final class MembersTest {
   private Cluster cluster;
   private Load load;
 
-  /** Stores one value after the other, each under a new name. */
+  /** Writes values sequentially, each under a new name. */
   private static final class Load implements AutoCloseable {
     private final PawlClient pawl;
     private final Thread thread = new Thread(this::run, "load");
@@ -71,7 +71,7 @@ final class MembersTest {
       return stored.size();
     }
 
-    /** The longest time without an answer since the last call. */
+    /** Returns the longest time without a response since the previous call. */
     synchronized long pauseMillis() {
       long pause = Math.max(pauseNanos, System.nanoTime() - lastNanos);
       pauseNanos = 0;
@@ -95,7 +95,7 @@ final class MembersTest {
     load = new Load(cluster.client(0));
   }
 
-  /** Each member alone must have everything, so the others are asked through it. */
+  /** Verifies that every acknowledged write was applied exactly once. */
   @AfterEach
   void check() throws IOException {
     load.close();
@@ -105,7 +105,7 @@ final class MembersTest {
       assertThat(found)
           .isEqualTo(load.stored)
           .allSatisfy((name, version) -> assertThat(version).isOne());
-      LOG.warn("{} values are there.", found.size());
+      LOG.warn("Verified {} values.", found.size());
     }
     cluster.close();
   }
@@ -143,9 +143,9 @@ final class MembersTest {
             .filter(i -> i != leader && i != other)
             .boxed()
             .toArray(Integer[]::new);
-    changed("From 5 to 3 members, the leader among them", rest);
+    changed("From 5 to 3 members, removing the leader", rest);
     for (int removed : new int[] {leader, other}) {
-      Http.await(() -> "the removed node ends", () -> !cluster.node(removed).isRunning());
+      Http.await(() -> "the removed node exits", () -> !cluster.node(removed).isRunning());
     }
   }
 
@@ -159,23 +159,24 @@ final class MembersTest {
       cluster.kill(emptied);
       Folders.delete(cluster.node(emptied).data);
       cluster.start(emptied);
-      changed(emptied == leader ? "An emptied leader" : "An emptied follower", 0, 1, 2);
+      changed(emptied == leader ? "Wiping the leader" : "Wiping a follower", 0, 1, 2);
     }
     cluster.node(follower).stop();
     cluster.node(follower).listen = HostAndPort.fromParts("127.0.0.1", Http.freePort());
     cluster.start(follower);
-    changed("A member with another address", 0, 1, 2);
+    changed("Changing a member's address", 0, 1, 2);
     Integer[] members = {0, 1, 2};
     for (int i = 0; i < 3; i++) {
       cluster.kill(i);
       members[i] = cluster.add("rocksdb", cluster.node(i).name);
       cluster.start(members[i]);
-      changed("Another machine for " + cluster.node(i).name, members);
+      changed("Replacing the machine of " + cluster.node(i).name, members);
     }
   }
 
   /**
-   * The last one to stop has the longest log, so it must lead, and the others know its old port.
+   * The restarted member has the longer log and must win the election, but its peer knows only its
+   * old client port.
    */
   @Test
   void a_leader_returns_with_another_port_for_callers() throws IOException {
@@ -183,7 +184,7 @@ final class MembersTest {
     changed("From 1 to 3 members", 0, 1, 2);
     cluster.kill(2);
     long stored = load.count();
-    Http.await(() -> "there are more values", () -> load.count() > stored + 10);
+    Http.await(() -> "more writes succeed", () -> load.count() > stored + 10);
     cluster.kill(0);
     cluster.kill(1);
     int moved = cluster.add(cluster.node(1).engine, cluster.node(1).name);
@@ -196,13 +197,12 @@ final class MembersTest {
 
     assertThat(cluster.leader()).isEqualTo(moved);
     Http.await(
-        () -> "the other member reaches it",
+        () -> "the follower serves reads",
         () -> cluster.member(2).get("/v1/values/load/000000").statusCode() == 200);
     cluster.start(0);
-    changed("A leader with another port for callers", 0, 2, moved);
+    changed("Changing the leader's client port", 0, 2, moved);
   }
 
-  /** The others could not go on without it. */
   @Test
   void no_member_is_removed_after_another_one_has_died() throws IOException {
     grow(3);
@@ -217,7 +217,7 @@ final class MembersTest {
       }
     }
     cluster.start(dead);
-    changed("A member dies, and no other one can be removed", 0, 1, 2);
+    changed("Refusing removals while a member is down", 0, 1, 2);
   }
 
   @Test
@@ -228,14 +228,14 @@ final class MembersTest {
       int joining = cluster.add("rocksdb", "n4");
       int leader = cluster.leader();
       cluster.start(joining);
-      Http.await(() -> "the node asks", () -> cluster.node(joining).http().isUp());
+      Http.await(() -> "the new node is up", () -> cluster.node(joining).http().isUp());
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(millis));
       cluster.kill(leader);
       cluster.start(leader);
-      changed("The leader dies %s ms after a node has asked".formatted(millis), 0, 1, 2, joining);
+      changed("Killing the leader %s ms into a join".formatted(millis), 0, 1, 2, joining);
       remove(joining);
-      changed("It is removed", 0, 1, 2);
-      Http.await(() -> "the removed node ends", () -> !cluster.node(joining).isRunning());
+      changed("Removing the new member", 0, 1, 2);
+      Http.await(() -> "the removed node exits", () -> !cluster.node(joining).isRunning());
     }
   }
 
@@ -247,28 +247,21 @@ final class MembersTest {
     int fifth = cluster.add("mvstore");
     cluster.start(fourth);
     cluster.start(fifth);
-    changed("Two nodes at once", 0, 1, 2, fourth, fifth);
+    changed("Two concurrent joins", 0, 1, 2, fourth, fifth);
 
     int dying = cluster.add("rocksdb");
     cluster.start(dying);
-    Http.await(() -> "the node asks", () -> cluster.node(dying).http().isUp());
+    Http.await(() -> "the new node is up", () -> cluster.node(dying).http().isUp());
     cluster.kill(dying);
     int sixth = cluster.add("rocksdb", cluster.node(dying).name);
     cluster.start(sixth);
-    changed(
-        "A node dies while it joins, and another one takes its place",
-        0,
-        1,
-        2,
-        fourth,
-        fifth,
-        sixth);
+    changed("Replacing a node that died while joining", 0, 1, 2, fourth, fifth, sixth);
 
     int clone = cluster.add("rocksdb", cluster.node(1).name);
     Folders.copy(cluster.node(1).data, cluster.node(clone).data);
     cluster.start(clone);
-    Http.await(() -> "the clone ends", () -> !cluster.node(clone).isRunning());
-    changed("A clone of a running member", 0, 1, 2, fourth, fifth, sixth);
+    Http.await(() -> "the clone exits", () -> !cluster.node(clone).isRunning());
+    changed("Starting a clone of a running member", 0, 1, 2, fourth, fifth, sixth);
     assertThat(cluster.member(0).members()).extracting(Api.Member::state).containsOnly("up");
   }
 }

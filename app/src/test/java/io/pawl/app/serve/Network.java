@@ -15,12 +15,12 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * The connections between the members. A test can partition them, fully or in one direction, and
- * still reach every member.
+ * TCP proxies between the members. A test can partition the members, in one direction or both, and
+ * still reach each of them directly.
  *
- * <p>All members know each other by the same names. But each process has its own hosts file, which
- * leads to a proxy for each other member. The proxies listen on addresses such as 127.0.1.2. Linux
- * needs no setup for that.
+ * <p>All members use the same host names, but each process has its own hosts file that maps every
+ * peer to a dedicated proxy. The proxies listen on loopback addresses such as 127.0.1.2, which need
+ * no setup on Linux.
  */
 final class Network implements AutoCloseable {
 
@@ -63,7 +63,7 @@ final class Network implements AutoCloseable {
     start(() -> accept(proxy, from, to));
   }
 
-  /** Holds back the bytes of these flows until {@link #release}. */
+  /** Stalls the matching flows until {@link #release}. No bytes are dropped. */
   synchronized void hold(Predicate<Flow> flows) {
     isHeld = flows;
   }
@@ -127,7 +127,7 @@ final class Network implements AutoCloseable {
               try {
                 work.run();
               } catch (IOException closed) {
-                // One side has gone, and so has the other.
+                // One side closed its socket, which also closes the other side.
               }
             },
             "network");

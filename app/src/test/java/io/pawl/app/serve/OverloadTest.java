@@ -16,7 +16,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Callers that want to stop a node, which has 256 MB of memory. */
+/** Denial-of-service attacks against a node with a 256 MB heap. */
 final class OverloadTest {
   private static final int MEGABYTE = 1 << 20;
   private static final long ATTACKED_NANOS = TimeUnit.SECONDS.toNanos(3);
@@ -32,7 +32,7 @@ final class OverloadTest {
   @Test
   void others_are_served_during_all_attacks_at_once() throws IOException {
     try (TestNode node = new TestNode(folder)) {
-      // Only optimized code encrypts fast enough.
+      // Encryption is too slow without the C2 compiler.
       node.jvm = List.of("-XX:TieredStopAtLevel=4");
       Http http = node.start().http();
       assertThat(http.put("large", "x".repeat(MEGABYTE)).statusCode()).isEqualTo(204);
@@ -43,7 +43,7 @@ final class OverloadTest {
 
       attack(http, 2000, out -> {});
       attack(http, 100, out -> sendSlowly(out, chunked));
-      // They never read what they have asked for.
+      // These clients never read their responses.
       attack(http, 30, out -> send(out, large.repeat(99)));
       attack(http, 10, out -> sendForever(out, chunked, megabyte));
       attack(http, 30, out -> sendForever(out, stream + chunked, megabyte));
@@ -63,7 +63,7 @@ final class OverloadTest {
     }
   }
 
-  /** Attacks from so many connections at the same time. */
+  /** Runs an attack on the given number of concurrent connections. */
   private void attack(Http http, int connections, Attack attack) throws IOException {
     for (int i = 0; i < connections; i++) {
       Socket socket = http.connect();

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a cluster promises to callers that do not repeat their requests, such as curl. */
+/** What a three-node cluster guarantees even to clients that never retry, such as curl. */
 final class PromisesTest {
   @TempDir static Path folder;
   private static Cluster cluster;
@@ -45,7 +45,7 @@ final class PromisesTest {
     cluster.awaitReady();
   }
 
-  /** The different answers of all members. */
+  /** Sends a request to every member, and returns the distinct responses. */
   private static Set<List<Object>> answers(String method, String target) {
     return IntStream.range(0, cluster.size())
         .mapToObj(i -> cluster.member(i).send(method, target, ""))
@@ -75,7 +75,7 @@ final class PromisesTest {
     assertThat(answers("PUT", "/v1/values/")).hasSize(1);
   }
 
-  /** A secret that Vault would wrap must not be in the answer, nor one of another namespace. */
+  /** Ignoring these headers would return an unwrapped secret, or use the wrong namespace. */
   @Test
   void every_member_refuses_what_pawl_does_not_have_of_vault() {
     String target = "/v1/secret/data/vault/a";
@@ -89,7 +89,7 @@ final class PromisesTest {
     }
   }
 
-  /** Unlike Java's client, curl sends most characters as they are. */
+  /** Unlike Java's HTTP client, curl does not percent-encode most characters. */
   @Test
   void every_member_takes_names_as_people_type_them() throws IOException {
     String name = "typed/{a|b}^é";
@@ -170,7 +170,7 @@ final class PromisesTest {
         cluster.start(i);
         assertThat(client.put("watched", SECRET).orThrow().version()).isPositive();
         cluster.awaitReady();
-        // The last entry before the next restart is not the change of a value.
+        // Makes the last entry before the next restart one that changes no value.
         assertThat(client.rotate(Purpose.STORAGE).key()).isPositive();
       }
 

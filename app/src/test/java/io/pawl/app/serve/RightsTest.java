@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tokens and rules, on every member. */
+/** Every member enforces tokens and access rules. */
 final class RightsTest {
   @TempDir static Path folder;
   private static Cluster cluster;
@@ -132,7 +132,7 @@ final class RightsTest {
         () -> "the token has expired", () -> read(token, "/v1/values/carol/a").contains(401));
   }
 
-  /** Otherwise, a caller could fill the disk with logins. */
+  /** Otherwise, a client could fill the disk by logging in repeatedly. */
   @Test
   void a_name_keeps_a_hundred_tokens_that_expire() {
     Api.CreatedToken lasting = token("erin");
@@ -147,7 +147,7 @@ final class RightsTest {
         .contains(lasting.id());
   }
 
-  /** The cluster knows only a digest, and a member never has the secret on its disk. */
+  /** Members store only a digest of each token. */
   @Test
   void no_file_has_the_secret_of_a_token() throws IOException {
     Api.CreatedToken token = token("dave");
@@ -179,7 +179,10 @@ final class RightsTest {
     assertThat(read(token, "/v1/auth/token/lookup-self")).containsOnly(200);
   }
 
-  /** Without TLS, no token at all means an operator. A follower once dropped such a header. */
+  /**
+   * Without TLS, a request with no token acts as an operator, so ignoring the header would escalate
+   * privileges.
+   */
   @Test
   void a_malformed_authorization_header_is_an_invalid_token_on_every_member() throws IOException {
     for (String header : List.of("Bearer\r\n \r\n ", "Bearer", "Basic b3BzOg==", "")) {

@@ -26,8 +26,8 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node that runs in this process, or in one of its own. The first starts faster, and the second
- * can be killed. Tests change the fields between two starts.
+ * A node that runs either in this JVM, which starts faster, or as a child process, which can be
+ * killed. Tests configure it by setting its fields before each start.
  */
 public final class TestNode implements AutoCloseable {
   private static final int TERMINATED = 128 + 15;
@@ -42,10 +42,10 @@ public final class TestNode implements AutoCloseable {
   public String name = "n1";
   public HostAndPort listen = HostAndPort.fromParts("127.0.0.1", Http.freePort());
 
-  /** The nodes whose cluster it joins; empty if it founds one. */
+  /** The value of {@code --join}; empty if this node bootstraps the cluster. */
   public List<HostAndPort> join = List.of();
 
-  /** The options of its JVM; null to run in this process. */
+  /** JVM options for the child process; null to run in this JVM. */
   @Nullable List<String> jvm;
 
   private final Path output;
@@ -60,7 +60,7 @@ public final class TestNode implements AutoCloseable {
   }
 
   /**
-   * @param tls for requests to the node; null without TLS
+   * @param tls the client context for requests to the node; null for plain HTTP
    */
   public TestNode(Path folder, @Nullable SSLContext tls) {
     data = folder.resolve("data");
@@ -74,7 +74,7 @@ public final class TestNode implements AutoCloseable {
     return file;
   }
 
-  /** Starts the node, and waits until it is ready. The first time, it founds a cluster. */
+  /** Starts the node, initializes a cluster if necessary, and waits until the node is ready. */
   public TestNode start() {
     begin();
     found();
@@ -82,7 +82,7 @@ public final class TestNode implements AutoCloseable {
     return this;
   }
 
-  /** Founds a cluster if the node belongs to none. */
+  /** Initializes a new cluster unless the node already belongs to one. */
   void found() {
     Http.await(() -> data + " is up: " + http.missing(), http::isUp);
     if (http.get("/v1/status").statusCode() == 503) {
@@ -92,14 +92,14 @@ public final class TestNode implements AutoCloseable {
 
   void awaitReady() {
     Http.await(
-        () -> "%s lacks nothing: %s".formatted(data, http.missing()),
+        () -> "%s is ready: %s".formatted(data, http.missing()),
         () -> {
           assertThat(process == null || process.isAlive()).as(this::output).isTrue();
           return http.missing().isEmpty();
         });
   }
 
-  /** Starts the node, which may wait for other members. */
+  /** Starts the node without waiting for it to become ready. */
   public void begin() {
     if (jvm != null) {
       process = startProcess(jvm);
@@ -174,25 +174,25 @@ public final class TestNode implements AutoCloseable {
     return callers.getPort();
   }
 
-  /** The folder of the member that this node is. A copy of the whole data folder is another one. */
+  /** The member's subdirectory. Restoring only this is not detected as a copied data directory. */
   public Path member() throws IOException {
     try (var found = Files.newDirectoryStream(data, name + "-*")) {
       return found.iterator().next();
     }
   }
 
-  /** Where callers connect. */
+  /** The address of the client API. */
   public HostAndPort callers() {
     return callers;
   }
 
-  /** Changes the host by which others know the node, from the next start on. */
+  /** Sets the advertised host name. Takes effect at the next start. */
   void setHost(String host) {
     listen = HostAndPort.fromParts(host, listen.getPort());
     callers = HostAndPort.fromParts(host, callers.getPort());
   }
 
-  /** Stops the node as a service manager does. */
+  /** Stops the node gracefully, as {@code SIGTERM} does, and asserts that it had not halted. */
   public void stop() {
     if (running != null) {
       running.close();
@@ -205,7 +205,7 @@ public final class TestNode implements AutoCloseable {
     assertThat(halts).isEmpty();
   }
 
-  /** Waits until the node cannot go on, and stops it. */
+  /** Waits until the node halts, stops it, and returns the cause. */
   public Fault awaitHalt() {
     Http.await(() -> data + " halts", () -> !halts.isEmpty());
     Fault reason = halts.remove();
@@ -213,7 +213,7 @@ public final class TestNode implements AutoCloseable {
     return reason;
   }
 
-  /** Ends its process as {@code kill -9} does. */
+  /** Kills the child process with {@code SIGKILL}. Does nothing if the node runs in this JVM. */
   void kill() {
     if (process != null) {
       process.destroyForcibly().onExit().join();
@@ -225,7 +225,7 @@ public final class TestNode implements AutoCloseable {
     return running != null || (process != null && process.isAlive());
   }
 
-  /** Sends {@code STOP} or {@code CONT} to its process. */
+  /** Sends a signal, such as {@code STOP} or {@code CONT}, to the child process. */
   void signal(String name) throws IOException {
     if (process != null) {
       String id = Long.toString(process.pid());

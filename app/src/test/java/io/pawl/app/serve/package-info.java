@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Tests with members that run as processes of their own. Start at {@link
+ * End-to-end tests against real nodes, and their fixtures. Start at {@link
  * io.pawl.app.serve.LinearizabilityTest}.
  */
 @NullMarked

@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Breaks every rule for use cases: it reads a file and the clock, and audits by itself. */
+/** Violates every rule for use cases: it reads a file and the clock, authorizes and audits. */
 public final class BreaksThePipeline {
   private BreaksThePipeline() {}
 

@@ -6,7 +6,8 @@ import io.pawl.domain.writer.Registration;
 import java.security.SecureRandom;
 
 /**
- * Breaks three boundaries: it draws a number, reads the clock, and makes nonces without receipt.
+ * Violates three rules: it uses randomness, reads the clock, and creates a nonce sequence without a
+ * receipt.
  */
 public final class DrawsNonces {
   private DrawsNonces() {}

@@ -5,7 +5,7 @@ import io.pawl.app.http.vault.VaultApi;
 import io.pawl.domain.State;
 import java.util.List;
 
-/** Breaks three rules: it reads the tables, uses the other API, and reaches into Ratis. */
+/** Violates three rules: it reads the state, uses the other API, and uses Ratis internals. */
 public final class BreaksTheRoutes {
   private BreaksTheRoutes() {}
 
