@@ -73,7 +73,7 @@ class ArchitectureTest {
 
   /** The domain can be read on its own, and tested without any infrastructure. */
   @ArchTest
-  static final ArchRule the_domain_uses_no_file_no_network_and_no_randomness =
+  static final ArchRule the_domain_uses_no_io_and_no_randomness =
       classes()
           .that()
           .resideInAPackage("io.pawl.domain..")
@@ -93,7 +93,7 @@ class ArchitectureTest {
 
   /** Every member must reach the same result for a command, regardless of its environment. */
   @ArchTest
-  static final ArchRule the_domain_reads_no_clock_and_no_setting =
+  static final ArchRule the_domain_reads_neither_the_clock_nor_the_environment =
       classes()
           .that()
           .resideInAPackage("io.pawl.domain..")
@@ -103,7 +103,7 @@ class ArchitectureTest {
 
   /** An adapter can be replaced by changing only the wiring. */
   @ArchTest
-  static final ArchRule only_the_node_knows_the_adapters =
+  static final ArchRule only_the_wiring_depends_on_adapters =
       noClasses()
           .that()
           .resideOutsideOfPackages("io.pawl.adapters..", "io.pawl.app.node..", "io.pawl.app.cli..")
@@ -113,7 +113,7 @@ class ArchitectureTest {
 
   /** Replicas stay identical only if every write comes from the log or a snapshot. */
   @ArchTest
-  static final ArchRule only_the_applier_changes_the_store =
+  static final ArchRule only_the_applier_writes_to_the_store =
       noClasses()
           .that()
           .doNotBelongToAnyOf(StoreApplier.class, GuardedStore.class, CachedStore.class)
@@ -129,7 +129,7 @@ class ArchitectureTest {
 
   /** A sequence created any other way could repeat the nonces of one that is in use. */
   @ArchTest
-  static final ArchRule only_a_confirmed_registration_opens_nonces =
+  static final ArchRule only_a_confirmed_registration_creates_a_nonce_sequence =
       noClasses()
           .that()
           .doNotBelongToAnyOf(Receipts.class)
@@ -140,7 +140,7 @@ class ArchitectureTest {
 
   /** Use cases can be tested and simulated without a network, a disk or a wire format. */
   @ArchTest
-  static final ArchRule use_cases_reach_the_outside_only_through_ports =
+  static final ArchRule use_cases_do_io_only_through_ports =
       noClasses()
           .that()
           .resideInAnyPackage(USE_CASES)
@@ -208,7 +208,7 @@ class ArchitectureTest {
 
   /** These classes may change with any release of Ratis. */
   @ArchTest
-  static final ArchRule only_the_patches_use_the_internals_of_ratis =
+  static final ArchRule only_the_patches_use_ratis_internals =
       noClasses()
           .that()
           .resideOutsideOfPackage("io.pawl.adapters.ratis.patched..")

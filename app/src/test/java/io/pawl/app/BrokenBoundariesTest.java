@@ -41,7 +41,7 @@ public final class BrokenBoundariesTest {
 
   @ParameterizedTest
   @MethodSource("rules")
-  void a_broken_boundary_is_found(ArchRule rule) {
+  void every_rule_detects_a_violation(ArchRule rule) {
     assertThat(rule.evaluate(BROKEN).hasViolation()).isTrue();
   }
 }

@@ -91,12 +91,13 @@ final class AccessTest {
     "billing/worker, PUT, /v1/values/billing/worker/a, 403",
     "ops, GET, /v1/values/other/a, 200",
   })
-  void the_name_in_the_certificate_decides(String who, String method, String target, int status) {
+  void access_depends_on_the_principal_in_the_certificate(
+      String who, String method, String target, int status) {
     assertThat(as(who).send(method, target, "").statusCode()).isEqualTo(status);
   }
 
   @Test
-  void a_transaction_with_one_change_elsewhere_changes_nothing() {
+  void a_transaction_with_one_unauthorized_change_has_no_effect() {
     String changes =
         """
         {"changes": [{"put": "billing/b", "text": "x"}, {"delete": "other/a"}]}
@@ -108,7 +109,7 @@ final class AccessTest {
   }
 
   @Test
-  void the_rules_for_prometheus_name_metrics_that_exist() throws IOException {
+  void the_prometheus_alert_rules_use_only_metrics_that_exist() throws IOException {
     List<String> named =
         Pattern.compile("(pawl|jvm)_[a-z_]+")
             .matcher(Files.readString(Path.of("..", "docs", "alerts.yml")))
@@ -155,7 +156,7 @@ final class AccessTest {
 
   /** Otherwise, anyone with a client certificate could replicate all values. */
   @Test
-  void only_a_certificate_of_a_member_can_join() {
+  void joining_requires_a_member_certificate() {
     String joining =
         """
         {"cluster": "%s", "id": "n2-1", "address": "a:1", "listen": "a:2", "member": true}
@@ -171,7 +172,7 @@ final class AccessTest {
   }
 
   @Test
-  void no_header_lets_a_member_act_as_someone_else() {
+  void a_member_cannot_impersonate_a_client_with_a_header() {
     Http member = new Http(node.port(), Credentials.of(ofNode).context());
 
     assertThat(member.send("GET", "/v1/values/billing/a", "", "Pawl-Caller", "ops").statusCode())
@@ -179,7 +180,7 @@ final class AccessTest {
   }
 
   @Test
-  void the_name_in_a_certificate_counts_exactly_as_it_is_written() {
+  void the_common_name_is_used_verbatim_as_the_principal() {
     assertThat(as("ops\\ ").get("/v1/values/other/a").statusCode()).isEqualTo(403);
     assertThat(as("jürgen").put("j%C3%BCrgen/a", "1").statusCode()).isEqualTo(204);
   }
@@ -201,7 +202,7 @@ final class AccessTest {
   }
 
   @Test
-  void the_port_of_the_log_accepts_only_members() throws Exception {
+  void the_raft_port_accepts_only_member_certificates() throws Exception {
     HttpRequest request = HttpRequest.newBuilder(URI.create("https://" + node.listen)).build();
 
     // Any response shows that the handshake succeeded.
@@ -216,7 +217,7 @@ final class AccessTest {
   }
 
   @Test
-  void a_client_without_forward_secrecy_gets_no_connection() throws IOException {
+  void a_cipher_suite_without_forward_secrecy_is_rejected() throws IOException {
     SSLContext client = Credentials.trusting(members.file());
     try (SSLSocket socket =
         (SSLSocket) client.getSocketFactory().createSocket("127.0.0.1", node.port())) {
@@ -233,7 +234,7 @@ final class AccessTest {
   }
 
   @Test
-  void handshakes_that_never_end_lose_their_connections_to_others() throws IOException {
+  void stalled_handshakes_are_evicted_to_make_room_for_new_connections() throws IOException {
     List<Socket> attack = new ArrayList<>();
     try {
       for (int i = 0; i < 2 * Connections.MAX; i++) {

@@ -34,7 +34,7 @@ final class ConnectionsTest {
   }
 
   @Test
-  void a_connection_is_closed_if_its_caller_sends_or_reads_too_slowly() {
+  void slow_and_idle_connections_time_out() {
     assertThat(isOpenAfter(29, reading -> {})).isTrue();
     assertThat(isOpenAfter(31, reading -> {})).isFalse();
     assertThat(isOpenAfter(31, writing -> writing.writing(1))).isFalse();

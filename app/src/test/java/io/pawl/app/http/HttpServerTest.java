@@ -58,7 +58,7 @@ final class HttpServerTest {
         "Transfer-Encoding: chunked\r\n\r\n3\r\nnew\r\nno length\r\n",
         "Transfer-Encoding: chunked\r\n\r\n3\r\nnew\r\n0\r\nX-Long: %s\r\n\r\n",
       })
-  void a_request_that_cannot_be_read_to_its_end_changes_nothing(String request) throws IOException {
+  void a_request_with_malformed_framing_has_no_effect(String request) throws IOException {
     assertThat(http.put("a", "old").statusCode()).isEqualTo(204);
 
     String answer =
@@ -79,7 +79,7 @@ final class HttpServerTest {
         "{\"changes\": [{\"put\": \"a\", \"text\": \"s3cret\", \"if\": 1}]}",
         "{\"changes\": [{\"put\": \"a\", \"text\": \"s3cret\", \"if\": \"99999\"}]}",
       })
-  void an_error_contains_no_text_of_a_value(String body) {
+  void an_error_response_never_echoes_plaintext(String body) {
     HttpResponse<String> answer = http.send("POST", "/v1/transactions", body);
 
     assertThat(answer.statusCode()).isBetween(400, 499);
@@ -96,7 +96,7 @@ final class HttpServerTest {
   }
 
   @Test
-  void a_longer_body_than_allowed_is_refused() {
+  void an_oversized_value_is_refused() {
     HttpResponse<String> tooLong = http.put("long", "x".repeat((1 << 20) + 1));
 
     assertThat(http.put("long", "x".repeat(1 << 20)).statusCode()).isEqualTo(204);
@@ -111,7 +111,7 @@ final class HttpServerTest {
         "Content-Length: 3000000\r\nExpect: 100-continue\r\n\r\n",
         "Transfer-Encoding: chunked\r\n\r\n300000\r\n%s\r\n0\r\n\r\n"
       })
-  void a_longer_request_than_allowed_gets_a_problem_document(String request) throws IOException {
+  void an_oversized_request_gets_a_problem_document(String request) throws IOException {
     try (Socket socket = http.connect()) {
       String whole = "PUT /v1/values/a HTTP/1.1\r\n" + request.formatted("x".repeat(3 << 20));
       socket.getOutputStream().write(whole.getBytes(StandardCharsets.US_ASCII));
@@ -194,8 +194,8 @@ final class HttpServerTest {
     "GET, /v1/values?prefix=s3cret%zz, ''",
     "POST, /v1/tokens, '{\"name\": \"a\", \"operator\": false, \"seconds\": 0}'",
   })
-  void input_that_does_not_mean_what_it_seems_to_is_refused(
-      String method, String target, String body) throws IOException {
+  void ambiguous_or_out_of_range_input_is_refused(String method, String target, String body)
+      throws IOException {
     String request =
         "%s %s HTTP/1.1\r\nConnection: close\r\nContent-Length: %s\r\n\r\n%s"
             .formatted(method, target, body.length(), body);
@@ -211,7 +211,7 @@ final class HttpServerTest {
   }
 
   @Test
-  void a_backup_is_whole_or_refused_while_others_are_written() throws IOException {
+  void concurrent_backups_are_either_complete_or_refused() throws IOException {
     http.put("large", "x".repeat(1 << 20));
     assertThat(IntStream.range(0, 4).parallel().map(HttpServerTest::backups).sum()).isPositive();
 
@@ -270,7 +270,7 @@ final class HttpServerTest {
   }
 
   @Test
-  void callers_cannot_add_metrics() throws IOException {
+  void unknown_methods_and_paths_do_not_become_metric_labels() throws IOException {
     http.raw("XYZZY /v1/values/a HTTP/1.1\r\nConnection: close\r\n\r\n");
     http.raw("GET /v1/xyzzy HTTP/1.1\r\nConnection: close\r\n\r\n");
 

@@ -139,7 +139,7 @@ final class VaultClientTest {
   }
 
   @Test
-  void vault_kv_behaves_as_with_vault() {
+  void vault_kv_prints_the_same_output_for_both_servers() {
     for (String command :
         List.of(
             "kv put secret/app/db user=sa password=x",
@@ -185,7 +185,7 @@ final class VaultClientTest {
   }
 
   @Test
-  void a_secret_of_vault_is_the_value_with_the_same_name() {
+  void a_kv_secret_is_the_native_value_with_the_same_name() {
     run("vault kv put secret/same/a user=sa", forPawl);
     assertThat(pawl.http().get("/v1/values/same/a").body()).isEqualTo("{\"user\":\"sa\"}");
 
@@ -215,7 +215,7 @@ final class VaultClientTest {
   }
 
   @Test
-  void a_patch_and_a_condition_lose_no_change() {
+  void concurrent_patches_lose_no_update_and_respect_check_and_set() {
     run("vault kv put secret/many a=1", forPawl);
     String patches =
         "for i in 1 2 3 4 5 6; do vault kv patch secret/many f$i=1 & done; wait;"
@@ -229,7 +229,7 @@ final class VaultClientTest {
   }
 
   @Test
-  void what_pawl_does_not_have_says_so() {
+  void an_unsupported_endpoint_and_an_invalid_token_get_clear_errors() {
     assertThat(run("vault secrets list", forPawl))
         .contains("Pawl has the engine kv, version 2, at secret/")
         .endsWith("exit 2");

@@ -60,7 +60,7 @@ final class CachedStoreTest {
   }
 
   @Property
-  void reads_return_what_the_engine_has(@ForAll List<@IntRange(max = 26) Integer> actions) {
+  void cached_reads_match_the_underlying_store(@ForAll List<@IntRange(max = 26) Integer> actions) {
     InMemoryStore plain = new InMemoryStore();
     CachedStore cached = new CachedStore(plain);
     for (int action : actions) {
@@ -74,7 +74,7 @@ final class CachedStoreTest {
   }
 
   @Test
-  void a_row_that_was_read_is_not_read_again_even_after_it_changes() {
+  void a_commit_updates_a_cached_row_without_another_engine_read() {
     assertThat(cache.get(A)).isEmpty();
     cache.commit(Map.of(A, Optional.of(B)));
 
@@ -83,7 +83,7 @@ final class CachedStoreTest {
   }
 
   @Test
-  void a_reader_never_sees_half_of_a_commit() {
+  void a_reader_never_sees_a_partial_commit() {
     assertThat(cache.get(A)).isEmpty();
     List<Optional<Bytes>> seen = new ArrayList<>();
     engine.steps.add(() -> seen.addAll(List.of(cache.get(B), cache.get(A))));
@@ -94,7 +94,7 @@ final class CachedStoreTest {
   }
 
   @Test
-  void a_read_that_a_commit_overtakes_does_not_cache_the_old_row() {
+  void a_read_that_races_with_a_commit_does_not_cache_the_stale_row() {
     engine.steps.add(() -> cache.commit(Map.of(A, Optional.of(B))));
 
     assertThat(cache.get(A)).isEmpty();

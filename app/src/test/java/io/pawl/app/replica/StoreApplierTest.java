@@ -112,7 +112,7 @@ final class StoreApplierTest {
   }
 
   @Test
-  void members_have_the_same_digest_as_long_as_they_apply_the_same() {
+  void digests_match_only_while_members_apply_the_same_entries() {
     StoreApplier other = applier(new InMemoryStore());
     apply(other, 1);
     assertThat(other.digestAt(1)).isPresent().isEqualTo(applier.digestAt(1));
@@ -127,7 +127,7 @@ final class StoreApplierTest {
   }
 
   @Test
-  void a_snapshot_leaves_the_log_its_space() {
+  void a_snapshot_does_not_use_the_disk_space_reserved_for_the_log() {
     StoreApplier sparing = new StoreApplier(CLUSTER, complete, Long.MAX_VALUE);
 
     assertThatThrownBy(() -> sparing.writeSnapshot(folder.resolve("again")))
@@ -135,7 +135,7 @@ final class StoreApplierTest {
   }
 
   @Test
-  void a_damaged_snapshot_changes_nothing() throws IOException {
+  void a_corrupt_snapshot_leaves_the_store_unchanged() throws IOException {
     Map<Bytes, Bytes> before = rows(store);
     Folders.damage(snapshot);
 
@@ -145,7 +145,7 @@ final class StoreApplierTest {
   }
 
   @Test
-  void a_store_counts_as_empty_until_a_snapshot_is_read_to_its_end() {
+  void a_store_counts_as_empty_until_a_snapshot_is_fully_installed() {
     for (int commits = 1; !applier.applied().equals(new LogPosition(1, 2)); commits++) {
       store.commitsLeft = commits;
       applier.readSnapshot(snapshot);

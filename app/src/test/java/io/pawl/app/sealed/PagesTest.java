@@ -21,7 +21,8 @@ final class PagesTest {
         + " app/src/test/java/io/pawl/app/sealed/CalculatorMain.java",
     "docs/key-lifecycle.md, docs/example/pom.xml, docs/example/src/main/java/example/Example.java",
   })
-  void each_block_of_code_is_in_a_program(Path page, Path first, Path second) throws IOException {
+  void every_snippet_appears_in_its_source_file(Path page, Path first, Path second)
+      throws IOException {
     String programs =
         Files.readString(ROOT.resolve(first)) + Files.readString(ROOT.resolve(second));
 

@@ -68,7 +68,7 @@ final class SealingStepsTest {
   }
 
   @Test
-  void no_text_is_on_a_disk_after_the_last_step_and_no_nonce_repeats() throws IOException {
+  void the_rollout_leaves_no_plaintext_on_disk_and_repeats_no_nonce() throws IOException {
     try (TestNode pawl = new TestNode(home).start()) {
       startAll(pawl, Mode.OPENING);
       assign(PLAIN, 1);

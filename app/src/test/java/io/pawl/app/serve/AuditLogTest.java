@@ -48,8 +48,7 @@ final class AuditLogTest {
   }
 
   @Test
-  void each_request_has_a_line_with_its_caller_and_outcome_and_without_secrets()
-      throws IOException {
+  void every_request_is_audited_with_its_address_and_outcome_but_no_secrets() throws IOException {
     try (TestNode node = start().start()) {
       Http http = node.http();
       http.put("app/a", SECRET);
@@ -78,7 +77,7 @@ final class AuditLogTest {
   }
 
   @Test
-  void a_line_that_an_earlier_process_has_torn_does_not_swallow_the_next_one() throws IOException {
+  void a_record_torn_by_a_crash_does_not_corrupt_the_next_record() throws IOException {
     Path trail = Files.writeString(folder.resolve("audit.log"), "{\"time\":\"2026-12-2");
     try (TestNode node = start().start()) {
       node.http().get("/v1/values/app/a");
@@ -91,7 +90,7 @@ final class AuditLogTest {
   }
 
   @Test
-  void no_one_can_write_a_token_or_a_false_line_into_the_trail() throws IOException {
+  void a_request_cannot_inject_a_token_or_a_forged_record_into_the_audit_log() throws IOException {
     try (TestNode node = start().start()) {
       node.http().send("DELETE", "/v1/tokens/pawl_" + Strings.padEnd(SECRET, 32, 'x'), "");
       node.http().get("/v1/values?prefix=x%0a2026-12-24T01:00:00Z%20%20200%20%20admin");
@@ -111,7 +110,7 @@ final class AuditLogTest {
   }
 
   @Test
-  void without_space_for_a_line_nothing_is_read_or_changed() throws IOException {
+  void reads_and_writes_are_refused_while_the_audit_log_disk_is_full() throws IOException {
     try (TestNode node = start().start()) {
       node.http().put("a", "one");
       Path trail = folder.resolve("audit.log");
@@ -132,8 +131,7 @@ final class AuditLogTest {
   }
 
   @Test
-  void each_answer_has_a_line_while_the_file_is_rotated_and_the_node_is_killed()
-      throws IOException {
+  void no_audit_record_is_lost_when_the_log_is_rotated_or_the_node_is_killed() throws IOException {
     Queue<String> answered = new ConcurrentLinkedQueue<>();
     AtomicInteger next = new AtomicInteger();
     try (TestNode node = start()) {

@@ -15,7 +15,7 @@ final class CounterHistoryTest {
   }
 
   @Test
-  void operations_at_the_same_time_can_have_any_order() {
+  void concurrent_operations_may_take_effect_in_any_order() {
     history.add(Shown.READ, 1, 35, 50);
     history.add(Shown.READ, 2, 30, 35);
     history.add(Shown.REFUSED, 1, 25, 36);
@@ -25,14 +25,14 @@ final class CounterHistoryTest {
   }
 
   @Test
-  void a_read_of_an_old_number_is_found() {
+  void detects_a_stale_read() {
     history.add(Shown.READ, 1, 41, 50);
 
     assertThat(history.flaw(2).orElseThrow()).contains("number=1", "stale: 2 was observed");
   }
 
   @Test
-  void an_old_number_is_found_even_if_only_a_read_has_shown_the_new_one() {
+  void detects_a_stale_read_when_only_another_read_has_seen_the_new_value() {
     history.add(Shown.READ, 2, 30, 32);
     history.add(Shown.READ, 1, 33, 39);
 
@@ -40,31 +40,31 @@ final class CounterHistoryTest {
   }
 
   @Test
-  void a_lost_write_is_found() {
+  void detects_a_lost_write() {
     assertThat(history.flaw(1).orElseThrow()).contains("2 writes", "final value is 1");
   }
 
   @Test
-  void a_write_that_nobody_was_told_is_found() {
+  void detects_an_unacknowledged_write() {
     assertThat(history.flaw(3).orElseThrow()).contains("2 writes", "final value is 3");
   }
 
   @Test
-  void a_write_after_a_lost_one_is_found() {
+  void detects_two_writes_of_the_same_value() {
     history.add(Shown.WRITTEN, 2, 50, 60);
 
     assertThat(history.flaw(2).orElseThrow()).contains("already written");
   }
 
   @Test
-  void a_read_from_the_future_is_found() {
+  void detects_a_read_from_the_future() {
     history.add(Shown.READ, 2, 21, 29);
 
     assertThat(history.flaw(2).orElseThrow()).contains("had not started");
   }
 
   @Test
-  void a_refusal_without_a_reason_is_found() {
+  void detects_a_spurious_compare_and_set_failure() {
     history.add(Shown.REFUSED, 1, 21, 29);
 
     assertThat(history.flaw(2).orElseThrow()).contains("had not started");

@@ -56,7 +56,8 @@ final class DisasterTest {
   }
 
   @Test
-  void a_backup_founds_another_cluster_which_the_old_one_does_not_disturb() throws IOException {
+  void restoring_a_backup_creates_a_cluster_that_is_independent_of_the_original()
+      throws IOException {
     Path backup = folder.resolve("backup");
     try (PawlClient old = cluster.client(0);
         TestNode other = new TestNode(Files.createDirectories(folder.resolve("other")))) {
@@ -74,7 +75,8 @@ final class DisasterTest {
   }
 
   @Test
-  void after_the_loss_of_a_majority_one_member_founds_a_new_cluster() throws IOException {
+  void a_surviving_member_recovers_into_a_new_cluster_after_the_quorum_is_lost()
+      throws IOException {
     assertThat(cluster.member(0).send("POST", "/v1/cluster?from=data", "").body())
         .contains("RECOVERY_REFUSED");
     cluster.stop(0);
@@ -99,7 +101,7 @@ final class DisasterTest {
   }
 
   @Test
-  void a_member_with_another_state_halts() throws IOException {
+  void a_member_whose_state_has_diverged_halts() throws IOException {
     int changed = (cluster.leader() + 1) % 3;
     TestNode node = cluster.node(changed);
     node.stop();

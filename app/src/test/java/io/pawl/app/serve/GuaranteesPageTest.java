@@ -16,7 +16,7 @@ final class GuaranteesPageTest {
   private static final Pattern LINK = Pattern.compile("\\[`(\\w+)`]\\((\\S+\\.java)\\)");
 
   @Test
-  void the_page_about_guarantees_names_tests_that_exist() throws IOException {
+  void every_test_that_the_page_cites_exists() throws IOException {
     List<MatchResult> tests =
         LINK.matcher(Files.readString(DOCS.resolve("guarantees.md"))).results().toList();
 

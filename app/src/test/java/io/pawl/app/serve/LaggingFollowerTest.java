@@ -22,8 +22,7 @@ final class LaggingFollowerTest {
   @TempDir Path directory;
 
   @Test
-  void it_returns_no_stale_value_accepts_no_revoked_token_and_rejects_no_new_one()
-      throws IOException {
+  void a_lagging_follower_uses_neither_stale_values_nor_stale_tokens() throws IOException {
     try (Cluster cluster =
         new Cluster(directory, Cluster.Kind.NETWORK, "mvstore", "mvstore", "mvstore")) {
       int leader = cluster.leader();

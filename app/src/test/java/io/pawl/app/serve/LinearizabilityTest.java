@@ -85,7 +85,7 @@ final class LinearizabilityTest {
   @Tag("faults")
   @ParameterizedTest
   @EnumSource(names = {"NETWORK", "TLS"})
-  void it_stays_so_for_longer(Kind kind) throws Exception {
+  void the_history_is_linearizable_while_leaders_and_followers_fail(Kind kind) throws Exception {
     run(
         kind,
         Stream.of(Failure.values())

@@ -150,7 +150,8 @@ final class MembersTest {
   }
 
   @Test
-  void members_lose_their_folders_and_machines_are_replaced() throws IOException {
+  void members_rejoin_after_a_disk_wipe_an_address_change_or_a_machine_replacement()
+      throws IOException {
     grow(3);
     changed("From 1 to 3 members", 0, 1, 2);
     int leader = cluster.leader();
@@ -179,7 +180,7 @@ final class MembersTest {
    * old client port.
    */
   @Test
-  void a_leader_returns_with_another_port_for_callers() throws IOException {
+  void a_leader_can_restart_on_a_different_client_port() throws IOException {
     grow(3);
     changed("From 1 to 3 members", 0, 1, 2);
     cluster.kill(2);
@@ -204,7 +205,7 @@ final class MembersTest {
   }
 
   @Test
-  void no_member_is_removed_after_another_one_has_died() throws IOException {
+  void a_removal_that_would_lose_the_quorum_is_refused() throws IOException {
     grow(3);
     changed("From 1 to 3 members", 0, 1, 2);
     int leader = cluster.leader();
@@ -221,7 +222,7 @@ final class MembersTest {
   }
 
   @Test
-  void a_leader_dies_in_the_middle_of_changes() throws IOException {
+  void a_join_completes_even_if_the_leader_is_killed() throws IOException {
     grow(3);
     changed("From 1 to 3 members", 0, 1, 2);
     for (int millis : new int[] {50, 200, 500}) {
@@ -240,7 +241,7 @@ final class MembersTest {
   }
 
   @Test
-  void nodes_join_at_once_and_die_meanwhile_and_a_clone_returns() throws IOException {
+  void the_cluster_tolerates_concurrent_joins_an_aborted_join_and_a_clone() throws IOException {
     grow(3);
     changed("From 1 to 3 members", 0, 1, 2);
     int fourth = cluster.add("rocksdb");

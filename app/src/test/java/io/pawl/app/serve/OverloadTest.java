@@ -30,7 +30,7 @@ final class OverloadTest {
   }
 
   @Test
-  void others_are_served_during_all_attacks_at_once() throws IOException {
+  void a_legitimate_client_is_served_during_simultaneous_attacks() throws IOException {
     try (TestNode node = new TestNode(folder)) {
       // Encryption is too slow without the C2 compiler.
       node.jvm = List.of("-XX:TieredStopAtLevel=4");

@@ -54,7 +54,7 @@ final class PromisesTest {
   }
 
   @Test
-  void every_member_answers_like_the_leader() {
+  void every_member_returns_the_same_response() {
     String changes = "{\"changes\": [{\"put\": \"all/b\", \"text\": \"%s\"}]}".formatted(SECRET);
     for (int i = 0; i < cluster.size(); i++) {
       assertThat(cluster.member(i).put("all/a", SECRET).statusCode()).isEqualTo(204);
@@ -77,7 +77,7 @@ final class PromisesTest {
 
   /** Ignoring these headers would return an unwrapped secret, or use the wrong namespace. */
   @Test
-  void every_member_refuses_what_pawl_does_not_have_of_vault() {
+  void every_member_rejects_vault_response_wrapping_and_namespaces() {
     String target = "/v1/secret/data/vault/a";
     String body = "{\"data\": {\"a\": \"%s\"}}".formatted(SECRET);
     for (int i = 0; i < cluster.size(); i++) {
@@ -91,7 +91,7 @@ final class PromisesTest {
 
   /** Unlike Java's HTTP client, curl does not percent-encode most characters. */
   @Test
-  void every_member_takes_names_as_people_type_them() throws IOException {
+  void every_member_accepts_names_that_are_not_percent_encoded() throws IOException {
     String name = "typed/{a|b}^é";
     String target = "/v1/values/" + new String(name.getBytes(UTF_8), ISO_8859_1);
     for (int i = 0; i < cluster.size(); i++) {
@@ -105,7 +105,7 @@ final class PromisesTest {
   }
 
   @Test
-  void a_value_survives_each_member_and_requests_wait_for_the_next_leader() throws IOException {
+  void a_write_survives_the_loss_of_any_member_and_requests_wait_for_failover() throws IOException {
     int first = cluster.leader();
     for (int i = 0; i < cluster.size(); i++) {
       int lost = (first + i) % cluster.size();
@@ -124,7 +124,7 @@ final class PromisesTest {
   }
 
   @Test
-  void a_repeated_request_takes_effect_once_whatever_happens_meanwhile() throws IOException {
+  void a_retry_is_applied_once_across_a_failover_and_a_full_restart() throws IOException {
     String[] id = {
       "Idempotency-Key", cluster.member(0).status().revision().orElseThrow() + "-f81d4fae"
     };
@@ -155,7 +155,7 @@ final class PromisesTest {
   }
 
   @Test
-  void a_stream_of_changes_has_no_gap_and_no_repetition_while_members_restart() throws IOException {
+  void a_change_stream_has_no_gaps_or_duplicates_during_a_rolling_restart() throws IOException {
     try (PawlClient client = cluster.client(0);
         Stream<PawlClient.Event> events =
             client.watch("watched", client.status().revision().orElseThrow())) {

@@ -18,8 +18,7 @@ final class RecoveryTest {
   @TempDir Path directory;
 
   @Test
-  void a_majority_that_is_electing_a_leader_is_not_recovered_and_a_denied_operator_never_recovers()
-      throws IOException {
+  void recovery_is_refused_during_an_election_and_to_a_denied_operator() throws IOException {
     try (Cluster cluster =
         new Cluster(directory, Cluster.Kind.AUDITED, "rocksdb", "rocksdb", "rocksdb")) {
       int leader = cluster.leader();

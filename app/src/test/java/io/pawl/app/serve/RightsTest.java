@@ -82,7 +82,7 @@ final class RightsTest {
   }
 
   @Test
-  void a_revoked_token_loses_access_at_once_on_open_connections_and_streams() {
+  void a_revoked_token_loses_access_immediately_even_on_open_connections_and_streams() {
     operator.put("alice/a", "text").orThrow();
     Api.CreatedToken token = token("alice");
     Api.CreatedToken other = token("alice");
@@ -99,7 +99,7 @@ final class RightsTest {
   }
 
   @Test
-  void a_name_loses_access_at_once_if_it_is_denied() {
+  void a_denied_principal_loses_access_immediately() {
     operator.put("shared/a", "text").orThrow();
     Api.CreatedToken token = token("bob");
     operator.access().allow("bob", Right.READ, "shared/");
@@ -117,7 +117,7 @@ final class RightsTest {
   }
 
   @Test
-  void a_token_ends_when_its_time_is_up() {
+  void a_token_expires_after_its_ttl() {
     operator.put("carol/a", "text").orThrow();
     Api.CreatedToken token =
         operator.access().createToken("carol", false, Optional.of(Duration.ofSeconds(2)));
@@ -134,7 +134,7 @@ final class RightsTest {
 
   /** Otherwise, a client could fill the disk by logging in repeatedly. */
   @Test
-  void a_name_keeps_a_hundred_tokens_that_expire() {
+  void a_principal_keeps_at_most_a_hundred_expiring_tokens() {
     Api.CreatedToken lasting = token("erin");
     for (int i = 0; i < 102; i++) {
       var unused = operator.access().createToken("erin", false, Optional.of(Duration.ofHours(1)));
@@ -149,7 +149,7 @@ final class RightsTest {
 
   /** Members store only a digest of each token. */
   @Test
-  void no_file_has_the_secret_of_a_token() throws IOException {
+  void a_token_is_never_written_to_disk() throws IOException {
     Api.CreatedToken token = token("dave");
 
     assertThat(Folders.containing(token.token(), folder)).isEmpty();
