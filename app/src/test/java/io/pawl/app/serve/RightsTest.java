@@ -1,36 +1,52 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.serve;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Timeout.ThreadMode.SEPARATE_THREAD;
 
 import io.pawl.app.client.Api;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.serve.Cluster.Kind;
 import io.pawl.domain.access.Rule.Right;
+import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.io.InputStreamReader;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every member enforces tokens and access rules. */
+// Heartbeats keep a stream that should have ended from ever hitting the socket timeout.
+@Timeout(value = 60, threadMode = SEPARATE_THREAD)
 final class RightsTest {
   @TempDir static Path folder;
   private static Cluster cluster;
   private static PawlClient operator;
 
+  private final List<ChangeStream> streams = new ArrayList<>();
+
   @BeforeAll
   static void start() throws IOException {
     cluster = new Cluster(folder, Kind.IN_THIS_PROCESS, "rocksdb", "mvstore", "rocksdb");
     operator = cluster.client(0);
+  }
+
+  @AfterEach
+  void closeStreams() throws IOException {
+    for (ChangeStream stream : streams) {
+      stream.socket.close();
+    }
   }
 
   @AfterAll
@@ -55,65 +71,73 @@ final class RightsTest {
         .toList();
   }
 
-  /** Follows changes at each member, until it closes the connection. */
-  private static List<CompletableFuture<String>> follow(Api.CreatedToken token, String prefix) {
-    String request =
-        "GET /v1/changes?prefix=%s HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer %s\r\n\r\n"
-            .formatted(prefix, token.token());
-    return IntStream.range(0, cluster.size())
-        .mapToObj(
-            i ->
-                CompletableFuture.supplyAsync(() -> raw(cluster.member(i), request))
-                    .orTimeout(20, TimeUnit.SECONDS))
-        .toList();
-  }
+  /** A change stream on one member, read from a raw socket so that no client reconnects it. */
+  private static final class ChangeStream {
+    private final Socket socket;
+    private final BufferedReader response;
 
-  private static String raw(Http member, String request) {
-    try {
-      return member.raw(request);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+    ChangeStream(Http member, Api.CreatedToken token, String prefix) throws IOException {
+      socket = member.connect();
+      response = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
+      String request =
+          "GET /v1/changes?prefix=%s HTTP/1.1\r\nAuthorization: Bearer %s\r\n\r\n"
+              .formatted(prefix, token.token());
+      socket.getOutputStream().write(request.getBytes(UTF_8));
+      assertThat(response.readLine()).startsWith("HTTP/1.1 200");
+    }
+
+    /** Reads until a change to the value arrives (true) or the member ends the stream (false). */
+    boolean delivers(String name) {
+      return response.lines().anyMatch(line -> line.contains(name));
     }
   }
 
-  private static void awaitOpen(String name, List<CompletableFuture<String>> streams) {
-    operator.put(name, "text").orThrow();
-    assertThat(streams).noneMatch(CompletableFuture::isDone);
+  /** Opens a change stream on every member, and confirms that each one delivers changes. */
+  private void openStreams(Api.CreatedToken token, String prefix) throws IOException {
+    for (int i = 0; i < cluster.size(); i++) {
+      streams.add(new ChangeStream(cluster.member(i), token, prefix));
+    }
+    operator.put(prefix + "before", "text").orThrow();
+    assertThat(streams).allMatch(stream -> stream.delivers(prefix + "before"));
+  }
+
+  private void assertStreamsEndBeforeTheNextChange(String prefix) {
+    operator.put(prefix + "after", "text").orThrow();
+    assertThat(streams).isNotEmpty().noneMatch(stream -> stream.delivers(prefix + "after"));
   }
 
   @Test
-  void a_revoked_token_loses_access_immediately_even_on_open_connections_and_streams() {
+  void a_revoked_token_loses_access_immediately_even_on_open_connections_and_streams()
+      throws IOException {
     operator.put("alice/a", "text").orThrow();
     Api.CreatedToken token = token("alice");
     Api.CreatedToken other = token("alice");
     assertThat(read(token, "/v1/values/alice/a")).containsOnly(200);
     assertThat(read(token, "/v1/values/bob/a")).containsOnly(403);
-    List<CompletableFuture<String>> streams = follow(token, "alice/");
-    awaitOpen("alice/b", streams);
+    openStreams(token, "alice/");
 
     operator.access().revoke(token.id());
 
     assertThat(read(token, "/v1/values/alice/a")).containsOnly(401);
-    assertThat(streams).allSatisfy(ended -> assertThat(ended.join()).startsWith("HTTP/1.1 200"));
+    assertStreamsEndBeforeTheNextChange("alice/");
     assertThat(read(other, "/v1/values/alice/a")).containsOnly(200);
   }
 
   @Test
-  void a_denied_principal_loses_access_immediately() {
+  void a_denied_principal_loses_access_immediately() throws IOException {
     operator.put("shared/a", "text").orThrow();
     Api.CreatedToken token = token("bob");
     operator.access().allow("bob", Right.READ, "shared/");
     assertThat(read(token, "/v1/values/shared/a")).containsOnly(200);
     assertThat(cluster.member(0).put("shared/a", "text", "X-Vault-Token", token.token()).body())
         .contains("pawl allow bob write shared/");
-    List<CompletableFuture<String>> streams = follow(token, "shared/");
-    awaitOpen("shared/a", streams);
+    openStreams(token, "shared/");
 
     operator.access().deny("bob");
 
     assertThat(read(token, "/v1/values/shared/a")).containsOnly(403);
     assertThat(read(token, "/v1/values/bob/a")).containsOnly(403);
-    assertThat(streams).allSatisfy(ended -> assertThat(ended.join()).startsWith("HTTP/1.1 200"));
+    assertStreamsEndBeforeTheNextChange("shared/");
   }
 
   @Test
