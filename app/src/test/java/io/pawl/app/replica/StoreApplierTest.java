@@ -104,6 +104,9 @@ final class StoreApplierTest {
 
   @Test
   void a_snapshot_replaces_the_whole_state() throws IOException {
+    // A row that the snapshot does not have.
+    store.commit(Map.of(Bytes.ofHex("f0"), Optional.of(Bytes.utf8("stale"))));
+
     applier.readSnapshot(snapshot);
 
     assertThat(applier.applied()).isEqualTo(new LogPosition(1, 2));

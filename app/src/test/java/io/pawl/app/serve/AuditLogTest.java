@@ -86,7 +86,8 @@ final class AuditLogTest {
     List<String> found = Files.readAllLines(trail);
     assertThat(found.get(0)).isEqualTo("{\"time\":\"2026-12-2");
     assertThat(found.subList(1, found.size()))
-        .allSatisfy(line -> assertThat(Json.read(line, AuditRecord.class).request()).isNotEmpty());
+        .map(line -> Json.read(line, AuditRecord.class).request())
+        .contains("GET /v1/values/app/a");
   }
 
   @Test
@@ -97,7 +98,10 @@ final class AuditLogTest {
     }
 
     assertThat(Files.readString(folder.resolve("audit.log"))).doesNotContain(SECRET);
-    assertThat(lines()).allSatisfy(line -> assertThat(line.toString()).doesNotContain("\n"));
+    assertThat(lines())
+        .anyMatch(line -> line.request().startsWith("DELETE /v1/tokens"))
+        .anyMatch(line -> line.request().startsWith("GET /v1/values"))
+        .allSatisfy(line -> assertThat(line.toString()).doesNotContain("\n"));
   }
 
   private static String summary(AuditRecord line) {

@@ -4,8 +4,8 @@ package io.pawl.app.serve;
 import static io.pawl.app.serve.Cluster.SECRET;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.serve.Cluster.Kind;
@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -45,12 +44,16 @@ final class PromisesTest {
     cluster.awaitReady();
   }
 
-  /** Sends a request to every member, and returns the distinct responses. */
-  private static Set<List<Object>> answers(String method, String target) {
-    return IntStream.range(0, cluster.size())
-        .mapToObj(i -> cluster.member(i).send(method, target, ""))
-        .map(each -> List.<Object>of(each.statusCode(), each.body(), each.headers().map()))
-        .collect(toSet());
+  /** Asserts that every member responds with this status, and the same headers and body. */
+  private static void assertSameResponse(String method, String target, int status) {
+    List<HttpResponse<String>> responses =
+        IntStream.range(0, cluster.size())
+            .mapToObj(i -> cluster.member(i).send(method, target, ""))
+            .toList();
+    assertThat(responses)
+        .as(target)
+        .extracting(HttpResponse::statusCode, HttpResponse::headers, HttpResponse::body)
+        .containsOnly(tuple(status, responses.get(0).headers(), responses.get(0).body()));
   }
 
   @Test
@@ -61,18 +64,15 @@ final class PromisesTest {
       assertThat(cluster.member(i).send("POST", "/v1/transactions", changes).statusCode())
           .isEqualTo(200);
     }
-    for (String target :
-        List.of(
-            "/v1/values/all/a",
-            "/v1/values/all/b?version=2",
-            "/v1/values/all/b?history=true",
-            "/v1/values?prefix=all/",
-            "/v1/values/none",
-            "/v1/keys",
-            "/v1/nothing")) {
-      assertThat(answers("GET", target)).as(target).hasSize(1);
-    }
-    assertThat(answers("PUT", "/v1/values/")).hasSize(1);
+
+    assertSameResponse("GET", "/v1/values/all/a", 200);
+    assertSameResponse("GET", "/v1/values/all/b?version=2", 200);
+    assertSameResponse("GET", "/v1/values/all/b?history=true", 200);
+    assertSameResponse("GET", "/v1/values?prefix=all/", 200);
+    assertSameResponse("GET", "/v1/keys", 200);
+    assertSameResponse("GET", "/v1/values/none", 404);
+    assertSameResponse("GET", "/v1/nothing", 404);
+    assertSameResponse("PUT", "/v1/values/", 400);
   }
 
   /** Ignoring these headers would return an unwrapped secret, or use the wrong namespace. */
@@ -151,7 +151,9 @@ final class PromisesTest {
 
   private static void requireSame(HttpResponse<String> first, HttpResponse<String> repeated) {
     assertThat(repeated.statusCode()).isEqualTo(first.statusCode());
-    assertThat(repeated.headers().firstValue("ETag")).isEqualTo(first.headers().firstValue("ETag"));
+    assertThat(repeated.headers().firstValue("ETag"))
+        .isPresent()
+        .isEqualTo(first.headers().firstValue("ETag"));
   }
 
   @Test

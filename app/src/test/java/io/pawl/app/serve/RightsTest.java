@@ -143,17 +143,20 @@ final class RightsTest {
   @Test
   void a_token_expires_after_its_ttl() {
     operator.put("carol/a", "text").orThrow();
-    Api.CreatedToken token =
-        operator.access().createToken("carol", false, Optional.of(Duration.ofSeconds(2)));
+    Api.CreatedToken longLived =
+        operator.access().createToken("carol", false, Optional.of(Duration.ofHours(1)));
+    Api.CreatedToken shortLived =
+        operator.access().createToken("carol", false, Optional.of(Duration.ofSeconds(1)));
 
-    assertThat(operator.access().tokens())
-        .anySatisfy(
-            known -> {
-              assertThat(known.id()).isEqualTo(token.id());
-              assertThat(known.expires()).isPresent();
-            });
     Http.await(
-        () -> "the token has expired", () -> read(token, "/v1/values/carol/a").contains(401));
+        () -> "every member rejects the expired token",
+        () -> read(shortLived, "/v1/values/carol/a").stream().allMatch(status -> status == 401));
+
+    assertThat(read(longLived, "/v1/values/carol/a")).containsOnly(200);
+    assertThat(operator.access().tokens())
+        .filteredOn(listed -> listed.id().equals(longLived.id()))
+        .singleElement()
+        .satisfies(listed -> assertThat(listed.expires()).isPresent());
   }
 
   /** Otherwise, a client could fill the disk by logging in repeatedly. */
@@ -176,6 +179,7 @@ final class RightsTest {
   void a_token_is_never_written_to_disk() throws IOException {
     Api.CreatedToken token = token("dave");
 
+    assertThat(Folders.containing("dave", folder)).as("files with the token's record").isNotEmpty();
     assertThat(Folders.containing(token.token(), folder)).isEmpty();
     assertThat(token.toString()).doesNotContain(token.token());
   }
