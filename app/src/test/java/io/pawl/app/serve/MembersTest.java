@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
@@ -40,7 +41,7 @@ final class MembersTest {
   /** Writes values sequentially, each under a new name. */
   private static final class Load implements AutoCloseable {
     private final PawlClient pawl;
-    private final Thread thread = new Thread(this::run, "load");
+    private final CompletableFuture<Void> writer;
     private final Map<String, Long> stored = new HashMap<>();
     private volatile boolean closed;
     private long lastNanos = System.nanoTime();
@@ -48,7 +49,7 @@ final class MembersTest {
 
     Load(PawlClient pawl) {
       this.pawl = pawl;
-      thread.start();
+      writer = CompletableFuture.runAsync(this::run, task -> new Thread(task, "load").start());
     }
 
     private void run() {
@@ -78,14 +79,11 @@ final class MembersTest {
       return TimeUnit.NANOSECONDS.toMillis(pause);
     }
 
+    /** Stops writing, and throws if any write failed. */
     @Override
     public void close() {
       closed = true;
-      try {
-        thread.join();
-      } catch (InterruptedException e) {
-        throw new IllegalStateException(e);
-      }
+      writer.join();
     }
   }
 
@@ -98,16 +96,17 @@ final class MembersTest {
   /** Verifies that every acknowledged write was applied exactly once. */
   @AfterEach
   void check() throws IOException {
-    load.close();
-    try (PawlClient pawl = cluster.client(cluster.leader())) {
+    try (Cluster running = cluster;
+        PawlClient pawl = running.client(running.leader())) {
+      load.close();
       Map<String, Long> found = new HashMap<>();
       pawl.list("load/").forEach(value -> found.put(value.name(), value.version()));
       assertThat(found)
+          .isNotEmpty()
           .isEqualTo(load.stored)
           .allSatisfy((name, version) -> assertThat(version).isOne());
       LOG.warn("Verified {} values.", found.size());
     }
-    cluster.close();
   }
 
   private void changed(String what, Integer... members) {
