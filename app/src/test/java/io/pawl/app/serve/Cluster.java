@@ -2,6 +2,7 @@
 package io.pawl.app.serve;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.CompletableFuture.runAsync;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -143,6 +145,15 @@ public final class Cluster implements AutoCloseable {
     nodes.get(i).stop();
   }
 
+  /** Stops the nodes in parallel, because each takes about a second to shut down. */
+  void stopAll() {
+    CompletableFuture.allOf(
+            nodes.stream()
+                .map(node -> runAsync(node::stop, task -> new Thread(task, "stop").start()))
+                .toArray(CompletableFuture<?>[]::new))
+        .join();
+  }
+
   void kill(int i) {
     nodes.get(i).kill();
   }
@@ -217,7 +228,8 @@ public final class Cluster implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    nodes.forEach(TestNode::close);
+    nodes.forEach(TestNode::kill);
+    stopAll();
     if (network != null) {
       network.close();
     }

@@ -45,7 +45,7 @@ final class ConcurrentWritersTest {
       }
       List<Path> data =
           IntStream.range(0, cluster.size()).mapToObj(i -> cluster.node(i).data).toList();
-      IntStream.range(0, cluster.size()).forEach(cluster::stop);
+      cluster.stopAll();
 
       NonceReport check = NonceReport.of(data);
       assertThat(check.repeated()).isZero();

@@ -135,11 +135,7 @@ final class PromisesTest {
     int leader = cluster.leader();
     cluster.stop(leader);
     requireSame(done, cluster.member((leader + 1) % cluster.size()).put("once", SECRET + 1, id));
-    for (int i = 0; i < cluster.size(); i++) {
-      if (i != leader) {
-        cluster.stop(i);
-      }
-    }
+    cluster.stopAll();
     for (int i = 0; i < cluster.size(); i++) {
       cluster.start(i);
     }
