@@ -25,11 +25,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * A follower acknowledges entries only after its disk has synced them. The test acts as the leader,
  * and delays the disk.
  */
+@Execution(ExecutionMode.CONCURRENT)
 final class FollowerAcksTest {
   private static final ClientId CLIENT = ClientId.valueOf(new UUID(1, 2));
   private static final long OLD_TERM = 1;

@@ -23,11 +23,14 @@ import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * Recovery from a power failure, which can persist any subset of the pages that were not yet
  * synced.
  */
+@Execution(ExecutionMode.CONCURRENT)
 final class TornLogTest {
   private static final int REQUESTS = 6;
   private static final int HEADER_LENGTH = 8;

@@ -22,8 +22,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** No value is read or written without a record in the audit log. */
+@Execution(ExecutionMode.CONCURRENT)
 final class AuditLogTest {
   private static final String SECRET = "s3cret-7Yq";
 

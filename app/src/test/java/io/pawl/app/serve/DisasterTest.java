@@ -24,8 +24,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Restoring a backup, recovering from the loss of a quorum, and detecting diverged state. */
+@Execution(ExecutionMode.CONCURRENT)
 final class DisasterTest {
   @TempDir Path folder;
   private Cluster cluster;
