@@ -14,6 +14,7 @@ import java.security.GeneralSecurityException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ final class CertsCommandTest {
 
   @TempDir private Path home;
 
+  @Tag("faults")
   @Test
   void the_printed_commands_start_a_working_cluster()
       throws IOException, GeneralSecurityException, InterruptedException {

@@ -28,7 +28,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -37,6 +36,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Clients read and write through every member while leaders and followers fail. No write is lost or
  * applied twice, and no read is stale.
  */
+@Tag("faults")
 final class LinearizabilityTest {
 
   private static final int OLD_READS = 20;
@@ -72,29 +72,14 @@ final class LinearizabilityTest {
 
   private record Step(Failure failure, boolean hitsLeader) {}
 
-  @Test
-  void every_answer_is_that_of_a_single_store_while_leaders_fail() throws Exception {
-    run(
-        Kind.NETWORK,
-        List.of(
-            new Step(Failure.PARTITIONED, true),
-            new Step(Failure.KILLED, true),
-            new Step(Failure.SUSPENDED, false)));
-  }
-
-  @Tag("faults")
   @ParameterizedTest
   @EnumSource(names = {"NETWORK", "TLS"})
   void the_history_is_linearizable_while_leaders_and_followers_fail(Kind kind) throws Exception {
-    run(
-        kind,
+    List<Step> steps =
         Stream.of(Failure.values())
             .filter(failure -> kind == Kind.NETWORK || !failure.needsNetwork())
             .flatMap(failure -> Stream.of(new Step(failure, true), new Step(failure, false)))
-            .toList());
-  }
-
-  private void run(Kind kind, List<Step> steps) throws Exception {
+            .toList();
     try (Cluster cluster = new Cluster(folder, kind, "rocksdb", "mvstore", "rocksdb")) {
       PawlClient reader = cluster.client(0);
       var unused = reader.put(COUNTER, SECRET + 0).orThrow();

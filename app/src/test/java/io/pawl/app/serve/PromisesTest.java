@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -152,6 +153,7 @@ final class PromisesTest {
         .isEqualTo(first.headers().firstValue("ETag"));
   }
 
+  @Tag("faults")
   @Test
   void a_change_stream_has_no_gaps_or_duplicates_during_a_rolling_restart() throws IOException {
     try (PawlClient client = cluster.client(0);

@@ -25,6 +25,7 @@ import tlc2.TLC;
 
 /** Runs TLC on the models in TLA+. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@Tag("faults")
 class ModelCheckerTest {
   private static final Pattern RESULT =
       Pattern.compile(
@@ -71,7 +72,6 @@ class ModelCheckerTest {
   }
 
   @ParameterizedTest
-  @Tag("faults")
   @ValueSource(strings = {"joining_safe_founding", "joining_safe_grow", "joining_safe_writes"})
   void the_rules_hold_in_other_clusters(String configuration) {
     assertThat(check("Joining", configuration)).hasSize(2);

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,6 +44,7 @@ final class ContractsTest {
     return Stream.of(all.getDeclaredClasses()).filter(one -> one.isAnnotationPresent(Breaks.class));
   }
 
+  @Tag("faults")
   @ParameterizedTest
   @FieldSource("BROKEN")
   void a_broken_implementation_fails_only_the_rule_it_violates(Class<?> broken) {
