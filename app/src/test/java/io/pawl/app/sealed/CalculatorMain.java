@@ -35,18 +35,18 @@ final class CalculatorMain {
 
   public static void main(String[] arguments) throws IOException {
     String name = arguments[0];
-    Path folder = Path.of(arguments[2]);
+    Path directory = Path.of(arguments[2]);
     String url = arguments[4];
     Path kekFile = Path.of(arguments[5]);
     PawlClient pawl = PawlClient.connect(url);
     Kek kek = new KekSource.InFile(kekFile).open();
-    LogVault vault = LogVault.open(pawl, "calculator-" + name, kek, folder.resolve("keys"));
+    LogVault vault = LogVault.open(pawl, "calculator-" + name, kek, directory.resolve("keys"));
     RaftGroup group =
         group(Splitter.on(',').splitToStream(arguments[1]).map(Integer::valueOf).toList());
     RaftServer.newBuilder()
         .setServerId(RaftPeer.newBuilder().setId(name).build().getId())
         .setGroup(group)
-        .setProperties(properties(group, name, folder))
+        .setProperties(properties(group, name, directory))
         .setStateMachine(new SealedCalculator(vault, SealedLog.Mode.valueOf(arguments[3])))
         .setOption(RaftStorage.StartupOption.RECOVER)
         .build()
@@ -67,12 +67,12 @@ final class CalculatorMain {
             .toList());
   }
 
-  private static RaftProperties properties(RaftGroup group, String name, Path folder) {
+  private static RaftProperties properties(RaftGroup group, String name, Path directory) {
     RaftProperties properties = new RaftProperties();
     String address = group.getPeer(RaftPeer.newBuilder().setId(name).build().getId()).getAddress();
     GrpcConfigKeys.Server.setPort(
         properties, Integer.parseInt(address.substring(address.indexOf(':') + 1)));
-    RaftServerConfigKeys.setStorageDir(properties, List.of(folder.resolve("ratis").toFile()));
+    RaftServerConfigKeys.setStorageDir(properties, List.of(directory.resolve("ratis").toFile()));
     RaftServerConfigKeys.Rpc.setTimeoutMin(
         properties, TimeDuration.valueOf(500, TimeUnit.MILLISECONDS));
     RaftServerConfigKeys.Rpc.setTimeoutMax(
