@@ -7,7 +7,7 @@ import io.pawl.app.vault.Vault;
 import io.pawl.ports.Kek;
 import java.nio.file.Path;
 
-/** Seals a value and opens it again. */
+/** Encrypts a value client-side, and decrypts it. */
 public final class Example {
 
   public static void main(String[] args) {
@@ -16,8 +16,8 @@ public final class Example {
         Vault vault = Vault.open(pawl, "orders", kek, Path.of("orders.keys"))) {
       byte[] context = "order 7".getBytes();
       byte[] envelope = vault.seal("two tickets".getBytes(), context);
-      byte[] text = vault.open(envelope, context);
-      System.out.println(envelope.length + " bytes sealed: " + new String(text));
+      byte[] plaintext = vault.open(envelope, context);
+      System.out.println(envelope.length + " bytes sealed: " + new String(plaintext));
     }
   }
 }

@@ -12,19 +12,19 @@ import org.springframework.jdbc.datasource.SimpleDriverDataSource;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** Reads the password of its database from Pawl, and uses a new one without a restart. */
+/** Reads its database password from Pawl, and picks up a new one without a restart. */
 @SpringBootApplication
 @EnableScheduling
 public class Billing {
-  private final ContextRefresher settings;
+  private final ContextRefresher refresher;
   private final JdbcClient database;
 
-  Billing(ContextRefresher settings, JdbcClient database) {
-    this.settings = settings;
+  Billing(ContextRefresher refresher, JdbcClient database) {
+    this.refresher = refresher;
     this.database = database;
   }
 
-  /** Made again when the password changes. */
+  /** Recreated on each refresh, so that it uses the current password. */
   @Bean
   @RefreshScope
   static DataSource dataSource(DataSourceProperties properties) {
@@ -33,7 +33,7 @@ public class Billing {
 
   @Scheduled(fixedDelay = 1000)
   void work() {
-    settings.refresh();
+    refresher.refresh();
     System.out.println("Connected as " + database.sql("select user()").query().singleValue());
   }
 

@@ -49,10 +49,10 @@ final class ClientsPageTest {
 
   @ParameterizedTest
   @CsvSource({
-    "The command vault, vault version, s3cret",
+    "Vault CLI, vault version, s3cret",
     "Python, python3 --version, s3cret",
-    "Node, node --version, s3cret",
-    "Any program, true, The password has 6 characters.",
+    "Node.js, node --version, s3cret",
+    "Environment variables, true, The password has 6 characters.",
   })
   void the_documented_example_works(String section, String needed, String printed)
       throws Exception {
