@@ -22,7 +22,7 @@ final class GuaranteesPageTest {
 
     assertThat(tests).isNotEmpty();
     for (MatchResult test : tests) {
-      assertThat(DOCS.resolve(test.group(2))).content().contains(" " + test.group(1) + "(");
+      assertThat(DOCS.resolve(test.group(2))).content().contains("class " + test.group(1) + " ");
     }
   }
 }
