@@ -1,40 +1,40 @@
 --------------------------- MODULE WriterRegistry ---------------------------
 (***************************************************************************)
-(* One data key, one 16-bit slot, and processes that each believe they are *)
-(* the slot's writer: an original, its clone, a machine brought back from  *)
-(* a backup.  They remember no epoch on their disks, so a copy of a disk   *)
-(* is just another process.  Processes can die at any moment.  The         *)
-(* registry is one row, changed in log order.                              *)
+(* Models one data key, one 16-bit slot, and processes that each believe   *)
+(* they are the slot's writer: an original, its clone, or a machine        *)
+(* restored from a backup. Processes store no epoch on disk, so a copied   *)
+(* disk is just another process. They can crash at any time. The registry  *)
+(* is a single row, updated in log order.                                  *)
 (*                                                                         *)
-(* A nonce is slot | epoch | count, used under a key that is derived from  *)
-(* the data key and a salt.  The slot is the same throughout, so what must *)
-(* never repeat is <<salt, epoch, count>>.                                 *)
+(* A nonce is slot | epoch | count, and is used under a key derived from   *)
+(* the data key and a salt. The slot is constant here, so what must never  *)
+(* repeat is <<salt, epoch, count>>.                                       *)
 (***************************************************************************)
 EXTENDS Naturals
 
 CONSTANTS
-  Processes,     \* who may run
+  Processes,     \* the set of processes
   MaxEpoch,      \* epochs are 1..MaxEpoch
-  MaxCount,      \* writes of one session
-  MaxSessions,   \* how many sessions are opened in all
-  OneNode,       \* TRUE: all are copies of one node; FALSE: each is a node of its own,
-                 \* and their ids happen to share the slot
-  Incarnations,  \* FALSE: every registration says "absent", so sessions look alike
-  Gate,          \* FALSE: a process writes before its registration is committed
+  MaxCount,      \* writes per session
+  MaxSessions,   \* sessions in total
+  OneNode,       \* TRUE: all processes are clones of one node
+                 \* FALSE: each is a different node, and their slots collide
+  Incarnations,  \* FALSE: registrations carry no incarnation, so sessions look alike
+  Gate,          \* FALSE: a process may write before its registration commits
   Salts,         \* FALSE: all sessions have the same salt
-  Forgetting,    \* TRUE: the registry can revert to an earlier state
-  MemoryCopies   \* TRUE: a running process can be copied with its memory
+  Forgetting,    \* TRUE: the registry can roll back to an earlier state
+  MemoryCopies   \* TRUE: a running process can be cloned with its memory
 
 ASSUME /\ MaxEpoch \in Nat /\ MaxCount \in Nat /\ MaxSessions \in Nat
        /\ {OneNode, Incarnations, Gate, Salts, Forgetting, MemoryCopies} \subseteq BOOLEAN
 
 VARIABLES
-  memory,    \* memory[p]: what the process p knows
-  row,       \* what the registry remembers of the slot
-  rows,      \* every earlier state of the row that the registry can revert to
-  sessions,  \* how many sessions have been opened
-  spent,     \* every nonce that was used, with its salt
-  reused     \* TRUE once a nonce was used that had been spent before
+  memory,    \* memory[p]: the in-memory state of process p
+  row,       \* the registry's row for the slot
+  rows,      \* every earlier state of the row that the registry can roll back to
+  sessions,  \* the number of sessions opened so far
+  spent,     \* every nonce used so far, with its salt
+  reused     \* TRUE once any nonce has been used twice
 
 vars == <<memory, row, rows, sessions, spent, reused>>
 
@@ -56,7 +56,7 @@ Init ==
   /\ reused   = FALSE
 
 -----------------------------------------------------------------------------
-(* The decision: what WriterRegistry.decide does in the domain.            *)
+(* The registry's dispatch, which mirrors WriterRegistry.decide.           *)
 
 Registration(p) ==
   [node  |-> NodeOf(p),
@@ -86,9 +86,9 @@ Commit(r) ==
   /\ rows' = IF Forgetting THEN rows \cup {RowAfter(r)} ELSE rows
 
 -----------------------------------------------------------------------------
-(* A process opens a session.  It reads the registry and takes the next    *)
-(* epoch.  Others may register before it does.  The number of the session  *)
-(* serves as its incarnation and as its salt: no other session has it.     *)
+(* A process opens a session: it reads the registry and chooses the next   *)
+(* epoch. Other processes may register before it does. The session number  *)
+(* is unique, and stands in for both the incarnation and the salt.         *)
 Open(p) ==
   /\ Phase(p) = "off"
   /\ sessions < MaxSessions
@@ -98,8 +98,8 @@ Open(p) ==
        [phase |-> "asking", epoch |-> row.last + 1, session |-> sessions + 1, count |-> 0]]
   /\ UNCHANGED <<row, rows, spent, reused>>
 
-(* The registration is committed, and the process learns the outcome.  If  *)
-(* it is refused, it has no session, and may open another one.             *)
+(* The registration commits, and the process learns the outcome. If it is  *)
+(* refused, the process has no session and may open another.               *)
 Register(p) ==
   LET r == Registration(p) IN
   /\ Phase(p) = "asking"
@@ -107,15 +107,15 @@ Register(p) ==
   /\ memory' = [memory EXCEPT ![p] = IF Accepts(r) THEN [@ EXCEPT !.phase = "holding"] ELSE Off]
   /\ UNCHANGED <<sessions, spent, reused>>
 
-(* The registration is committed, but the answer is lost: the process does *)
-(* not know, and will ask again.                                           *)
+(* The registration commits, but the response is lost, so the process will *)
+(* retry.                                                                  *)
 RegisterUnanswered(p) ==
   /\ Phase(p) = "asking"
   /\ RowAfter(Registration(p)) # row
   /\ Commit(Registration(p))
   /\ UNCHANGED <<memory, sessions, spent, reused>>
 
-(* A process uses its next nonce.                                          *)
+(* A process encrypts with its next nonce.                                 *)
 Write(p) ==
   LET nonce == <<IF Salts THEN memory[p].session ELSE 0, memory[p].epoch, memory[p].count + 1>> IN
   /\ Phase(p) \in (IF Gate THEN {"holding"} ELSE {"holding", "asking"})
@@ -125,20 +125,20 @@ Write(p) ==
   /\ reused' = (reused \/ nonce \in spent)
   /\ UNCHANGED <<row, rows, sessions>>
 
-(* A process ends, whatever it was doing.  Its memory is gone.             *)
+(* A process crashes at an arbitrary point, and loses its memory.          *)
 Crash(p) ==
   /\ Phase(p) # "off"
   /\ memory' = [memory EXCEPT ![p] = Off]
   /\ UNCHANGED <<row, rows, sessions, spent, reused>>
 
-(* The registry reverts to any earlier state: members that were restored   *)
-(* from a backup were enough to form a majority.                           *)
+(* The registry rolls back to any earlier state, because a majority of the *)
+(* members was restored from backups.                                      *)
 Revert ==
   /\ \E earlier \in rows \ {row} : row' = earlier
   /\ UNCHANGED <<memory, rows, sessions, spent, reused>>
 
-(* A snapshot of the running machine p is resumed as q, with its memory.   *)
-(* No registry can tell the two apart, and both have the same salt.        *)
+(* A memory snapshot of the running machine p is resumed as q. No registry *)
+(* can tell the two apart, and they share a salt.                          *)
 CloneMemory(p, q) ==
   /\ MemoryCopies
   /\ Phase(p) # "off"
@@ -157,26 +157,26 @@ Next ==
 Spec == Init /\ [][Next]_vars
 
 -----------------------------------------------------------------------------
-(* What holds in every state.                                              *)
+(* Invariants.                                                             *)
 
-(* The claim.                                                              *)
+(* The main safety property.                                               *)
 NoNonceReuse == ~reused
 
-(* Why it holds: two processes never hold one epoch.                       *)
+(* The reason it holds: no two processes hold the same epoch.              *)
 OneHolderPerEpoch ==
   \A p, q \in Processes :
     (p # q /\ Phase(p) = "holding" /\ Phase(q) = "holding")
       => memory[p].epoch # memory[q].epoch
 
-(* Nothing is written under an epoch that the registry has not seen.       *)
+(* No nonce is used with an epoch that the registry has not seen.          *)
 RegisteredBeforeUse == \A nonce \in spent : nonce[2] <= row.last
 
-(* Each holder of an epoch is a process of the slot's owner.               *)
+(* Only processes of the slot's owner hold an epoch.                       *)
 HoldersOwnTheSlot ==
   \A p \in Processes : Phase(p) = "holding" => row.owner = NodeOf(p)
 
-(* What holds of every step: a row stays, keeps its owner and its first    *)
-(* epoch, and its last epoch never goes back.                              *)
+(* An action property: a row is never deleted, its owner and first epoch   *)
+(* never change, and its last epoch never decreases.                       *)
 RowsOnlyAdvance ==
   [][/\ row'.last >= row.last
      /\ row # NoRow => row'.owner = row.owner /\ row'.first = row.first]_vars
