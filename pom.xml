@@ -8,7 +8,7 @@
   <packaging>pom</packaging>
 
   <name>Pawl</name>
-  <description>A replicated store for secrets and configuration that never writes a password in plaintext.</description>
+  <description>A replicated store for secrets and configuration that encrypts every value before it reaches a disk.</description>
 
   <licenses>
     <license>
@@ -46,7 +46,7 @@
 
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
-    <!-- docs/adr/0005 -->
+    <!-- Pinned: see docs/adr/0005-pin-jqwik-to-1-9-3.md. -->
     <jqwik.version>1.9.3</jqwik.version>
     <junit.version>5.14.4</junit.version>
     <tink.version>1.24.0</tink.version>
@@ -57,7 +57,7 @@
     <nullaway.version>0.14.3</nullaway.version>
 
     <pawl.app.forks>2</pawl.app.forks>
-    <!-- Tests with the tag "faults" take long, and run with -Pfaults. -->
+    <!-- Tests tagged "faults" are slow, and run only with -Pfaults. -->
     <pawl.excluded.tags>faults</pawl.excluded.tags>
     <pawl.included.tags/>
     <pawl.jqwik.tries>100</pawl.jqwik.tries>
@@ -293,11 +293,11 @@
               <rules>
                 <requireJavaVersion>
                   <version>[17,)</version>
-                  <message>Pawl builds on JDK 17 or newer.</message>
+                  <message>Building Pawl requires JDK 17 or later.</message>
                 </requireJavaVersion>
                 <requireMavenVersion>
                   <version>[3.8,)</version>
-                  <message>Pawl builds with Maven 3.8 or newer.</message>
+                  <message>Building Pawl requires Maven 3.8 or later.</message>
                 </requireMavenVersion>
               </rules>
             </configuration>
@@ -305,7 +305,7 @@
         </executions>
       </plugin>
 
-      <!-- mvn spotless:apply formats all files. -->
+      <!-- Run mvn spotless:apply to fix formatting errors. -->
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
@@ -375,7 +375,7 @@
             <include>**/*Test.java</include>
             <include>**/*Properties.java</include>
           </includes>
-          <!-- Most of these JVMs are gone before optimized code would pay off. -->
+          <!-- Most test JVMs exit before the optimizing JIT compiler would pay off. -->
           <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
           <excludedGroups>${pawl.excluded.tags}</excludedGroups>
           <groups>${pawl.included.tags}</groups>
@@ -404,7 +404,7 @@
   </build>
 
   <profiles>
-    <!-- The formatter that runs on JDK 17 does not run on 25. Both format this code alike. -->
+    <!-- The formatter version for JDK 17 does not run on JDK 25. Both produce the same output here. -->
     <profile>
       <id>jdk-25</id>
       <activation>
@@ -415,7 +415,7 @@
       </properties>
     </profile>
 
-    <!-- Only the long tests: faults of real processes. -->
+    <!-- Runs only the slow tests, most of which inject faults into real processes. -->
     <profile>
       <id>faults</id>
       <properties>
