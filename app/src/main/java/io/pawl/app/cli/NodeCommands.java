@@ -250,7 +250,7 @@ final class NodeCommands {
   }
 
   @Command(
-      description = "Demonstrate failover and nonce uniqueness on a temporary three-node cluster.",
+      description = "Tour the writer registry, failover and an engine swap on a temporary cluster.",
       footer = "pawl demo")
   static final class Play extends PawlCommand {
     @Override

@@ -3,41 +3,34 @@ package io.pawl.app.demo;
 
 import static com.google.common.base.Preconditions.checkState;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.collect.ImmutableMap;
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import com.google.common.hash.HashCode;
+import com.google.common.hash.Hashing;
+import com.google.common.io.MoreFiles;
 import io.pawl.app.client.Api;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.json.Json;
-import io.pawl.app.kek.KekSource;
-import io.pawl.app.vault.Vault;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.seal.Envelope;
-import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.Kek;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Stores values while members fail, copies and restores a program that seals values itself, and
- * checks that no text is on a disk, and that no nonce repeats. Uses the command line where a user
- * would. A step is shown only after its result was checked.
+ * A tour of a three-node cluster: replication, failover, the writer registry, key rotation and an
+ * engine swap. It runs the same commands that a user would, and shows a step only after verifying
+ * its result.
  */
 public final class Demo {
-  /** All texts begin like this. */
+  /** The prefix of every plaintext, which must never appear on disk. */
   private static final String SECRET = "open sesame";
 
   private static final String NAME = "app/db/password";
@@ -46,30 +39,28 @@ public final class Demo {
       ImmutableMap.of("n1", "rocksdb", "n2", "mvstore", "n3", "rocksdb");
 
   private final Shell shell;
-  private final Consumer<Step> listener;
+  private final Transcript transcript;
   private final LocalCluster cluster;
-  private final PawlClient pawl;
-  private final List<String> outcome = new ArrayList<>();
-  private int steps;
+  private final PawlClient client;
 
-  private Demo(Shell shell, Consumer<Step> listener, LocalCluster cluster, PawlClient pawl) {
+  private Demo(Shell shell, Transcript transcript, LocalCluster cluster, PawlClient client) {
     this.shell = shell;
-    this.listener = listener;
+    this.transcript = transcript;
     this.cluster = cluster;
-    this.pawl = pawl;
+    this.client = client;
   }
 
   /** The command line. */
   @FunctionalInterface
   public interface Shell {
-    /** Runs {@code pawl}, and returns what it prints. */
+    /** Runs {@code pawl} with this standard input, and returns its output. */
     String run(String input, List<String> arguments);
   }
 
   /**
    * A step that had the expected result.
    *
-   * @param outcome the commands, and what they have printed
+   * @param outcome its commands and their output, line by line
    */
   public record Step(int step, String title, List<String> outcome) {
     public Step {
@@ -84,85 +75,112 @@ public final class Demo {
     }
   }
 
-  /** Plays all steps on a new cluster. */
+  /** Runs the demo on a temporary cluster. */
   public static void play(Shell shell, Consumer<Step> listener) throws IOException {
     Consumer<Fault> halt =
-        halted -> {
-          throw halted;
+        fault -> {
+          throw fault;
         };
     try (LocalCluster cluster = new LocalCluster(ENGINES, 0, halt);
-        PawlClient pawl = cluster.connect()) {
+        PawlClient client = cluster.connect()) {
       cluster.start();
-      new Demo(shell, listener, cluster, pawl).play();
+      Transcript transcript = new Transcript(listener);
+      Demo demo = new Demo(shell, transcript, cluster, client);
+      demo.storeValues();
+      new RegistryTour(client, transcript).play();
+      demo.failOver();
+      demo.rotateKey();
+      demo.swapEngine();
+      demo.inspectDisks();
     }
   }
 
-  private void play() throws IOException {
+  private void storeValues() {
     run("", "leader", "members");
-    tell("A node founds a cluster, and two others join it.");
+    transcript.endStep("One node initializes a cluster, and two others join it.");
 
-    run(SECRET, "stored: app/db/password, version 1", "put", NAME);
+    run(SECRET, "version 1", "put", NAME);
     run("", SECRET, "get", NAME);
-    run(manyValues(), VALUES + " changes", "apply");
-    readAll();
-    tell("Values are stored, and read as they were.");
+    run(transaction(), VALUES + " changes", "apply");
+    verifyValues();
+    transcript.endStep("Values are encrypted, replicated and read back.");
 
     run(SECRET + ", changed", "version 2", "put", NAME, "--if-version", "1");
     run(SECRET + ", too late", "VERSION_MISMATCH", "put", NAME, "--if-version", "1");
-    tell("Of two changes that expect the same version, the second one is refused.");
+    transcript.endStep("Compare-and-set rejects a write that is based on a stale version.");
+  }
 
-    String leader = pawl.status().leader().orElseThrow();
+  private void failOver() {
+    String leader = client.status().leader().orElseThrow();
     cluster.stop(leader);
+    transcript.add("(stop %s)".formatted(leader));
     run(SECRET + ", again", "version 3", "put", NAME);
-    readAll();
-    tell("The leader stops, and the others go on.");
+    verifyValues();
+    cluster.start(leader);
+    transcript.add("(start %s)".formatted(leader));
+    cluster.awaitConvergence();
+    run("", "n3", "members");
+    transcript.endStep("The cluster survives the loss of its leader, which later catches up.");
+  }
 
-    outcome.add("The epochs of its sessions: " + sealWithClones());
-    tell("A program that encrypts values itself is cloned and restored, and repeats no epoch.");
-
+  private void rotateKey() {
     run("", "rotated: ", "rotate", "--purpose", "storage");
     run("", "left: 0", "rewrite");
-    readAll();
-    tell("All values are encrypted again, under a new key.");
+    verifyValues();
+    transcript.endStep("The storage key is rotated, and every value is re-encrypted.");
+  }
 
-    cluster.start(leader);
-    awaitSameLog();
-    run("", "n3", "members");
-    tell("The node that was stopped returns, and catches up.");
+  /** A backup contains every row of a member's store, so equal backups mean identical state. */
+  private void swapEngine() throws IOException {
+    cluster.stop("n3");
+    cluster.start("n3", "mvstore");
+    transcript.add("(restart n3 with --store mvstore)");
+    cluster.awaitConvergence();
+    Set<HashCode> hashes = new HashSet<>();
+    for (String node : ENGINES.keySet()) {
+      try (PawlClient member = cluster.connect(node)) {
+        String engine = member.status().engine().orElseThrow();
+        checkState(!node.equals("n3") || engine.equals("mvstore"), "n3 still runs on %s.", engine);
+        Path backup = cluster.home().resolve(node + ".backup");
+        member.backup(backup);
+        HashCode hash = MoreFiles.asByteSource(backup).hash(Hashing.sha256());
+        hashes.add(hash);
+        transcript.add("%s on %s: SHA-256 of all rows is %.16s...".formatted(node, engine, hash));
+      }
+    }
+    checkState(hashes.size() == 1, "The members have different states: %s.", hashes);
+    transcript.endStep("A member switches from RocksDB to MVStore, and its state is identical.");
+  }
 
+  private void inspectDisks() throws IOException {
     cluster.stop();
-    checkState(isOnDisk(NAME), "The search does not even find names.");
-    checkState(!isOnDisk(SECRET), "The text of a value is on a disk.");
-    tell("No file of the nodes has the text of a value.");
+    // Names are stored unencrypted, so finding one shows that the search works.
+    checkState(isOnDisk(NAME), "The search did not find the name of a value.");
+    checkState(!isOnDisk(SECRET), "A plaintext was written to disk.");
+    transcript.endStep("No file on any node contains a plaintext.");
 
-    String audit = run("", "KEY", "check-nonces", cluster.home().toString());
-    checkState(audit.lines().count() == 3, "Expected a line for each of two keys: %s", audit);
-    tell("No nonce was used twice.");
+    String report = shell.run("", List.of("check-nonces", cluster.home().toString()));
+    transcript.add("$ pawl check-nonces " + cluster.home());
+    report.lines().forEach(transcript::add);
+    // A header and one line per key. A reused nonce would add an error.
+    checkState(
+        report.startsWith("KEY") && report.lines().count() == 3, "Unexpected report: %s", report);
+    transcript.endStep("No nonce was used twice.");
   }
 
-  private void tell(String title) {
-    steps++;
-    listener.accept(new Step(steps, title, outcome));
-    outcome.clear();
-  }
-
-  /** Runs a command, and checks that its output has the expected text. */
-  @CanIgnoreReturnValue
-  private String run(String input, String expected, String... command) {
-    List<String> arguments = new ArrayList<>(List.of(command));
+  /** Runs a command against the cluster, and checks that its output contains the expected text. */
+  private void run(String input, String expected, String... command) {
     String source =
         input.isEmpty() ? "" : input.startsWith("{") ? "cat changes.json | " : "cat password | ";
-    outcome.add("$ %spawl %s".formatted(source, String.join(" ", arguments)));
-    if (!arguments.contains("check-nonces")) {
-      arguments.addAll(List.of("--addr", cluster.addresses()));
-    }
+    transcript.add("$ %spawl %s".formatted(source, String.join(" ", command)));
+    List<String> arguments = new ArrayList<>(List.of(command));
+    arguments.addAll(List.of("--addr", cluster.addresses()));
     String output = shell.run(input, arguments);
-    checkState(output.contains(expected), "%s, and not: %s", outcome, output);
-    output.lines().forEach(outcome::add);
-    return output;
+    checkState(output.contains(expected), "Expected '%s' from %s: %s", expected, arguments, output);
+    output.lines().forEach(transcript::add);
   }
 
-  private static String manyValues() {
+  private static String transaction() {
     return Json.write(
         new Api.Transaction(
             IntStream.range(0, VALUES)
@@ -170,58 +188,17 @@ public final class Demo {
                 .toList()));
   }
 
-  private void readAll() {
+  private void verifyValues() {
     for (int n = 0; n < VALUES; n++) {
-      String text = pawl.get("app/" + n).orElseThrow().text();
-      checkState(text.equals(SECRET + " " + n), "app/%s has another text.", n);
+      String plaintext = client.get("app/" + n).orElseThrow().text();
+      checkState(plaintext.equals(SECRET + " " + n), "app/%s has the wrong content.", n);
     }
   }
 
-  /** Returns the epochs: of the first run, of two clones at the same time, and after a restore. */
-  private List<Integer> sealWithClones() throws IOException {
-    Path program = Files.createDirectory(cluster.home().resolve("alpha"));
-    Path clone = Files.createDirectory(cluster.home().resolve("clone"));
-    List<Integer> epochs = new ArrayList<>();
-    epochs.add(seal(program));
-    Path backup = Files.copy(program.resolve("keys"), clone.resolve("keys"));
-    CompletableFuture<Integer> other = CompletableFuture.supplyAsync(() -> seal(clone));
-    epochs.add(seal(program));
-    epochs.add(other.join());
-    Files.copy(backup, program.resolve("keys"), StandardCopyOption.REPLACE_EXISTING);
-    epochs.add(seal(program));
-    checkState(Set.copyOf(epochs).size() == epochs.size(), "An epoch repeats: %s.", epochs);
-    return epochs.stream().sorted().toList();
-  }
-
-  /**
-   * Starts the program, which seals some values in its folder. Returns the epoch of its session.
-   */
-  private int seal(Path folder) {
-    try (Kek kek = new KekSource.InFile(cluster.kek()).open();
-        Vault vault = Vault.open(pawl, "alpha", kek, folder.resolve("keys"))) {
-      int epoch = 0;
-      for (int n = 0; n < VALUES; n++) {
-        byte[] envelope = vault.seal((SECRET + " " + n).getBytes(UTF_8), new byte[0]);
-        epoch = Envelope.decode(Bytes.copyOf(envelope)).orElseThrow().nonce().epoch().value();
-        Files.write(folder.resolve("sealed-%s-%s".formatted(epoch, n)), envelope);
-      }
-      return epoch;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  private void awaitSameLog() {
-    while (pawl.members().stream().map(Api.Member::applied).distinct().count() > 1) {
-      LockSupport.parkNanos(10_000_000);
-    }
-  }
-
-  /** Whether a text in ASCII is in any file, at any place. */
-  private boolean isOnDisk(String text) throws IOException {
+  private boolean isOnDisk(String ascii) throws IOException {
     try (Stream<Path> files = Files.walk(cluster.home())) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
-        if (Files.readString(file, ISO_8859_1).contains(text)) {
+        if (Files.readString(file, ISO_8859_1).contains(ascii)) {
           return true;
         }
       }

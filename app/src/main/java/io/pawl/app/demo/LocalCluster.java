@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -29,8 +30,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * A new cluster in this process, without certificates and only for this machine. All its values are
- * gone when it is closed.
+ * A temporary cluster in this process, on loopback and without TLS. Closing it deletes its data.
  */
 public final class LocalCluster implements AutoCloseable {
   private static final String HOST = "127.0.0.1";
@@ -38,15 +38,15 @@ public final class LocalCluster implements AutoCloseable {
 
   private final Path home;
   private final Consumer<Fault> halt;
-  private final List<NodeSettings> nodes = new ArrayList<>();
+  private final Map<String, NodeSettings> nodes = new LinkedHashMap<>();
   private final Map<String, Node> running = new ConcurrentHashMap<>();
 
   /**
-   * Starts no node yet.
+   * Configures the nodes without starting them.
    *
-   * @param engines the storage engine of each node, by its name
-   * @param port where callers connect to the first node; 0 for any
-   * @param halt called if a node cannot go on
+   * @param engines the storage engine of each node, by name
+   * @param port the first node's client port, or 0 for any free port
+   * @param halt called if a node halts
    */
   public LocalCluster(Map<String, String> engines, int port, Consumer<Fault> halt)
       throws IOException {
@@ -60,7 +60,8 @@ public final class LocalCluster implements AutoCloseable {
     HostAndPort first = port == 0 ? addresses.remove(0) : HostAndPort.fromParts(HOST, port);
     engines.forEach(
         (name, engine) ->
-            nodes.add(
+            nodes.put(
+                name,
                 new NodeSettings(
                     new NodeName(name),
                     home.resolve(name),
@@ -74,7 +75,7 @@ public final class LocalCluster implements AutoCloseable {
                     null)));
   }
 
-  /** Holds all of them until the last one is found, so that no port is found twice. */
+  /** Keeps every socket open until the end, so that the ports are distinct. */
   private static List<Integer> freePorts(int count) throws IOException {
     List<ServerSocket> sockets = new ArrayList<>();
     try {
@@ -89,44 +90,82 @@ public final class LocalCluster implements AutoCloseable {
     }
   }
 
-  /** Starts all nodes. The first one founds a cluster, and the others join it. */
+  /** Starts all nodes. The first one initializes a cluster, and the others join it. */
   public void start() {
-    nodes.forEach(node -> start(node.name().value()));
+    nodes.keySet().forEach(this::start);
     try (PawlClient pawl = connect()) {
       var unused = pawl.init();
-      while (pawl.members().stream().filter(Api.Member::takesPart).count() < nodes.size()) {
+    }
+    awaitConvergence();
+  }
+
+  /** Waits until every node is a member and has applied the same entries. */
+  void awaitConvergence() {
+    try (PawlClient client = connect()) {
+      while (!hasConverged(client.members())) {
         Uninterruptibles.sleepUninterruptibly(PAUSE);
       }
     }
   }
 
+  private boolean hasConverged(List<Api.Member> members) {
+    return members.stream().filter(Api.Member::takesPart).count() == nodes.size()
+        && members.stream().map(Api.Member::applied).distinct().count() == 1;
+  }
+
   public void start(String name) {
-    for (NodeSettings node : nodes) {
-      if (node.name().value().equals(name)) {
-        running.put(name, Node.start(node, halt));
-      }
-    }
+    running.put(name, Node.start(settings(name), halt));
+  }
+
+  /** Starts a node on another storage engine, which rebuilds its store from the log. */
+  void start(String name, String engine) {
+    NodeSettings old = settings(name);
+    nodes.put(
+        name,
+        new NodeSettings(
+            old.name(),
+            old.data(),
+            engine,
+            old.listen(),
+            old.http(),
+            old.join(),
+            old.kek(),
+            old.security(),
+            old.limits(),
+            old.trail()));
+    start(name);
+  }
+
+  private NodeSettings settings(String name) {
+    return Objects.requireNonNull(nodes.get(name));
   }
 
   public void stop(String name) {
     Objects.requireNonNull(running.remove(name)).close();
   }
 
-  /** All at the same time, because each waits for its open connections. */
+  /** Stops all nodes in parallel, because each waits for its open connections. */
   void stop() {
     running.keySet().parallelStream().forEach(this::stop);
   }
 
   /** The URLs of all nodes, for {@code PAWL_ADDR}. */
   public String addresses() {
-    return nodes.stream().map(node -> "http://" + node.http()).collect(Collectors.joining(","));
+    return nodes.values().stream()
+        .map(node -> "http://" + node.http())
+        .collect(Collectors.joining(","));
   }
 
   PawlClient connect() {
     return PawlClient.connect(addresses());
   }
 
-  /** The folder with everything that the nodes store. */
+  /** Connects to one node only. */
+  PawlClient connect(String name) {
+    return PawlClient.connect("http://" + settings(name).http());
+  }
+
+  /** The directory that contains the KEK and every node's data. */
   Path home() {
     return home;
   }
@@ -135,7 +174,7 @@ public final class LocalCluster implements AutoCloseable {
     return home.resolve("kek");
   }
 
-  /** Stops all nodes, and deletes what they have stored. */
+  /** Stops all nodes and deletes their data. */
   @Override
   public void close() throws IOException {
     stop();

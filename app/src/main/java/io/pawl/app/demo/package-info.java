@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** A cluster to try things out, and the story that {@code pawl demo} plays on it. */
+/** The temporary cluster behind {@code pawl dev} and {@code pawl demo}, and the demo's script. */
 @NullMarked
 package io.pawl.app.demo;
 

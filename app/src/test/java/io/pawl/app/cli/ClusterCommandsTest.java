@@ -267,6 +267,15 @@ final class ClusterCommandsTest {
     Output demo = Output.of("demo");
 
     assertThat(demo.err()).isEmpty();
-    assertThat(demo.out()).contains("9. No nonce was used twice.");
+    assertThat(demo.out())
+        .containsSubsequence(
+            "inserted:",
+            "advanced:",
+            "replayed:",
+            "WRITER_CLONED:",
+            "EPOCH_ROLLBACK:",
+            "SLOT_TAKEN:",
+            "n3 on mvstore",
+            "No nonce was used twice.");
   }
 }

@@ -257,7 +257,7 @@ public final class Api {
     }
   }
 
-  /** Asks for an epoch. */
+  /** A request to register an epoch. */
   public record Epoch(long key, int epoch, String incarnation) {}
 
   /**
@@ -269,12 +269,13 @@ public final class Api {
   public record Registered(long revision, String outcome, Writer writer) {
 
     public static Registered of(Result.Done done, Writer writer) {
-      Accepted outcome = done.registration().orElseThrow();
-      String name =
-          outcome instanceof Inserted
-              ? "inserted"
-              : outcome instanceof Advanced ? "advanced" : "replayed";
-      return new Registered(done.revision(), name, writer);
+      return new Registered(done.revision(), nameOf(done.registration().orElseThrow()), writer);
+    }
+
+    public static String nameOf(Accepted outcome) {
+      return outcome instanceof Inserted
+          ? "inserted"
+          : outcome instanceof Advanced ? "advanced" : "replayed";
     }
 
     Result.Done toResult() {

@@ -253,7 +253,10 @@ public final class PawlClient implements AutoCloseable {
         : Optional.empty();
   }
 
-  /** Registers an epoch of the writer. The node in the registration is that of the name. */
+  /**
+   * Registers an epoch for a writer. The registration's node id must be derived from the name. If
+   * it is accepted, {@link Result.Done#registration} holds the outcome.
+   */
   public Result register(NodeName name, Registration registration) {
     Api.Epoch epoch =
         new Api.Epoch(
