@@ -81,7 +81,9 @@ final class MemberChanges {
       }
     }
     if (wasMember) {
-      throw new Fault(Sentinel.MEMBER_REMOVED, "Its member id was %s.".formatted(node.id()));
+      throw new Fault(
+          Sentinel.MEMBER_REMOVED,
+          "Member %s has been removed from the cluster or replaced.".formatted(node.id()));
     }
     for (RaftPeer known : now) {
       NodeName name = RatisSettings.member(known).name();
@@ -149,7 +151,9 @@ final class MemberChanges {
 
   private static Fault changing(Collection<RaftPeer> now) {
     return new Fault(
-        Sentinel.MEMBERS_CHANGING, "Current members: %s.".formatted(names(now, any -> true)));
+        Sentinel.MEMBERS_CHANGING,
+        "A membership change is in progress. The current members are %s."
+            .formatted(names(now, any -> true)));
   }
 
   private static String names(Collection<RaftPeer> members, Predicate<RaftPeer> which) {
@@ -215,7 +219,8 @@ final class MemberChanges {
     }
     throw new Fault(
         Sentinel.MEMBERS_MISSING,
-        "Unreachable members: %s.".formatted(names(now, hasAnswered.negate())));
+        "A membership change could lose the quorum while these members are unreachable: %s."
+            .formatted(names(now, hasAnswered.negate())));
   }
 
   private static long millis(long nanos) {

@@ -32,8 +32,8 @@ final class ValueCommands {
     @Parameters(paramLabel = "NAME", description = "Name of the value, such as app/db/password.")
     String name = "";
 
-    final Fault unknown(Sentinel reason) {
-      return new Fault(reason, "Name: %s.".formatted(name));
+    final Fault notFound() {
+      return new Fault(Sentinel.VALUE_UNKNOWN, "%s does not exist.".formatted(name));
     }
   }
 
@@ -167,8 +167,13 @@ final class ValueCommands {
       requireFree(output);
       PawlClient.Value value =
           version == null
-              ? pawl.get(name).orElseThrow(() -> unknown(Sentinel.VALUE_UNKNOWN))
-              : pawl.get(name, version).orElseThrow(() -> unknown(Sentinel.VERSION_UNKNOWN));
+              ? pawl.get(name).orElseThrow(this::notFound)
+              : pawl.get(name, version)
+                  .orElseThrow(
+                      () ->
+                          new Fault(
+                              Sentinel.VERSION_UNKNOWN,
+                              "%s has no version %s.".formatted(name, version)));
       output.write(console, value.bytes().toArray());
       return output.isFile()
           ? Stream.of(new Written(name, value.version(), value.bytes().length()))
@@ -222,7 +227,7 @@ final class ValueCommands {
     protected Stream<Version> run(PawlClient pawl, Console console) {
       List<Api.Version> versions = pawl.history(name);
       if (versions.isEmpty()) {
-        throw unknown(Sentinel.VALUE_UNKNOWN);
+        throw notFound();
       }
       return versions.stream().map(Version::of);
     }

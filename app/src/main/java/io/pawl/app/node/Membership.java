@@ -283,7 +283,8 @@ final class Membership implements InitService.Initializer, AutoCloseable {
         .ifPresent(leader -> addresses.add((leader.id().equals(own.id()) ? own : leader).http()));
     log.members().forEach(member -> addresses.add(member.http()));
     addresses.addAll(node.settings().others());
-    Fault last = new Fault(Sentinel.NO_LEADER, "Tried %s.".formatted(addresses));
+    Fault last =
+        new Fault(Sentinel.NO_LEADER, "No leader is reachable through %s.".formatted(addresses));
     for (String address : addresses) {
       try {
         return node.peers().join(address, request).join().acknowledged();

@@ -211,6 +211,7 @@ public final class Pipeline {
         "A request failed because of a bug: {} {}",
         cause.getClass().getName(),
         Arrays.toString(cause.getStackTrace()));
-    return new Fault(Sentinel.INTERNAL_ERROR, cause.getClass().getSimpleName());
+    return new Fault(
+        Sentinel.INTERNAL_ERROR, "Unexpected %s.".formatted(cause.getClass().getSimpleName()));
   }
 }

@@ -161,7 +161,8 @@ public final class SnapshotFile {
     int version = in.readUnsignedByte();
     if (version != VERSION) {
       throw new Fault(
-          Sentinel.SNAPSHOT_VERSION_UNKNOWN, "%s has version %s.".formatted(file, version));
+          Sentinel.SNAPSHOT_VERSION_UNKNOWN,
+          "%s has unsupported format version %s.".formatted(file, version));
     }
     return new ClusterId(in.readLong(), in.readLong());
   }

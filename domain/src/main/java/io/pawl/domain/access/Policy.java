@@ -49,8 +49,9 @@ public final class Policy {
     }
     String directory = values.get().substring(0, values.get().lastIndexOf('/') + 1);
     return directory.isEmpty()
-        ? "%s may not %s outside its directories.".formatted(name, right(permission))
-        : "%s needs `pawl allow %s %s %s`.".formatted(name, name, right(permission), directory);
+        ? "%s has no %s access outside its own directories.".formatted(name, right(permission))
+        : "%1$s has no %2$s access. It needs `pawl allow %1$s %2$s %3$s`."
+            .formatted(name, right(permission), directory);
   }
 
   private static boolean permitsClient(String name, Rights rules, Permission permission) {

@@ -27,12 +27,20 @@ public final class Fault extends RuntimeException {
     return sentinel;
   }
 
-  /** The specifics of this failure, without the sentinel's generic description and remedy. */
+  /**
+   * What failed, in complete sentences, or empty if there is nothing more specific to say than the
+   * sentinel's {@linkplain Sentinel#meaning meaning}. The message consists of the sentinel's name,
+   * this detail and the remedy.
+   */
   public String detail() {
     return detail;
   }
 
   private static String text(Sentinel sentinel, String detail) {
-    return sentinel + ": " + sentinel.meaning() + " " + detail + " " + sentinel.remedy();
+    return sentinel
+        + ": "
+        + (detail.isEmpty() ? sentinel.meaning() : detail)
+        + " "
+        + sentinel.remedy();
   }
 }

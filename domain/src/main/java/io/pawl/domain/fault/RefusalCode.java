@@ -62,20 +62,25 @@ public enum RefusalCode {
       0,
       2,
       Sentinel.ALREADY_BOOTSTRAPPED,
-      "The active keys are %d for storage and %d for Raft."),
+      "The cluster already has keys: %d for storage and %d for Raft."),
   NOT_BOOTSTRAPPED(41, 0, 0, Sentinel.NOT_BOOTSTRAPPED, "There is no key ring to change."),
   KEY_EMPTY(42, 0, 1, Sentinel.KEY_SIZE, "Wrapped key %d is empty."),
   KEY_ID_IN_USE(43, 0, 1, Sentinel.KEY_CONFLICT, "Key id %d is already in use."),
   KEY_BYTES_IN_USE(44, 0, 2, Sentinel.KEY_CONFLICT, "Wrapped key %d is identical to key %d."),
   ROTATION_UNSUPPORTED(
       45, 0, 2, Sentinel.ENTRY_SUBTAG_UNKNOWN, "Unsupported rotation kind %d for key %d."),
-  KEY_RING_FULL(46, 0, 1, Sentinel.KEY_RING_FULL, "The key ring already has %d keys."),
+  KEY_RING_FULL(
+      46, 0, 1, Sentinel.KEY_RING_FULL, "The key ring already has the maximum of %d keys."),
   KEY_RING_CHANGED(
-      47, 0, 2, Sentinel.KEY_RING_CHANGED, "The %d rewrapped keys do not match the ring's %d."),
+      47,
+      0,
+      2,
+      Sentinel.KEY_RING_CHANGED,
+      "The key ring changed during the rewrap: %d keys were rewrapped, and it has %d."),
   REWRAP_DUPLICATE(48, 0, 0, Sentinel.KEY_CONFLICT, "Two of the rewrapped keys are identical."),
 
   TOKEN_UNKNOWN(60, 0, 0, Sentinel.TOKEN_UNKNOWN, "The token has already been revoked."),
-  RULES_FULL(61, 1, 1, Sentinel.RULES_FULL, "%s already has %d rules."),
+  RULES_FULL(61, 1, 1, Sentinel.RULES_FULL, "%s already has the maximum of %d rules."),
   RULE_UNKNOWN(62, 2, 0, Sentinel.RULE_UNKNOWN, "%s has no rule for prefix '%s'.");
 
   private static final ImmutableMap<Integer, RefusalCode> BY_CODE =

@@ -14,8 +14,8 @@ public enum Sentinel {
   SLOT_TAKEN(
       ExitClass.REGISTRATION_REFUSED,
       "Another node owns this writer slot under this key.",
-      "Register under an alias, for example alpha#1 instead of alpha. Members and the Java library"
-          + " do this automatically."),
+      "Register under a fallback name, for example alpha#1 instead of alpha. Members and the Java"
+          + " library do this automatically."),
   WRITER_CLONED(
       ExitClass.REGISTRATION_REFUSED,
       "Another process with the same node name has already registered this epoch.",
@@ -36,16 +36,16 @@ public enum Sentinel {
       "This node has used all of its epochs under this key.",
       "Run `pawl rotate`. Epochs restart at 0 under the new key."),
   OVERLOADED(
-      ExitClass.REFUSED, "The node is overloaded. The request had no effect.", "Retry shortly."),
+      ExitClass.REFUSED, "The node is overloaded.", "The request had no effect. Retry shortly."),
   NO_LEADER(
       ExitClass.NO_QUORUM,
-      "No leader is reachable. The request had no effect.",
-      "Check with `pawl members` that a majority is up, then retry."),
+      "No leader is reachable.",
+      "The request had no effect. Check with `pawl members` that a majority is up, then retry."),
   OUTCOME_UNKNOWN(
       ExitClass.UNKNOWN_OUTCOME,
-      "The response was lost, so the change may or may not have been committed.",
-      "Retry with the same idempotency key, or check whether the change took effect before you"
-          + " retry."),
+      "The response was lost.",
+      "The change may or may not have been committed. Retry with the same idempotency key, or check"
+          + " first whether it took effect."),
   REQUEST_FORGOTTEN(
       ExitClass.UNKNOWN_OUTCOME,
       "The cluster no longer retains the result for this idempotency key.",
@@ -93,8 +93,9 @@ public enum Sentinel {
           + " principal's rules."),
   TRAIL_FAILED(
       ExitClass.REFUSED,
-      "This member cannot write its audit log, so it refuses requests.",
-      "Check this member's `pawl serve --audit-log` file and the free space on its disk."),
+      "The audit log cannot be written.",
+      "This member refuses requests until it can write its audit log. Check the `pawl serve"
+          + " --audit-log` file and the free space on its disk."),
   REQUEST_MALFORMED(
       ExitClass.INTEGRITY,
       "The node does not support this request.",
@@ -290,9 +291,7 @@ public enum Sentinel {
   VALUE_UNKNOWN(
       ExitClass.REFUSED, "There is no value with this name.", "List the names with `pawl list`."),
   VERSION_MISMATCH(
-      ExitClass.REFUSED,
-      "The value is not at the expected version. The request had no effect.",
-      "Read it again and retry."),
+      ExitClass.REFUSED, "The value is not at the expected version.", "Read it again and retry."),
   VERSION_UNKNOWN(
       ExitClass.REFUSED,
       "The value has no such version.",

@@ -13,10 +13,10 @@ import java.util.stream.IntStream;
  * The name that an operator gives to a node. It must be well-formed Unicode, because UTF-8 encodes
  * every lone surrogate as a question mark, which could give two names the same id.
  *
- * <p>A writer also has 31 aliases, such as {@code alpha#1}, to fall back on after a slot collision.
+ * <p>A writer also has 31 fallback names, such as {@code alpha#1}, for use after a slot collision.
  */
 public record NodeName(String value) {
-  /** The number of names per writer, including its aliases. */
+  /** The number of names per writer, including its fallback names. */
   public static final int NAMES_MAX = 32;
 
   public NodeName {
@@ -27,12 +27,11 @@ public record NodeName(String value) {
   /**
    * Validates a writer name that a user has chosen.
    *
-   * @throws IllegalArgumentException if it could be an alias of another writer
+   * @throws IllegalArgumentException if it could be a fallback name of another writer
    */
   public NodeName forWriter() {
     checkArgument(
-        !isNumbered(),
-        "Names that end with # and a number are reserved for aliases after a slot collision.");
+        !isNumbered(), "Names that end with # and a number are reserved as fallback names.");
     return this;
   }
 
@@ -54,18 +53,18 @@ public record NodeName(String value) {
   public NodeName nameAfter(int taken) {
     checkArgument(
         taken >= 0 && taken < NAMES_MAX,
-        "A writer has %s names, so there is no alias %s.",
+        "A writer has %s names, so there is no fallback name %s.",
         NAMES_MAX,
         taken);
     return taken == 0 ? this : new NodeName(value + "#" + (1 << (taken - 1)));
   }
 
-  /** Whether the id belongs to this name or one of its aliases. */
+  /** Whether the id belongs to this name or one of its fallback names. */
   public boolean owns(NodeId node) {
     return nameOf(node).isPresent();
   }
 
-  /** Finds the name or alias that has this id. */
+  /** Finds the name or fallback name that has this id. */
   public Optional<NodeName> nameOf(NodeId node) {
     return IntStream.range(0, NAMES_MAX)
         .mapToObj(this::nameAfter)

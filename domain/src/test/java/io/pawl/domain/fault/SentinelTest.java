@@ -40,8 +40,10 @@ class SentinelTest {
   @Test
   void a_fault_says_what_happened_and_what_to_do() {
     assertThat(new Fault(Sentinel.STORE_UNAVAILABLE, "The disk is full."))
+        .hasMessage("STORE_UNAVAILABLE: The disk is full. %s", Sentinel.STORE_UNAVAILABLE.remedy());
+    assertThat(new Fault(Sentinel.TOKEN_UNKNOWN, ""))
         .hasMessage(
-            "STORE_UNAVAILABLE: %s The disk is full. %s",
-            Sentinel.STORE_UNAVAILABLE.meaning(), Sentinel.STORE_UNAVAILABLE.remedy());
+            "TOKEN_UNKNOWN: %s %s",
+            Sentinel.TOKEN_UNKNOWN.meaning(), Sentinel.TOKEN_UNKNOWN.remedy());
   }
 }

@@ -206,7 +206,10 @@ final class Exchange implements AutoCloseable {
         HttpResponse<byte[]> response = attempt(call.to(to, Math.min(left, patience)));
         boolean isOurs = members.learn(response.headers());
         if (isOurs && isUnknown && INCONCLUSIVE.contains(response.statusCode())) {
-          throw new Fault(Sentinel.OUTCOME_UNKNOWN, "A retry was refused.", Failures.in(response));
+          throw new Fault(
+              Sentinel.OUTCOME_UNKNOWN,
+              "The response was lost, and a retry was refused.",
+              Failures.in(response));
         }
         if (isOurs && !TEMPORARY.contains(response.statusCode())) {
           return response;

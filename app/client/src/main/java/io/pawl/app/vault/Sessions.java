@@ -102,7 +102,9 @@ public final class Sessions {
   private static LocalEpoch nextEpoch(Optional<WriterRow> row) {
     int last = row.map(known -> known.lastSeen().value()).orElse(-1);
     if (last == LocalEpoch.MAX) {
-      throw new Fault(Sentinel.EPOCH_EXHAUSTED, "Registry row: %s.".formatted(row.orElseThrow()));
+      throw new Fault(
+          Sentinel.EPOCH_EXHAUSTED,
+          "No epoch is left under this key: %s.".formatted(row.orElseThrow()));
     }
     return new LocalEpoch(last + 1);
   }

@@ -81,8 +81,7 @@ public final class VaultApi {
           case VERSION_MISMATCH ->
               List.of("check-and-set parameter did not match the current version");
           case REQUEST_MALFORMED -> List.of(UNSUPPORTED);
-          default ->
-              List.of(String.join(" ", sentinel.meaning(), fault.detail(), sentinel.remedy()));
+          default -> List.of(String.valueOf(fault.getMessage()));
         };
     int status = Response.statusOf(sentinel);
     return Response.json(

@@ -72,7 +72,8 @@ public record ClusterView(
         2 * most > responses.size()
             ? digests.apply(index).filter(own -> counts.getOrDefault(own, most) < most).isPresent()
             : !responses.isEmpty() && responses.stream().allMatch(Optional::isPresent);
-    String detail = "At index %s, the members have %s different states.";
+    String detail =
+        "This member has diverged: after entry %s, the members have %s different states.";
     return diverges
         ? Optional.of(new Fault(Sentinel.HISTORY_DIVERGED, detail.formatted(index, counts.size())))
         : Optional.empty();

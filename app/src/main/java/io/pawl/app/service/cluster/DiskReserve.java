@@ -38,7 +38,9 @@ public record DiskReserve(long bytes, LongSupplier free) {
     if (!needsSpace(proposal.command()) || free.getAsLong() >= bytes) {
       return Optional.empty();
     }
-    String detail = "%s bytes are free, and %s are reserved.".formatted(free.getAsLong(), bytes);
+    String detail =
+        "The leader accepts only deletions: it has %s bytes of free disk space, and reserves %s."
+            .formatted(free.getAsLong(), bytes);
     // An earlier attempt may have taken effect while there was more space.
     return StateMachine.settled(new State(state), proposal)
         .or(() -> Optional.of(new Result.Refused(Sentinel.DISK_SPACE_LOW, detail)));

@@ -129,7 +129,7 @@ public record KeyService(KeyGenerator generator, ClusterView cluster) {
             .status()
             .orElseThrow(() -> new Fault(Sentinel.MEMBERS_NOT_READY, node + " is unreachable."));
     if (!status.kekIds().contains(generator.keys().kekIds().get(0))) {
-      throw new Fault(Sentinel.MEMBERS_NOT_READY, node + " has a different KEK.");
+      throw new Fault(Sentinel.MEMBERS_NOT_READY, node + " does not have the new KEK.");
     }
   }
 }

@@ -48,7 +48,10 @@ public record WriterService(ReplicatedLog log) {
         .writers()
         .get(key)
         .map(row -> new StoredRow(key, row))
-        .orElseThrow(() -> new Fault(Sentinel.WRITER_UNKNOWN, "No row for %s.".formatted(key)));
+        .orElseThrow(
+            () ->
+                new Fault(
+                    Sentinel.WRITER_UNKNOWN, "No writer has registered for %s.".formatted(key)));
   }
 
   public Operation<Done> register(
@@ -73,7 +76,8 @@ public record WriterService(ReplicatedLog log) {
     if (principal.kind() == Principal.Kind.CLIENT
         && log.members().stream().anyMatch(member -> member.name().owns(id))) {
       throw new Fault(
-          Sentinel.NAME_IN_USE, "A client cannot register as %s.".formatted(writer.value()));
+          Sentinel.NAME_IN_USE,
+          "%s is the name of a member, so a client cannot register it.".formatted(writer.value()));
     }
   }
 }

@@ -104,7 +104,8 @@ public final class ChangeFeed {
     if (delivered < newest - StateMachine.CHANGE_RETENTION) {
       throw new Fault(
           Sentinel.CHANGES_FORGOTTEN,
-          "Requested revision %s, but the latest is %s.".formatted(delivered, newest));
+          "The changes after revision %s have been compacted. The latest revision is %s."
+              .formatted(delivered, newest));
     }
   }
 }
