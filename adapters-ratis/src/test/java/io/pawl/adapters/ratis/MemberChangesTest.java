@@ -126,7 +126,7 @@ final class MemberChangesTest {
 
       await(() -> refusal(follower, added, true).sentinel() == Sentinel.MEMBER_REMOVED);
       assertThat(refusal(follower, added, true).detail())
-          .isEqualTo("Its member id was %s.", added.id());
+          .isEqualTo("Member %s has been removed from the cluster or replaced.", added.id());
     }
   }
 

@@ -142,7 +142,7 @@ public final class Demo {
         String engine = member.status().engine().orElseThrow();
         checkState(!node.equals("n3") || engine.equals("mvstore"), "n3 still runs on %s.", engine);
         Path backup = cluster.home().resolve(node + ".backup");
-        member.backup(backup);
+        var unused = member.backup(backup);
         HashCode hash = MoreFiles.asByteSource(backup).hash(Hashing.sha256());
         hashes.add(hash);
         transcript.add("%s on %s: SHA-256 of all rows is %.16s...".formatted(node, engine, hash));
