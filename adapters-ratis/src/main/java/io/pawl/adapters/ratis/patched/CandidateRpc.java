@@ -1,14 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.patched;
 
-import static java.util.Objects.requireNonNull;
-
-import com.google.common.reflect.AbstractInvocationHandler;
-import com.google.common.reflect.Reflection;
+import io.pawl.adapters.ratis.patched.Interceptor.Handler;
+import io.pawl.adapters.ratis.patched.Interceptor.Invocation;
 import java.io.IOException;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.ratis.grpc.server.GrpcServices;
@@ -22,40 +18,30 @@ import org.apache.ratis.server.RaftServerRpc;
  * could become the leader. Remove it when Ratis has such a hook. A candidate whose requests fail
  * stays in its term, and tries again later.
  */
-final class CandidateRpc extends AbstractInvocationHandler {
-  private final GrpcServices services;
-  private final Supplier<Optional<String>> obstacle;
-
-  private CandidateRpc(GrpcServices services, Supplier<Optional<String>> obstacle) {
-    this.services = services;
-    this.obstacle = obstacle;
-  }
+final class CandidateRpc {
+  private CandidateRpc() {}
 
   /**
-   * @param obstacle why this node cannot lead; empty if it can
+   * Wraps the outgoing RPCs of a server.
+   *
+   * @param obstacle the reason why this member cannot lead, or empty if it can
    */
   static GrpcServices of(GrpcServices services, Supplier<Optional<String>> obstacle) {
-    return Reflection.newProxy(GrpcServices.class, new CandidateRpc(services, obstacle));
+    Handler requestVote =
+        invocation -> {
+          Optional<String> reason = obstacle.get();
+          if (reason.isPresent()) {
+            throw new IOException("This member is not eligible for election. " + reason.get());
+          }
+          return invocation.proceed();
+        };
+    return new Interceptor<>(
+            GrpcServices.class, Map.of("requestVote", requestVote), Invocation::proceed)
+        .wrap(services);
   }
 
-  /** The original object: Ratis' appender needs this class. */
+  /** Returns the wrapped object, because Ratis' appender requires the concrete class. */
   static GrpcServicesImpl unwrapped(RaftServerRpc rpc) {
-    return (GrpcServicesImpl) ((CandidateRpc) Proxy.getInvocationHandler(rpc)).services;
-  }
-
-  @Override
-  protected Object handleInvocation(Object proxy, Method method, Object[] arguments)
-      throws Throwable {
-    if (method.getName().equals("requestVote")) {
-      Optional<String> reason = obstacle.get();
-      if (reason.isPresent()) {
-        throw new IOException("This member does not run for election. " + reason.get());
-      }
-    }
-    try {
-      return method.invoke(services, arguments);
-    } catch (InvocationTargetException e) {
-      throw requireNonNull(e.getCause());
-    }
+    return (GrpcServicesImpl) Interceptor.unwrap(rpc);
   }
 }

@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.patched;
 
-import static java.util.Objects.requireNonNull;
-
-import com.google.common.reflect.AbstractInvocationHandler;
-import com.google.common.reflect.Reflection;
+import io.pawl.adapters.ratis.patched.Interceptor.Handler;
+import io.pawl.adapters.ratis.patched.Interceptor.Invocation;
 import java.io.IOException;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
@@ -29,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>A follower acknowledges some entries before they are durable: see {@link FollowerAcks}.
  * </ul>
  */
-final class PatchedServer extends AbstractInvocationHandler {
+final class PatchedServer {
   private final RaftServer server;
   private @Nullable FollowerAcks acks;
 
@@ -38,37 +36,40 @@ final class PatchedServer extends AbstractInvocationHandler {
   }
 
   static RaftServer of(RaftServer server) {
-    return Reflection.newProxy(RaftServer.class, new PatchedServer(server));
+    PatchedServer patched = new PatchedServer(server);
+    Map<String, Handler> allowed =
+        Map.of(
+            "appendEntriesAsync", patched::appendEntries,
+            "requestVote", patched::requestVote,
+            "installSnapshot", patched::installSnapshot,
+            "startLeaderElection", patched::startLeaderElection,
+            // Ratis calls these two while it creates its gRPC services.
+            "getId", Invocation::proceed,
+            "getProperties", Invocation::proceed);
+    return new Interceptor<>(RaftServer.class, allowed, PatchedServer::refuse).wrap(server);
   }
 
-  @Override
-  protected Object handleInvocation(Object proxy, Method method, Object[] arguments)
-      throws Throwable {
-    return switch (method.getName()) {
-      case "appendEntriesAsync" -> {
-        AppendEntriesRequestProto request = (AppendEntriesRequestProto) arguments[0];
-        yield acks(request.getServerRequest())
-            .append(request, () -> server.appendEntriesAsync(request));
-      }
-      case "requestVote" -> {
-        RequestVoteRequestProto request = (RequestVoteRequestProto) arguments[0];
-        yield acks(request.getServerRequest())
-            .exclusively(request.getCandidateTerm(), () -> server.requestVote(request));
-      }
-      case "installSnapshot" -> {
-        InstallSnapshotRequestProto request = (InstallSnapshotRequestProto) arguments[0];
-        yield acks(request.getServerRequest())
-            .install(request, () -> server.installSnapshot(request));
-      }
-      case "startLeaderElection" -> {
-        requireReceiver(((StartLeaderElectionRequestProto) arguments[0]).getServerRequest());
-        yield passOn(method, arguments);
-      }
-      // Ratis calls these when it creates its gRPC services.
-      case "getId", "getProperties" -> passOn(method, arguments);
-      // A list of accepted calls also refuses those that a later version of Ratis adds.
-      default -> refuse(method);
-    };
+  private Object appendEntries(Invocation invocation) throws IOException {
+    var request = invocation.firstArgument(AppendEntriesRequestProto.class);
+    return acks(request.getServerRequest())
+        .append(request, () -> server.appendEntriesAsync(request));
+  }
+
+  private Object requestVote(Invocation invocation) throws IOException {
+    var request = invocation.firstArgument(RequestVoteRequestProto.class);
+    return acks(request.getServerRequest())
+        .exclusively(request.getCandidateTerm(), () -> server.requestVote(request));
+  }
+
+  private Object installSnapshot(Invocation invocation) throws IOException {
+    var request = invocation.firstArgument(InstallSnapshotRequestProto.class);
+    return acks(request.getServerRequest()).install(request, () -> server.installSnapshot(request));
+  }
+
+  private Object startLeaderElection(Invocation invocation) throws IOException {
+    var request = invocation.firstArgument(StartLeaderElectionRequestProto.class);
+    requireReceiver(request.getServerRequest());
+    return server.startLeaderElection(request);
   }
 
   private void requireReceiver(RaftRpcRequestProto request) throws IOException {
@@ -89,20 +90,13 @@ final class PatchedServer extends AbstractInvocationHandler {
     return acks;
   }
 
-  private static CompletableFuture<?> refuse(Method call) throws IOException {
+  private static CompletableFuture<?> refuse(Invocation invocation) throws IOException {
+    Method method = invocation.method();
     IOException refusal =
-        new IOException("A member does not accept %s over the network.".formatted(call.getName()));
-    if (call.getReturnType().equals(CompletableFuture.class)) {
+        new IOException("%s is not allowed on the member port.".formatted(method.getName()));
+    if (method.getReturnType().equals(CompletableFuture.class)) {
       return CompletableFuture.failedFuture(refusal);
     }
     throw refusal;
-  }
-
-  private Object passOn(Method method, Object[] arguments) throws Throwable {
-    try {
-      return method.invoke(server, arguments);
-    } catch (InvocationTargetException e) {
-      throw requireNonNull(e.getCause());
-    }
   }
 }

@@ -1,17 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.sealed;
 
-import static java.util.Objects.requireNonNull;
 
 import com.google.common.base.Suppliers;
-import com.google.common.reflect.Reflection;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.Envelopes;
-import java.io.IOException;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Set;
@@ -21,7 +16,6 @@ import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -111,13 +105,14 @@ public final class SealedLog {
   private final Envelopes keys;
   private final Mode mode;
   private final Supplier<LogMember> member;
-  private final Appending appending = new Appending();
+  private final AppendHook appendHook;
 
   private SealedLog(BaseStateMachine application, Envelopes keys, Mode mode) {
     this.application = application;
     this.keys = keys;
     this.mode = mode;
     this.member = Suppliers.memoize(() -> LogMember.of(application));
+    this.appendHook = new AppendHook(application, this::seal);
   }
 
   /**
@@ -125,6 +120,8 @@ public final class SealedLog {
    *
    * @param application the state machine with the two overrides
    * @param vault opened with {@code LogVault.open()}; several logs can share it
+   * @throws IllegalStateException if this version of Ratis has a different transaction API, through
+   *     which plaintext could reach the log
    */
   public static SealedLog of(BaseStateMachine application, Envelopes vault, Mode mode) {
     return new SealedLog(application, vault, mode);
@@ -154,7 +151,7 @@ public final class SealedLog {
       return transaction.setException(new Fault(Sentinel.LOG_NOT_READY, ""));
     }
     return TransactionContext.newBuilder()
-        .setStateMachine(appending)
+        .setStateMachine(appendHook)
         .setClientRequest(transaction.getClientRequest())
         .setStateMachineLogEntry(entry)
         .setStateMachineContext(transaction.getStateMachineContext())
@@ -190,6 +187,12 @@ public final class SealedLog {
     return transaction;
   }
 
+  private LogEntryProto seal(LogEntryProto plain) {
+    LogEntryProto sealed = SealedEntry.seal(plain, member.get().group(), keys);
+    member.get().meters().sealed(SealedEntry.key(sealed));
+    return sealed;
+  }
+
   private LogEntryProto open(LogEntryProto entry) {
     while (true) {
       try {
@@ -211,50 +214,5 @@ public final class SealedLog {
   private Fault halted(Sentinel why, LogEntryProto entry) {
     return new Fault(
         why, "%s halts before entry %s.".formatted(member.get(), TermIndex.valueOf(entry)));
-  }
-
-  /**
-   * What Ratis takes for the state machine of a transaction that is about to be appended. Only then
-   * are its term and index known.
-   */
-  private final class Appending extends BaseStateMachine {
-    @Override
-    public TransactionContext preAppendTransaction(TransactionContext transaction)
-        throws IOException {
-      TransactionContext original = application.preAppendTransaction(transaction);
-      return Reflection.newProxy(
-          TransactionContext.class,
-          (proxy, method, arguments) -> call(original, proxy, method, arguments));
-    }
-
-    /**
-     * Gives Ratis the sealed entry to append. All other calls go to the original, from which the
-     * leader applies the entry.
-     */
-    private @Nullable Object call(
-        TransactionContext original, Object proxy, Method method, Object[] arguments)
-        throws Throwable {
-      try {
-        Object result = method.invoke(original, arguments);
-        if (method.getName().equals("initLogEntry")) {
-          return sealed((LogEntryProto) result);
-        }
-        // Setters return the transaction.
-        return result == original ? proxy : result;
-      } catch (InvocationTargetException e) {
-        throw requireNonNull(e.getCause());
-      }
-    }
-
-    private LogEntryProto sealed(LogEntryProto plain) {
-      LogEntryProto sealed = SealedEntry.seal(plain, member.get().group(), keys);
-      member.get().meters().sealed(SealedEntry.key(sealed));
-      return sealed;
-    }
-
-    @Override
-    public TransactionContext cancelTransaction(TransactionContext transaction) throws IOException {
-      return application.cancelTransaction(transaction);
-    }
   }
 }

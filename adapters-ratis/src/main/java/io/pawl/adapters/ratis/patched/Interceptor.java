@@ -1,0 +1,147 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.patched;
+
+import static com.google.common.base.Preconditions.checkState;
+import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toSet;
+
+import com.google.common.collect.Sets;
+import com.google.common.reflect.AbstractInvocationHandler;
+import com.google.common.reflect.Reflection;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Intercepts methods of a Ratis interface by name.
+ *
+ * <p>The compiler cannot check a method name in a string, so a rename in Ratis would silently
+ * disable its handler. An interceptor checks the names when it is constructed instead. Construct it
+ * at startup.
+ */
+public final class Interceptor<T> {
+  private static final String REMEDY = "Use the Ratis version that Pawl was built with.";
+
+  private final Class<T> type;
+  private final Map<String, Handler> handlers;
+  private final Handler fallback;
+
+  /** Handles a call in place of the target. */
+  @FunctionalInterface
+  public interface Handler {
+    @Nullable Object handle(Invocation invocation) throws Throwable;
+  }
+
+  /**
+   * Creates an interceptor.
+   *
+   * @param handlers the handler for each method name
+   * @param fallback handles all other methods
+   * @throws IllegalStateException if a named method is missing or overloaded
+   */
+  public Interceptor(Class<T> type, Map<String, Handler> handlers, Handler fallback) {
+    for (String name : handlers.keySet()) {
+      Set<String> found = signatures(type, method -> method.getName().equals(name));
+      checkState(
+          found.size() == 1,
+          "Expected one method named %s in %s, but found %s. %s",
+          name,
+          type.getName(),
+          found,
+          REMEDY);
+    }
+    this.type = type;
+    this.handlers = Map.copyOf(handlers);
+    this.fallback = fallback;
+  }
+
+  /**
+   * Checks that the methods of {@code type} that match {@code filter} are exactly the expected
+   * ones. Use this where a new method could bypass the interception.
+   *
+   * @param expected signatures with simple type names, such as {@code "char charAt(int)"}
+   * @throws IllegalStateException if a method was added, removed or changed
+   */
+  public static void requireMethods(Class<?> type, Predicate<Method> filter, Set<String> expected) {
+    Set<String> found = signatures(type, filter);
+    checkState(
+        found.equals(expected),
+        "%s has changed. Missing methods: %s. Unknown methods: %s. %s",
+        type.getName(),
+        Sets.difference(expected, found),
+        Sets.difference(found, expected),
+        REMEDY);
+  }
+
+  private static Set<String> signatures(Class<?> type, Predicate<Method> filter) {
+    return Stream.of(type.getMethods()).filter(filter).map(Interceptor::signature).collect(toSet());
+  }
+
+  private static String signature(Method method) {
+    String parameters =
+        Stream.of(method.getParameterTypes()).map(Class::getSimpleName).collect(joining(", "));
+    return "%s %s(%s)"
+        .formatted(method.getReturnType().getSimpleName(), method.getName(), parameters);
+  }
+
+  /** Returns a proxy that passes calls for {@code target} to the handlers. */
+  public T wrap(T target) {
+    return Reflection.newProxy(type, new Dispatcher(target));
+  }
+
+  /** Returns the target of a proxy that {@link #wrap} created. */
+  static Object unwrap(Object proxy) {
+    return ((Interceptor<?>.Dispatcher) Proxy.getInvocationHandler(proxy)).target;
+  }
+
+  /** An intercepted call. */
+  public static final class Invocation {
+    private final Object target;
+    private final Method method;
+    private final @Nullable Object[] arguments;
+
+    private Invocation(Object target, Method method, @Nullable Object[] arguments) {
+      this.target = target;
+      this.method = method;
+      this.arguments = arguments;
+    }
+
+    public Method method() {
+      return method;
+    }
+
+    <A> A firstArgument(Class<A> argumentType) {
+      return argumentType.cast(requireNonNull(arguments[0]));
+    }
+
+    /** Forwards the call to the target, and returns or throws whatever the target does. */
+    public @Nullable Object proceed() throws Throwable {
+      try {
+        return method.invoke(target, arguments);
+      } catch (InvocationTargetException e) {
+        throw requireNonNull(e.getCause());
+      }
+    }
+  }
+
+  private final class Dispatcher extends AbstractInvocationHandler {
+    private final Object target;
+
+    Dispatcher(Object target) {
+      this.target = target;
+    }
+
+    @Override
+    protected @Nullable Object handleInvocation(
+        Object proxy, Method method, @Nullable Object[] arguments) throws Throwable {
+      Handler handler = handlers.getOrDefault(method.getName(), fallback);
+      return handler.handle(new Invocation(target, method, arguments));
+    }
+  }
+}
