@@ -35,6 +35,7 @@ final class FakeFollower implements AutoCloseable {
   private final AtomicLong lastIndex = new AtomicLong(-1);
   private final AtomicLong acknowledged = new AtomicLong(-1);
   private final AtomicLong committed = new AtomicLong(-1);
+  private final AtomicLong heartbeats = new AtomicLong();
   private final Queue<Long> received = new ConcurrentLinkedQueue<>();
   private final AtomicReference<Loss> loss = new AtomicReference<>(Loss.NONE);
   private final Queue<Runnable> held = new ConcurrentLinkedQueue<>();
@@ -127,6 +128,12 @@ final class FakeFollower implements AutoCloseable {
     return received;
   }
 
+  /** Waits for {@code count} more heartbeats, which tests use as a clock that the leader drives. */
+  void awaitHeartbeats(int count) {
+    long target = heartbeats.get() + count;
+    TestCluster.await(() -> heartbeats.get() >= target);
+  }
+
   @Override
   public void close() {
     server.shutdownNow();
@@ -144,6 +151,9 @@ final class FakeFollower implements AutoCloseable {
   private synchronized void take(
       AppendEntriesRequestProto request, StreamObserver<AppendEntriesReplyProto> answers) {
     boolean heartbeat = request.getEntriesCount() == 0;
+    if (heartbeat) {
+      heartbeats.incrementAndGet();
+    }
     committed.accumulateAndGet(request.getLeaderCommit(), Math::max);
     for (LogEntryProto entry : request.getEntriesList()) {
       received.add(entry.getIndex());

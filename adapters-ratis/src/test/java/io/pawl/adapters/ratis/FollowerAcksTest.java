@@ -1,26 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis;
 
+import static io.pawl.adapters.ratis.RaftRequests.NEW_TERM;
+import static io.pawl.adapters.ratis.RaftRequests.OLD_TERM;
+import static io.pawl.adapters.ratis.RaftRequests.entries;
+import static io.pawl.adapters.ratis.RaftRequests.heartbeat;
+import static io.pawl.adapters.ratis.RaftRequests.replacing;
+import static io.pawl.adapters.ratis.RaftRequests.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.adapters.ratis.patched.ReadConfirmation;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.UUID;
-import java.util.stream.LongStream;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
-import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
-import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
-import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
-import org.apache.ratis.proto.RaftProtos.TermIndexProto;
-import org.apache.ratis.protocol.ClientId;
-import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
-import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -34,37 +26,21 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  */
 @Execution(ExecutionMode.CONCURRENT)
 final class FollowerAcksTest {
-  private static final ClientId CLIENT = ClientId.valueOf(new UUID(1, 2));
-  private static final long OLD_TERM = 1;
-  private static final long NEW_TERM = 2;
-
   @TempDir Path folder;
   private final SlowDisk disk = new SlowDisk();
-  private RatisSettings settings;
-  private RaftServer server;
+  private TestFollower follower;
   private LeaderConnection connection;
 
   @BeforeEach
   void start() throws IOException {
-    TestCluster cluster = new TestCluster(folder, 2);
-    settings = cluster.settings("n2", null);
-    server =
-        RaftServer.newBuilder()
-            .setServerId(settings.selfId())
-            .setProperties(settings.properties())
-            .setParameters(TestLeader.parameters(new ReadConfirmation()))
-            .setStateMachine(disk)
-            .setGroup(cluster.group())
-            .build();
-    server.start();
-    connection = connect();
+    follower = new TestFollower(folder, disk, (properties, parameters) -> {});
+    connection = follower.connect();
   }
 
   @AfterEach
   void stop() throws IOException {
-    disk.release();
     connection.close();
-    server.close();
+    follower.close();
   }
 
   @Test
@@ -73,7 +49,7 @@ final class FollowerAcksTest {
     disk.hold();
     connection.send(entries(OLD_TERM, 0, 2));
     assertThat(connection.acknowledgesAtOnce(heartbeat(OLD_TERM))).isFalse();
-    try (LeaderConnection second = connect()) {
+    try (LeaderConnection second = follower.connect()) {
       second.send(entries(OLD_TERM, 0, 2));
 
       assertThat(second.acknowledgesAtOnce(heartbeat(OLD_TERM))).isFalse();
@@ -85,19 +61,18 @@ final class FollowerAcksTest {
 
   @Test
   void entries_that_are_sent_again_with_new_ones_are_acknowledged_after_all_are_synced()
-      throws InterruptedException, IOException {
+      throws InterruptedException {
     disk.hold();
     connection.send(entries(OLD_TERM, 0, 2));
     assertThat(connection.acknowledgesAtOnce(heartbeat(OLD_TERM))).isFalse();
-    try (LeaderConnection second = connect()) {
+    try (LeaderConnection second = follower.connect()) {
       second.send(entries(OLD_TERM, 0, 4));
 
       assertThat(second.acknowledgesAtOnce(heartbeat(OLD_TERM))).isFalse();
       disk.release();
       assertThat(second.acknowledgement().getMatchIndex()).isEqualTo(4);
     }
-    assertThat(server.getDivision(settings.group().getGroupId()).getRaftLog().getFlushIndex())
-        .isEqualTo(4);
+    assertThat(follower.log().getFlushIndex()).isEqualTo(4);
   }
 
   @Test
@@ -108,7 +83,7 @@ final class FollowerAcksTest {
     disk.hold();
     connection.send(entries(OLD_TERM, 10, 10));
     assertThat(connection.acknowledgesAtOnce(heartbeat(OLD_TERM))).isFalse();
-    try (LeaderConnection second = connect()) {
+    try (LeaderConnection second = follower.connect()) {
       second.send(replacing(5, 7));
       second.send(entries(NEW_TERM, 8, 9));
       assertThat(second.acknowledgesAtOnce(heartbeat(NEW_TERM))).isFalse();
@@ -131,8 +106,8 @@ final class FollowerAcksTest {
     disk.hold();
     connection.send(entries(OLD_TERM, 10, 10));
     assertThat(connection.acknowledgesAtOnce(heartbeat(OLD_TERM))).isFalse();
-    try (LeaderConnection second = connect();
-        LeaderConnection third = connect()) {
+    try (LeaderConnection second = follower.connect();
+        LeaderConnection third = follower.connect()) {
       second.send(replacing(5, 7));
       assertThat(second.acknowledgesAtOnce(heartbeat(NEW_TERM))).isFalse();
       third.send(replacing(5, 7));
@@ -148,8 +123,8 @@ final class FollowerAcksTest {
     disk.hold();
     connection.send(entries(OLD_TERM, 0, 2));
     assertThat(connection.acknowledgesAtOnce(heartbeat(OLD_TERM))).isFalse();
-    try (LeaderConnection second = connect()) {
-      second.send(append(NEW_TERM, 0, 0).build());
+    try (LeaderConnection second = follower.connect()) {
+      second.send(entries(NEW_TERM, 0, 0));
 
       assertThat(second.acknowledgesAtOnce(heartbeat(NEW_TERM))).isFalse();
       disk.release();
@@ -169,78 +144,10 @@ final class FollowerAcksTest {
     assertThat(connection.failure()).hasMessageContaining("A snapshot replaced the log");
     disk.release();
 
-    try (LeaderConnection second = connect()) {
+    try (LeaderConnection second = follower.connect()) {
       long next = SlowDisk.SNAPSHOT.getIndex() + 1;
       second.send(entries(OLD_TERM, next, next));
       assertThat(second.acknowledgement().getMatchIndex()).isEqualTo(next);
     }
-  }
-
-  private LeaderConnection connect() {
-    return new LeaderConnection(settings.self().address());
-  }
-
-  private static AppendEntriesRequestProto heartbeat(long term) {
-    return appendOf(term).build();
-  }
-
-  /** Entries that follow others of their term. */
-  private static AppendEntriesRequestProto entries(long term, long first, long last) {
-    return following(append(term, first, last), term, first);
-  }
-
-  /** Entries of the new term that follow others of the old one. */
-  private static AppendEntriesRequestProto replacing(long first, long last) {
-    return following(append(NEW_TERM, first, last), OLD_TERM, first);
-  }
-
-  private static AppendEntriesRequestProto following(
-      AppendEntriesRequestProto.Builder append, long term, long first) {
-    if (first > 0) {
-      append.setPreviousLog(TermIndexProto.newBuilder().setTerm(term).setIndex(first - 1));
-    }
-    return append.build();
-  }
-
-  private static AppendEntriesRequestProto.Builder append(long term, long first, long last) {
-    return appendOf(term)
-        .addAllEntries(
-            LongStream.rangeClosed(first, last).mapToObj(index -> entry(term, index)).toList());
-  }
-
-  private static AppendEntriesRequestProto.Builder appendOf(long term) {
-    return AppendEntriesRequestProto.newBuilder()
-        .setServerRequest(header())
-        .setLeaderTerm(term)
-        .setLeaderCommit(-1);
-  }
-
-  private static InstallSnapshotRequestProto snapshot() {
-    return InstallSnapshotRequestProto.newBuilder()
-        .setServerRequest(header())
-        .setLeaderTerm(OLD_TERM)
-        .setSnapshotChunk(
-            SnapshotChunkProto.newBuilder()
-                .setRequestId("whole")
-                .setTermIndex(SlowDisk.SNAPSHOT.toProto())
-                .setDone(true))
-        .build();
-  }
-
-  private static RaftRpcRequestProto.Builder header() {
-    return RaftRpcRequestProto.newBuilder()
-        .setRequestorId(ByteString.copyFromUtf8("n1-00000001"))
-        .setReplyId(ByteString.copyFromUtf8("n2-00000002"))
-        .setRaftGroupId(
-            ProtoUtils.toRaftGroupIdProtoBuilder(RatisSettings.groupId(TestCluster.CLUSTER)));
-  }
-
-  private static LogEntryProto entry(long term, long index) {
-    return LogEntryProto.newBuilder()
-        .setTerm(term)
-        .setIndex(index)
-        .setStateMachineLogEntry(
-            StateMachineLogEntryProto.newBuilder().setClientId(CLIENT.toByteString()))
-        .build();
   }
 }

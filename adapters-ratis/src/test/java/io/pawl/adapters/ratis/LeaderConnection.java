@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis;
 
+import io.pawl.adapters.ratis.patched.MemberTls;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import javax.net.ssl.SSLContext;
+import org.apache.ratis.grpc.util.StreamObserverWithTimeout;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
@@ -13,6 +16,7 @@ import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
+import org.apache.ratis.util.TimeDuration;
 
 /** A connection to a follower, on which the test acts as the leader. */
 final class LeaderConnection implements AutoCloseable {
@@ -25,32 +29,48 @@ final class LeaderConnection implements AutoCloseable {
       new LinkedBlockingQueue<>();
   private final BlockingQueue<Throwable> failures = new LinkedBlockingQueue<>();
 
-  public LeaderConnection(String address) {
-    this.channel = NettyChannelBuilder.forTarget(address).usePlaintext().build();
+  LeaderConnection(String address) {
+    this(NettyChannelBuilder.forTarget(address).usePlaintext());
+  }
+
+  LeaderConnection(String address, SSLContext tls) {
+    this(NettyChannelBuilder.forTarget(address).sslContext(MemberTls.clientContext(tls)));
+  }
+
+  private LeaderConnection(NettyChannelBuilder builder) {
+    this.channel = builder.build();
     this.requests =
         RaftServerProtocolServiceGrpc.newStub(channel).appendEntries(new Answers<>(this::sort));
   }
 
-  public void send(AppendEntriesRequestProto request) {
+  void send(AppendEntriesRequestProto request) {
     requests.onNext(request);
   }
 
   /** Sends a complete snapshot, and waits until the follower has installed it. */
-  public InstallSnapshotReplyProto install(InstallSnapshotRequestProto request)
+  InstallSnapshotReplyProto install(InstallSnapshotRequestProto request)
       throws InterruptedException {
     BlockingQueue<InstallSnapshotReplyProto> replies = new LinkedBlockingQueue<>();
-    RaftServerProtocolServiceGrpc.newStub(channel)
-        .installSnapshot(new Answers<>(replies::add))
+    // Ratis' appender sends snapshots through the same wrapper.
+    StreamObserverWithTimeout.<InstallSnapshotRequestProto>newInstance(
+            "snapshot",
+            Object::toString,
+            () -> TimeDuration.ONE_MINUTE,
+            /* outstandingLimit= */ 1,
+            interceptor ->
+                RaftServerProtocolServiceGrpc.newStub(channel)
+                    .withInterceptors(interceptor)
+                    .installSnapshot(new Answers<>(replies::add)))
         .onNext(request);
     return next(replies, "answer to the snapshot");
   }
 
   /** The next acknowledgement of entries. Fails if there is none within ten seconds. */
-  public AppendEntriesReplyProto acknowledgement() throws InterruptedException {
+  AppendEntriesReplyProto acknowledgement() throws InterruptedException {
     return next(acknowledgements, "acknowledgement");
   }
 
-  public Throwable failure() throws InterruptedException {
+  Throwable failure() throws InterruptedException {
     return next(failures, "failure");
   }
 
@@ -59,8 +79,7 @@ final class LeaderConnection implements AutoCloseable {
    * follower answers heartbeats in order, so an immediate acknowledgement arrives before their
    * replies.
    */
-  public boolean acknowledgesAtOnce(AppendEntriesRequestProto heartbeat)
-      throws InterruptedException {
+  boolean acknowledgesAtOnce(AppendEntriesRequestProto heartbeat) throws InterruptedException {
     for (int i = 0; i < HEARTBEATS_MAX && acknowledgements.isEmpty(); i++) {
       send(heartbeat);
       next(heartbeats, "answer to a heartbeat");

@@ -13,6 +13,7 @@ import java.security.KeyStore;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Map;
+import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -23,6 +24,9 @@ import javax.net.ssl.X509ExtendedTrustManager;
 final class PinnedCertificates {
   /** Valid for one day instead of ninety, and accepted for every member. */
   static final String SHORT_LIVED = "short-lived";
+
+  /** Expired yesterday. Pinning ignores validity, so it still passes the handshake. */
+  static final String EXPIRED = "expired";
 
   private static final String PASSWORD = "password";
 
@@ -43,6 +47,8 @@ final class PinnedCertificates {
                   name,
                   "-dname",
                   "CN=" + name,
+                  "-startdate",
+                  name.equals(EXPIRED) ? "-91d" : "+0d",
                   "-validity",
                   name.equals(SHORT_LIVED) ? "1" : "90",
                   "-keyalg",
@@ -73,11 +79,20 @@ final class PinnedCertificates {
    */
   SSLContext context(String owner, Map<Integer, String> members)
       throws GeneralSecurityException, IOException {
+    SSLContext context = SSLContext.getInstance("TLS");
+    context.init(
+        new KeyManager[] {keyManager(owner)}, new TrustManager[] {trustManager(members)}, null);
+    return context;
+  }
+
+  KeyManager keyManager(String owner) throws GeneralSecurityException, IOException {
     KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
     keys.init(store(owner), PASSWORD.toCharArray());
-    SSLContext context = SSLContext.getInstance("TLS");
-    context.init(keys.getKeyManagers(), new TrustManager[] {new Trust(members)}, null);
-    return context;
+    return keys.getKeyManagers()[0];
+  }
+
+  TrustManager trustManager(Map<Integer, String> members) {
+    return new Trust(members);
   }
 
   private final class Trust extends X509ExtendedTrustManager {

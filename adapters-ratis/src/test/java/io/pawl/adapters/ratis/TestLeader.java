@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.protocol.ClientId;
@@ -23,6 +24,7 @@ import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.rpc.CallId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
@@ -43,6 +45,15 @@ final class TestLeader implements AutoCloseable {
    *     twice this time, and sends a regular heartbeat every half of it
    */
   TestLeader(Path folder, int count, Duration electionTimeout) throws IOException {
+    this(folder, count, electionTimeout, (properties, parameters) -> {});
+  }
+
+  TestLeader(
+      Path folder,
+      int count,
+      Duration electionTimeout,
+      BiConsumer<RaftProperties, Parameters> overrides)
+      throws IOException {
     Member leader = new Member("n0-1", TestCluster.HOST + ":" + TestCluster.freePort(), "http");
     RatisSettings settings =
         new RatisSettings(
@@ -55,28 +66,36 @@ final class TestLeader implements AutoCloseable {
             null,
             proposal -> Optional.empty());
     List<RaftPeer> members = new ArrayList<>(settings.group().getPeers());
-    for (int i = 1; i <= count; i++) {
-      FakeFollower follower = new FakeFollower(TestCluster.HOST);
-      followers.add(follower);
-      members.add(
-          RatisSettings.peer(
-              new Member("n%s-1".formatted(i), TestCluster.HOST + ":" + follower.port(), "http")));
+    for (int i = 0; i < count; i++) {
+      members.add(register(new FakeFollower(TestCluster.HOST)));
     }
     RaftProperties properties = settings.properties();
     TimeDuration shortest = TimeDuration.valueOf(electionTimeout.toMillis(), TimeUnit.MILLISECONDS);
     RaftServerConfigKeys.Rpc.setTimeoutMin(properties, shortest);
     RaftServerConfigKeys.Rpc.setTimeoutMax(properties, shortest.multiply(2));
     RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, FIRST_ELECTION_MAX);
+    Parameters parameters = parameters(confirmation);
+    overrides.accept(properties, parameters);
     server =
         RaftServer.newBuilder()
             .setServerId(settings.selfId())
             .setProperties(properties)
-            .setParameters(parameters(confirmation))
+            .setParameters(parameters)
             .setStateMachine(
                 new LogStateMachine(settings, new MemoryApplier(), ignoredAtTheEnd -> {}))
             .setGroup(RaftGroup.valueOf(settings.group().getGroupId(), members))
             .build();
     division = server.getDivision(settings.group().getGroupId());
+  }
+
+  private RaftPeer register(FakeFollower follower) {
+    String id = followerId(followers.size()).toString();
+    followers.add(follower);
+    return RatisSettings.peer(new Member(id, TestCluster.HOST + ":" + follower.port(), "http"));
+  }
+
+  static RaftPeerId followerId(int follower) {
+    return RaftPeerId.valueOf("n%s-1".formatted(follower + 1));
   }
 
   static Parameters parameters(ReadConfirmation confirmation) {
@@ -101,6 +120,16 @@ final class TestLeader implements AutoCloseable {
 
   /** Appends an entry. Completes with its index when it is committed. */
   CompletableFuture<Long> append() throws IOException {
+    return submit(RaftClientRequest.writeRequestType()).thenApply(RaftClientReply::getLogIndex);
+  }
+
+  /** Reads through Ratis' own read path, which Pawl does not use. */
+  CompletableFuture<RaftClientReply> read() throws IOException {
+    return submit(RaftClientRequest.readRequestType());
+  }
+
+  private CompletableFuture<RaftClientReply> submit(RaftClientRequest.Type type)
+      throws IOException {
     return ((RaftClientAsynchronousProtocol) division)
         .submitClientRequestAsync(
             RaftClientRequest.newBuilder()
@@ -109,14 +138,26 @@ final class TestLeader implements AutoCloseable {
                 .setGroupId(division.getMemberId().getGroupId())
                 .setCallId(CallId.getAndIncrement())
                 .setMessage(Message.EMPTY)
-                .setType(RaftClientRequest.writeRequestType())
-                .build())
-        .thenApply(RaftClientReply::getLogIndex);
+                .setType(type)
+                .build());
+  }
+
+  /** Starts a membership change that adds {@code follower}. */
+  CompletableFuture<RaftClientReply> add(FakeFollower follower) throws IOException {
+    List<RaftPeer> members = new ArrayList<>(division.getRaftConf().getCurrentPeers());
+    members.add(register(follower));
+    return server.setConfigurationAsync(
+        new SetConfigurationRequest(
+            ClientId.randomId(),
+            server.getId(),
+            division.getMemberId().getGroupId(),
+            CallId.getAndIncrement(),
+            members));
   }
 
   /** The last entry that the leader knows this follower to have. */
   long acknowledgedBy(int follower) {
-    return confirmation.acknowledgedBy(RaftPeerId.valueOf("n%s-1".formatted(follower + 1)));
+    return confirmation.acknowledgedBy(followerId(follower));
   }
 
   /** Confirms the leader with its followers, as for a read that arrives now. */
@@ -126,7 +167,7 @@ final class TestLeader implements AutoCloseable {
 
   /** Confirms the leader for a read on a follower that is in the leader's term. */
   CompletableFuture<Boolean> confirmFor(int follower) {
-    return confirmation.confirm(division, RaftPeerId.valueOf("n%s-1".formatted(follower + 1)));
+    return confirmation.confirm(division, followerId(follower));
   }
 
   @Override
