@@ -24,10 +24,7 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 
-/**
- * A fake follower. It votes for every candidate, and acknowledges every entry, until the test
- * changes that.
- */
+/** A follower that grants every vote and acknowledges every entry, unless told otherwise. */
 final class FakeFollower implements AutoCloseable {
   private static final int ANY_PORT = 0;
 
@@ -49,12 +46,12 @@ final class FakeFollower implements AutoCloseable {
     FOLLOWING_ANOTHER
   }
 
-  /** What happens to the next acknowledgement. */
+  /** How the next acknowledgement is lost. */
   enum Loss {
     NONE,
-    /** The follower does not send it. */
+    /** The follower never sends it. */
     NO_REPLY,
-    /** The follower closes the connection instead. */
+    /** The follower fails the stream instead. */
     DISCONNECT
   }
 
@@ -74,12 +71,12 @@ final class FakeFollower implements AutoCloseable {
     loss.set(how);
   }
 
-  /** From now on, the follower does not vote, and delays its replies until {@link #sendDelayed}. */
+  /** Stops voting, and queues replies until {@link #sendDelayed} or {@link #resume}. */
   void delayReplies() {
     mode = Mode.DELAYING;
   }
 
-  /** From now on, the follower refuses all entries, because it has committed them already. */
+  /** Rejects all further entries as already committed. */
   void refuseCommitted() {
     mode = Mode.REFUSING_COMMITTED;
   }
@@ -89,13 +86,13 @@ final class FakeFollower implements AutoCloseable {
   }
 
   /**
-   * Sends the oldest delayed reply. After {@link #followAnother}, the reply names another leader.
+   * Sends the oldest queued reply. After {@link #followAnother}, it is a {@code NOT_LEADER} reply.
    */
   synchronized void sendDelayed() {
     requireNonNull(held.poll()).run();
   }
 
-  /** Sends all delayed replies, and replies at once from now on. */
+  /** Sends all queued replies and stops delaying. */
   synchronized void resume() {
     mode = Mode.FOLLOWING;
     while (!held.isEmpty()) {
@@ -104,26 +101,26 @@ final class FakeFollower implements AutoCloseable {
   }
 
   /**
-   * From now on, the follower does not vote, and replies that another member is the leader.
+   * Stops voting, and replies {@code NOT_LEADER} as if another member had been elected.
    *
-   * @param termsLater the difference between the terms of the other leader and of this one
+   * @param termsLater how far the other leader's term is ahead of this leader's
    */
   void followAnother(int termsLater) {
     terms = termsLater;
     mode = Mode.FOLLOWING_ANOTHER;
   }
 
-  /** The index of the last entry that it has acknowledged. */
+  /** Returns the index of the last entry acknowledged. */
   long acknowledged() {
     return acknowledged.get();
   }
 
-  /** The highest commit index that it was sent. */
+  /** Returns the highest commit index received. */
   long committed() {
     return committed.get();
   }
 
-  /** The indexes of all received entries. An entry that was sent twice is there twice. */
+  /** Returns the indexes of all entries received, including duplicates. */
   Queue<Long> received() {
     return received;
   }

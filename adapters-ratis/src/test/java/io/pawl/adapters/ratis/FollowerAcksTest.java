@@ -21,8 +21,8 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * A follower acknowledges entries only after its disk has synced them. The test acts as the leader,
- * and delays the disk.
+ * A follower acknowledges entries only after syncing them. The test plays the leader and stalls the
+ * disk.
  */
 @Execution(ExecutionMode.CONCURRENT)
 final class FollowerAcksTest {
@@ -89,7 +89,7 @@ final class FollowerAcksTest {
       assertThat(second.acknowledgesAtOnce(heartbeat(NEW_TERM))).isFalse();
 
       disk.finishOneSync();
-      assertThat(connection.failure()).hasMessageContaining("not in the log any more");
+      assertThat(connection.failure()).hasMessageContaining("no longer in the log");
       disk.awaitSync();
       assertThat(second.acknowledgesAtOnce(heartbeat(NEW_TERM))).isFalse();
       disk.release();
@@ -129,7 +129,7 @@ final class FollowerAcksTest {
       assertThat(second.acknowledgesAtOnce(heartbeat(NEW_TERM))).isFalse();
       disk.release();
       assertThat(second.acknowledgement().getResult()).isEqualTo(AppendResult.SUCCESS);
-      assertThat(connection.failure()).hasMessageContaining("not in the log any more");
+      assertThat(connection.failure()).hasMessageContaining("no longer in the log");
     }
   }
 

@@ -18,7 +18,7 @@ import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.apache.ratis.util.TimeDuration;
 
-/** A connection to a follower, on which the test acts as the leader. */
+/** A connection on which the test plays the leader to a real follower. */
 final class LeaderConnection implements AutoCloseable {
   private static final int HEARTBEATS_MAX = 50;
 
@@ -47,7 +47,7 @@ final class LeaderConnection implements AutoCloseable {
     requests.onNext(request);
   }
 
-  /** Sends a complete snapshot, and waits until the follower has installed it. */
+  /** Sends a single-chunk snapshot and waits for the reply. */
   InstallSnapshotReplyProto install(InstallSnapshotRequestProto request)
       throws InterruptedException {
     BlockingQueue<InstallSnapshotReplyProto> replies = new LinkedBlockingQueue<>();
@@ -62,10 +62,10 @@ final class LeaderConnection implements AutoCloseable {
                     .withInterceptors(interceptor)
                     .installSnapshot(new Answers<>(replies::add)))
         .onNext(request);
-    return next(replies, "answer to the snapshot");
+    return next(replies, "snapshot reply");
   }
 
-  /** The next acknowledgement of entries. Fails if there is none within ten seconds. */
+  /** Returns the next reply to a request with entries, waiting up to ten seconds. */
   AppendEntriesReplyProto acknowledgement() throws InterruptedException {
     return next(acknowledgements, "acknowledgement");
   }
@@ -75,14 +75,13 @@ final class LeaderConnection implements AutoCloseable {
   }
 
   /**
-   * Whether the follower has acknowledged all earlier appends without waiting for its disk. The
-   * follower answers heartbeats in order, so an immediate acknowledgement arrives before their
-   * replies.
+   * Whether the follower has acknowledged an append without waiting for its disk. Such an
+   * acknowledgement would arrive during the heartbeat round trips that this method makes.
    */
   boolean acknowledgesAtOnce(AppendEntriesRequestProto heartbeat) throws InterruptedException {
     for (int i = 0; i < HEARTBEATS_MAX && acknowledgements.isEmpty(); i++) {
       send(heartbeat);
-      next(heartbeats, "answer to a heartbeat");
+      next(heartbeats, "heartbeat reply");
     }
     return !acknowledgements.isEmpty();
   }
@@ -90,7 +89,7 @@ final class LeaderConnection implements AutoCloseable {
   private static <T> T next(BlockingQueue<T> queue, String what) throws InterruptedException {
     T next = queue.poll(10, TimeUnit.SECONDS);
     if (next == null) {
-      throw new AssertionError("There was no " + what + ".");
+      throw new AssertionError("Timed out waiting for the next " + what + ".");
     }
     return next;
   }
@@ -123,7 +122,7 @@ final class LeaderConnection implements AutoCloseable {
 
     @Override
     public void onCompleted() {
-      failures.add(new IllegalStateException("The follower ended the connection."));
+      failures.add(new IllegalStateException("The follower closed the stream."));
     }
   }
 }

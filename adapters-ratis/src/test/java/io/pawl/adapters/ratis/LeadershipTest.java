@@ -19,14 +19,14 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A real leader whose followers reply late or not at all. Another member may lead by then, and have
- * committed entries that this leader does not know.
+ * Tests a real leader whose followers reply late or not at all. By then, a newer leader may have
+ * committed entries that this one lacks.
  */
 @Execution(ExecutionMode.CONCURRENT)
 final class LeadershipTest {
   private static final Duration SHORT = Duration.ofMillis(600);
 
-  /** No regular heartbeat is sent while a test waits. */
+  /** Long enough that no periodic heartbeat is sent during a test. */
   private static final Duration LONG = Duration.ofSeconds(40);
 
   private static final Duration SOON = Duration.ofSeconds(8);
@@ -44,7 +44,7 @@ final class LeadershipTest {
     }
   }
 
-  /** As when a node joins again after the first attempt has failed. */
+  /** This happens when a node retries a failed join. */
   @Test
   void a_follower_has_what_it_refuses_because_it_has_committed_it() throws IOException {
     try (TestLeader leader = new TestLeader(folder, 2, SHORT)) {
@@ -67,8 +67,8 @@ final class LeadershipTest {
   }
 
   /**
-   * The late follower acknowledges two entries that were sent before the read arrived. The test
-   * must not count heartbeats: any number of them may be in transit.
+   * The late follower acknowledges two entries sent before the read arrived. The test cannot count
+   * heartbeats instead, because any number of them may be in flight.
    */
   @Test
   void only_an_append_that_was_sent_after_the_read_confirms_the_leader() throws IOException {
@@ -110,7 +110,7 @@ final class LeadershipTest {
     }
   }
 
-  /** The next regular heartbeat is not due before the test gives up. */
+  /** The test would time out before the next periodic heartbeat. */
   @Test
   void followers_learn_of_a_commit_without_a_regular_heartbeat() throws IOException {
     try (TestLeader leader = leader(2, Duration.ofMinutes(10))) {
@@ -121,7 +121,7 @@ final class LeadershipTest {
     }
   }
 
-  /** Either of the two followers is silent, because the leader may ask any of them first. */
+  /** Covers both followers, because the leader may contact either one first. */
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
   void a_read_does_not_wait_for_a_follower_that_is_silent(int silent) throws IOException {
@@ -147,7 +147,7 @@ final class LeadershipTest {
     }
   }
 
-  /** There may be no next entry for a long time: clients wait for this one. */
+  /** The leader cannot wait for the next entry, because clients are waiting for this one. */
   @ParameterizedTest
   @EnumSource(names = {"NO_REPLY", "DISCONNECT"})
   void the_last_entry_is_sent_again_if_its_acknowledgement_is_lost(Loss how) throws IOException {

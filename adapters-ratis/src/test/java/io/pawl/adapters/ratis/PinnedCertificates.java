@@ -20,9 +20,9 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** Certificates that sign themselves. Each side accepts those of the members, by their names. */
+/** Self-signed certificates, with a trust manager that pins the certificate of each member. */
 final class PinnedCertificates {
-  /** Valid for one day instead of ninety, and accepted for every member. */
+  /** Valid for one day instead of ninety, and trusted as any member. */
   static final String SHORT_LIVED = "short-lived";
 
   /** Expired yesterday. Pinning ignores validity, so it still passes the handshake. */
@@ -74,8 +74,10 @@ final class PinnedCertificates {
   }
 
   /**
-   * @param owner whose certificate this side shows
-   * @param members the names of the members, by their ports
+   * Returns a context for mutual TLS.
+   *
+   * @param owner the name of the certificate to present
+   * @param members member names by port
    */
   SSLContext context(String owner, Map<Integer, String> members)
       throws GeneralSecurityException, IOException {
@@ -104,7 +106,7 @@ final class PinnedCertificates {
 
     private void require(boolean isAccepted) throws CertificateException {
       if (!isAccepted) {
-        throw new CertificateException("It is not the certificate of a member.");
+        throw new CertificateException("Certificate does not belong to a member.");
       }
     }
 
@@ -136,22 +138,22 @@ final class PinnedCertificates {
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) {
-      throw new AssertionError("gRPC uses engines.");
+      throw new AssertionError("gRPC should call the SSLEngine overload.");
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) {
-      throw new AssertionError("gRPC uses engines.");
+      throw new AssertionError("gRPC should call the SSLEngine overload.");
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type) {
-      throw new AssertionError("gRPC uses engines.");
+      throw new AssertionError("gRPC should call the SSLEngine overload.");
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type) {
-      throw new AssertionError("gRPC uses engines.");
+      throw new AssertionError("gRPC should call the SSLEngine overload.");
     }
 
     @Override

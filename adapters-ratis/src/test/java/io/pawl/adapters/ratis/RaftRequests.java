@@ -28,12 +28,12 @@ final class RaftRequests {
     return appendOf(term).build();
   }
 
-  /** Entries that follow others of their term. */
+  /** Entries whose predecessor has the same term. */
   static AppendEntriesRequestProto entries(long term, long first, long last) {
     return following(append(term, first, last), term, first);
   }
 
-  /** Entries of the new term that follow others of the old one. */
+  /** Entries of the new term whose predecessor has the old term. */
   static AppendEntriesRequestProto replacing(long first, long last) {
     return following(append(NEW_TERM, first, last), OLD_TERM, first);
   }

@@ -11,7 +11,7 @@ import javax.net.ssl.SSLSessionContext;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 
-/** New connections use the latest context, as after a node's certificate files are replaced. */
+/** An {@link SSLContext} whose delegate can be replaced, to simulate certificate renewal. */
 final class RenewableContext extends SSLContextSpi {
   private volatile SSLContext current;
 

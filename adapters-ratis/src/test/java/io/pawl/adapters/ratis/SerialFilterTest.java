@@ -28,7 +28,7 @@ import org.apache.ratis.thirdparty.com.google.common.collect.ImmutableList;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A member deserializes only the exceptions that members send, and no other Java object. */
+/** The deserialization filter accepts the exceptions that members exchange, and nothing else. */
 final class SerialFilterTest {
 
   @ParameterizedTest
@@ -50,7 +50,7 @@ final class SerialFilterTest {
         new StateMachineException("refused", cause, false),
         new ServerNotReadyException("closed"),
         new AlreadyClosedException("closed", cause),
-        new GroupMismatchException("n1 is of another group"),
+        new GroupMismatchException("wrong group"),
         new CompletionException(cause),
         new IllegalStateException("state", cause),
         new StackOverflowError());

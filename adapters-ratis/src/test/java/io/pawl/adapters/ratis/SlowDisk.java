@@ -20,40 +20,40 @@ import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Simulates a slow disk. The log waits for the state machine at each sync, until the test lets it
- * continue.
+ * Simulates a slow disk. Ratis waits for the state machine's {@code flush} on every log sync, which
+ * lets a test stall the sync.
  */
 final class SlowDisk extends BaseStateMachine {
-  /** The only snapshot that it can install. */
-  public static final TermIndex SNAPSHOT = TermIndex.valueOf(1, 10);
+  /** The position of the only snapshot that this state machine can install. */
+  static final TermIndex SNAPSHOT = TermIndex.valueOf(1, 10);
 
   private final BlockingQueue<CompletableFuture<@Nullable Void>> waiting =
       new LinkedBlockingQueue<>();
   private volatile boolean held;
 
-  public void hold() {
+  void hold() {
     held = true;
   }
 
-  /** Waits until the log syncs, and lets this one sync finish. */
-  public void finishOneSync() throws InterruptedException {
+  /** Waits for the next sync and lets it finish. */
+  void finishOneSync() throws InterruptedException {
     nextSync().complete(null);
   }
 
-  /** Waits until the log syncs, and lets the sync wait. */
-  public void awaitSync() throws InterruptedException {
+  /** Waits for the next sync and leaves it stalled. */
+  void awaitSync() throws InterruptedException {
     waiting.add(nextSync());
   }
 
   private CompletableFuture<@Nullable Void> nextSync() throws InterruptedException {
     CompletableFuture<@Nullable Void> sync = waiting.poll(10, TimeUnit.SECONDS);
     if (sync == null) {
-      throw new AssertionError("The log did not sync.");
+      throw new AssertionError("Timed out waiting for the log to sync.");
     }
     return sync;
   }
 
-  public void release() {
+  void release() {
     held = false;
     finishAllSyncs();
   }
@@ -82,7 +82,7 @@ final class SlowDisk extends BaseStateMachine {
     getLifeCycle().startAndTransition(() -> setLastAppliedTermIndex(SNAPSHOT));
   }
 
-  /** The installed snapshot, or null before the first. */
+  /** Returns the installed snapshot, or null if there is none. */
   @Override
   public @Nullable SnapshotInfo getLatestSnapshot() {
     return SNAPSHOT.equals(getLastAppliedTermIndex())

@@ -41,8 +41,10 @@ final class TestLeader implements AutoCloseable {
   private final RaftServer.Division division;
 
   /**
-   * @param electionTimeout after the first election. A leader without replies steps down within
-   *     twice this time, and sends a regular heartbeat every half of it
+   * Creates the leader without starting it.
+   *
+   * @param electionTimeout applies after the first election. The leader sends heartbeats at half
+   *     this interval, and steps down after twice this time without replies
    */
   TestLeader(Path folder, int count, Duration electionTimeout) throws IOException {
     this(folder, count, electionTimeout, (properties, parameters) -> {});
@@ -104,7 +106,7 @@ final class TestLeader implements AutoCloseable {
         .parameters();
   }
 
-  /** Starts the leader, and returns when it is ready, and all followers have its first entry. */
+  /** Starts the leader, and waits until it is ready and all followers have its first entry. */
   void start() throws IOException {
     server.start();
     TestCluster.await(
@@ -118,7 +120,7 @@ final class TestLeader implements AutoCloseable {
     return followers.get(number);
   }
 
-  /** Appends an entry. Completes with its index when it is committed. */
+  /** Appends an entry, and completes with its index once it is committed. */
   CompletableFuture<Long> append() throws IOException {
     return submit(RaftClientRequest.writeRequestType()).thenApply(RaftClientReply::getLogIndex);
   }
@@ -155,17 +157,17 @@ final class TestLeader implements AutoCloseable {
             members));
   }
 
-  /** The last entry that the leader knows this follower to have. */
+  /** Returns the leader's match index for a follower. */
   long acknowledgedBy(int follower) {
     return confirmation.acknowledgedBy(followerId(follower));
   }
 
-  /** Confirms the leader with its followers, as for a read that arrives now. */
+  /** Confirms leadership for a read on the leader. */
   CompletableFuture<Boolean> confirm() {
     return confirmation.confirm(division, division.getId());
   }
 
-  /** Confirms the leader for a read on a follower that is in the leader's term. */
+  /** Confirms leadership for a read on a follower that is in the leader's term. */
   CompletableFuture<Boolean> confirmFor(int follower) {
     return confirmation.confirm(division, followerId(follower));
   }

@@ -58,7 +58,7 @@ final class TlsTest {
     }
   }
 
-  /** The leader n1 has open append streams, and the follower n2 an open relay connection. */
+  /** Covers the leader's AppendEntries streams (n1) and the follower's relay connection (n2). */
   @ParameterizedTest
   @ValueSource(strings = {"n1", "n2"})
   void a_connection_ends_with_its_certificate_and_resumes_after_renewal(String expiring)
@@ -97,7 +97,7 @@ final class TlsTest {
     }
   }
 
-  /** Connects, and sends nothing. */
+  /** Connects and reads without starting a handshake. */
   private static int firstByteFrom(Member member) throws IOException {
     HostAndPort address = HostAndPort.fromString(member.address());
     try (Socket silent = new Socket(address.getHost(), address.getPort())) {

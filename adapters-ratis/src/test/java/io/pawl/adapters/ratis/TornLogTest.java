@@ -214,7 +214,7 @@ final class TornLogTest {
     Files.write(open.resolveSibling("log_inprogress_" + (ends.size() + 5)), new byte[0]);
 
     assertThatThrownBy(() -> RatisLog.applyRest(cluster.folder("n1"), TestCluster.CLUSTER, store))
-        .hasMessageContaining("The entries from " + ends.size() + " on");
+        .hasMessageContaining("Entries " + ends.size() + " to");
   }
 
   @Test

@@ -12,11 +12,11 @@ import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.server.RaftServerRpc;
 
 /**
- * Lets this node ask for votes only if it could lead.
+ * Stops this member from requesting votes while it is unable to lead, for example because it cannot
+ * unwrap its keys.
  *
- * <p>Ratis has no hook before an election. Without this class, a member that cannot unwrap its keys
- * could become the leader. Remove it when Ratis has such a hook. A candidate whose requests fail
- * stays in its term, and tries again later.
+ * <p>Ratis has no hook that runs before an election, so this class fails the outgoing vote requests
+ * instead. The pre-vote then fails, and the candidate retries later without increasing its term.
  */
 final class CandidateRpc {
   private CandidateRpc() {}

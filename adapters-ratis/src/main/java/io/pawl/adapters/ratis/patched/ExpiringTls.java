@@ -24,12 +24,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The server side of TLS, which closes a connection as soon as data arrives after the peer's
- * certificate has expired.
+ * Server-side TLS that closes a connection when data arrives after the peer's certificate has
+ * expired.
  *
- * <p>TLS checks a certificate only during a full handshake, and an append stream lasts as long as a
- * term. Rejecting calls in an interceptor would not do: Ratis would keep the connection, and the
- * peer would never present its renewed certificate.
+ * <p>TLS checks a certificate only during a full handshake, and an AppendEntries stream lasts for a
+ * whole term. Rejecting calls in a gRPC interceptor is not enough: Ratis would keep the connection,
+ * so the peer would never present its renewed certificate.
  */
 final class ExpiringTls implements InternalProtocolNegotiator.ProtocolNegotiator {
   private static final Logger LOG = LoggerFactory.getLogger(ExpiringTls.class);
@@ -73,7 +73,7 @@ final class ExpiringTls implements InternalProtocolNegotiator.ProtocolNegotiator
     tls.close();
   }
 
-  /** Sees only decrypted data, so the handshake is complete. */
+  /** Sits behind the TLS handler, so the handshake is complete before it receives data. */
   private final class ExpiryCheck extends ChannelInboundHandlerAdapter {
     private final SSLEngine engine;
     private @Nullable Instant expiry;
@@ -106,7 +106,7 @@ final class ExpiringTls implements InternalProtocolNegotiator.ProtocolNegotiator
             .min(Comparator.naturalOrder())
             .orElseThrow();
       } catch (SSLPeerUnverifiedException e) {
-        throw new IllegalStateException("The member port requires a client certificate.", e);
+        throw new IllegalStateException("The handshake completed without a client certificate.", e);
       }
     }
   }

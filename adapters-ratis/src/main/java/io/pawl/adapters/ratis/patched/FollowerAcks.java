@@ -20,27 +20,27 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 
 /**
- * Lets a follower acknowledge entries only when they are durable in its log. There is one object
- * for each group.
+ * Ensures that a follower acknowledges only entries that are durable in its log. Each group needs
+ * its own instance.
  *
- * <p>The follower of Ratis 3.3.0 acknowledges too early in three cases (ADR 0025):
+ * <p>A Ratis follower acknowledges too early in three cases (ADR 0025):
  *
  * <ul>
- *   <li>A leader sends entries again over a new connection, while the first append waits for the
- *       device. Ratis finds them in memory and acknowledges them at once. Here, an acknowledgement
- *       waits for all earlier appends.
- *   <li>Entries replace those of a former leader. Ratis takes them for synced up to the end of the
- *       former log. Here, the follower waits until the log is synced that far.
- *   <li>The follower votes for another candidate between the check and the append of entries. That
- *       vote did not take them into account. Here, no vote and no other append comes between the
- *       two steps.
+ *   <li>The leader resends entries on a new connection while the first append is waiting for the
+ *       disk. Ratis finds them in memory and acknowledges them immediately. This class waits for
+ *       all earlier appends.
+ *   <li>Entries overwrite those of a previous leader. Ratis treats them as synced up to the old end
+ *       of the log. This class waits for the flush index to reach them.
+ *   <li>The follower grants a vote after validating a request but before appending its entries, so
+ *       the vote ignores them. This class makes the two steps atomic with respect to votes and
+ *       other appends.
  * </ul>
  *
- * <p>Without this class, a committed registration could be lost together with one device, and its
- * nonces could repeat. Remove it when Ratis acknowledges only what is synced.
+ * <p>In each case a single failure could lose a committed writer registration, which would allow
+ * nonce reuse.
  *
- * <p>There is no timeout, because a late acknowledgement still counts. If the entries are not in
- * the log any more, the append fails, and the leader sends again over a new connection.
+ * <p>There is no timeout, because a late acknowledgement is still useful. If the entries have been
+ * overwritten in the meantime, the append fails and the leader retries on a new connection.
  */
 final class FollowerAcks {
   private static final CompletableFuture<?> DONE = CompletableFuture.completedFuture(null);
@@ -49,16 +49,14 @@ final class FollowerAcks {
 
   private final Supplier<RaftLog> log;
 
-  /** Replies that wait for the log, each under its own key. */
+  /** Replies that are waiting for the log to sync. The keys are arbitrary unique objects. */
   private final ConcurrentMap<Object, CompletableFuture<AppendEntriesReplyProto>> pendingReplies =
       new ConcurrentHashMap<>();
 
-  /**
-   * The highest term of a leader that has appended, or of a candidate that has asked for a vote.
-   */
+  /** The highest term seen in a request from a leader or candidate. */
   private volatile long term;
 
-  /** Completes when all appends so far are complete. */
+  /** Completes once all appends started so far have finished. */
   @GuardedBy("this")
   private CompletableFuture<?> earlierAppends = DONE;
 
@@ -66,28 +64,28 @@ final class FollowerAcks {
     this.log = log;
   }
 
-  /** A call to Ratis. */
+  /** A call into Ratis. */
   @FunctionalInterface
   interface Call<T> {
     T make() throws IOException;
   }
 
-  /** Makes the call of a leader or candidate while no append begins. */
+  /** Handles a request from a leader or candidate, excluding other such requests. */
   synchronized <T> T exclusively(long theirTerm, Call<T> call) throws IOException {
     term = Math.max(term, theirTerm);
     return call.make();
   }
 
   /**
-   * Appends entries. The reply completes when they are durable, and fails if they are replaced
-   * before.
+   * Appends entries. The reply completes once they are durable, or fails if they are overwritten
+   * first.
    */
   CompletableFuture<AppendEntriesReplyProto> append(
       AppendEntriesRequestProto request, Call<CompletableFuture<AppendEntriesReplyProto>> call)
       throws IOException {
     if (request.getEntriesCount() == 0) {
-      // A heartbeat acknowledges no entry. If its leader is known, it does not wait for the lock,
-      // which an append may hold until the device is ready.
+      // A heartbeat acknowledges no entries. Unless it starts a new term it skips the lock, which
+      // an append may hold while waiting for the disk.
       return request.getLeaderTerm() <= term
           ? call.make()
           : exclusively(request.getLeaderTerm(), call);
@@ -117,8 +115,8 @@ final class FollowerAcks {
   }
 
   /**
-   * Installs a part of a snapshot. The last part replaces the log, and some earlier appends never
-   * complete in Ratis. So their replies fail here.
+   * Installs a snapshot chunk. The last chunk replaces the log, after which Ratis never completes
+   * some of the pending appends, so this method fails their replies.
    */
   synchronized InstallSnapshotReplyProto install(
       InstallSnapshotRequestProto request, Call<InstallSnapshotReplyProto> call)
@@ -140,13 +138,13 @@ final class FollowerAcks {
     return TermIndex.valueOf(last.getTerm(), last.getIndex());
   }
 
-  /** Completes with the reply when the log is synced up to this entry. */
+  /** Completes with {@code reply} once the log is synced through {@code last}. */
   private CompletableFuture<AppendEntriesReplyProto> whenSynced(
       TermIndex last, AppendEntriesReplyProto reply) {
     RaftLog now = log.get();
     if (!last.equals(now.getTermIndex(last.getIndex()))) {
       return CompletableFuture.failedFuture(
-          new IOException("The entry " + last + " is not in the log any more."));
+          new IOException("Entry " + last + " is no longer in the log."));
     }
     return now.getFlushIndex() >= last.getIndex()
         ? CompletableFuture.completedFuture(reply)

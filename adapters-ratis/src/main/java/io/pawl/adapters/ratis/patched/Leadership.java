@@ -29,11 +29,11 @@ import org.apache.ratis.util.Timestamp;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One term of this node as the leader of a group. Confirms the leadership for {@link
- * ReadConfirmation}, which names the fault of Ratis that this corrects.
+ * One term in which this member is the leader. Runs the heartbeat rounds with which {@link
+ * ReadConfirmation} confirms that it still is.
  */
 final class Leadership {
-  /** Longer than most rounds in a local network. */
+  /** How long a round waits before it involves all followers. Exceeds a typical LAN round trip. */
   private static final long SOON_MILLIS = 5;
 
   private static final Executor SOON =
@@ -49,7 +49,7 @@ final class Leadership {
   @GuardedBy("this")
   private final Map<RaftPeerId, ResendingAppender> appenders = new HashMap<>();
 
-  /** The reads that arrived since the current round began. */
+  /** Reads that arrived after the current round started. */
   @GuardedBy("this")
   private List<CompletableFuture<Boolean>> waiting = new ArrayList<>();
 
@@ -65,7 +65,7 @@ final class Leadership {
     return state == other;
   }
 
-  /** Creates the appender of a follower, which replaces the one before it. */
+  /** Creates an appender for a follower, replacing any previous one. */
   synchronized LogAppender appender(FollowerInfo follower) {
     ResendingAppender appender =
         new ResendingAppender(
@@ -91,11 +91,11 @@ final class Leadership {
   }
 
   /**
-   * Completes with true when a majority has acknowledged an append that was sent after the call.
-   * Completes with false if no majority does so within the time in which a leader without followers
-   * steps down.
+   * Completes with true once a quorum has acknowledged requests sent after this call, or with false
+   * if none does so within the maximum election timeout.
    *
-   * <p>There is one round of heartbeats at a time. Reads that arrive meanwhile share the next one.
+   * <p>Only one round of heartbeats runs at a time. Reads that arrive during a round share the next
+   * one.
    */
   CompletableFuture<Boolean> confirm() {
     CompletableFuture<Boolean> read = new CompletableFuture<>();
@@ -109,7 +109,7 @@ final class Leadership {
     return read;
   }
 
-  /** Asks only as many followers as are needed. If they do not confirm soon, asks the others. */
+  /** Sends heartbeats to just enough followers for a quorum, and to the rest if those are slow. */
   private void beginRound() {
     Round round;
     List<ResendingAppender> asked;
@@ -121,11 +121,11 @@ final class Leadership {
       round = new Round(waiting, appenders.values(), members, division.getId());
       waiting = new ArrayList<>();
       current = round;
-      // A member that is down, or receives a snapshot, replied longest ago.
+      // Prefer recent responders, which skips members that are down or installing a snapshot.
       asked =
           idle()
               .sorted(Comparator.comparingLong(ResendingAppender::lastReplyNanos).reversed())
-              // Together with this node, half of the members are a majority.
+              // The leader plus half of the members is a quorum.
               .limit(members.getCurrentPeers().size() / 2)
               .toList();
     }
@@ -158,7 +158,7 @@ final class Leadership {
     others.forEach(LogAppender::triggerHeartbeat);
   }
 
-  /** Answers the reads in the order in which they arrived. */
+  /** Completes the reads in arrival order. */
   private void end(Round round, boolean confirmed) {
     List<CompletableFuture<Boolean>> reads = new ArrayList<>(round.reads);
     synchronized (this) {
@@ -172,7 +172,7 @@ final class Leadership {
     reads.forEach(read -> read.complete(confirmed));
   }
 
-  /** Called for each reply of a follower, unless it has a later term. */
+  /** Called for every follower reply, except those that carry a higher term. */
   private void replied(LogAppender appender, AppendEntriesReplyProto reply) {
     Round round;
     boolean counts;
@@ -202,8 +202,8 @@ final class Leadership {
   }
 
   /**
-   * Ratis stops one appender to replace it, and all appenders at the end of the term. When none is
-   * left, no read can be confirmed any more.
+   * Ratis stops a single appender to replace it, and all of them when the term ends. Once none is
+   * left, the current round cannot succeed.
    */
   private void stopped(LogAppender appender) {
     Round round;
@@ -219,20 +219,20 @@ final class Leadership {
     }
   }
 
-  /** The confirmation of some reads. Guarded by the leadership, except for the result. */
+  /** One round of heartbeats. All but {@code result} is guarded by the {@link Leadership} lock. */
   private static final class Round {
     private final CompletableFuture<Boolean> result = new CompletableFuture<>();
     private final List<CompletableFuture<Boolean>> reads;
 
     /**
-     * The first call of each appender that is sent after the reads arrived. An appender that is not
-     * in the map was created later, so all its calls count.
+     * For each appender, the first call ID sent after the reads arrived. An appender that is
+     * missing from the map was created later, so all of its calls count.
      */
     private final Map<ResendingAppender, Long> first = new HashMap<>();
 
     private final Set<RaftPeerId> confirmedBy = new HashSet<>();
 
-    /** While the members change, a majority of the old and one of the new ones are needed. */
+    /** During joint consensus, both the old and the new configuration need a majority. */
     private final List<Collection<RaftPeer>> groups;
 
     Round(
@@ -258,9 +258,8 @@ final class Leadership {
     }
 
     /**
-     * Whether no heartbeat was sent to this follower since the round began. Ratis can ignore a
-     * request for a heartbeat while it sends an append. So this is checked again when that append
-     * is answered.
+     * Whether this follower has yet to be sent a heartbeat in this round. Ratis can drop a
+     * heartbeat trigger while it is sending entries, so this is checked again on each reply.
      */
     boolean needsHeartbeat(ResendingAppender appender) {
       return !confirmedBy.contains(appender.getFollowerId())

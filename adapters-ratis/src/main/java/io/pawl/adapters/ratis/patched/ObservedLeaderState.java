@@ -13,13 +13,11 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes every reply of a follower to a watcher, and then behaves like Ratis' state of the leader.
+ * Forwards to Ratis' leader state and reports every AppendEntries reply to a listener. {@link
+ * Leadership} needs the replies to confirm reads, and Ratis does not expose them.
  *
- * <p>Ratis does not report these replies. Without them, {@link ReadConfirmation} could not count
- * who still follows. Remove this class with that one.
- *
- * <p>It also corrects a fault: under load, Ratis does not notice for a minute that a joining node
- * has died, and no other node can join meanwhile.
+ * <p>It also makes Ratis notice that a joining node has died. Ratis checks for that only when the
+ * node replies or the leader is idle, so under load a dead node blocks all membership changes.
  */
 record ObservedLeaderState(
     LeaderState state, BiConsumer<LogAppender, AppendEntriesReplyProto> watcher)
@@ -49,7 +47,7 @@ record ObservedLeaderState(
   public void checkHealth(FollowerInfo follower) {
     state.checkHealth(follower);
     if (state.isFollowerBootstrapping(follower)) {
-      // Makes Ratis check the progress of the node.
+      // Despite its name, this only triggers the progress check for a joining node.
       state.onFollowerSuccessAppendEntries(follower);
     }
   }

@@ -23,24 +23,23 @@ import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes Ratis use the other classes of this package. The settings of a member name this class as
- * the RPC type, because Ratis has no other way to replace its appender and its server. Remove it
- * with the last of them.
+ * Installs the patches in this package. A custom RPC type is the only way to replace Ratis' log
+ * appender and the server behind its gRPC services.
  */
 public final class PatchedRpc implements RpcType {
   private static final String PARAMETER = Parts.class.getName();
   private static final long HANDSHAKE_SECONDS = 10;
 
-  /** Ratis calls this constructor by reflection. */
+  /** Ratis calls this constructor reflectively. */
   public PatchedRpc() {}
 
   /**
-   * What a server needs beside the settings of Ratis.
+   * The dependencies of the patches, which reach them through Ratis' {@link Parameters}.
    *
-   * @param obstacle why this node must not be elected now; empty if it may
-   * @param tls accepts only certificates of members; null for connections without TLS
-   * @param clock decides when the certificate of an open connection has expired
-   * @param services adds other services to the member port
+   * @param obstacle the reason why this member cannot lead, or empty if it can
+   * @param tls must trust only member certificates; null disables TLS
+   * @param clock used to detect that the certificate of an open connection has expired
+   * @param services registers additional gRPC services on the member port
    */
   public record Parts(
       ReadConfirmation confirmation,

@@ -17,14 +17,16 @@ import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The server as other members reach it over gRPC. It corrects three faults of Ratis 3.3.0:
+ * Guards the server against incoming RPCs:
  *
  * <ul>
- *   <li>Ratis answers messages to another member that had this address before. A new node would
- *       acknowledge entries for that one, and they could be lost.
- *   <li>Ratis accepts management calls and writes from anyone who can connect, for example to
- *       remove the log. Here, only the calls that members make are accepted.
- *   <li>A follower acknowledges some entries before they are durable: see {@link FollowerAcks}.
+ *   <li>It rejects RPCs addressed to another member. Otherwise a new node would vote and
+ *       acknowledge entries on behalf of the previous member at its address, and committed entries
+ *       could be lost.
+ *   <li>It allows only the RPCs that Raft needs. Ratis also serves its admin and client APIs, so
+ *       anyone who can connect could delete the log. An allowlist covers RPCs that future versions
+ *       add.
+ *   <li>It delays acknowledgements until the entries are durable: see {@link FollowerAcks}.
  * </ul>
  */
 final class PatchedServer {
@@ -75,11 +77,12 @@ final class PatchedServer {
   private void requireReceiver(RaftRpcRequestProto request) throws IOException {
     String receiver = request.getReplyId().toStringUtf8();
     if (!receiver.equals(server.getId().toString())) {
-      throw new IOException("This is %s, and not %s.".formatted(server.getId(), receiver));
+      throw new IOException(
+          "Request for member %s reached member %s.".formatted(receiver, server.getId()));
     }
   }
 
-  /** Fails if the message is for another member or cluster. */
+  /** Throws if the request is addressed to another member or cluster. */
   private synchronized FollowerAcks acks(RaftRpcRequestProto request) throws IOException {
     requireReceiver(request);
     RaftServer.Division division =

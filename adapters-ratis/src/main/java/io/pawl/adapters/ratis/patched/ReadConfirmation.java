@@ -14,18 +14,17 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes reads linearizable: the leader answers a read only after a majority has acknowledged an
- * append that was sent after the read arrived (ADR 0027).
+ * Makes reads linearizable: the leader serves a read only after a quorum has acknowledged a request
+ * sent after the read arrived (ADR 0027).
  *
- * <p>Ratis 3.3.0 asks the majority only once per commit. Without this class, a leader that was
- * deposed, but does not know it yet, could return stale data. Remove this class and {@link
- * Leadership} when Ratis confirms every read.
+ * <p>Ratis contacts a quorum only once per commit index, so a deposed leader that has not yet heard
+ * of its successor could return stale data.
  */
 public final class ReadConfirmation {
-  /** The latest leadership of this member; null before the first. It may be over. */
+  /** This member's most recent term as leader, which may have ended. Null if it has never led. */
   private volatile @Nullable Leadership latest;
 
-  /** Returns the leadership with this state. If it is a new one, it replaces the last one. */
+  /** Returns the leadership for {@code state}, starting a new one if the state has changed. */
   synchronized Leadership of(RaftServer.Division division, LeaderState state) {
     Leadership known = latest;
     if (known == null || !known.isOf(state)) {
@@ -35,20 +34,20 @@ public final class ReadConfirmation {
     return known;
   }
 
-  /** How long this member has led. */
+  /** Returns the time since this member last became leader, or 0 if it never has. */
   public long leadsSinceMillis() {
     Leadership leadership = latest;
     return leadership == null ? 0 : leadership.ageMillis();
   }
 
-  /** How long a follower has not replied to this leader. */
+  /** Returns the time since a follower last replied, or {@code Long.MAX_VALUE} if it is unknown. */
   public long silentMillis(RaftPeerId follower) {
     return follower(follower)
         .map(known -> known.getLastRpcResponseTime().elapsedTimeMs())
         .orElse(Long.MAX_VALUE);
   }
 
-  /** The last entry that a follower has acknowledged to this leader. */
+  /** Returns the highest index known to be replicated on a follower. */
   public long acknowledgedBy(RaftPeerId follower) {
     return follower(follower).map(FollowerInfo::getMatchIndex).orElse(RaftLog.INVALID_LOG_INDEX);
   }
@@ -57,7 +56,7 @@ public final class ReadConfirmation {
     return Optional.ofNullable(latest).flatMap(leadership -> leadership.follower(id));
   }
 
-  /** Sends the commit index to a follower without delay, unless it was sent this much already. */
+  /** Sends the commit index to a follower immediately, unless {@code index} was already sent. */
   public void announceCommit(RaftPeerId follower, long index) {
     Leadership leadership = latest;
     if (leadership != null) {
@@ -66,11 +65,11 @@ public final class ReadConfirmation {
   }
 
   /**
-   * Completes with true if no later leader had been elected when the read arrived, and with false
-   * if that could not be confirmed in time.
+   * Completes with true if no newer leader had been elected when the read arrived, or with false if
+   * that could not be confirmed in time.
    *
-   * @param reader a member that was in this leader's term after the read arrived. If the two are a
-   *     majority, no heartbeat is needed. It may be the leader itself
+   * @param reader a member known to have been in this leader's term after the read arrived,
+   *     possibly the leader itself. If it forms a quorum with the leader, no heartbeat is needed
    */
   public CompletableFuture<Boolean> confirm(RaftServer.Division division, RaftPeerId reader) {
     RaftConfiguration members = division.getRaftConf();

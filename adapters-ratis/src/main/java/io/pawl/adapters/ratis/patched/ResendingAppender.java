@@ -24,31 +24,24 @@ import org.apache.ratis.util.Timestamp;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the log to one follower. It corrects eight faults of the appender of Ratis 3.3.0 (ADR
- * 0014):
+ * Replicates the log to one follower. It differs from Ratis' appender as follows (ADR 0014):
  *
  * <ul>
- *   <li>Ratis does not send again after a lost connection or a timeout. It learns from the next
- *       entry whether the last one arrived, but there may be no next entry for a long time: clients
- *       wait for the last one. This appender sends again.
- *   <li>Ratis waits a fixed time between two requests. That is too long for a single entry and too
- *       short for many. This appender sends at once if no request is pending. Otherwise it collects
- *       entries until the reply, for at most 5 ms, so that they share a request and a sync.
- *   <li>Ratis sends requests to an unreachable follower without a pause, if the follower has all
- *       entries. This appender waits between them.
- *   <li>Ratis lets a follower commit one entry more than a request proves: see {@link
- *       #limitCommit}.
- *   <li>Ratis keeps what it has sent of a snapshot in memory: see {@link SnapshotRequests}.
- *   <li>Ratis can miss the signal that there is something to send: see {@link Signal}.
- *   <li>Ratis forgets that a follower has what it refuses because it has committed it already. If
- *       nothing follows, a node that begins to join for the second time never becomes a member.
- *   <li>Ratis tells a follower of a commit only with the next entry or regular heartbeat, and reads
- *       on that follower wait for it: see {@link #announcementMillisLeft}.
+ *   <li>It resends entries whose acknowledgement was lost. Ratis recovers only with the next entry,
+ *       which may never come because clients are waiting for this one.
+ *   <li>It sends immediately if no request is in flight. Otherwise it batches entries until the
+ *       reply arrives, for at most 5 ms, so that they share a request and an fsync. Ratis waits a
+ *       fixed time between requests, which is too long for one entry and too short for many.
+ *   <li>It does not busy-wait while an up-to-date follower is disconnected.
+ *   <li>It never lets a follower commit an unmatched entry: see {@link #limitCommit}.
+ *   <li>It sends a snapshot in bounded memory: see {@link SnapshotRequests}.
+ *   <li>It never misses a wakeup: see {@link Signal}.
+ *   <li>It counts a follower's committed entries as replicated: see {@link #replied}.
+ *   <li>It announces commits promptly, because follower reads wait for them: see {@link
+ *       #announcementMillisLeft}.
  * </ul>
  *
- * <p>It also reports its heartbeats and its end to {@link Leadership}.
- *
- * <p>Remove each correction when Ratis no longer has the fault.
+ * <p>It also tracks heartbeats for {@link Leadership}.
  */
 final class ResendingAppender extends GrpcLogAppender {
   private static final long COLLECTING_MILLIS_MAX = 5;
@@ -60,25 +53,25 @@ final class ResendingAppender extends GrpcLogAppender {
   /** When entries were last sent. Heartbeats do not count, because every read may cause one. */
   private volatile Timestamp sent = Timestamp.currentTime();
 
-  /** The first entry to send again if there is no reply. */
+  /** The lowest index to resend if no reply arrives. */
   private volatile long resendFrom = Long.MAX_VALUE;
 
-  /** The call of the last heartbeat. Ratis counts calls from 0. */
+  /** The call ID of the last heartbeat. Call IDs start at 0. */
   private volatile long lastHeartbeat = -1;
 
-  /** The highest call with a reply. */
+  /** The highest call ID that has received a reply. */
   private volatile long lastReply = -1;
 
-  /** When the last reply arrived; before the first one, when this appender began. */
+  /** When the last reply arrived, or when this appender was created if none has. */
   private volatile long lastReplyNanos = System.nanoTime();
 
-  /** The highest commit index that was sent. If it was lost, a regular heartbeat repeats it. */
+  /** The highest commit index sent. If that request is lost, a periodic heartbeat repeats it. */
   private volatile long announcedCommit = RaftLog.INVALID_LOG_INDEX;
 
-  /** The highest commit index that a read on the follower waits for. */
+  /** The highest commit index that a read on the follower is waiting for. */
   private volatile long awaitedCommit = RaftLog.INVALID_LOG_INDEX;
 
-  /** {@code whenStopped} is called when this appender sends nothing more. */
+  /** Creates an appender that calls {@code onStop} once it has stopped sending. */
   ResendingAppender(
       RaftServer.Division server,
       LeaderState state,
@@ -89,7 +82,7 @@ final class ResendingAppender extends GrpcLogAppender {
     this.whenStopped = whenStopped;
   }
 
-  /** The constructor of the superclass calls this method. */
+  /** Must not use the fields of this class, because the superclass constructor calls it. */
   @Override
   public GrpcServicesImpl getServerRpc() {
     return CandidateRpc.unwrapped(getServer().getRaftServer().getServerRpc());
@@ -115,12 +108,18 @@ final class ResendingAppender extends GrpcLogAppender {
     return lastReplyNanos;
   }
 
-  /** Whether a heartbeat has no reply yet. After a lost reply, this is true until a later one. */
+  /** Whether a heartbeat is in flight. A lost one counts until a later request gets a reply. */
   boolean isHeartbeatPending() {
     return lastHeartbeat > lastReply;
   }
 
-  /** Called for each reply of the follower. {@link Leadership} holds its lock meanwhile. */
+  /**
+   * Records a reply. The caller holds the {@link Leadership} lock.
+   *
+   * <p>A follower rejects entries that it has already committed, and Ratis does not count those as
+   * replicated. Without the match index update, a node that retries a failed join would never catch
+   * up unless more entries followed.
+   */
   void replied(AppendEntriesReplyProto reply) {
     lastReply = Math.max(lastReply, reply.getServerReply().getCallId());
     lastReplyNanos = System.nanoTime();
@@ -134,9 +133,8 @@ final class ResendingAppender extends GrpcLogAppender {
   }
 
   /**
-   * Goes back to the first entry that was sent and not acknowledged, if no reply can come any more.
-   * Entries that a new leader only assumes the follower to have were not sent, so they are not sent
-   * again.
+   * Rewinds to the first unacknowledged entry once its reply is overdue. It never rewinds past what
+   * this appender has sent: a new leader assumes that the follower has the earlier entries.
    */
   private void resendUnanswered() {
     FollowerInfo follower = getFollower();
@@ -153,7 +151,7 @@ final class ResendingAppender extends GrpcLogAppender {
     return hasPendingDataRequests() ? COLLECTING_MILLIS_MAX - sent.elapsedTimeMs() : 0;
   }
 
-  /** Called when a read on the follower needs this index. {@link Leadership} holds its lock. */
+  /** Sends this commit index without delay. The caller holds the {@link Leadership} lock. */
   void announceCommit(long index) {
     awaitedCommit = Math.max(awaitedCommit, index);
     if (index > announcedCommit) {
@@ -162,9 +160,9 @@ final class ResendingAppender extends GrpcLogAppender {
   }
 
   /**
-   * How long until a heartbeat must carry the commit index: not at all if a read waits for it, and
-   * otherwise briefly, because under load the next entry carries it for free. A heartbeat cannot
-   * carry it while entries are unacknowledged.
+   * Returns the time until a heartbeat must carry the new commit index. That is zero if a read is
+   * waiting for it. Otherwise there is a short delay, because under load the next entry carries it
+   * for free. Heartbeats cannot carry it while entries are unacknowledged.
    */
   private long announcementMillisLeft() {
     if (getRaftLog().getLastCommittedIndex() <= announcedCommit
@@ -189,7 +187,10 @@ final class ResendingAppender extends GrpcLogAppender {
     return collectingMillisLeft() > 0 ? isHeartbeatDue() : super.shouldSendAppendEntries();
   }
 
-  /** How long to wait for the next event. A reply ends the wait early. */
+  /**
+   * Returns how long to sleep unless signaled. Ratis can return zero with nothing to send, and
+   * would then spin, so the minimum in that case is 1 ms.
+   */
   @Override
   public long getWaitTimeMs() {
     long collecting = collectingMillisLeft();
@@ -221,7 +222,7 @@ final class ResendingAppender extends GrpcLogAppender {
       lastHeartbeat = callId;
     }
     AppendEntriesRequestProto limited = limitCommit(request);
-    // No later heartbeat could tell a follower that is caught up more, so do not send another.
+    // If the follower is caught up, another heartbeat would tell it nothing new.
     announcedCommit = Math.max(announcedCommit, isCaughtUp ? committed : limited.getLeaderCommit());
     return limited;
   }
@@ -238,9 +239,9 @@ final class ResendingAppender extends GrpcLogAppender {
   }
 
   /**
-   * Limits the commit index of a request that does not name the entry before it. Such a request
-   * proves only the entries in it. But the follower of Ratis would also commit the entry before
-   * them, which may be from another leader.
+   * Caps the commit index of a request that has no previous entry. Such a request shows only that
+   * its own entries match the leader's log. A Ratis follower would commit one more, which may be
+   * left over from another leader.
    */
   static AppendEntriesRequestProto limitCommit(AppendEntriesRequestProto request) {
     int count = request.getEntriesCount();
@@ -251,8 +252,8 @@ final class ResendingAppender extends GrpcLogAppender {
   }
 
   /**
-   * Wakes the appender. With Ratis' own signal, one that comes just before the wait is lost, and a
-   * read or a write then waits for the next regular heartbeat.
+   * Wakes the appender. Ratis' implementation loses a signal sent just before the wait, which
+   * delays a read or write until the next periodic heartbeat.
    */
   static final class Signal extends AwaitForSignal {
     private final Semaphore signals = new Semaphore(0);
@@ -266,7 +267,7 @@ final class ResendingAppender extends GrpcLogAppender {
       signals.release();
     }
 
-    /** Returns whether there was a signal since the last wait. */
+    /** Returns whether a signal has arrived since the previous call. */
     @Override
     public boolean await(long time, TimeUnit unit) throws InterruptedException {
       boolean isSignalled = signals.tryAcquire(time, unit);

@@ -9,12 +9,12 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 
 /**
- * The requests that send a snapshot to a follower. All of them together need the memory of a few.
+ * Iterates over the requests that transfer a snapshot, using a bounded amount of memory.
  *
- * <p>Ratis 3.3.0 keeps each request for 24 seconds, to name it if there is no reply. A leader ran
- * out of memory, because it sends a gigabyte in that time. So the contents of these requests are in
- * buffers that later requests use again. Ratis sends a request only if less than {@code pendingMax}
- * are without a reply: what an older one contained has arrived.
+ * <p>Ratis retains each request for 24 seconds, even once it is acknowledged, in case it has to
+ * report a timeout. A leader can send a gigabyte in that time and run out of memory. This class
+ * therefore copies the chunks into a ring of reusable buffers. Reuse is safe because Ratis keeps at
+ * most {@code maxInFlight} requests in flight, so all older chunks have been delivered.
  */
 final class SnapshotRequests implements Iterator<InstallSnapshotRequestProto> {
   private final Iterator<InstallSnapshotRequestProto> requests;
@@ -23,7 +23,7 @@ final class SnapshotRequests implements Iterator<InstallSnapshotRequestProto> {
 
   SnapshotRequests(Iterator<InstallSnapshotRequestProto> requests, int pendingMax) {
     this.requests = requests;
-    // The next request is made before Ratis waits for a reply.
+    // One extra, because Ratis builds the next request before it waits for a reply.
     this.buffers = new byte[pendingMax + 1][0];
   }
 

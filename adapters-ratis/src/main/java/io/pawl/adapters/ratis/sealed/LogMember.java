@@ -19,9 +19,9 @@ import org.apache.ratis.server.RetryCache;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.jspecify.annotations.Nullable;
 
-/** The member of a group that a {@link SealedLog} belongs to. */
+/** The Ratis group member that a {@link SealedLog} runs on. */
 final class LogMember {
-  /** How long a member leads without a session, if clients want to write. */
+  /** How long a leader rejects writes for lack of a writer session before it steps down. */
   private static final Duration PATIENCE = Duration.ofSeconds(5);
 
   private final RaftServer server;
@@ -29,7 +29,7 @@ final class LogMember {
   private final int entryLengthMax;
   private final SealedLogMeters meters;
 
-  /** When a write was first refused because there is no session; null before. */
+  /** When the first write was rejected for lack of a session, or null if none has been. */
   private volatile @Nullable Long refusedNanoTime;
 
   private LogMember(RaftServer server, RaftServer.Division division) {
@@ -40,10 +40,10 @@ final class LogMember {
     this.meters = new SealedLogMeters(division.getMemberId());
   }
 
-  /** Ratis must have initialized the state machine. */
+  /** Must not be called before Ratis has initialized the state machine. */
   static LogMember of(BaseStateMachine application) {
     RaftServer server = application.getServer().getNow(null);
-    checkState(server != null, "initialize() of the state machine must call its superclass.");
+    checkState(server != null, "The state machine's initialize() must call super.initialize().");
     try {
       return new LogMember(server, server.getDivision(application.getGroupId()));
     } catch (IOException e) {
@@ -55,7 +55,7 @@ final class LogMember {
     return division.getMemberId().getGroupId();
   }
 
-  /** A leader that gets a longer entry steps down. */
+  /** Returns Ratis' entry size limit. Appending a larger entry makes the leader step down. */
   int entryLengthMax() {
     return entryLengthMax;
   }
@@ -69,8 +69,8 @@ final class LogMember {
   }
 
   /**
-   * Answers a write so that its client retries, which it does not do after the exception of a state
-   * machine. Ratis sends the first answer that it gets.
+   * Replies with {@link LeaderNotReadyException}, so that the client retries. It would not retry
+   * after the {@code StateMachineException} that follows, but Ratis sends only the first reply.
    */
   void answerNotReady(RaftClientRequest request) {
     RetryCache.Entry pending =

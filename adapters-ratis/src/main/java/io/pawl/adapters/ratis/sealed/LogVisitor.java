@@ -4,21 +4,21 @@ package io.pawl.adapters.ratis.sealed;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.wire.Bytes;
 
-/** Receives the entries of a {@link StoredLog}, in the order of the log. */
+/** Receives the entries of a {@link StoredLog} in log order. */
 public interface LogVisitor {
 
-  /** The next entries are in this file. */
+  /** Called before the entries of each segment file. */
   default void segment(String file) {}
 
-  /** An entry that is sealed under this key. */
+  /** Called for an encrypted entry. */
   void sealed(long index, DekId key, Bytes envelope);
 
-  /** An entry with plain data of the application. */
+  /** Called for an entry with plaintext application data. */
   void plain(long index, Bytes data);
 
-  /** An entry without data of the application, such as a change of the members. */
+  /** Called for an entry without application data, such as a membership change. */
   default void other() {}
 
-  /** The segment cannot be read from this offset on. */
+  /** Called if the current segment is unreadable from this offset onward. */
   void damaged(long offset, String reason);
 }

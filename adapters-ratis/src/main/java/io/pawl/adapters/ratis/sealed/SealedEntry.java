@@ -13,18 +13,18 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnknownFieldSet;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 
 /**
- * The format of a sealed entry: its {@code logData} is an envelope, and a field that Ratis does not
- * know marks it. A mark inside {@code logData} would not do, because an application's own data
- * could look the same.
+ * The format of an encrypted entry. Its {@code logData} holds an envelope, and a protobuf field
+ * unknown to Ratis marks it as encrypted. A marker inside {@code logData} could collide with
+ * application data.
  *
- * <p>The context of the envelope is {@code group 16 | term u64 | index u64 | call_id u64 | type u8
- * | client_id}. So an entry does not open if it was moved, or if another field was changed.
+ * <p>The associated data is {@code group 16 | term u64 | index u64 | call_id u64 | type u8 |
+ * client_id}, so decryption fails if the entry is moved or one of these fields is modified.
  */
 final class SealedEntry {
-  /** A sealed entry is at most this much longer than the application's. */
+  /** The maximum number of bytes that encryption adds to an entry. */
   static final int OVERHEAD_MAX = Envelope.OVERHEAD + 64;
 
-  /** Far above the numbers of Ratis' own fields. It must never change. */
+  /** Well above Ratis' own field numbers. It is part of the on-disk format, so never change it. */
   private static final int MARK_FIELD = 20_545;
 
   private static final UnknownFieldSet MARK =
@@ -38,13 +38,13 @@ final class SealedEntry {
     return entry.getStateMachineLogEntry().getUnknownFields().hasField(MARK_FIELD);
   }
 
-  /** Whether Ratis writes a part of the data, or all of it, outside of its log. */
+  /** Whether any of the entry's data is stored outside the Raft log. */
   static boolean hasDataElsewhere(StateMachineLogEntryProto entry) {
     return entry.hasStateMachineEntry()
         || entry.getType() == StateMachineLogEntryProto.Type.DATASTREAM;
   }
 
-  /** The id of the key that an entry is sealed under. */
+  /** Returns the ID of the key that encrypted an entry. */
   static long key(LogEntryProto sealed) {
     byte[] envelope = sealed.getStateMachineLogEntry().getLogData().toByteArray();
     return Envelope.key(Bytes.owning(envelope)).orElseThrow().value();

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.sealed;
 
-
 import com.google.common.base.Suppliers;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.domain.fault.Fault;
@@ -20,11 +19,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Encrypts the log of a Ratis application. The application proposes and applies the same bytes as
- * before, and every member stores them sealed. Two overrides in its state machine are enough:
+ * Encrypts the log of a Ratis application. The application still proposes and applies plaintext,
+ * while every member stores ciphertext. It takes two overrides in the state machine:
  *
  * <pre>{@code
- * private final SealedLog log = SealedLog.of(this, vault, SealedLog.Mode.SEALING);
+ * private final SealedLog log = SealedLog.of(this, cipher, SealedLog.Mode.SEALING);
  *
  * public TransactionContext startTransaction(RaftClientRequest request) throws IOException {
  *   return log.sealing(super.startTransaction(request));
@@ -35,56 +34,58 @@ import org.slf4j.LoggerFactory;
  * }
  * }</pre>
  *
- * <p><b>Sealing.</b> The leader seals an entry when it appends it, and the followers store the same
- * bytes. The envelope is bound to the group, the term, the index and the client's call. So an entry
- * that was changed, moved or copied does not open.
+ * <p><b>Encryption.</b> The leader encrypts an entry as it appends it, and followers store the same
+ * ciphertext. The group, term, index, client ID and call ID are authenticated as associated data,
+ * so a modified, moved or copied entry fails to decrypt.
  *
- * <p><b>Refusals.</b> A leader that refuses a write appends nothing.
+ * <p><b>Rejected writes.</b> A rejected write is never appended.
  *
  * <ul>
- *   <li>{@code LOG_NOT_READY}: it has no session yet. It answers with Ratis' {@code
- *       LeaderNotReadyException}, after which clients retry. After five seconds of this it steps
+ *   <li>{@code LOG_NOT_READY}: the leader has no writer session yet. The client receives Ratis'
+ *       {@code LeaderNotReadyException} and retries. After five seconds of this the leader steps
  *       down, because another member may have a session.
- *   <li>{@code LOG_ENTRY_TOO_LARGE}, {@code LOG_ENTRY_UNSUPPORTED}: the client gets a {@code
- *       StateMachineException}, and does not retry.
+ *   <li>{@code LOG_ENTRY_TOO_LARGE}, {@code LOG_ENTRY_UNSUPPORTED}: the client receives a {@code
+ *       StateMachineException} and does not retry.
  * </ul>
  *
- * <p><b>Halts.</b> If an entry does not open, {@link #opened} throws. Ratis then closes the group
- * on this member before the entry, and the process goes on: watch {@code
- * division.getInfo().isAlive()}. The reasons are {@code LOG_ENTRY_ALTERED}, {@code
- * LOG_ENTRY_PLAIN}, {@code KEY_UNKNOWN} and {@code KEK_MISMATCH}. If only the Pawl cluster or the
- * KEK does not answer, the member waits before the entry.
+ * <p><b>Halting.</b> If an entry cannot be decrypted, {@link #opened} throws {@code
+ * LOG_ENTRY_ALTERED}, {@code LOG_ENTRY_PLAIN}, {@code KEY_UNKNOWN} or {@code KEK_MISMATCH}. Ratis
+ * then closes the group on this member without applying the entry. The process keeps running, so
+ * monitor {@code division.getInfo().isAlive()}. If the Pawl cluster or the KEK is merely
+ * unavailable, the member blocks and retries instead.
  *
- * <p><b>Limits.</b> Snapshots stay as the application writes them. Entries are still sealed in
- * {@code startTransaction(LogEntryProto, RaftPeerRole)} and {@code applyTransactionSerial}. Close
- * the server before the vault. Thread-safe; each state machine needs its own.
+ * <p><b>Limitations.</b> Snapshots are not encrypted. {@code startTransaction(LogEntryProto,
+ * RaftPeerRole)} and {@code applyTransactionSerial} see ciphertext. Close the server before the
+ * cipher.
+ *
+ * <p>This class is thread-safe. Each state machine needs its own instance.
  */
 public final class SealedLog {
 
   /**
-   * What this member does with entries. To introduce sealing in a running cluster, restart the
-   * members one by one in the first mode, then in the second, then in the third.
+   * The stages of a rollout. To enable encryption in a running cluster, do a rolling restart into
+   * each mode in turn.
    */
   public enum Mode {
     /**
-     * Opens sealed entries, and appends plain ones. Until all members run in this mode, none may
-     * seal: a member without the two overrides would apply an envelope as data.
+     * Decrypts encrypted entries, but appends plaintext. All members must reach this mode before
+     * any of them encrypts, because a member without the overrides would apply ciphertext as data.
      */
     OPENING,
 
-    /** Seals what it appends, and still applies plain entries. */
+    /** Encrypts new entries, and still applies plaintext ones. */
     SEALING,
 
     /**
-     * As {@link #SEALING}, and halts before any plain entry. Start with it when all members seal,
-     * and their logs have no plain entries left.
+     * Like {@link #SEALING}, but halts at any plaintext entry. Use it once all members encrypt and
+     * their logs have no plaintext entries left.
      */
     REQUIRING
   }
 
   private static final Logger LOG = LoggerFactory.getLogger(SealedLog.class);
 
-  /** These errors go away without a restart. */
+  /** Errors that can resolve without a restart. */
   private static final Set<Sentinel> PASSING =
       EnumSet.of(
           Sentinel.NO_LEADER,
@@ -116,10 +117,10 @@ public final class SealedLog {
   }
 
   /**
-   * Returns the log of a state machine.
+   * Creates the encryption layer for a state machine.
    *
-   * @param application the state machine with the two overrides
-   * @param vault opened with {@code LogVault.open()}; several logs can share it
+   * @param application the state machine that contains the two overrides
+   * @param vault encrypts and decrypts the entries; may be shared between logs
    * @throws IllegalStateException if this version of Ratis has a different transaction API, through
    *     which plaintext could reach the log
    */
@@ -128,8 +129,8 @@ public final class SealedLog {
   }
 
   /**
-   * Makes the leader seal the entry of a transaction, or refuses it. For {@code
-   * startTransaction(RaftClientRequest)}.
+   * Returns a transaction whose entry is encrypted on append, or one that carries the reason for
+   * rejecting the write. Call this from {@code startTransaction(RaftClientRequest)}.
    */
   public TransactionContext sealing(TransactionContext transaction) {
     if (mode == Mode.OPENING || transaction.getException() != null) {
@@ -144,7 +145,8 @@ public final class SealedLog {
       return transaction.setException(
           new Fault(
               Sentinel.LOG_ENTRY_TOO_LARGE,
-              "It has up to %d bytes, of %d.".formatted(length, member.get().entryLengthMax())));
+              "The encrypted entry needs up to %d bytes, but the limit is %d."
+                  .formatted(length, member.get().entryLengthMax())));
     }
     if (!keys.canSeal()) {
       member.get().answerNotReady(transaction.getClientRequest());
@@ -159,10 +161,9 @@ public final class SealedLog {
   }
 
   /**
-   * Returns the transaction with the entry as the application proposed it. For {@code
-   * applyTransaction}.
+   * Returns the transaction with its entry decrypted. Call this from {@code applyTransaction}.
    *
-   * @throws Fault the entry cannot be applied, and this member halts before it
+   * @throws Fault if the entry cannot be applied, which halts this member
    */
   public TransactionContext opened(TransactionContext transaction) {
     LogEntryProto entry = transaction.getLogEntry();
@@ -176,7 +177,7 @@ public final class SealedLog {
           .build()
           .setStateMachineContext(transaction.getStateMachineContext());
     }
-    // A leader applies its own entries from memory, as they were before it sealed them.
+    // The leader applies its own entries from memory, where they are still plaintext.
     boolean isSealedInTheLog = mode != Mode.OPENING && transaction.getClientRequest() != null;
     if (!isSealedInTheLog) {
       if (mode == Mode.REQUIRING) {
@@ -205,7 +206,10 @@ public final class SealedLog {
           throw fault;
         }
         LOG.warn(
-            "{} waits for the key of entry {}.", member.get(), TermIndex.valueOf(entry), fault);
+            "{} cannot get the key for entry {}. Retrying.",
+            member.get(),
+            TermIndex.valueOf(entry),
+            fault);
         Uninterruptibles.sleepUninterruptibly(PAUSE);
       }
     }
@@ -213,6 +217,7 @@ public final class SealedLog {
 
   private Fault halted(Sentinel why, LogEntryProto entry) {
     return new Fault(
-        why, "%s halts before entry %s.".formatted(member.get(), TermIndex.valueOf(entry)));
+        why,
+        "%s halted without applying entry %s.".formatted(member.get(), TermIndex.valueOf(entry)));
   }
 }

@@ -9,12 +9,12 @@ import org.apache.ratis.metrics.RatisMetrics;
 import org.apache.ratis.protocol.RaftGroupMemberId;
 
 /**
- * Counts entries in Ratis' own metrics, where the operator of the application already looks.
+ * Counts entries in Ratis' metrics registry, which the application's operators already monitor.
  *
  * <pre>
- * ratis.sealed_log.MEMBER.sealed.key-ID   entries that this member sealed as the leader
- * ratis.sealed_log.MEMBER.opened.key-ID   entries that it opened to apply them
- * ratis.sealed_log.MEMBER.plain           entries that it applied, and that are plain in the log
+ * ratis.sealed_log.MEMBER.sealed.key-ID   entries encrypted by this member as leader
+ * ratis.sealed_log.MEMBER.opened.key-ID   entries decrypted and applied
+ * ratis.sealed_log.MEMBER.plain           entries applied that are plaintext in the log
  * </pre>
  */
 final class SealedLogMeters extends RatisMetrics {
@@ -29,7 +29,7 @@ final class SealedLogMeters extends RatisMetrics {
                 member.toString(),
                 RATIS_APPLICATION_NAME_METRICS,
                 "sealed_log",
-                "Entries of the log, sealed by Pawl")));
+                "Log entries encrypted by Pawl")));
   }
 
   void sealed(long key) {

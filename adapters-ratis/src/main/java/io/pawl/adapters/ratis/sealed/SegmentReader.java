@@ -27,8 +27,8 @@ import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferExce
  * Reads one segment of a Ratis log.
  *
  * <pre>
- * segment: "RaftLog1" | entries | zeroes
- * entry:   length varint | LogEntryProto | CRC-32C of both u32
+ * segment: "RaftLog1" | entries | zero padding
+ * entry:   length varint | LogEntryProto | checksum u32 (CRC-32C of the first two fields)
  * </pre>
  */
 final class SegmentReader implements Closeable {
@@ -37,7 +37,9 @@ final class SegmentReader implements Closeable {
   private static final int BUFFER_LENGTH = 1 << 16;
   private static final int LAST_BYTE = 0xff;
 
-  /** The first fields of an entry, as in protobuf: a number, and that it is a varint. */
+  /**
+   * The protobuf tags of an entry's first two fields: the field number, with wire type 0 (varint).
+   */
   private static final int TERM = LogEntryProto.TERM_FIELD_NUMBER << 3;
 
   private static final int INDEX = LogEntryProto.INDEX_FIELD_NUMBER << 3;
@@ -54,13 +56,13 @@ final class SegmentReader implements Closeable {
 
   enum State {
     COMPLETE,
-    /** The last entry is not completely written. */
+    /** The last entry was only partially written. */
     INCOMPLETE,
     DAMAGED
   }
 
   /**
-   * Why there are no more entries.
+   * Where and why reading stopped.
    *
    * @param offset the end of the last complete entry
    */
@@ -71,7 +73,7 @@ final class SegmentReader implements Closeable {
     return nextIndex;
   }
 
-  /** Visits all entries, and in a second call those after the end that the first one found. */
+  /** Visits the remaining entries. Another call resumes where this one stopped. */
   End read(Consumer<LogEntryProto> visitor) throws IOException {
     InputStream bytes = Channels.newInputStream(file.position(offset));
     DataInputStream in =
@@ -91,7 +93,7 @@ final class SegmentReader implements Closeable {
       return Optional.empty();
     }
     boolean isBegun = HEADER.startsWith(header.replace("\0", "")) && isZero(in);
-    return isBegun ? incomplete() : damaged("It does not begin like a segment.");
+    return isBegun ? incomplete() : damaged("Not a Ratis log segment (bad magic number).");
   }
 
   private Optional<End> readEntry(DataInputStream in, Consumer<LogEntryProto> visitor)
@@ -101,7 +103,7 @@ final class SegmentReader implements Closeable {
     if (first <= 0) {
       return isZero(in)
           ? Optional.of(new End(State.COMPLETE, offset, ""))
-          : damaged("Zeroes are followed by other bytes.");
+          : damaged("Unexpected data after the zero padding.");
     }
     byte[] message = {};
     try {
@@ -110,9 +112,9 @@ final class SegmentReader implements Closeable {
       int computed = (int) checksum.getValue();
       int stored = in.readInt();
       if (stored != computed) {
-        // Entries are written from front to back: if any byte is missing, the last one is.
+        // Entries are written front to back, so a partial write always lacks the last byte.
         boolean isBegun = (stored & LAST_BYTE) == 0 && isZero(in);
-        return isBegun ? unfinished(message) : damaged("The checksum of entry %s is wrong.");
+        return isBegun ? unfinished(message) : damaged("Checksum mismatch in entry %s.");
       }
       LogEntryProto entry = LogEntryProto.parseFrom(message);
       if (entry.getIndex() != nextIndex) {
@@ -130,19 +132,19 @@ final class SegmentReader implements Closeable {
   }
 
   /**
-   * The last entry is incomplete, or its length is damaged. The second is certain if what seems to
-   * belong to it has the next entry: Ratis begins that only after this one.
+   * Distinguishes a partially written entry from one with a corrupt length. The length must be
+   * corrupt if the supposed body contains the next entry, which Ratis writes only after this one.
    */
   private Optional<End> unfinished(byte[] message) throws IOException {
     for (int at = 0; at < message.length; at++) {
       if (message[at] != 0 && isNextEntry(message, at)) {
-        return damaged("The length of entry %s is wrong.");
+        return damaged("Entry %s has a corrupt length.");
       }
     }
     return incomplete();
   }
 
-  /** Whether the entry after the one that is read begins here, and is complete. */
+  /** Whether a complete entry with the following index starts at this offset. */
   private boolean isNextEntry(byte[] bytes, int at) throws IOException {
     CodedInputStream in = CodedInputStream.newInstance(bytes, at, bytes.length - at);
     try {

@@ -31,21 +31,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The log of one group in the folder of a Ratis server. Reading it changes nothing and takes no
- * lock, so the server can run meanwhile.
+ * The on-disk log of one Raft group. Reading takes no lock and modifies nothing, so it is safe
+ * while the server is running.
  *
- * <p>Ratis' own classes do not allow this: they delete an empty segment when they find it.
+ * <p>Ratis' own reader is not safe for this, because it deletes any empty segment it finds.
  */
 public record StoredLog(Path folder) {
-  /** The name of the folder with the segments, in that of the group. */
+  /** The subdirectory of a group directory that holds the segments. */
   public static final String SEGMENTS = "current";
 
-  /** The first bytes of each segment. */
+  /** The magic number at the start of every segment. */
   public static final Bytes SEGMENT_HEADER = Bytes.copyOf(SegmentReader.HEADER.getBytes(US_ASCII));
 
   private static final Logger LOG = LoggerFactory.getLogger(StoredLog.class);
 
-  /** Returns the logs in the folder of a server, or the one in the folder of a group. */
+  /** Returns all logs in a server's storage directory, or the single log in a group directory. */
   public static List<StoredLog> in(Path folder) throws IOException {
     if (isGroup(folder)) {
       return List.of(new StoredLog(folder));
@@ -60,9 +60,10 @@ public record StoredLog(Path folder) {
   }
 
   /**
-   * Reads a segment by itself, in any folder.
+   * Reads a single segment file, which may be in any directory.
    *
-   * @return false if it does not have the name that Ratis gave it, which is needed to read it
+   * @return false if the file is not named like a segment. The name supplies the first index, so
+   *     the file cannot be read without it
    */
   public static boolean readSegment(Path file, LogVisitor visitor) throws IOException {
     Optional<Segment> segment = Segment.of(file);
@@ -72,7 +73,7 @@ public record StoredLog(Path folder) {
     return segment.isPresent();
   }
 
-  /** Reads the whole log, one entry at a time. Visits each entry once. */
+  /** Streams the whole log, visiting each entry once. */
   public void read(LogVisitor visitor) throws IOException {
     long next = 0;
     Optional<Segment> last = Optional.empty();
@@ -82,23 +83,25 @@ public record StoredLog(Path folder) {
         if (segment.get().first() > next && firstIndex().orElse(next) < next) {
           visitor.segment(segment.get().name());
           visitor.damaged(
-              0, "The entries from %s on, before this file, are missing.".formatted(next));
+              0,
+              "Entries %s to %s are missing before this segment."
+                  .formatted(next, segment.get().first() - 1));
         }
         next = read(segment.get(), next, visitor);
         last = segment;
       } catch (NoSuchFileException e) {
-        // Ratis has just purged the segment, or has closed it, which changes its name.
+        // Ratis has just purged the segment, or closed and thereby renamed it.
       }
       segment = segmentFrom(next);
     }
   }
 
-  /** The first segment that can have this entry or a later one. */
+  /** Returns the first segment that may contain this index or a later one. */
   private Optional<Segment> segmentFrom(long index) throws IOException {
     return segments().stream().filter(segment -> segment.last() >= index).findFirst();
   }
 
-  /** The index of the first entry; empty if there is no segment. */
+  /** Returns the index of the first entry, or empty if there are no segments. */
   public OptionalLong firstIndex() throws IOException {
     return isGroup(folder)
         ? segments().stream().mapToLong(Segment::first).findFirst()
@@ -106,18 +109,18 @@ public record StoredLog(Path folder) {
   }
 
   /**
-   * Removes the end of a stopped server's log if a power failure has torn it. Entries that were not
-   * synced can be on the disk in parts, and in any order. Ratis would refuse to start with them.
+   * Truncates a torn write at the end of a stopped server's log. After a power failure, unsynced
+   * entries may have reached the disk partially and in any order, and Ratis would refuse to start.
    *
-   * <p>No acknowledged entry is lost. A follower acknowledges an entry, and any member applies it,
-   * only after the sync, and a sync leaves nothing torn. So if a damaged entry was applied, a power
-   * failure is not the reason.
+   * <p>This loses no acknowledged entry, because entries are acknowledged and applied only after
+   * they are synced, and synced entries are never torn. It follows that damage to an applied entry
+   * is corruption rather than a torn write.
    *
-   * @param snapshot the index of the newest snapshot. After a crash while it was received, the log
-   *     may end before it
-   * @param applied the index of the last entry that was applied
-   * @throws Fault {@code LOG_DAMAGED}: this entry, or one before it, is damaged or missing. Nothing
-   *     was changed
+   * @param snapshot the index of the latest snapshot. The log may end before it if the member
+   *     crashed while installing it
+   * @param applied the index of the last applied entry
+   * @throws Fault {@code LOG_DAMAGED} if an entry up to {@code applied} is corrupt or missing. The
+   *     log is left unchanged
    */
   public void removeTornEnd(long snapshot, long applied) throws IOException {
     Optional<Segment> open = segments().stream().filter(Segment::isOpen).reduce((a, b) -> b);
@@ -135,19 +138,19 @@ public record StoredLog(Path folder) {
     if (next <= applied && !(isComplete && next <= snapshot)) {
       throw new Fault(
           Sentinel.LOG_DAMAGED,
-          "%s, from byte %s on: entry %s is damaged or missing, and entry %s was applied."
+          "%s at offset %s: entry %s is corrupt or missing, but entry %s was already applied."
               .formatted(file, end.offset(), next, applied));
     }
     if (isComplete && next <= snapshot) {
-      // Ratis would append to this segment, and refuse the gap each time.
+      // Ratis would append to this segment, and then reject the gap on every start.
       Files.delete(file);
     }
     if (isComplete) {
       return;
     }
     LOG.warn(
-        "{} ends in entries that were not completely written before a crash. Removing them, from"
-            + " index {} on. If the disk kept what it had synced, none of them was acknowledged.",
+        "{} ends with a torn write from a crash. Truncating it at index {}. The discarded entries"
+            + " were never acknowledged, unless the disk lost synced data.",
         file,
         next);
     try (FileChannel segment = FileChannel.open(file, StandardOpenOption.WRITE)) {
@@ -155,7 +158,7 @@ public record StoredLog(Path folder) {
     }
   }
 
-  /** Lists the files until nothing changes. A file that is renamed meanwhile can be missing. */
+  /** Lists until the result is stable, because a listing can miss a file that is being renamed. */
   private List<Segment> segments() throws IOException {
     List<Segment> before = List.of();
     List<Segment> found = listSegments();
@@ -179,7 +182,7 @@ public record StoredLog(Path folder) {
   /**
    * Reads the entries of a segment.
    *
-   * @param from skips those before this index
+   * @param from the lowest index to visit
    * @return the index after the last entry
    */
   private static long read(Segment segment, long from, LogVisitor visitor) throws IOException {
@@ -194,7 +197,7 @@ public record StoredLog(Path folder) {
       End end = reader.read(entries);
       long before = -1;
       while (segment.isOpen() && end.state() == State.DAMAGED && end.offset() > before) {
-        // The entry may have been written while it was read. Then it is complete now.
+        // The read may have raced with a write, which has finished by now.
         before = end.offset();
         end = reader.read(entries);
       }
@@ -203,7 +206,7 @@ public record StoredLog(Path folder) {
       } else if (!segment.isOpen() && reader.nextIndex() <= segment.last()) {
         visitor.damaged(
             end.offset(),
-            "It ends before entry %s, and its last one should be %s."
+            "Segment is truncated: entries %s to %s are missing."
                 .formatted(reader.nextIndex(), segment.last()));
       }
       return segment.isOpen() ? reader.nextIndex() : segment.last() + 1;
@@ -225,7 +228,10 @@ public record StoredLog(Path folder) {
     }
   }
 
-  /** A file of the log. Ratis appends to an open one, and names a closed one after its range. */
+  /**
+   * A segment file. An open segment is still being written; a closed one is named after its index
+   * range.
+   */
   private record Segment(Path file, long first, long last) {
     private static final long OPEN = Long.MAX_VALUE;
     private static final Pattern NAME =

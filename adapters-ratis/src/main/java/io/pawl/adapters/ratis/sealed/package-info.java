@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Encrypts the log of any Ratis application: start with {@link
- * io.pawl.adapters.ratis.sealed.SealedLog}. Also reads logs from the disk: {@link
- * io.pawl.adapters.ratis.sealed.StoredLog}.
+ * {@link io.pawl.adapters.ratis.sealed.SealedLog} encrypts the log of any Ratis application, and
+ * {@link io.pawl.adapters.ratis.sealed.StoredLog} reads a Ratis log from disk.
  */
 @NullMarked
 package io.pawl.adapters.ratis.sealed;

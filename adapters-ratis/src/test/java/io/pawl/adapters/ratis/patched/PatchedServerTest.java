@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Only the calls that members make reach the server. */
+/** Only Raft RPCs addressed to this member reach the server. */
 final class PatchedServerTest {
   private static final Set<String> ACCEPTED =
       Set.of(
@@ -32,7 +32,7 @@ final class PatchedServerTest {
           "installSnapshot",
           "startLeaderElection");
 
-  /** This also covers methods that a later version of Ratis adds. */
+  /** Enumerates the interface, so it also covers methods that future versions of Ratis add. */
   @ParameterizedTest(name = "{0}")
   @MethodSource("methods")
   void no_other_method_reaches_the_server(String name, Method method) {
@@ -54,7 +54,7 @@ final class PatchedServerTest {
         .hasMessageContaining(name);
   }
 
-  /** The node at an address may be a new one, which has not voted before. */
+  /** A new node at the same address knows nothing of the previous member's votes or log. */
   @Test
   void messages_to_a_member_that_had_this_address_before_are_refused() {
     RaftServer server =
@@ -75,13 +75,13 @@ final class PatchedServerTest {
                     .requestVote(
                         RequestVoteRequestProto.newBuilder().setServerRequest(toOther).build()))
         .isInstanceOf(IOException.class)
-        .hasMessage("This is n1-2, and not n1-1.");
+        .hasMessage("Request for member n1-1 reached member n1-2.");
     assertThatThrownBy(
             () ->
                 PatchedServer.of(server)
                     .appendEntriesAsync(
                         AppendEntriesRequestProto.newBuilder().setServerRequest(toOther).build()))
-        .hasMessage("This is n1-2, and not n1-1.");
+        .hasMessage("Request for member n1-1 reached member n1-2.");
   }
 
   static Stream<Arguments> methods() {

@@ -10,7 +10,6 @@ import org.apache.ratis.proto.RaftProtos.TermIndexProto;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.junit.jupiter.api.Test;
 
-/** A leader never sends a follower a commit index beyond the entries that the follower has. */
 final class ResendingAppenderTest {
 
   @Test

@@ -24,7 +24,8 @@ final class SnapshotRequestsTest {
             IntStream.range(0, count).mapToObj(SnapshotRequestsTest::request).iterator(),
             PENDING_MAX);
 
-    // Ratis also keeps all requests for some seconds.
+    // Retain every request, as Ratis does. Without buffer reuse they would need more than the whole
+    // heap.
     List<InstallSnapshotRequestProto> kept = new ArrayList<>();
     while (requests.hasNext()) {
       kept.add(requests.next());

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An application of Ratis that knows nothing of Pawl, except for the two overrides. */
+/** Runs a plain Ratis application whose only use of Pawl is the two overrides. */
 final class SealedLogTest {
   private static final String SECRET = "unmistakable";
   private static final RaftPeer SELF = RaftPeer.newBuilder().setId("a1").setAddress("").build();
@@ -134,7 +134,7 @@ final class SealedLogTest {
     assertThat(sealedEntries()).containsOnly(new DekId(7)).hasSize(2);
   }
 
-  /** The keys of the sealed entries, as {@code pawl log scan} finds them. */
+  /** Returns the key ID of each encrypted entry, read the way {@code pawl log scan} reads it. */
   private List<DekId> sealedEntries() throws IOException {
     List<DekId> keys = new ArrayList<>();
     LogVisitor visitor =
@@ -146,7 +146,7 @@ final class SealedLogTest {
 
           @Override
           public void plain(long index, Bytes data) {
-            throw new AssertionError("Entry %s is plain.".formatted(index));
+            throw new AssertionError("Entry %s is not encrypted.".formatted(index));
           }
 
           @Override

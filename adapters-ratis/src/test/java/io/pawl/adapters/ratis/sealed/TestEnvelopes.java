@@ -11,7 +11,8 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * Looks like envelopes under key 7, and notices every change. Hides the text only from a search.
+ * A fake cipher that produces well-formed envelopes under key 7 and detects tampering. It only
+ * masks the plaintext, which is enough to hide it from a substring search.
  */
 final class TestEnvelopes implements Envelopes {
   private static final byte[] HEADER = {2, 0, 0, 0, 0, 7};
