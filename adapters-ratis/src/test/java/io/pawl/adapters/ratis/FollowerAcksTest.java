@@ -44,7 +44,7 @@ final class FollowerAcksTest {
   }
 
   @Test
-  void entries_that_are_sent_again_on_a_new_connection_are_acknowledged_after_the_sync()
+  void entries_resent_on_a_new_connection_are_acknowledged_after_the_sync()
       throws InterruptedException {
     disk.hold();
     connection.send(entries(OLD_TERM, 0, 2));
@@ -60,7 +60,7 @@ final class FollowerAcksTest {
   }
 
   @Test
-  void entries_that_are_sent_again_with_new_ones_are_acknowledged_after_all_are_synced()
+  void entries_resent_with_new_ones_are_acknowledged_after_all_are_synced()
       throws InterruptedException {
     disk.hold();
     connection.send(entries(OLD_TERM, 0, 2));
@@ -76,8 +76,7 @@ final class FollowerAcksTest {
   }
 
   @Test
-  void entries_that_replace_those_of_an_old_leader_are_acknowledged_after_the_sync()
-      throws InterruptedException {
+  void entries_that_overwrite_others_are_acknowledged_after_the_sync() throws InterruptedException {
     connection.send(entries(OLD_TERM, 0, 9));
     assertThat(connection.acknowledgement().getMatchIndex()).isEqualTo(9);
     disk.hold();
@@ -99,7 +98,7 @@ final class FollowerAcksTest {
   }
 
   @Test
-  void entries_that_are_sent_again_during_a_truncation_are_acknowledged_after_the_sync()
+  void entries_resent_during_a_truncation_are_acknowledged_after_the_sync()
       throws InterruptedException {
     connection.send(entries(OLD_TERM, 0, 9));
     assertThat(connection.acknowledgement().getMatchIndex()).isEqualTo(9);
@@ -119,7 +118,7 @@ final class FollowerAcksTest {
   }
 
   @Test
-  void entries_that_another_leader_has_replaced_are_not_acknowledged() throws InterruptedException {
+  void entries_overwritten_by_a_new_leader_are_not_acknowledged() throws InterruptedException {
     disk.hold();
     connection.send(entries(OLD_TERM, 0, 2));
     assertThat(connection.acknowledgesAtOnce(heartbeat(OLD_TERM))).isFalse();

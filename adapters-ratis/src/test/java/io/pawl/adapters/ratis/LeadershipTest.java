@@ -34,7 +34,7 @@ final class LeadershipTest {
   @TempDir Path folder;
 
   @Test
-  void a_deposed_leader_that_is_cut_off_confirms_no_read() throws IOException {
+  void a_partitioned_former_leader_cannot_confirm_a_read() throws IOException {
     try (TestLeader leader = leader(2, SHORT)) {
       assertThat(leader.confirm()).succeedsWithin(SOON).isEqualTo(true);
       leader.follower(0).delayReplies();
@@ -46,7 +46,7 @@ final class LeadershipTest {
 
   /** This happens when a node retries a failed join. */
   @Test
-  void a_follower_has_what_it_refuses_because_it_has_committed_it() throws IOException {
+  void entries_rejected_as_already_committed_count_as_replicated() throws IOException {
     try (TestLeader leader = new TestLeader(folder, 2, SHORT)) {
       leader.follower(1).refuseCommitted();
       leader.start();
@@ -56,7 +56,7 @@ final class LeadershipTest {
   }
 
   @Test
-  void replies_from_a_minority_do_not_confirm_the_leader() throws IOException {
+  void replies_from_a_minority_do_not_confirm_a_read() throws IOException {
     try (TestLeader leader = leader(4, SHORT)) {
       leader.follower(0).delayReplies();
       leader.follower(2).delayReplies();
@@ -71,7 +71,7 @@ final class LeadershipTest {
    * heartbeats instead, because any number of them may be in flight.
    */
   @Test
-  void only_an_append_that_was_sent_after_the_read_confirms_the_leader() throws IOException {
+  void only_requests_sent_after_a_read_confirm_it() throws IOException {
     try (TestLeader leader = leader(2, LONG)) {
       FakeFollower late = leader.follower(0);
       late.delayReplies();
@@ -99,7 +99,7 @@ final class LeadershipTest {
 
   @ParameterizedTest
   @CsvSource({"2, true", "3, false", "4, false"})
-  void a_reading_follower_replaces_the_heartbeats_only_if_it_makes_a_majority(
+  void a_follower_read_skips_heartbeats_only_if_follower_and_leader_form_a_quorum(
       int followers, boolean isConfirmed) throws IOException {
     try (TestLeader leader = leader(followers, SHORT)) {
       for (int i = 0; i < followers; i++) {
@@ -112,7 +112,7 @@ final class LeadershipTest {
 
   /** The test would time out before the next periodic heartbeat. */
   @Test
-  void followers_learn_of_a_commit_without_a_regular_heartbeat() throws IOException {
+  void followers_learn_of_a_commit_without_a_periodic_heartbeat() throws IOException {
     try (TestLeader leader = leader(2, Duration.ofMinutes(10))) {
       long index = leader.append().join();
 
@@ -124,7 +124,7 @@ final class LeadershipTest {
   /** Covers both followers, because the leader may contact either one first. */
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
-  void a_read_does_not_wait_for_a_follower_that_is_silent(int silent) throws IOException {
+  void a_read_does_not_wait_for_an_unresponsive_follower(int silent) throws IOException {
     try (TestLeader leader = leader(2, LONG)) {
       leader.follower(silent).delayReplies();
 
@@ -150,7 +150,7 @@ final class LeadershipTest {
   /** The leader cannot wait for the next entry, because clients are waiting for this one. */
   @ParameterizedTest
   @EnumSource(names = {"NO_REPLY", "DISCONNECT"})
-  void the_last_entry_is_sent_again_if_its_acknowledgement_is_lost(Loss how) throws IOException {
+  void the_last_entry_is_resent_if_its_acknowledgement_is_lost(Loss how) throws IOException {
     try (TestLeader leader = leader(1, SHORT)) {
       leader.follower(0).loseNextReply(how);
 

@@ -33,7 +33,7 @@ final class SerialFilterTest {
 
   @ParameterizedTest
   @MethodSource("exceptions")
-  void exceptions_of_members_are_read_with_their_cause_and_stack_trace(Throwable sent)
+  void exceptions_are_deserialized_with_their_cause_and_stack_trace(Throwable sent)
       throws IOException, ClassNotFoundException {
     Throwable received = (Throwable) received(sent);
 
@@ -58,7 +58,7 @@ final class SerialFilterTest {
 
   @ParameterizedTest
   @MethodSource("others")
-  void every_other_object_is_refused(Serializable sent) {
+  void all_other_objects_are_rejected(Serializable sent) {
     assertThatThrownBy(() -> received(sent))
         .isInstanceOf(InvalidClassException.class)
         .hasMessageContaining("REJECTED");

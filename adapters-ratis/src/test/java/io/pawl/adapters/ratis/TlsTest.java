@@ -61,8 +61,8 @@ final class TlsTest {
   /** Covers the leader's AppendEntries streams (n1) and the follower's relay connection (n2). */
   @ParameterizedTest
   @ValueSource(strings = {"n1", "n2"})
-  void a_connection_ends_with_its_certificate_and_resumes_after_renewal(String expiring)
-      throws Exception {
+  void a_member_is_disconnected_when_its_certificate_expires_and_reconnects_after_renewal(
+      String expiring) throws Exception {
     try (TestCluster cluster = new TestCluster(home, 2)) {
       Map<Integer, String> names = cluster.ports();
       RenewableContext tls = new RenewableContext(pinned.context(SHORT_LIVED, names));
@@ -87,7 +87,7 @@ final class TlsTest {
   }
 
   @Test
-  void a_handshake_that_never_ends_is_closed() throws Exception {
+  void a_stalled_handshake_times_out() throws Exception {
     try (TestCluster cluster = new TestCluster(home, 1)) {
       SSLContext tls = pinned.context("n1", cluster.ports());
       cluster.start("n1", tls);

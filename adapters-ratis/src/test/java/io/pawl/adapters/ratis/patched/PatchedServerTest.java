@@ -35,7 +35,7 @@ final class PatchedServerTest {
   /** Enumerates the interface, so it also covers methods that future versions of Ratis add. */
   @ParameterizedTest(name = "{0}")
   @MethodSource("methods")
-  void no_other_method_reaches_the_server(String name, Method method) {
+  void methods_outside_the_allowlist_are_rejected(String name, Method method) {
     RaftServer server =
         Reflection.newProxy(
             RaftServer.class,
@@ -56,7 +56,7 @@ final class PatchedServerTest {
 
   /** A new node at the same address knows nothing of the previous member's votes or log. */
   @Test
-  void messages_to_a_member_that_had_this_address_before_are_refused() {
+  void requests_for_a_previous_member_at_this_address_are_rejected() {
     RaftServer server =
         Reflection.newProxy(
             RaftServer.class,

@@ -21,14 +21,14 @@ final class ResendingAppenderTest {
   }
 
   @Test
-  void the_first_append_has_no_commit_index_beyond_its_own_entries() {
+  void a_request_without_a_previous_entry_commits_only_its_own_entries() {
     AppendEntriesRequestProto first = request(7).addEntries(entry(0)).addEntries(entry(1)).build();
 
     assertThat(ResendingAppender.limitCommit(first).getLeaderCommit()).isEqualTo(1);
   }
 
   @Test
-  void a_commit_index_that_the_follower_has_is_not_changed() {
+  void a_safe_commit_index_is_left_unchanged() {
     AppendEntriesRequestProto behind = request(0).addEntries(entry(0)).addEntries(entry(1)).build();
     AppendEntriesRequestProto following =
         request(7).setPreviousLog(TermIndexProto.newBuilder().setTerm(1).setIndex(3)).build();
@@ -38,7 +38,7 @@ final class ResendingAppenderTest {
   }
 
   @Test
-  void a_signal_just_before_the_wait_ends_it_at_once() throws InterruptedException {
+  void a_signal_sent_just_before_the_wait_is_not_lost() throws InterruptedException {
     ResendingAppender.Signal signal = new ResendingAppender.Signal();
     signal.signal();
 

@@ -17,7 +17,7 @@ final class SnapshotRequestsTest {
   private static final int PENDING_MAX = 8;
 
   @Test
-  void only_requests_without_a_reply_use_memory() {
+  void only_requests_in_flight_use_memory() {
     int count = (int) (2 * Runtime.getRuntime().maxMemory() / LENGTH);
     SnapshotRequests requests =
         new SnapshotRequests(

@@ -116,7 +116,7 @@ final class SealedLogTest {
   }
 
   @Test
-  void the_application_applies_its_texts_also_after_a_restart_and_none_is_on_the_disk()
+  void entries_are_encrypted_on_disk_and_applied_as_plaintext_across_a_restart()
       throws IOException, InterruptedException {
     append(SECRET + 1);
     append(SECRET + 2);
@@ -161,7 +161,7 @@ final class SealedLogTest {
   }
 
   @Test
-  void an_entry_does_not_open_in_another_place() throws IOException {
+  void an_entry_moved_to_another_index_fails_to_decrypt() throws IOException {
     long index = append(SECRET).getLogIndex();
     LogEntryProto entry = server.getDivision(GROUP).getRaftLog().get(index);
     LogEntryProto moved = entry.toBuilder().setIndex(index + 1).build();
