@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -87,6 +88,7 @@ final class TlsTest {
   }
 
   @Test
+  @Tag("faults")
   void a_stalled_handshake_times_out() throws Exception {
     try (TestCluster cluster = new TestCluster(home, 1)) {
       SSLContext tls = pinned.context("n1", cluster.ports());
