@@ -164,6 +164,12 @@
       </dependency>
       <dependency>
         <groupId>io.pawl</groupId>
+        <artifactId>pawl-domain</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.pawl</groupId>
         <artifactId>pawl-ports</artifactId>
         <version>${project.version}</version>
       </dependency>

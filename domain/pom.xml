@@ -11,7 +11,7 @@
   <artifactId>pawl-domain</artifactId>
 
   <name>Pawl :: domain</name>
-  <description>Decisions, codecs and sentinels: pure, no I/O, no clock, no chance.</description>
+  <description>The state machine, codecs and sentinels. Deterministic: no I/O, clock or randomness.</description>
 
   <dependencies>
     <dependency>
@@ -28,7 +28,7 @@
       <artifactId>tink</artifactId>
       <scope>test</scope>
       <exclusions>
-        <!-- Guava brings another version. -->
+        <!-- Conflicts with the version that Guava depends on. -->
         <exclusion>
           <groupId>com.google.errorprone</groupId>
           <artifactId>error_prone_annotations</artifactId>
@@ -41,4 +41,27 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <!-- The app module runs the same model against the real storage engines. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>model</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <includes>
+                <include>**/model/**</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

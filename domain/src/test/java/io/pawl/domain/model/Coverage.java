@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.model;
+
+import io.pawl.domain.Command;
+import io.pawl.domain.Guard;
+import io.pawl.domain.access.AccessChange;
+import io.pawl.domain.fault.RefusalCode;
+import io.pawl.domain.value.ValueChange;
+import io.pawl.domain.writer.RegistrationOutcome;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.stream.Stream;
+import net.jqwik.api.statistics.Statistics;
+import net.jqwik.api.statistics.StatisticsCoverage;
+
+/**
+ * Fails a property unless every outcome occurred in at least one of its tries.
+ *
+ * <p>The required outcomes are derived from the production types. A new command, change, guard or
+ * refusal code therefore fails the build until the model generates it and has a rule for it.
+ */
+final class Coverage {
+  private static final String LABEL = "outcomes";
+
+  /** Cases that neither a type nor a refusal code identifies. */
+  enum Scenario {
+    REGISTRATION_UNDER_INHERITED_KEY,
+    VERSION_EVICTED,
+    RESEALED_UNDER_NEW_KEY,
+    STALE_GUARD,
+    EXPIRED_TOKEN,
+    FUTURE_ID,
+    FORGOTTEN_ID,
+    RETRY_OF_SUCCESS,
+    RETRY_OF_REFUSAL
+  }
+
+  private Coverage() {}
+
+  /** Records a {@link Scenario}, a {@link RefusalCode}, or the class of something accepted. */
+  static void record(Object outcome) {
+    Statistics.label(LABEL).collect(outcome);
+  }
+
+  /** Registers the check, which jqwik runs after the last try. */
+  static void requireEveryOutcome() {
+    Statistics.label(LABEL).coverage(Coverage::check);
+  }
+
+  private static void check(StatisticsCoverage coverage) {
+    List<Object> required = new ArrayList<>(EnumSet.allOf(Scenario.class));
+    // Filling the ring takes 4,096 rotations. StoredResultTest covers that refusal.
+    required.addAll(EnumSet.complementOf(EnumSet.of(RefusalCode.KEY_RING_FULL)));
+    Stream.of(
+            Command.class,
+            ValueChange.class,
+            AccessChange.class,
+            Guard.class,
+            RegistrationOutcome.Accepted.class)
+        .forEach(type -> Collections.addAll(required, type.getPermittedSubclasses()));
+    required.forEach(outcome -> coverage.check(outcome).count(count -> count > 0));
+  }
+}

@@ -1,0 +1,236 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.model;
+
+import static io.pawl.domain.model.Rejection.require;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.domain.Command.Bootstrap;
+import io.pawl.domain.Command.Rewrap;
+import io.pawl.domain.Command.Rotate;
+import io.pawl.domain.State;
+import io.pawl.domain.fault.RefusalCode;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.key.CreatedAt;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.key.RingKey;
+import io.pawl.domain.key.WrappedDek;
+import io.pawl.domain.key.WrappedKey;
+import io.pawl.domain.model.Coverage.Scenario;
+import io.pawl.domain.writer.Incarnation;
+import io.pawl.domain.writer.LocalEpoch;
+import io.pawl.domain.writer.NodeId;
+import io.pawl.domain.writer.Registration;
+import io.pawl.domain.writer.RegistrationOutcome.Accepted;
+import io.pawl.domain.writer.RegistrationOutcome.Advanced;
+import io.pawl.domain.writer.RegistrationOutcome.Inserted;
+import io.pawl.domain.writer.RegistrationOutcome.Replayed;
+import io.pawl.domain.writer.StoredRow;
+import io.pawl.domain.writer.WriterRow;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Specifies the key ring and the writer registry. The limit on the ring's size is left out, because
+ * no run comes near it.
+ */
+final class KeysModel {
+  private record Key(
+      Purpose purpose,
+      WrappedDek wrapped,
+      CreatedAt createdAt,
+      long revision,
+      Optional<ClusterId> origin) {}
+
+  private record Slot(long key, long number) {}
+
+  private final SortedMap<Long, Key> keys = new TreeMap<>();
+  private final Map<Purpose, Long> active = new EnumMap<>(Purpose.class);
+  private final Map<Slot, WriterRow> writers = new HashMap<>();
+
+  /** The keys, ordered by id. */
+  List<WrappedKey> ring() {
+    return keys.entrySet().stream()
+        .map(key -> new WrappedKey(new DekId(key.getKey()), key.getValue().wrapped()))
+        .toList();
+  }
+
+  Optional<Long> activeStorageKey() {
+    return Optional.ofNullable(active.get(Purpose.STORAGE));
+  }
+
+  Accepted register(Registration registration) throws Rejection {
+    long id = registration.dek().value();
+    Key key = keys.get(id);
+    boolean inherited = key != null && key.origin().isPresent();
+    if (inherited) {
+      Coverage.record(Scenario.REGISTRATION_UNDER_INHERITED_KEY);
+    }
+    require(
+        key != null && !inherited, RefusalCode.WRITER_KEY_UNKNOWN, registration.node().bits(), id);
+    Accepted outcome = register(registration, writers);
+    Coverage.record(outcome.getClass());
+    return outcome;
+  }
+
+  /** The registry dispatch. */
+  private static Accepted register(Registration registration, Map<Slot, WriterRow> registry)
+      throws Rejection {
+    long key = registration.dek().value();
+    NodeId node = registration.node();
+    LocalEpoch epoch = registration.epoch();
+    Incarnation incarnation = registration.incarnation();
+    Slot slot = new Slot(key, node.bits() & 0xffff);
+
+    WriterRow stored = registry.get(slot);
+    if (stored == null) {
+      WriterRow inserted = new WriterRow(node, epoch, epoch, incarnation);
+      registry.put(slot, inserted);
+      return new Inserted(inserted);
+    }
+    int last = stored.lastSeen().value();
+    Object[] bothSides = {node.bits(), key, epoch.value(), stored.owner().bits(), last};
+    require(node.equals(stored.owner()), RefusalCode.SLOT_TAKEN, bothSides);
+    require(epoch.value() >= last, RefusalCode.EPOCH_ROLLBACK, bothSides);
+    if (epoch.value() == last) {
+      require(incarnation.equals(stored.incarnation()), RefusalCode.WRITER_CLONED, bothSides);
+      return new Replayed(stored);
+    }
+    WriterRow advanced = new WriterRow(node, stored.firstSeen(), epoch, incarnation);
+    registry.put(slot, advanced);
+    return new Advanced(advanced);
+  }
+
+  void bootstrap(Bootstrap command, long revision) throws Rejection {
+    if (!keys.isEmpty()) {
+      throw new Rejection(
+          RefusalCode.ALREADY_BOOTSTRAPPED,
+          requireNonNull(active.get(Purpose.STORAGE)),
+          requireNonNull(active.get(Purpose.RAFT)));
+    }
+    requireBytes(command.storage());
+    requireBytes(command.raft());
+    requireDistinct(command.raft(), List.of(command.storage()));
+    registerAll(command.cohort(), List.of(command.storage().id(), command.raft().id()));
+    activateBoth(command, revision);
+  }
+
+  void rotate(Rotate command, long revision) throws Rejection {
+    WrappedKey key = command.key();
+    long subtag =
+        switch (command.kind()) {
+          case ROTATE -> 1;
+          case ENABLE_STORAGE_ENVELOPE -> 4;
+          case ENABLE_RAFT_ENVELOPE -> 5;
+        };
+    require(subtag == 1, RefusalCode.ROTATION_UNSUPPORTED, subtag, key.id().value());
+    require(!keys.isEmpty(), RefusalCode.NOT_BOOTSTRAPPED);
+    requireDistinct(key, ring());
+    registerAll(List.of(command.proposer()), List.of(key.id()));
+    activate(key, command.purpose(), command.createdAt(), revision);
+  }
+
+  void rewrap(Rewrap command) throws Rejection {
+    List<WrappedKey> rewrapped = command.keys();
+    require(!keys.isEmpty(), RefusalCode.NOT_BOOTSTRAPPED);
+    List<Long> ids = rewrapped.stream().map(key -> key.id().value()).toList();
+    require(
+        ids.equals(List.copyOf(keys.keySet())),
+        RefusalCode.KEY_RING_CHANGED,
+        ids.size(),
+        keys.size());
+    for (WrappedKey key : rewrapped) {
+      requireBytes(key);
+    }
+    require(
+        rewrapped.stream().map(WrappedKey::wrapped).distinct().count() == ids.size(),
+        RefusalCode.REWRAP_DUPLICATE);
+    keys.replaceAll(
+        (id, key) -> {
+          WrappedDek wrapped = rewrapped.get(ids.indexOf(id)).wrapped();
+          return new Key(key.purpose(), wrapped, key.createdAt(), key.revision(), key.origin());
+        });
+  }
+
+  /** Marks all keys as inherited from a backup, and activates the new cluster's own. */
+  void inherit(Bootstrap newKeys, ClusterId origin, long revision) {
+    keys.replaceAll(
+        (id, key) ->
+            new Key(
+                key.purpose(),
+                key.wrapped(),
+                key.createdAt(),
+                key.revision(),
+                Optional.of(origin)));
+    activateBoth(newKeys, revision);
+  }
+
+  private static void requireBytes(WrappedKey key) throws Rejection {
+    require(!key.wrapped().bytes().isEmpty(), RefusalCode.KEY_EMPTY, key.id().value());
+  }
+
+  private static void requireDistinct(WrappedKey key, List<WrappedKey> others) throws Rejection {
+    long id = key.id().value();
+    for (WrappedKey other : others) {
+      require(id != other.id().value(), RefusalCode.KEY_ID_IN_USE, id);
+    }
+    for (WrappedKey other : others) {
+      require(
+          !key.wrapped().equals(other.wrapped()),
+          RefusalCode.KEY_BYTES_IN_USE,
+          id,
+          other.id().value());
+    }
+  }
+
+  /** Registers all writers or none. The keys are new, so they have no rows yet. */
+  private void registerAll(List<Registration> cohort, List<DekId> newKeys) throws Rejection {
+    Map<Slot, WriterRow> added = new HashMap<>();
+    for (Registration writer : cohort) {
+      require(
+          newKeys.contains(writer.dek()),
+          RefusalCode.WRITER_KEY_NOT_ADDED,
+          writer.node().bits(),
+          writer.dek().value());
+      register(writer, added);
+    }
+    writers.putAll(added);
+  }
+
+  private void activateBoth(Bootstrap command, long revision) {
+    activate(command.storage(), Purpose.STORAGE, command.createdAt(), revision);
+    activate(command.raft(), Purpose.RAFT, command.createdAt(), revision);
+  }
+
+  private void activate(WrappedKey key, Purpose purpose, CreatedAt createdAt, long revision) {
+    long id = key.id().value();
+    keys.put(id, new Key(purpose, key.wrapped(), createdAt, revision, Optional.empty()));
+    active.put(purpose, id);
+  }
+
+  void verify(State state) {
+    Map<Long, Key> storedKeys = new TreeMap<>();
+    Map<Purpose, Long> storedActive = new EnumMap<>(Purpose.class);
+    Map<Slot, WriterRow> storedWriters = new HashMap<>();
+    Optional<KeyRing> ring = state.keys().ring();
+    for (RingKey key : ring.map(KeyRing::keys).orElse(List.of())) {
+      long id = key.id().value();
+      storedKeys.put(
+          id, new Key(key.purpose(), key.wrapped(), key.createdAt(), key.revision(), key.origin()));
+      storedActive.put(key.purpose(), ring.orElseThrow().active(key.purpose()).id().value());
+      for (StoredRow stored : state.writers().list(key.id())) {
+        storedWriters.put(new Slot(id, stored.key().slot().value()), stored.row());
+      }
+    }
+    assertThat(storedKeys).as("keys").isEqualTo(keys);
+    assertThat(storedActive).as("active keys").isEqualTo(active);
+    assertThat(storedWriters).as("writers").isEqualTo(writers);
+  }
+}

@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.domain.Command;
+import io.pawl.domain.OrderedBytes;
+import io.pawl.domain.Proposal;
+import io.pawl.domain.RequestId;
+import io.pawl.domain.Result;
+import io.pawl.domain.Result.Done;
+import io.pawl.domain.Result.Refused;
+import io.pawl.domain.State;
+import io.pawl.domain.fault.RefusalCode;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.model.Coverage.Scenario;
+import io.pawl.domain.wire.Bytes;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Specifies guards, retries and revisions, and dispatches each command to its feature's model. */
+final class Model {
+  /** How many revisions may follow the one in a request id before the request is forgotten. */
+  static final long RETRY_WINDOW = 1_000_000;
+
+  private static final long REVISIONS_SKIPPED_BY_RESTORE = 1L << 32;
+
+  final KeysModel keys = new KeysModel();
+  final ValuesModel values = new ValuesModel(keys);
+  final AccessModel access = new AccessModel();
+
+  private final List<Proposal> history = new ArrayList<>();
+  private final Map<RequestId, Result> results = new HashMap<>();
+  private long revision;
+
+  long revision() {
+    return revision;
+  }
+
+  /** Every proposal so far, oldest first. */
+  List<Proposal> history() {
+    return Collections.unmodifiableList(history);
+  }
+
+  /** Returns the expected result. A refusal that has no {@link RefusalCode} has an empty detail. */
+  Result apply(Proposal proposal) {
+    history.add(proposal);
+    RequestId id = proposal.id();
+    if (!access.admits(proposal.guard())) {
+      Coverage.record(Scenario.STALE_GUARD);
+      return new Refused(Sentinel.AUTHORIZATION_STALE, "");
+    }
+    Coverage.record(proposal.guard().getClass());
+    if (id.seen() > revision) {
+      Coverage.record(Scenario.FUTURE_ID);
+      return new Refused(Sentinel.INPUT_MALFORMED, "");
+    }
+    if (isForgotten(id)) {
+      Coverage.record(Scenario.FORGOTTEN_ID);
+      return new Refused(Sentinel.REQUEST_FORGOTTEN, "");
+    }
+    Result earlier = results.get(id);
+    if (earlier != null) {
+      Coverage.record(
+          earlier instanceof Done ? Scenario.RETRY_OF_SUCCESS : Scenario.RETRY_OF_REFUSAL);
+      return earlier;
+    }
+    try {
+      Done done = execute(proposal.command(), revision + 1);
+      Coverage.record(proposal.command().getClass());
+      return remember(id, done);
+    } catch (Rejection rejection) {
+      Coverage.record(rejection.code());
+      // The member re-encrypts the value and retries with the same id, which must still be unused.
+      return Set.of(RefusalCode.KEY_REPLACED, RefusalCode.NO_ACTIVE_KEY).contains(rejection.code())
+          ? rejection.toResult()
+          : remember(id, rejection.toResult());
+    }
+  }
+
+  private boolean isForgotten(RequestId id) {
+    return revision - id.seen() > RETRY_WINDOW;
+  }
+
+  private Result remember(RequestId id, Result result) {
+    revision++;
+    results.put(id, result);
+    return result;
+  }
+
+  private Done execute(Command command, long next) throws Rejection {
+    if (command instanceof Command.Write write) {
+      return new Done(next, values.write(write, next));
+    } else if (command instanceof Command.Register register) {
+      return new Done(next, 0, Optional.of(keys.register(register.registration())));
+    } else if (command instanceof Command.Bootstrap bootstrap) {
+      keys.bootstrap(bootstrap, next);
+    } else if (command instanceof Command.Rotate rotate) {
+      keys.rotate(rotate, next);
+    } else if (command instanceof Command.Rewrap rewrap) {
+      keys.rewrap(rewrap);
+    } else if (command instanceof Command.ChangeAccess change) {
+      access.change(change.change(), next);
+    } else {
+      throw new AssertionError("Add a rule to the model for " + command.getClass());
+    }
+    return new Done(next, 0);
+  }
+
+  void restoreFromBackup(Command.Bootstrap newKeys, ClusterId origin) {
+    revision += REVISIONS_SKIPPED_BY_RESTORE;
+    keys.inherit(newKeys, origin, revision);
+    values.clearEvents();
+  }
+
+  /** Asserts that the stored state equals the model's. */
+  void verify(OrderedBytes rows) {
+    State state = new State(rows);
+    assertThat(state.revision()).as("revision").isEqualTo(revision);
+    keys.verify(state);
+    values.verify(state, keySuffixes(rows, "!text|").size());
+    access.verify(state);
+
+    // Forgotten results are garbage-collected lazily, so they may or may not still be stored.
+    Stream<RequestId> stored =
+        keySuffixes(rows, "!result|").stream()
+            .map(key -> new RequestId(key.getLong(), key.getLong(), key.getLong()));
+    assertThat(remembered(stored))
+        .as("ids with a stored result")
+        .isEqualTo(remembered(results.keySet().stream()));
+  }
+
+  private Set<RequestId> remembered(Stream<RequestId> ids) {
+    return ids.filter(id -> !isForgotten(id)).collect(Collectors.toSet());
+  }
+
+  /** Scans a table that has no listing in production, to detect leaked rows. */
+  private static List<ByteBuffer> keySuffixes(OrderedBytes rows, String table) {
+    Bytes prefix = Bytes.utf8(table);
+    List<ByteBuffer> suffixes = new ArrayList<>();
+    rows.scan(
+        prefix,
+        (key, row) ->
+            key.startsWith(prefix)
+                && suffixes.add(ByteBuffer.wrap(key.suffix(prefix.length()).toArray())));
+    return suffixes;
+  }
+}

@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.model;
+
+import static net.jqwik.api.Arbitraries.frequency;
+import static net.jqwik.api.Arbitraries.frequencyOf;
+import static net.jqwik.api.Combinators.combine;
+
+import io.pawl.domain.Command;
+import io.pawl.domain.Guard;
+import io.pawl.domain.Proposal;
+import io.pawl.domain.RequestId;
+import java.util.List;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Tuple;
+
+/** Generates log entries: new requests and retries, with their ids and guards. */
+final class Proposals {
+  private Proposals() {}
+
+  static Arbitrary<List<Template<Proposal>>> entries() {
+    return frequencyOf(Tuple.of(7, requests()), Tuple.of(1, retries())).list().ofMaxSize(6);
+  }
+
+  static List<Template<Proposal>> tooManyGrants() {
+    return AccessCommands.tooManyGrants().stream()
+        .map(command -> request(0, command, Template.constant(Guard.NONE)))
+        .toList();
+  }
+
+  private static Arbitrary<Template<Command>> commands() {
+    Arbitrary<Template<Command>> commands =
+        frequencyOf(
+            Tuple.of(20, ValueCommands.writes()),
+            Tuple.of(8, KeyCommands.registrations()),
+            Tuple.of(8, AccessCommands.changes()),
+            Tuple.of(3, KeyCommands.rotations()),
+            Tuple.of(2, KeyCommands.rewraps()),
+            Tuple.of(1, KeyCommands.bootstraps()));
+    // Most commands need keys, so bootstraps are frequent until one has succeeded.
+    return combine(commands, KeyCommands.bootstraps(), Arbitraries.of(false, true))
+        .as(
+            (command, bootstrap, preferBootstrap) ->
+                model ->
+                    (preferBootstrap && model.keys.ring().isEmpty() ? bootstrap : command)
+                        .resolve(model));
+  }
+
+  private static Arbitrary<Template<Proposal>> requests() {
+    // How far the revision in the id lags. Ids leave the window only after a restore skips ahead.
+    Arbitrary<Long> lags =
+        frequency(
+            Tuple.of(20, 0L),
+            Tuple.of(10, 3L),
+            Tuple.of(1, -1L),
+            Tuple.of(1, Model.RETRY_WINDOW),
+            Tuple.of(1, Model.RETRY_WINDOW + 1));
+    return combine(lags, commands(), AccessCommands.guards()).as(Proposals::request);
+  }
+
+  private static Template<Proposal> request(
+      long lag, Template<Command> command, Template<Guard> guard) {
+    return model -> {
+      int serial = model.history().size();
+      RequestId id = new RequestId(Math.max(0, model.revision() - lag), serial % 2, serial / 2);
+      return new Proposal(id, command.resolve(model), guard.resolve(model));
+    };
+  }
+
+  /**
+   * Reuses the id of a recent proposal, possibly from the same entry. A member may have authorized
+   * the request again or re-encrypted its values, so the guard and the command can differ.
+   */
+  private static Arbitrary<Template<Proposal>> retries() {
+    return combine(Arbitraries.of(1, 2, 5, 30), Arbitraries.of(true, false), requests())
+        .as(Proposals::retry);
+  }
+
+  private static Template<Proposal> retry(int age, boolean verbatim, Template<Proposal> request) {
+    return model -> {
+      List<Proposal> history = model.history();
+      Proposal fresh = request.resolve(model);
+      Proposal earlier = age <= history.size() ? history.get(history.size() - age) : fresh;
+      return verbatim ? earlier : new Proposal(earlier.id(), fresh.command(), fresh.guard());
+    };
+  }
+}

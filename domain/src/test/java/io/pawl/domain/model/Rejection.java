@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.model;
+
+import static java.util.Objects.requireNonNull;
+
+import io.pawl.domain.Result;
+import io.pawl.domain.fault.RefusalCode;
+import io.pawl.domain.fault.Sentinel;
+
+/** Aborts a command in the model, so that each rule reads as a list of requirements. */
+final class Rejection extends Exception {
+  private static final long serialVersionUID = 1;
+
+  private final RefusalCode code;
+
+  Rejection(RefusalCode code, Object... arguments) {
+    super(code.message(arguments));
+    this.code = code;
+  }
+
+  static void require(boolean condition, RefusalCode code, Object... arguments) throws Rejection {
+    if (!condition) {
+      throw new Rejection(code, arguments);
+    }
+  }
+
+  RefusalCode code() {
+    return code;
+  }
+
+  Result toResult() {
+    return new Result.Refused(sentinel(), requireNonNull(getMessage()));
+  }
+
+  private Sentinel sentinel() {
+    return switch (code) {
+      case VALUE_UNKNOWN -> Sentinel.VALUE_UNKNOWN;
+      case ETAG_MISMATCH, VALUE_EXISTS, VALUE_MISSING -> Sentinel.VERSION_MISMATCH;
+      case NO_EARLIER_VERSION -> Sentinel.VERSION_UNKNOWN;
+      case KEY_REPLACED, NO_ACTIVE_KEY -> Sentinel.KEY_REPLACED;
+      case WRITER_KEY_UNKNOWN, WRITER_KEY_NOT_ADDED -> Sentinel.KEY_UNKNOWN;
+      case SLOT_TAKEN -> Sentinel.SLOT_TAKEN;
+      case EPOCH_ROLLBACK -> Sentinel.EPOCH_ROLLBACK;
+      case WRITER_CLONED -> Sentinel.WRITER_CLONED;
+      case ALREADY_BOOTSTRAPPED -> Sentinel.ALREADY_BOOTSTRAPPED;
+      case NOT_BOOTSTRAPPED -> Sentinel.NOT_BOOTSTRAPPED;
+      case KEY_EMPTY -> Sentinel.KEY_SIZE;
+      case KEY_ID_IN_USE, KEY_BYTES_IN_USE, REWRAP_DUPLICATE -> Sentinel.KEY_CONFLICT;
+      case ROTATION_UNSUPPORTED -> Sentinel.ENTRY_SUBTAG_UNKNOWN;
+      case KEY_RING_FULL -> Sentinel.KEY_RING_FULL;
+      case KEY_RING_CHANGED -> Sentinel.KEY_RING_CHANGED;
+      case TOKEN_UNKNOWN -> Sentinel.TOKEN_UNKNOWN;
+      case RULES_FULL -> Sentinel.RULES_FULL;
+      case RULE_UNKNOWN -> Sentinel.RULE_UNKNOWN;
+    };
+  }
+}

@@ -1,0 +1,156 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.model;
+
+import static net.jqwik.api.Arbitraries.frequency;
+import static net.jqwik.api.Arbitraries.frequencyOf;
+import static net.jqwik.api.Combinators.combine;
+
+import com.google.common.collect.Lists;
+import io.pawl.domain.Command;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.model.ValuesModel.Version;
+import io.pawl.domain.value.ValueChange;
+import io.pawl.domain.value.ValueChange.Condition;
+import io.pawl.domain.value.ValueChange.Delete;
+import io.pawl.domain.value.ValueChange.Mark;
+import io.pawl.domain.value.ValueChange.Put;
+import io.pawl.domain.value.ValueChange.Reseal;
+import io.pawl.domain.value.ValueChange.Undo;
+import io.pawl.domain.value.ValueName;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Tuple;
+
+/** Generates writes. */
+final class ValueCommands {
+
+  /** A template for something that depends on a value's name. */
+  private interface ForValue<T> {
+    T resolve(Model model, ValueName name);
+  }
+
+  private record NamedChange(ValueName name, ForValue<ValueChange> change) {}
+
+  private ValueCommands() {}
+
+  static Arbitrary<Template<Command>> writes() {
+    Arbitrary<NamedChange> change =
+        named(
+            frequencyOf(
+                Tuple.of(14, puts()),
+                Tuple.of(2, deletes()),
+                Tuple.of(3, marks()),
+                Tuple.of(3, reseals())));
+    Arbitrary<List<NamedChange>> changes =
+        frequencyOf(
+            Tuple.of(5, change.map(List::of)),
+            Tuple.of(2, change.list().ofMinSize(2).ofMaxSize(3)),
+            Tuple.of(1, named(undos()).map(List::of)));
+    // Timestamps come from several members' clocks, so they need not increase.
+    return combine(Arbitraries.longs().between(1, 99), changes).as(ValueCommands::write);
+  }
+
+  private static Template<Command> write(long time, List<NamedChange> changes) {
+    return model -> {
+      // A write may reseal a value any number of times, but change it only once.
+      Set<ValueName> changed = new HashSet<>();
+      List<ValueChange> valid = new ArrayList<>();
+      for (NamedChange named : changes) {
+        ValueChange change = named.change().resolve(model, named.name());
+        if (change instanceof Reseal || changed.add(named.name())) {
+          valid.add(change);
+        }
+      }
+      return new Command.Write(time, valid);
+    };
+  }
+
+  /** One name is hot, so that its history overflows, and is a prefix of another. */
+  private static Arbitrary<NamedChange> named(Arbitrary<ForValue<ValueChange>> changes) {
+    Arbitrary<String> names = frequency(Tuple.of(4, "a"), Tuple.of(1, "a/b"), Tuple.of(1, "é"));
+    return combine(names.map(ValueName::new), changes).as(NamedChange::new);
+  }
+
+  private static Arbitrary<ForValue<ValueChange>> puts() {
+    return combine(
+            conditions(),
+            Arbitraries.of("", "text/plain"),
+            KeyCommands.keyIds(),
+            Arbitraries.of(0, 1, 20))
+        .as(
+            (condition, type, key, length) ->
+                (model, name) ->
+                    new Put(
+                        name,
+                        condition.resolve(model, name),
+                        type,
+                        FakeEnvelope.of(key.resolve(model), model.revision(), length)));
+  }
+
+  private static Arbitrary<ForValue<ValueChange>> deletes() {
+    return combine(conditions(), frequency(Tuple.of(2, false), Tuple.of(1, true)))
+        .as(
+            (condition, withHistory) ->
+                (model, name) -> new Delete(name, condition.resolve(model, name), withHistory));
+  }
+
+  private static Arbitrary<ForValue<ValueChange>> undos() {
+    return conditions()
+        .map(condition -> (model, name) -> new Undo(name, condition.resolve(model, name)));
+  }
+
+  private static Arbitrary<ForValue<ValueChange>> marks() {
+    return combine(Arbitraries.of(Mark.Kind.class), ages().list().ofMaxSize(3))
+        .as(
+            (kind, ages) ->
+                (model, name) ->
+                    new Mark(name, kind, Lists.transform(ages, age -> number(model, name, age))));
+  }
+
+  private static Arbitrary<ForValue<ValueChange>> reseals() {
+    return combine(ages(), KeyCommands.keyIds(), frequency(Tuple.of(5, false), Tuple.of(1, true)))
+        .as(ValueCommands::reseal);
+  }
+
+  private static ForValue<ValueChange> reseal(int age, Template<DekId> key, boolean stale) {
+    return (model, name) -> {
+      long number = number(model, name, age);
+      Optional<Version> version =
+          model.values.versions(name).stream().filter(each -> each.number() == number).findAny();
+      long revision = version.map(Version::revision).orElse(1L) - (stale ? 1 : 0);
+      int length = version.map(Version::length).orElse(0);
+      return new Reseal(
+          name, number, revision, FakeEnvelope.of(key.resolve(model), model.revision(), length));
+    };
+  }
+
+  /** Distances from the newest version. 9 is the oldest that is retained. */
+  private static Arbitrary<Integer> ages() {
+    return Arbitraries.of(0, 1, 2, 4, 9, 10);
+  }
+
+  private static long number(Model model, ValueName name, int age) {
+    long newest = model.values.versions(name).stream().mapToLong(Version::number).max().orElse(0);
+    return Math.max(1, newest - age);
+  }
+
+  private static Arbitrary<ForValue<Condition>> conditions() {
+    ForValue<Condition> none = (model, name) -> Condition.NONE;
+    ForValue<Condition> absent = (model, name) -> Condition.ABSENT;
+    return frequency(
+        Tuple.of(6, none),
+        Tuple.of(3, etagPlus(0)),
+        Tuple.of(1, absent),
+        Tuple.of(1, etagPlus(1)),
+        Tuple.of(1, etagPlus(-1)));
+  }
+
+  private static ForValue<Condition> etagPlus(int offset) {
+    return (model, name) -> new Condition(ValuesModel.etag(model.values.versions(name)) + offset);
+  }
+}
