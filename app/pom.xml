@@ -108,6 +108,12 @@
     </dependency>
     <dependency>
       <groupId>io.pawl</groupId>
+      <artifactId>pawl-domain</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.pawl</groupId>
       <artifactId>pawl-ports</artifactId>
       <type>test-jar</type>
       <scope>test</scope>

@@ -1,0 +1,165 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
+import io.pawl.domain.Command;
+import io.pawl.domain.LogPosition;
+import io.pawl.domain.OrderedBytes;
+import io.pawl.domain.Proposal;
+import io.pawl.domain.Result;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.model.SystemUnderTest;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.WriterRegistryStore.Engine;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.TreeMap;
+
+/**
+ * A {@link StoreApplier} on a real storage engine, with an in-memory list in place of Raft's log.
+ *
+ * <p>After a fault, it recovers as a member does, from its snapshot and the entries that follow.
+ * Recovery must reproduce the original results and byte-identical rows, including the digest.
+ */
+final class TestReplica implements SystemUnderTest {
+  private static final List<Engine> ENGINES =
+      ImmutableList.copyOf(ServiceLoader.load(Engine.class));
+
+  private record Entry(LogPosition position, List<Proposal> proposals, List<Result> results) {}
+
+  private final Path directory = createTempDirectory();
+
+  /** The entries after the snapshot. */
+  private final List<Entry> log = new ArrayList<>();
+
+  private ClusterId cluster = new ClusterId(1, 1);
+  private long lastIndex;
+  private int swaps;
+  private Optional<Path> snapshot = Optional.empty();
+  private LossyStore store;
+  private StoreApplier applier;
+
+  TestReplica() {
+    open();
+    // A store without any entry cannot be snapshotted.
+    apply(List.of());
+  }
+
+  private void open() {
+    Engine engine = ENGINES.get(swaps % ENGINES.size());
+    try {
+      Path files = Files.createDirectories(directory.resolve("store-" + swaps));
+      store = new LossyStore(engine.open(files));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    applier = new StoreApplier(cluster, new CachedStore(store));
+  }
+
+  @Override
+  public List<Result> apply(List<Proposal> entry) {
+    LogPosition position = new LogPosition(1, ++lastIndex);
+    List<Result> results = applier.apply(position, entry);
+    log.add(new Entry(position, entry, results));
+    return results;
+  }
+
+  @Override
+  public ClusterId restoreFromBackup(Command.Bootstrap keys) {
+    takeSnapshot();
+    ClusterId origin = cluster;
+    cluster = new ClusterId(origin.high(), origin.low() + 1);
+    applier = new StoreApplier(cluster, new CachedStore(store));
+    applier.found(snapshot.orElseThrow(), () -> keys);
+    lastIndex = 1;
+    takeSnapshot();
+    return origin;
+  }
+
+  @Override
+  public OrderedBytes rows() {
+    return applier.readableState();
+  }
+
+  /** Takes a snapshot and truncates the log, so a later crash must not lose these entries. */
+  void takeSnapshot() {
+    Path file = directory.resolve("snapshot-%s-%s".formatted(cluster, lastIndex));
+    assertThat(applier.writeSnapshot(file)).isEqualTo(new LogPosition(1, lastIndex));
+    snapshot = Optional.of(file);
+    log.clear();
+  }
+
+  /** Restarts without the most recent unsynced commits. */
+  void crash(int lostCommits) {
+    recoverFrom(
+        () -> {
+          store.lose(lostCommits);
+          store.close();
+          open();
+        });
+  }
+
+  /** Installs the snapshot over a store that has other rows, all of which it must replace. */
+  void installSnapshot() {
+    recoverFrom(() -> snapshot.ifPresent(applier::readSnapshot));
+  }
+
+  /** Restarts with an empty store of the next engine. */
+  void swapEngine() {
+    recoverFrom(
+        () -> {
+          store.close();
+          swaps++;
+          open();
+          snapshot.ifPresent(applier::readSnapshot);
+        });
+  }
+
+  /** Redelivers the whole log after the fault. Entries that survived it must be skipped. */
+  private void recoverFrom(Runnable fault) {
+    Map<String, String> before = dump();
+    fault.run();
+    long survived = applier.applied().index();
+    for (Entry entry : log) {
+      assertThat(applier.apply(entry.position(), entry.proposals()))
+          .as("results of redelivering %s", entry.position())
+          .isEqualTo(entry.position().index() <= survived ? List.of() : entry.results());
+    }
+    assertThat(dump()).as("rows after recovery").isEqualTo(before);
+  }
+
+  private Map<String, String> dump() {
+    Map<String, String> rows = new TreeMap<>();
+    store.scan(Bytes.EMPTY, (key, row) -> rows.put(key.toHex(), row.toHex()) == null);
+    return rows;
+  }
+
+  private static Path createTempDirectory() {
+    try {
+      return Files.createTempDirectory("pawl-model");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public void close() {
+    store.close();
+    try {
+      MoreFiles.deleteRecursively(directory, RecursiveDeleteOption.ALLOW_INSECURE);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}
