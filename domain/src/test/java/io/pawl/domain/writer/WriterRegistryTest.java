@@ -1,111 +1,136 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.writer;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.domain.arbitrary.EncryptionDomain;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.writer.RegistrationOutcome.Accepted;
 import io.pawl.domain.writer.RegistrationOutcome.Advanced;
+import io.pawl.domain.writer.RegistrationOutcome.Cloned;
+import io.pawl.domain.writer.RegistrationOutcome.EpochRollback;
 import io.pawl.domain.writer.RegistrationOutcome.Inserted;
-import io.pawl.domain.writer.RegistrationOutcome.Refused;
 import io.pawl.domain.writer.RegistrationOutcome.Replayed;
+import io.pawl.domain.writer.RegistrationOutcome.SlotCollision;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import net.jqwik.api.Assume;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.Size;
 import net.jqwik.api.domains.Domain;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The rule that keeps nonces unique. */
+/** One example for each outcome of the dispatch, and the two properties that it exists for. */
 @Domain(EncryptionDomain.class)
 class WriterRegistryTest {
   private static final NodeId NODE = new NodeId(0x08b3_7b07_b558_d4c0L);
-  private static final NodeId SLOT_MATE = new NodeId(0x1122_3344_5566_d4c0L);
-  private static final Incarnation ONE = new Incarnation.Drawn(1, 1);
+  private static final NodeId NODE_IN_SAME_SLOT = new NodeId(0x1122_3344_5566_d4c0L);
+  private static final Incarnation ORIGINAL = new Incarnation.Drawn(1, 1);
   private static final Incarnation OTHER = new Incarnation.Drawn(1, 2);
 
-  /** The node has registered the epochs 3 and 5. */
-  private static final WriterRow HELD = row(3, 5, ONE);
+  /** The node has registered epochs 3 and 5. */
+  private static final WriterRow STORED = row(3, 5, ORIGINAL);
 
-  @Test
-  void the_first_registration_is_accepted_with_any_epoch() {
-    assertThat(WriterRegistry.decide(Optional.empty(), register(NODE, 5, ONE)))
-        .isEqualTo(new Inserted(row(5, 5, ONE)));
+  @ParameterizedTest
+  @ValueSource(ints = {0, 5, 0xffff})
+  void the_first_registration_in_a_slot_is_inserted_with_any_epoch(int epoch) {
+    assertThat(WriterRegistry.decide(Optional.empty(), registration(NODE, epoch, ORIGINAL)))
+        .isEqualTo(new Inserted(row(epoch, epoch, ORIGINAL)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {6, 0xffff})
+  void a_higher_epoch_advances_the_row_and_replaces_the_incarnation(int epoch) {
+    assertThat(decide(STORED, NODE, epoch, OTHER)).isEqualTo(new Advanced(row(3, epoch, OTHER)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 3, 4})
+  void a_lower_epoch_is_a_rollback_whatever_the_incarnation(int epoch) {
+    assertThat(decide(STORED, NODE, epoch, ORIGINAL)).isEqualTo(new EpochRollback(STORED));
+    assertThat(decide(STORED, NODE, epoch, OTHER)).isEqualTo(new EpochRollback(STORED));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 5, 6, 0xffff})
+  void another_node_in_the_slot_is_a_collision_whatever_the_epoch(int epoch) {
+    assertThat(decide(STORED, NODE_IN_SAME_SLOT, epoch, ORIGINAL))
+        .isEqualTo(new SlotCollision(STORED));
   }
 
   @Test
-  void the_owner_advances_or_repeats_its_last_registration() {
-    assertThat(decide(HELD, register(NODE, 9, OTHER))).isEqualTo(new Advanced(row(3, 9, OTHER)));
-    assertThat(decide(HELD, register(NODE, 5, ONE))).isEqualTo(new Replayed(HELD));
+  void the_same_epoch_from_the_same_incarnation_is_a_replay() {
+    assertThat(decide(STORED, NODE, 5, ORIGINAL)).isEqualTo(new Replayed(STORED));
   }
 
   @Test
-  void a_slot_is_taken_for_another_node_whatever_its_epoch() {
-    for (int epoch : new int[] {0, 5, 6, LocalEpoch.MAX}) {
-      assertRefused(HELD, register(SLOT_MATE, epoch, ONE), Sentinel.SLOT_TAKEN);
-    }
+  void the_same_epoch_from_another_incarnation_is_a_clone() {
+    assertThat(decide(STORED, NODE, 5, OTHER)).isEqualTo(new Cloned(STORED));
   }
 
   @Test
-  void a_lower_epoch_is_refused_even_with_the_same_incarnation() {
-    for (int epoch : new int[] {0, 3, 4}) {
-      assertRefused(HELD, register(NODE, epoch, ONE), Sentinel.EPOCH_ROLLBACK);
-    }
-  }
-
-  /** Two absent incarnations are equal, and differ from all others. */
-  @Test
-  void another_incarnation_with_the_same_epoch_is_a_clone() {
+  void an_absent_incarnation_matches_only_another_absent_one() {
     WriterRow absent = row(3, 5, Incarnation.ABSENT);
-    Registration clone = register(NODE, 5, OTHER);
-    Registration without = register(NODE, 5, new Incarnation.Absent());
 
-    assertRefused(HELD, clone, Sentinel.WRITER_CLONED);
-    assertRefused(HELD, without, Sentinel.WRITER_CLONED);
-    assertRefused(absent, clone, Sentinel.WRITER_CLONED);
-    assertThat(decide(absent, without)).isEqualTo(new Replayed(absent));
+    assertThat(decide(absent, NODE, 5, new Incarnation.Absent())).isEqualTo(new Replayed(absent));
+    assertThat(decide(absent, NODE, 5, ORIGINAL)).isEqualTo(new Cloned(absent));
+    assertThat(decide(STORED, NODE, 5, Incarnation.ABSENT)).isEqualTo(new Cloned(STORED));
   }
 
-  private static void assertRefused(WriterRow held, Registration registration, Sentinel why) {
-    assertThat(decide(held, registration))
-        .isInstanceOfSatisfying(
-            Refused.class, refused -> assertThat(refused.code().sentinel()).isEqualTo(why));
-  }
-
-  @Test
-  void a_refusal_has_the_conflicting_row() {
-    assertThat(decide(HELD, register(NODE, 5, OTHER)))
-        .isEqualTo(new RegistrationOutcome.Cloned(HELD));
-  }
-
-  /** So no two sessions share a nonce: it begins with the slot and the epoch. */
+  /** Safety. Every nonce starts with the slot and the epoch, so two processes never share one. */
   @Property
-  void an_epoch_of_a_slot_is_accepted_for_one_process_only(
-      @ForAll @Size(max = 60) List<Registration> registrations) {
-    Map<WriterKey, WriterRow> rows = new HashMap<>();
-    Map<List<Object>, List<Object>> holders = new HashMap<>();
-    for (Registration registration : registrations) {
+  void an_epoch_in_a_slot_is_granted_to_at_most_one_process(
+      @ForAll @Size(min = 1, max = 60) List<Registration> registrations) {
+    Registry registry = new Registry();
+
+    List<Registration> granted = registrations.stream().filter(registry::register).toList();
+
+    assertThat(granted).startsWith(registrations.get(0));
+    assertThat(granted.stream().distinct().map(each -> List.of(each.key(), each.epoch())))
+        .doesNotHaveDuplicates();
+  }
+
+  /** Liveness. A writer that was restored or cloned is never stuck while epochs remain. */
+  @Property
+  void the_owner_of_a_slot_can_always_register_the_next_epoch(
+      @ForAll @Size(min = 1, max = 60) List<Registration> registrations,
+      @ForAll Incarnation incarnation) {
+    Registry registry = new Registry();
+    registrations.forEach(registry::register);
+    Registration first = registrations.get(0);
+    WriterRow row = requireNonNull(registry.rows.get(first.key()));
+    Assume.that(row.lastSeen().value() < 0xffff);
+
+    LocalEpoch next = new LocalEpoch(row.lastSeen().value() + 1);
+
+    assertThat(registry.register(new Registration(first.dek(), first.node(), next, incarnation)))
+        .isTrue();
+  }
+
+  private static final class Registry {
+    final Map<WriterKey, WriterRow> rows = new HashMap<>();
+
+    /** Returns whether the epoch was granted. */
+    boolean register(Registration registration) {
       RegistrationOutcome outcome =
           WriterRegistry.decide(Optional.ofNullable(rows.get(registration.key())), registration);
-      if (outcome instanceof Accepted accepted) {
-        rows.put(registration.key(), accepted.row());
-        List<Object> holder = List.of(registration.node(), registration.incarnation());
-        assertThat(holders.putIfAbsent(List.of(registration.key(), registration.epoch()), holder))
-            .isIn(null, holder);
-      }
+      rows.put(registration.key(), outcome.row());
+      return outcome instanceof Accepted;
     }
   }
 
-  private static RegistrationOutcome decide(WriterRow row, Registration registration) {
-    return WriterRegistry.decide(Optional.of(row), registration);
+  private static RegistrationOutcome decide(
+      WriterRow stored, NodeId node, int epoch, Incarnation incarnation) {
+    return WriterRegistry.decide(Optional.of(stored), registration(node, epoch, incarnation));
   }
 
-  private static Registration register(NodeId node, int epoch, Incarnation incarnation) {
+  private static Registration registration(NodeId node, int epoch, Incarnation incarnation) {
     return new Registration(new DekId(7), node, new LocalEpoch(epoch), incarnation);
   }
 
