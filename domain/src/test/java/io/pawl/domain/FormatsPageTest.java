@@ -7,10 +7,6 @@ import io.pawl.domain.Command.ChangeAccess;
 import io.pawl.domain.Command.Register;
 import io.pawl.domain.access.AccessChange;
 import io.pawl.domain.access.Token;
-import io.pawl.domain.arbitrary.PlainEnvelope;
-import io.pawl.domain.value.ValueChange.Condition;
-import io.pawl.domain.value.ValueChange.Put;
-import io.pawl.domain.value.ValueName;
 import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -50,13 +46,11 @@ class FormatsPageTest {
   void the_page_has_all_tables_and_no_others() throws IOException {
     TestState state = TestState.founded();
     state.make(new Register(TestState.registration(TestState.STORAGE, 1)));
-    Bytes envelope = PlainEnvelope.of(TestState.STORAGE, Bytes.EMPTY);
-    state.write(new Put(new ValueName("a"), Condition.NONE, "", envelope));
+    state.write(TestState.put("a"));
     state.make(new ChangeAccess(new AccessChange.Deny("a")));
     Token token = new Token(Bytes.ofHex("00".repeat(32)), "a", false, 5, 0);
     state.make(new ChangeAccess(new AccessChange.Create(token, List.of())));
-
-    state.change(view -> view.putApplied(new LogPosition(1, 1)));
+    // Triggers a cleanup, which writes its cursor.
     state.continueAt(StateMachine.RESULT_RETENTION + 999);
     state.apply(
         List.of(

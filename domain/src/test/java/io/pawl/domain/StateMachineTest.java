@@ -1,18 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain;
 
+import static io.pawl.domain.StateMachine.CHANGE_RETENTION;
+import static io.pawl.domain.StateMachine.RESULT_RETENTION;
+import static io.pawl.domain.TestState.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.domain.ChangeTable.ChangeSet;
 import io.pawl.domain.Result.Done;
 import io.pawl.domain.Result.Refused;
 import io.pawl.domain.arbitrary.EncryptionDomain;
-import io.pawl.domain.arbitrary.PlainEnvelope;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
-import io.pawl.domain.key.Purpose;
+import io.pawl.domain.value.ChangedValue;
 import io.pawl.domain.value.ValueChange;
 import io.pawl.domain.value.ValueChange.Condition;
-import io.pawl.domain.value.ValueChange.Put;
 import io.pawl.domain.value.ValueName;
 import io.pawl.domain.wire.Bytes;
 import java.util.ArrayList;
@@ -20,92 +23,23 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TimeZone;
+import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.Size;
 import net.jqwik.api.domains.Domain;
-import net.jqwik.api.statistics.Statistics;
-import net.jqwik.api.statistics.StatisticsReport;
-import net.jqwik.api.statistics.StatisticsReport.StatisticsReportMode;
 import org.junit.jupiter.api.Test;
 
+/**
+ * What {@link StateMachineProperties} cannot reach or does not specify: cleanup, repeated restores,
+ * the digest, and independence from the environment.
+ */
 @Domain(EncryptionDomain.class)
 class StateMachineTest {
-  private static final int REQUESTS = 40;
-
-  /** A retry may share an entry with the first attempt, or come after a snapshot. */
-  @Property
-  void a_request_takes_effect_once_however_often_and_in_whatever_entries_it_arrives(
-      @ForAll @Size(REQUESTS) List<Command> commands, @ForAll @Size(REQUESTS) List<Byte> numbers) {
-    TestState once = TestState.founded();
-    TestState often = TestState.founded();
-    List<Proposal> requests = new ArrayList<>();
-    List<Result> results = new ArrayList<>();
-    List<Proposal> entry = new ArrayList<>();
-    List<Result> expected = new ArrayList<>();
-    for (int i = 0; i < REQUESTS; i++) {
-      requests.add(new Proposal(new RequestId(0, 0, i), commands.get(i)));
-      results.add(once.apply(requests.subList(i, i + 1)).get(0));
-      entry.add(requests.get(i));
-      expected.add(results.get(i));
-      int retried = Math.floorMod(numbers.get(i), i + 1);
-      if (isRemembered(results.get(retried))) {
-        entry.add(requests.get(retried));
-        expected.add(results.get(retried));
-      }
-      if (numbers.get(i) % 3 == 0 || i == REQUESTS - 1) {
-        assertThat(often.apply(entry)).isEqualTo(expected);
-        often = often.copy();
-        entry.clear();
-        expected.clear();
-      }
-    }
-    assertThat(often.rows()).isEqualTo(once.rows());
-  }
 
   @Property
-  @StatisticsReport(StatisticsReportMode.OFF)
-  void a_refused_request_changes_only_its_result_and_the_revision(
-      @ForAll @Size(REQUESTS) List<Command> commands) {
-    TestState state = TestState.founded();
-    for (Command command : commands) {
-      Map<Bytes, Bytes> before = withoutBookkeeping(state);
-      long revision = state.view().revision();
-      int results = state.rows("!result|").size();
-
-      Result result = state.make(command);
-
-      int remembered = isRemembered(result) ? 1 : 0;
-      assertThat(state.view().revision()).isEqualTo(revision + remembered);
-      assertThat(state.rows("!result|")).hasSize(results + remembered);
-      if (result instanceof Refused) {
-        assertThat(withoutBookkeeping(state)).isEqualTo(before);
-      }
-      Statistics.label("refused").collect(result instanceof Refused);
-    }
-    Statistics.label("refused")
-        .coverage(
-            coverage -> {
-              coverage.check(true).percentage(share -> share > 10);
-              coverage.check(false).percentage(share -> share > 10);
-            });
-  }
-
-  private static boolean isRemembered(Result result) {
-    return !(result instanceof Refused refused && refused.sentinel() == Sentinel.KEY_REPLACED);
-  }
-
-  private static Map<Bytes, Bytes> withoutBookkeeping(TestState state) {
-    Map<Bytes, Bytes> rows = state.rows();
-    rows.keySet().removeAll(state.rows("!result|").keySet());
-    rows.keySet().removeAll(state.rows("!revision").keySet());
-    return rows;
-  }
-
-  /** A member in another country must store the same bytes, those of refusals included. */
-  @Property
-  void the_state_does_not_depend_on_the_locale_and_the_time_zone(
-      @ForAll @Size(REQUESTS) List<Command> commands) {
+  void the_state_does_not_depend_on_the_locale_or_the_time_zone(
+      @ForAll @Size(40) List<Command> commands) {
     Map<Bytes, Bytes> expected = rowsAfter(commands);
     Locale locale = Locale.getDefault();
     TimeZone zone = TimeZone.getDefault();
@@ -128,59 +62,55 @@ class StateMachineTest {
   }
 
   @Test
-  void a_request_is_remembered_for_a_million_others_and_then_refused() {
-    TestState state = TestState.founded();
-    Proposal request = put(new RequestId(1, 2, 3), TestState.STORAGE);
-    List<Result> first = state.apply(List.of(request));
-    assertThat(first).containsExactly(new Done(2, 1));
+  void the_digest_covers_the_position_the_writes_and_all_earlier_entries() {
+    LogPosition position = new LogPosition(2, 3);
+    State withEarlierEntry = TestState.founded().view();
+    StateMachine.apply(withEarlierEntry, new LogPosition(1, 1), List.of());
+    long digest = digestAfter(TestState.founded().view(), position, "a");
 
-    state.continueAt(1 + StateMachine.RESULT_RETENTION);
-    assertThat(state.apply(List.of(request))).isEqualTo(first);
+    assertThat(digestAfter(TestState.founded().view(), position, "a")).isEqualTo(digest);
+    assertThat(
+            List.of(
+                digestAfter(TestState.founded().view(), position, "b"),
+                digestAfter(TestState.founded().view(), new LogPosition(3, 3), "a"),
+                digestAfter(TestState.founded().view(), new LogPosition(2, 4), "a"),
+                digestAfter(withEarlierEntry, position, "a")))
+        .doesNotContain(digest);
+  }
 
-    state.continueAt(2 + StateMachine.RESULT_RETENTION);
-    Map<Bytes, Bytes> before = state.rows();
-    for (Proposal late : List.of(request, put(new RequestId(1, 2, 4), TestState.STORAGE))) {
-      assertThat(state.apply(List.of(late)))
-          .containsExactly(
-              new Refused(
-                  Sentinel.REQUEST_FORGOTTEN, "Results from revision 1 are no longer retained."));
-    }
-    assertThat(state.rows()).isEqualTo(before);
+  private static long digestAfter(State state, LogPosition position, String name) {
+    StateMachine.apply(state, position, List.of(proposal(new RequestId(0, 0, 0), name)));
+    assertThat(state.applied()).isEqualTo(position);
+    return state.digest();
   }
 
   @Test
-  void a_request_cannot_name_a_revision_that_does_not_exist_yet() {
+  void an_etag_mismatch_names_the_value_and_both_etags() {
     TestState state = TestState.founded();
-    Map<Bytes, Bytes> before = state.rows();
+    state.write(put("a"));
 
-    assertThat(state.apply(List.of(put(new RequestId(2, 2, 3), TestState.STORAGE))))
-        .containsExactly(
-            new Refused(
-                Sentinel.INPUT_MALFORMED,
-                "The idempotency key refers to revision 2, but the latest is 1."));
-    assertThat(state.rows()).isEqualTo(before);
+    assertThat(state.write(new ValueChange.Delete(new ValueName("a"), new Condition(1), false)))
+        .isEqualTo(new Refused(Sentinel.VERSION_MISMATCH, "a has ETag \"2\", not \"1\"."));
   }
 
-  /** The leader seals the value again, and the caller's retry still counts as the same request. */
   @Test
-  void a_value_that_was_sealed_under_a_replaced_key_can_be_sent_again_with_the_same_id() {
+  void cleanup_keeps_the_oldest_result_that_a_retry_can_still_ask_for() {
     TestState state = TestState.founded();
-    state.make(TestState.rotation(Purpose.STORAGE, new DekId(9)));
-    RequestId id = new RequestId(0, 2, 3);
-    Map<Bytes, Bytes> before = state.rows();
+    state.continueAt(1000);
+    Proposal proposal = proposal(new RequestId(1000, 0, 0), "a");
+    state.apply(List.of(proposal));
 
-    assertThat(state.apply(List.of(put(id, TestState.STORAGE))))
-        .containsExactly(
-            new Refused(Sentinel.KEY_REPLACED, "Encrypted under key 7, but key 9 is active."));
-    assertThat(state.rows()).isEqualTo(before);
-    assertThat(state.apply(List.of(put(id, new DekId(9))))).containsExactly(new Done(3, 1));
+    state.continueAt(RESULT_RETENTION + 999);
+    state.apply(List.of(proposal(new RequestId(RESULT_RETENTION, 0, 0), "b")));
+
+    assertThat(state.apply(List.of(proposal))).containsExactly(new Done(1001, 1));
   }
 
-  /** The worst case: a thousand ids name the same revision, until it is forgotten. */
+  /** The worst case: a thousand ids share each revision, and it is about to be forgotten. */
   @Test
-  void results_are_removed_when_no_retry_can_ask_for_them() {
+  void cleanup_removes_results_as_fast_as_they_expire() {
     TestState state = new TestState();
-    state.continueAt(StateMachine.RESULT_RETENTION);
+    state.continueAt(RESULT_RETENTION);
     Command refused = new Command.Register(TestState.registration(TestState.STORAGE, 1));
     long requests = 0;
     while (requests < 20_000) {
@@ -193,16 +123,63 @@ class StateMachineTest {
       state.apply(entry);
     }
 
-    List<Long> named =
+    List<Long> revisionsInIds =
         state.rows("!result|").keySet().stream()
             .map(key -> Long.parseLong(key.suffix(8).prefix(8).toHex(), 16))
             .toList();
-    assertThat(named).hasSizeLessThan(3000).allMatch(revision -> revision >= 18_000);
+    assertThat(revisionsInIds)
+        .isNotEmpty()
+        .hasSizeLessThan(3000)
+        .allMatch(revision -> revision >= 18_000);
   }
 
-  private static Proposal put(RequestId id, DekId key) {
-    ValueChange put =
-        new Put(new ValueName("a"), Condition.NONE, "", PlainEnvelope.of(key, Bytes.EMPTY));
-    return new Proposal(id, new Command.Write(5, List.of(put)));
+  @Test
+  void changes_are_listed_after_a_revision_and_up_to_a_limit() {
+    TestState state = TestState.founded();
+    Stream.of("a", "b", "c").forEach(name -> state.write(put(name)));
+
+    assertThat(state.view().changes().after(2, 1))
+        .containsExactly(new ChangeSet(3, List.of(new ChangedValue(new ValueName("b"), 1, false))));
+  }
+
+  @Test
+  void cleanup_keeps_the_changes_of_the_last_100_000_revisions() {
+    TestState state = TestState.founded();
+    for (long revision : List.of(2L, 1000L, 1001L, CHANGE_RETENTION + 1000)) {
+      state.continueAt(revision - 1);
+      state.write(put("a"));
+    }
+
+    assertThat(state.view().changes().after(0, 10))
+        .extracting(ChangeSet::revision)
+        .containsExactly(1001L, CHANGE_RETENTION + 1000);
+  }
+
+  /** Envelopes are bound to the cluster that generated their key, however many restores ago. */
+  @Test
+  void a_key_keeps_its_origin_across_repeated_restores() {
+    TestState state = TestState.founded();
+    ClusterId first = new ClusterId(1, 2);
+    ClusterId second = new ClusterId(3, 4);
+
+    state.change(view -> StateMachine.restore(view, newKeys(9, 10), first));
+    state.change(view -> StateMachine.restore(view, newKeys(11, 12), second));
+
+    assertThat(state.view().keys().ring().orElseThrow().keys())
+        .extracting(key -> key.origin().orElse(null))
+        .containsExactly(first, first, second, second, null, null);
+    assertThat(state.view().applied()).isEqualTo(new LogPosition(1, 1));
+  }
+
+  private static Command.Bootstrap newKeys(long storage, long raft) {
+    return new Command.Bootstrap(
+        TestState.TIME,
+        TestState.key(new DekId(storage)),
+        TestState.key(new DekId(raft)),
+        List.of());
+  }
+
+  private static Proposal proposal(RequestId id, String name) {
+    return new Proposal(id, new Command.Write(5, List.of(put(name))));
   }
 }

@@ -40,8 +40,13 @@ import io.pawl.domain.writer.Incarnation;
 import io.pawl.domain.writer.LocalEpoch;
 import io.pawl.domain.writer.NodeId;
 import io.pawl.domain.writer.Registration;
+import io.pawl.domain.writer.RegistrationOutcome.Advanced;
+import io.pawl.domain.writer.RegistrationOutcome.Inserted;
+import io.pawl.domain.writer.RegistrationOutcome.Replayed;
+import io.pawl.domain.writer.WriterRow;
 import java.util.List;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -150,8 +155,20 @@ class StoredResultTest {
         .isEqualTo(hex("01 0000000000000003 0000000000000002"));
   }
 
+  @Test
+  void an_accepted_registration_is_stored_as_its_outcome_revision_and_row() {
+    WriterRow row =
+        new WriterRow(new NodeId(0xabcd), new LocalEpoch(1), new LocalEpoch(2), Incarnation.ABSENT);
+    String revisionAndRow = "0000000000000003 000000000000abcd 0001 0002";
+
+    assertThat(Stream.of(new Inserted(row), new Advanced(row), new Replayed(row)))
+        .map(outcome -> StoredResult.encode(Done.registered(3, outcome)))
+        .containsExactly(
+            hex("03" + revisionAndRow), hex("04" + revisionAndRow), hex("05" + revisionAndRow));
+  }
+
   @ParameterizedTest
-  @ValueSource(strings = {"03", "02 ffff", "02 002a", "02 0029 0000000000000001"})
+  @ValueSource(strings = {"06", "03", "02 ffff", "02 002a", "02 0029 0000000000000001"})
   void an_unknown_code_or_a_wrong_number_of_arguments_is_malformed(String row) {
     assertThat(StoredResult.decode(hex(row))).isInstanceOf(Decoded.Malformed.class);
   }

@@ -4,12 +4,14 @@ package io.pawl.domain;
 import io.pawl.domain.Command.Bootstrap;
 import io.pawl.domain.Command.Rotate;
 import io.pawl.domain.Command.Write;
+import io.pawl.domain.arbitrary.PlainEnvelope;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.key.WrappedKey;
 import io.pawl.domain.value.ValueChange;
+import io.pawl.domain.value.ValueName;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.Incarnation;
 import io.pawl.domain.writer.LocalEpoch;
@@ -32,19 +34,13 @@ final class TestState implements OrderedBytes {
 
   private final NavigableMap<Bytes, Bytes> rows = new TreeMap<>();
   private long requests;
+  private long lastIndex;
 
   /** With the first pair of keys, at revision 1. */
   static TestState founded() {
     TestState state = new TestState();
     state.make(new Bootstrap(TIME, key(STORAGE), key(RAFT), List.of()));
     return state;
-  }
-
-  /** Of a member that has read a snapshot of this one. */
-  TestState copy() {
-    TestState copy = new TestState();
-    copy.rows.putAll(rows);
-    return copy;
   }
 
   @Override
@@ -64,9 +60,7 @@ final class TestState implements OrderedBytes {
   /** Applies an entry of the log. */
   List<Result> apply(List<Proposal> entry) {
     State view = view();
-    List<Result> results = StateMachine.apply(view, new LogPosition(1, 1), entry);
-    // Without the position, states are equal however their proposals were batched.
-    view.pendingWrites().remove(State.APPLIED);
+    List<Result> results = StateMachine.apply(view, new LogPosition(2, ++lastIndex), entry);
     commit(view);
     return results;
   }
@@ -111,6 +105,15 @@ final class TestState implements OrderedBytes {
     Map<Bytes, Bytes> found = rows();
     found.keySet().removeIf(key -> !key.startsWith(first));
     return found;
+  }
+
+  /** An unconditional put of an empty value under the {@link #STORAGE} key. */
+  static ValueChange.Put put(String name) {
+    return new ValueChange.Put(
+        new ValueName(name),
+        ValueChange.Condition.NONE,
+        "",
+        PlainEnvelope.of(STORAGE, Bytes.EMPTY));
   }
 
   static WrappedKey key(DekId id) {

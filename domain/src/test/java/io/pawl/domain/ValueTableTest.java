@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain;
+
+import static io.pawl.domain.TestState.put;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.domain.value.ValueChange;
+import io.pawl.domain.wire.Bytes;
+import java.util.Comparator;
+import java.util.List;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+import org.junit.jupiter.api.Test;
+
+class ValueTableTest {
+  private static final String MAX_CODE_POINT = Character.toString(Character.MAX_CODE_POINT);
+
+  /** UTF-16 would sort the emoji before U+FFFF. */
+  @Test
+  void values_are_listed_in_utf_8_order() {
+    TestState state = TestState.founded();
+    for (String name : List.of("b", "\ud83d\ude00", "a/\uffff", "a/b", "a", "a/\ud83d\ude00")) {
+      state.write(put(name));
+    }
+
+    assertThat(list(state, "", "", 9))
+        .containsExactly("a", "a/b", "a/\uffff", "a/\ud83d\ude00", "b", "\ud83d\ude00");
+    assertThat(list(state, "a/", "", 2)).containsExactly("a/b", "a/\uffff");
+    assertThat(list(state, "a/", "a/\uffff", 2)).containsExactly("a/\ud83d\ude00");
+    assertThat(list(state, "", "a/c", 1)).containsExactly("a/\uffff");
+  }
+
+  private static List<String> list(TestState state, String prefix, String after, int limit) {
+    return state.view().values().list(prefix, after, limit).stream()
+        .map(listed -> listed.name().text())
+        .toList();
+  }
+
+  @Property
+  void a_directory_lists_each_child_once_and_in_order(@ForAll("names") List<String> names) {
+    TestState state = TestState.founded();
+    names.forEach(name -> state.write(put("dir/" + name)));
+    state.write(put("dir0"));
+
+    assertThat(state.view().values().children("dir/"))
+        .isEqualTo(
+            names.stream()
+                .map(name -> name.replaceFirst("/.*", "/"))
+                .distinct()
+                .sorted(Comparator.comparing(Bytes::utf8))
+                .toList());
+  }
+
+  /** Built from the neighbors of the slash and the highest code point, where seeks go wrong. */
+  @Provide
+  Arbitrary<List<String>> names() {
+    return Arbitraries.of("a", ".", "/", "0", MAX_CODE_POINT)
+        .list()
+        .ofMinSize(1)
+        .ofMaxSize(4)
+        .map(parts -> String.join("", parts))
+        .list()
+        .ofMaxSize(60);
+  }
+
+  @Test
+  void an_envelope_row_can_be_decoded_on_its_own() {
+    TestState state = TestState.founded();
+    ValueChange.Put put = put("a/b");
+    state.write(put);
+
+    assertThat(state.rows("!text|").entrySet())
+        .map(row -> ValueTable.decodeEnvelopeRow(row.getKey(), row.getValue()))
+        .containsExactly(new ValueTable.StoredEnvelope(put.name(), put.envelope()));
+  }
+}
