@@ -38,12 +38,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Log entries and rows. Damaged bytes are refused, or are the bytes of something else. */
+/**
+ * The codecs for log entries and rows are strict: corrupt input is either rejected, or decodes to a
+ * value that encodes to exactly that input.
+ */
 @Domain(EncryptionDomain.class)
 class CodecsTest {
   private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
-  /** More than any decoder needs for the bytes of these tests. */
+  /** Far more than a decoder needs to allocate for the inputs of these tests. */
   private static final long MEMORY_MAX = 1 << 20;
 
   @Property
@@ -53,7 +56,7 @@ class CodecsTest {
     assertThat(Proposal.decode(Proposal.encode(requests))).isEqualTo(new Decoded.Value<>(requests));
   }
 
-  /** Its version says whether it has a time and incarnations. */
+  /** Version 1 of the format has neither, and version 2 has both. */
   @Test
   void a_key_change_with_a_time_but_no_incarnation_is_not_encoded() {
     Registration old =
@@ -68,7 +71,7 @@ class CodecsTest {
     assertThatIllegalArgumentException().isThrownBy(() -> CommandCodec.encode(change));
   }
 
-  /** The length is one of the fields that are damaged, so a decoder must not trust it. */
+  /** Length fields are corrupted too, so a decoder must check them before it allocates. */
   @Property
   void a_damaged_entry_is_refused_or_another_entry(
       @ForAll @Size(max = 2) List<Command> commands,
@@ -102,7 +105,7 @@ class CodecsTest {
         .toList();
   }
 
-  /** Every shorter prefix, and all bytes with one of them changed. */
+  /** Checks every truncation of the input, and every single-byte corruption with this mask. */
   private static void damaged(Bytes bytes, int mask, Consumer<Bytes> check) {
     for (int i = 0; i < bytes.length(); i++) {
       check.accept(bytes.prefix(i));
@@ -132,7 +135,7 @@ class CodecsTest {
     }
   }
 
-  /** Reads this row in the place of the stored one, and encodes it again. */
+  /** Decodes {@code row} as if it were stored under {@code key}, and encodes the result. */
   private static Bytes readAgain(TestState state, Bytes key, Bytes row) {
     State tables = new State(new Replaced(state, key, row));
     String table = new String(key.toArray(), StandardCharsets.ISO_8859_1).replaceAll("\\|.*", "");
@@ -175,7 +178,7 @@ class CodecsTest {
     return Decoded.parse(bytes, Sentinel.ENTRY_MALFORMED, parser).orElseThrow();
   }
 
-  /** A store with one other row. */
+  /** A view of a store in which one row is replaced. */
   private record Replaced(OrderedBytes store, Bytes key, Bytes row) implements OrderedBytes {
     @Override
     public Optional<Bytes> get(Bytes asked) {

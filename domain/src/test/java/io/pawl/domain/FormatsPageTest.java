@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** The page about formats is true. */
+/** Checks docs/formats.md against the code. */
 class FormatsPageTest {
   private static final Path DOCS = Path.of("..", "docs");
 
@@ -63,7 +63,7 @@ class FormatsPageTest {
             state.rows().keySet().stream()
                 .map(key -> new String(key.toArray(), StandardCharsets.ISO_8859_1))
                 .map(key -> all("^(![a-z-]+\\|?)", key).get(0))
-                // The key ring and the writers have codecs of their own.
+                // The key ring and the writers are documented with their codecs.
                 .filter(table -> !table.equals("!encryption|"))
                 .collect(Collectors.toCollection(TreeSet::new)));
   }

@@ -59,7 +59,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StoredResultTest {
   private static final DekId NEXT = new DekId(9);
 
-  /** The last of the commands is refused, with these bytes. */
+  /** Commands of which the last is refused, and the expected encoding of that refusal. */
   private record Sample(TestState state, List<Command> commands, Bytes bytes) {}
 
   /** Has no default case, so a code without a sample does not compile. */

@@ -26,7 +26,7 @@ import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 
-/** The replicated state of a member, in memory. */
+/** An in-memory store for the state machine, with factories for common test data. */
 final class TestState implements OrderedBytes {
   static final DekId STORAGE = new DekId(7);
   static final DekId RAFT = new DekId(8);
@@ -36,7 +36,7 @@ final class TestState implements OrderedBytes {
   private long requests;
   private long lastIndex;
 
-  /** With the first pair of keys, at revision 1. */
+  /** Returns a bootstrapped state at revision 1. */
   static TestState founded() {
     TestState state = new TestState();
     state.make(new Bootstrap(TIME, key(STORAGE), key(RAFT), List.of()));
@@ -57,7 +57,7 @@ final class TestState implements OrderedBytes {
     }
   }
 
-  /** Applies an entry of the log. */
+  /** Applies and commits a log entry. */
   List<Result> apply(List<Proposal> entry) {
     State view = view();
     List<Result> results = StateMachine.apply(view, new LogPosition(2, ++lastIndex), entry);
@@ -71,7 +71,7 @@ final class TestState implements OrderedBytes {
             (key, row) -> row.ifPresentOrElse(it -> rows.put(key, it), () -> rows.remove(key)));
   }
 
-  /** Makes a new request, in an entry of its own. */
+  /** Applies a command under a fresh request id, in an entry of its own. */
   Result make(Command command) {
     return apply(List.of(new Proposal(new RequestId(0, -1, ++requests), command))).get(0);
   }
@@ -80,7 +80,7 @@ final class TestState implements OrderedBytes {
     return make(new Write(5, List.of(changes)));
   }
 
-  /** As if other requests had followed. */
+  /** Skips ahead to a revision without applying the requests in between. */
   void continueAt(long revision) {
     change(view -> view.putRevision(revision));
   }

@@ -5,8 +5,8 @@ import io.pawl.domain.wire.Bytes;
 import java.nio.ByteBuffer;
 
 /**
- * Gives the vector tests access to the hash. Some of their inputs are not valid UTF-8, so no name
- * has them.
+ * Exposes the hash to the test vectors, some of which are not valid UTF-8 and so cannot be passed
+ * as a {@link NodeName}.
  */
 public final class NodeIdHash {
 
