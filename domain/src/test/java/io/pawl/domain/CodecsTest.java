@@ -50,7 +50,7 @@ class CodecsTest {
   private static final long MEMORY_MAX = 1 << 20;
 
   @Property
-  void entries_survive_their_encoding(@ForAll @Size(max = 3) List<Command> commands) {
+  void entries_round_trip(@ForAll @Size(max = 3) List<Command> commands) {
     List<Proposal> requests = requests(commands);
 
     assertThat(Proposal.decode(Proposal.encode(requests))).isEqualTo(new Decoded.Value<>(requests));
@@ -58,7 +58,7 @@ class CodecsTest {
 
   /** Version 1 of the format has neither, and version 2 has both. */
   @Test
-  void a_key_change_with_a_time_but_no_incarnation_is_not_encoded() {
+  void a_key_change_with_a_timestamp_but_no_incarnation_cannot_be_encoded() {
     Registration old =
         new Registration(TestState.STORAGE, new NodeId(1), new LocalEpoch(0), Incarnation.ABSENT);
     Command change =
@@ -73,7 +73,7 @@ class CodecsTest {
 
   /** Length fields are corrupted too, so a decoder must check them before it allocates. */
   @Property
-  void a_damaged_entry_is_refused_or_another_entry(
+  void a_corrupt_entry_is_rejected_or_round_trips(
       @ForAll @Size(max = 2) List<Command> commands,
       @ForAll @IntRange(min = 1, max = 255) int mask) {
     damaged(
@@ -116,7 +116,7 @@ class CodecsTest {
   }
 
   @Property
-  void a_damaged_row_is_a_fault_or_another_row(
+  void a_corrupt_row_is_rejected_or_round_trips(
       @ForAll @Size(20) List<Command> commands, @ForAll @IntRange(min = 1, max = 255) int mask) {
     TestState state = TestState.founded();
     commands.forEach(state::make);
@@ -192,7 +192,7 @@ class CodecsTest {
   }
 
   @Test
-  void an_id_of_a_request_depends_on_its_caller() {
+  void a_request_id_is_scoped_to_its_principal() {
     RequestId id = RequestId.of("alice", "17-f81d4fae");
 
     assertThat(id.seen()).isEqualTo(17);
@@ -203,7 +203,7 @@ class CodecsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "17", "17-short", "-1-f81d4fae", "x-f81d4fae", "17-f81d 4fae"})
-  void another_text_is_no_id_of_a_request(String text) {
+  void a_malformed_request_id_is_rejected(String text) {
     assertThatIllegalArgumentException().isThrownBy(() -> RequestId.of("", text));
   }
 }

@@ -24,7 +24,7 @@ class FormatsPageTest {
   private static final Path DOCS = Path.of("..", "docs");
 
   @Test
-  void the_page_has_the_layouts_that_the_code_describes() throws IOException {
+  void the_documented_layouts_match_the_javadoc() throws IOException {
     String page = page();
     List<String> sources = all("\\((\\.\\./[^)]*\\.java)\\)", page);
 
@@ -43,7 +43,7 @@ class FormatsPageTest {
   }
 
   @Test
-  void the_page_has_all_tables_and_no_others() throws IOException {
+  void the_documented_tables_are_exactly_the_stored_ones() throws IOException {
     TestState state = TestState.founded();
     state.make(new Register(TestState.registration(TestState.STORAGE, 1)));
     state.write(TestState.put("a"));

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class NodeNameTest {
 
   @Test
-  void an_empty_name_is_refused() {
+  void an_empty_name_is_rejected() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new NodeName(""))
         .withMessage("A node name is not empty.");
@@ -23,7 +23,7 @@ class NodeNameTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"\ud83d", "n1\ude00", "\ude00\ud83d"})
-  void a_name_that_utf_8_cannot_encode_is_refused(String value) {
+  void a_name_that_utf_8_cannot_encode_is_rejected(String value) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new NodeName(value))
         .withMessage("A node name is well-formed Unicode.");
@@ -37,7 +37,7 @@ class NodeNameTest {
   }
 
   @Test
-  void a_writer_owns_its_name_and_31_others() {
+  void a_writer_owns_its_name_and_31_fallback_names() {
     NodeName alpha = new NodeName("alpha");
 
     assertThat(IntStream.of(0, 1, 2, 3, 31).mapToObj(alpha::nameAfter))
@@ -54,7 +54,7 @@ class NodeNameTest {
   }
 
   @Test
-  void a_user_cannot_choose_a_name_that_another_writer_may_own() {
+  void a_name_that_looks_like_a_fallback_name_is_reserved() {
     for (String free : List.of("alpha", "#1", "alpha#", "alpha#b", "alpha#1b", "alpha-1")) {
       assertThat(new NodeName(free).forWriter().value()).isEqualTo(free);
     }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class NumbersTest {
 
   @Test
-  void numbers_have_the_ranges_of_their_fields() {
+  void values_outside_the_range_of_their_wire_format_are_rejected() {
     assertRange(0, 0xffff, value -> new NodeSlot((int) value));
     assertRange(0, 0xffff, value -> new LocalEpoch((int) value));
     assertRange(1, 0xffff_ffffL, DekId::new);
@@ -46,12 +46,12 @@ class NumbersTest {
   }
 
   @Test
-  void after_epoch_ff00_255_are_left() {
+  void epoch_ff00_has_255_epochs_remaining() {
     assertThat(new LocalEpoch(0xff00).left()).isEqualTo(255);
   }
 
   @Test
-  void ids_are_printed_in_hex_and_secrets_not_at_all() {
+  void ids_are_printed_in_hex_and_key_material_is_redacted() {
     assertThat(new NodeId(0xabcd)).hasToString("000000000000abcd");
     assertThat(new WriterKey(new DekId(7), new NodeSlot(0xab))).hasToString("key 7 slot 00ab");
     assertThat(new ClusterId(1, -1)).hasToString("0000000000000001ffffffffffffffff");
