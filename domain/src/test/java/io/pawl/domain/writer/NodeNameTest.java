@@ -18,7 +18,7 @@ class NodeNameTest {
   void an_empty_name_is_rejected() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new NodeName(""))
-        .withMessage("A node name is not empty.");
+        .withMessage("A node name must not be empty.");
   }
 
   @ParameterizedTest
@@ -26,7 +26,7 @@ class NodeNameTest {
   void a_name_that_utf_8_cannot_encode_is_rejected(String value) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new NodeName(value))
-        .withMessage("A node name is well-formed Unicode.");
+        .withMessage("A node name must be well-formed Unicode.");
   }
 
   @ParameterizedTest
