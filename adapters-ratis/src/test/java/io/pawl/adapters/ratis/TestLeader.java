@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis;
 
+import com.google.common.base.Stopwatch;
 import io.pawl.adapters.ratis.patched.PatchedRpc;
 import io.pawl.adapters.ratis.patched.ReadConfirmation;
 import io.pawl.ports.Member;
@@ -22,13 +23,16 @@ import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroup;
+import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.rpc.CallId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.util.TimeDuration;
+import org.apache.ratis.util.function.CheckedSupplier;
 
 /** A real leader with fake followers. */
 final class TestLeader implements AutoCloseable {
@@ -37,8 +41,9 @@ final class TestLeader implements AutoCloseable {
 
   private final List<FakeFollower> followers = new ArrayList<>();
   private final ReadConfirmation confirmation = new ReadConfirmation();
-  private final RaftServer server;
-  private final RaftServer.Division division;
+  private final CheckedSupplier<RaftServer, IOException> newServer;
+  private RaftServer server;
+  private RaftServer.Division division;
 
   /**
    * Creates the leader without starting it.
@@ -78,15 +83,18 @@ final class TestLeader implements AutoCloseable {
     RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, FIRST_ELECTION_MAX);
     Parameters parameters = parameters(confirmation);
     overrides.accept(properties, parameters);
-    server =
-        RaftServer.newBuilder()
-            .setServerId(settings.selfId())
-            .setProperties(properties)
-            .setParameters(parameters)
-            .setStateMachine(
-                new LogStateMachine(settings, new MemoryApplier(), ignoredAtTheEnd -> {}))
-            .setGroup(RaftGroup.valueOf(settings.group().getGroupId(), members))
-            .build();
+    newServer =
+        () ->
+            RaftServer.newBuilder()
+                .setServerId(settings.selfId())
+                .setProperties(properties)
+                .setParameters(parameters)
+                .setOption(RaftStorage.StartupOption.RECOVER)
+                .setStateMachine(
+                    new LogStateMachine(settings, new MemoryApplier(), ignoredAtTheEnd -> {}))
+                .setGroup(RaftGroup.valueOf(settings.group().getGroupId(), members))
+                .build();
+    server = newServer.get();
     division = server.getDivision(settings.group().getGroupId());
   }
 
@@ -109,11 +117,29 @@ final class TestLeader implements AutoCloseable {
   /** Starts the leader, and waits until it is ready and all followers have its first entry. */
   void start() throws IOException {
     server.start();
+    // On a busy machine, the first election can time out while gRPC is still loading. The next one
+    // would wait for the test's election timeout, which may be very long, so restart instead.
+    while (!winsFirstElection()) {
+      RaftGroupId group = division.getMemberId().getGroupId();
+      server.close();
+      server = newServer.get();
+      division = server.getDivision(group);
+      server.start();
+    }
     TestCluster.await(
         () ->
             division.getInfo().isLeader()
                 && division.getInfo().isLeaderReady()
                 && followers.stream().allMatch(follower -> follower.acknowledged() == 0));
+  }
+
+  private boolean winsFirstElection() {
+    Stopwatch elapsed = Stopwatch.createStarted();
+    TestCluster.await(
+        () ->
+            division.getInfo().isLeader()
+                || (division.getInfo().isFollower() && elapsed.elapsed().toSeconds() >= 3));
+    return division.getInfo().isLeader();
   }
 
   FakeFollower follower(int number) {
