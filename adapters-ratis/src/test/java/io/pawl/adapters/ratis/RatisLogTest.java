@@ -29,18 +29,6 @@ final class RatisLogTest {
   @TempDir Path home;
 
   @Test
-  void a_commit_survives_the_loss_of_the_leader() {
-    try (TestCluster cluster = TestCluster.started(home, 3)) {
-      cluster.append(1);
-      cluster.stop(cluster.awaitLeader());
-      cluster.append(2);
-      cluster.awaitSameState();
-
-      assertThat(cluster.applier(cluster.awaitLeader()).requests()).containsExactly(1L, 2L);
-    }
-  }
-
-  @Test
   void a_changed_client_address_propagates_to_every_member() {
     try (TestCluster cluster = TestCluster.started(home, 3)) {
       awaitAddresses(cluster, List.of("http-of-n1", "http-of-n2", "http-of-n3"));

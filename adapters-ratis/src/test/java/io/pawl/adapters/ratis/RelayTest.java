@@ -35,29 +35,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Proposals and read barriers on every member of a real cluster. */
 @Execution(ExecutionMode.CONCURRENT)
 final class RelayTest {
   @TempDir Path home;
-
-  @Test
-  void a_write_through_any_member_is_visible_on_every_member_after_a_barrier() {
-    try (TestCluster cluster = TestCluster.started(home, 3)) {
-      List<String> names = List.of("n1", "n2", "n3");
-      long number = 0;
-      for (String writer : names) {
-        for (String reader : names) {
-          propose(cluster.log(writer), ++number);
-          await(() -> cluster.log(reader).readBarrier().join());
-
-          assertThat(cluster.applier(reader).requests()).contains(number);
-        }
-      }
-    }
-  }
 
   @Test
   void admission_control_applies_to_each_relayed_proposal_individually() {
@@ -84,46 +66,6 @@ final class RelayTest {
    * If the read index were the leader's applied index, it would miss entries that followers have
    * already applied.
    */
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void a_member_does_not_pass_the_barrier_before_it_has_applied_what_another_has(boolean isLeader) {
-    try (TestCluster cluster = TestCluster.started(home, 3)) {
-      List<String> followers = cluster.awaitFollowers();
-      String lagging = isLeader ? cluster.awaitLeader() : followers.get(0);
-      String other = followers.get(1);
-      cluster.applier(lagging).block();
-      CompletableFuture<Result> write = cluster.log(other).propose(request(1));
-      await(() -> cluster.applier(other).requests().contains(1L));
-
-      assertThat(cluster.log(lagging).readBarrier().join()).isFalse();
-      assertThat(write.join()).isEqualTo(isLeader ? new Result.Unknown() : new Result.Done(1, 0));
-
-      cluster.applier(lagging).resume();
-      await(() -> cluster.log(lagging).readBarrier().join());
-      assertThat(cluster.applier(lagging).requests()).containsExactly(1L);
-    }
-  }
-
-  @Test
-  void followers_resume_serving_after_a_failover_but_not_without_a_quorum() {
-    try (TestCluster cluster = TestCluster.started(home, 3)) {
-      List<String> followers = cluster.awaitFollowers();
-      RatisLog stopped = cluster.log(cluster.awaitLeader());
-      cluster.stop(cluster.awaitLeader());
-      assertNoLeader(stopped, 1);
-
-      propose(cluster.log(followers.get(0)), 2);
-      propose(cluster.log(followers.get(1)), 3);
-
-      String last = cluster.awaitFollowers().get(0);
-      assertThat(cluster.applier(last).requests()).contains(2L, 3L).doesNotContain(1L);
-      cluster.stop(cluster.awaitLeader());
-      assertThat(cluster.log(last).readBarrier().join()).isFalse();
-      await(() -> cluster.log(last).leader().isEmpty());
-      assertNoLeader(cluster.log(last), 4);
-    }
-  }
-
   /** The socket accepts connections and never responds, like a paused process. */
   @Test
   void calls_to_an_unresponsive_leader_time_out() throws IOException {
@@ -193,17 +135,5 @@ final class RelayTest {
     } finally {
       channel.shutdownNow();
     }
-  }
-
-  private static void assertNoLeader(RatisLog log, long number) {
-    assertThat(log.readBarrier()).isCompletedWithValue(false);
-    assertThat(log.propose(request(number)).join())
-        .isInstanceOfSatisfying(
-            Result.Refused.class,
-            refused -> assertThat(refused.sentinel()).isEqualTo(Sentinel.NO_LEADER));
-  }
-
-  private static void propose(RatisLog log, long number) {
-    await(() -> log.propose(request(number)).join().equals(new Result.Done(number, 0)));
   }
 }
