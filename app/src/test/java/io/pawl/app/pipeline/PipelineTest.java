@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.pawl.app.service.InMemoryMember;
+import io.pawl.app.service.ScriptedFollower;
 import io.pawl.app.service.cluster.MembershipService;
 import io.pawl.app.service.keys.WriterService;
 import io.pawl.app.service.values.Edit;
@@ -49,27 +50,28 @@ final class PipelineTest {
       new Caller("10.0.0.7", Optional.empty(), Optional.empty());
   private static final Optional<String> KEY = Optional.of("1-0123456789");
 
-  private final InMemoryMember member = new InMemoryMember();
+  private final ScriptedFollower follower = new ScriptedFollower();
+  private final InMemoryMember member = follower.member;
 
   PipelineTest() {
     createToken("app's token");
-    member.succeed(put("first"));
-    member.catchUp();
+    follower.succeed(put("first"));
+    follower.catchUp();
     member.auditLog.clear();
-    member.barriers = 0;
+    follower.barriers = 0;
   }
 
   @Test
   void a_write_costs_no_barrier_and_is_audited_before_and_after() {
-    assertThat(resultOf(member.run(APP, put("second"))).version()).isEqualTo(2);
+    assertThat(resultOf(follower.run(APP, put("second"))).version()).isEqualTo(2);
 
-    assertThat(member.barriers).isZero();
+    assertThat(follower.barriers).isZero();
     assertThat(outcomes()).containsExactly("started", "ok");
   }
 
   @Test
   void a_read_sees_a_write_that_this_member_has_not_applied() {
-    member.succeed(put("second"));
+    follower.succeed(put("second"));
 
     assertThat(read()).isEqualTo("second");
   }
@@ -77,17 +79,17 @@ final class PipelineTest {
   @Test
   void a_revoked_token_neither_reads_nor_writes() {
     revoke();
-    assertFails(member.run(APP, put("second")), Sentinel.TOKEN_UNKNOWN);
-    assertFails(member.run(APP, member.reads.get(NAME, 0)), Sentinel.TOKEN_UNKNOWN);
+    assertFails(follower.run(APP, put("second")), Sentinel.TOKEN_UNKNOWN);
+    assertFails(follower.run(APP, member.reads.get(NAME, 0)), Sentinel.TOKEN_UNKNOWN);
 
     assertThat(read()).isEqualTo("first");
   }
 
   @Test
   void a_denied_principal_does_not_write() {
-    member.commitElsewhere(new ChangeAccess(new AccessChange.Deny("app")));
+    follower.commitElsewhere(new ChangeAccess(new AccessChange.Deny("app")));
 
-    assertFails(member.run(certificate("app"), put("second")), Sentinel.NOT_PERMITTED);
+    assertFails(follower.run(certificate("app"), put("second")), Sentinel.NOT_PERMITTED);
     assertThat(read()).isEqualTo("first");
   }
 
@@ -97,7 +99,7 @@ final class PipelineTest {
     Operation<String> idle =
         Operation.write("idle", Permission.writeValue(NAME), context -> completedFuture("done"));
 
-    assertFails(member.run(APP, idle), Sentinel.TOKEN_UNKNOWN);
+    assertFails(follower.run(APP, idle), Sentinel.TOKEN_UNKNOWN);
   }
 
   @Test
@@ -109,18 +111,18 @@ final class PipelineTest {
             .map(
                 history -> {
                   revoke();
-                  member.catchUp();
+                  follower.catchUp();
                   return "secret";
                 });
 
-    assertFails(member.run(APP, racing), Sentinel.TOKEN_UNKNOWN);
+    assertFails(follower.run(APP, racing), Sentinel.TOKEN_UNKNOWN);
   }
 
   @Test
   void a_change_to_unrelated_rules_only_delays_a_write() {
-    member.commitElsewhere(new ChangeAccess(new AccessChange.Deny("other")));
+    follower.commitElsewhere(new ChangeAccess(new AccessChange.Deny("other")));
 
-    assertThat(resultOf(member.run(APP, put("second"))).version()).isEqualTo(2);
+    assertThat(resultOf(follower.run(APP, put("second"))).version()).isEqualTo(2);
     assertThat(outcomes()).containsExactly("started", "ok");
   }
 
@@ -129,34 +131,34 @@ final class PipelineTest {
   void a_new_token_works_at_once(int bodyLength) {
     createToken("new");
 
-    assertThat(member.run(token("new"), KEY, bodyLength, () -> put("second")))
+    assertThat(follower.run(token("new"), KEY, bodyLength, () -> put("second")))
         .isInstanceOf(Outcome.Success.class);
   }
 
   @Test
   void a_write_is_encrypted_again_after_a_rotation() {
-    member.script.add(
+    follower.script.add(
         proposal -> {
-          member.succeed(member.keys.rotate(Purpose.STORAGE));
-          return member.commit(proposal);
+          follower.succeed(member.keys.rotate(Purpose.STORAGE));
+          return follower.commit(proposal);
         });
 
-    assertThat(member.succeed(put("second")).version()).isEqualTo(2);
+    assertThat(follower.succeed(put("second")).version()).isEqualTo(2);
     assertThat(read()).isEqualTo("second");
   }
 
   @Test
   void a_write_whose_response_is_lost_takes_effect_once() {
     loseNextResponse(() -> {});
-    assertThat(member.succeed(put("second")).version()).isEqualTo(2);
+    assertThat(follower.succeed(put("second")).version()).isEqualTo(2);
 
     loseNextResponse(() -> {});
     Bytes third = Bytes.utf8("third");
-    assertThat(member.succeed(member.writes.putIfVersion(NAME, 2, "", third)).version())
+    assertThat(follower.succeed(member.writes.putIfVersion(NAME, 2, "", third)).version())
         .isEqualTo(3);
 
     loseNextResponse(() -> {});
-    member.succeed(
+    follower.succeed(
         member.writes.update(NAME, Optional.empty(), "", old -> old.and(Bytes.utf8("!"))));
     assertThat(read()).isEqualTo("third!");
   }
@@ -164,85 +166,86 @@ final class PipelineTest {
   @Test
   void a_token_whose_response_is_lost_is_the_one_that_was_stored() {
     loseNextResponse(() -> {});
-    String secret = member.succeed(member.tokens.create("app", false, Duration.ZERO)).secret();
+    String secret = follower.succeed(member.tokens.create("app", false, Duration.ZERO)).secret();
 
-    assertThat(member.run(token(secret), put("second"))).isInstanceOf(Outcome.Success.class);
-    assertThat(member.succeed(member.tokens.list())).hasSize(2);
+    assertThat(follower.run(token(secret), put("second"))).isInstanceOf(Outcome.Success.class);
+    assertThat(follower.succeed(member.tokens.list())).hasSize(2);
   }
 
   @Test
   void a_denial_after_a_lost_response_is_an_unknown_outcome() {
     loseNextResponse(this::revoke);
 
-    assertFails(member.run(APP, put("second")), Sentinel.OUTCOME_UNKNOWN);
+    assertFails(follower.run(APP, put("second")), Sentinel.OUTCOME_UNKNOWN);
     assertThat(read()).isEqualTo("second");
   }
 
   @Test
   void an_unknown_outcome_names_the_key_under_which_a_retry_is_safe() {
-    loseNextResponse(() -> member.hasQuorum = false);
-    Outcome<?> unknown = member.run(APP, put("second"));
+    loseNextResponse(() -> follower.hasQuorum = false);
+    Outcome<?> unknown = follower.run(APP, put("second"));
     assertFails(unknown, Sentinel.OUTCOME_UNKNOWN);
-    member.hasQuorum = true;
+    follower.hasQuorum = true;
 
     Optional<String> key = ((Outcome.Failure<?>) unknown).idempotencyKey();
-    assertThat(resultOf(member.run(APP, key, 0, () -> put("second"))).version()).isEqualTo(2);
+    assertThat(resultOf(follower.run(APP, key, 0, () -> put("second"))).version()).isEqualTo(2);
   }
 
   @Test
   void a_replayed_conflict_does_not_hide_that_a_later_alternative_may_have_committed() {
-    member.script.add(
+    follower.script.add(
         proposal -> {
-          member.succeed(put("second"));
-          return member.commit(proposal);
+          follower.succeed(put("second"));
+          return follower.commit(proposal);
         });
-    member.script.add(member::commit);
+    follower.script.add(follower::commit);
     loseNextResponse(() -> {});
-    member.script.add(
+    follower.script.add(
         replay -> {
-          member.hasQuorum = false;
-          return member.commit(replay);
+          follower.hasQuorum = false;
+          return follower.commit(replay);
         });
 
     assertFails(
-        member.run(APP, member.writes.update(NAME, Optional.empty(), "", old -> old)),
+        follower.run(APP, member.writes.update(NAME, Optional.empty(), "", old -> old)),
         Sentinel.OUTCOME_UNKNOWN);
   }
 
   @Test
   void a_removal_that_has_started_is_not_reported_as_having_changed_nothing() {
-    Operation<Long> removal = new MembershipService(InMemoryMember.CLUSTER, member).remove("n2-1");
+    Operation<Long> removal =
+        new MembershipService(InMemoryMember.CLUSTER, follower).remove("n2-1");
 
-    assertFails(member.run(certificate("ops"), removal), Sentinel.OUTCOME_UNKNOWN);
+    assertFails(follower.run(InMemoryMember.OPERATOR, removal), Sentinel.OUTCOME_UNKNOWN);
   }
 
   @Test
   void two_tokens_of_a_principal_that_revoke_themselves_under_one_key_are_both_revoked() {
     createToken("other");
     for (Caller caller : List.of(APP, token("other"))) {
-      var unused = resultOf(member.run(caller, KEY, 0, member.tokens::revokeSelf));
+      var unused = resultOf(follower.run(caller, KEY, 0, member.tokens::revokeSelf));
     }
 
-    assertThat(member.succeed(member.tokens.list())).isEmpty();
+    assertThat(follower.succeed(member.tokens.list())).isEmpty();
   }
 
   @Test
   void a_client_that_is_named_like_a_member_cannot_use_up_its_epochs() {
-    DekId key = new State(member.leaderStore).keys().activeStorageKey().orElseThrow();
+    DekId key = new State(follower.leaderStore).keys().activeStorageKey().orElseThrow();
     Operation<Done> last =
-        new WriterService(member)
+        new WriterService(follower)
             .register(
                 new NodeName("n1"),
                 key,
                 new LocalEpoch(LocalEpoch.MAX),
                 new Incarnation.Drawn(1, 1));
 
-    assertFails(member.run(certificate("n1"), last), Sentinel.NAME_IN_USE);
+    assertFails(follower.run(certificate("n1"), last), Sentinel.NAME_IN_USE);
   }
 
   @Test
   void a_refusal_that_needs_no_credential_is_still_audited_with_the_principal() {
-    member.run(APP, Operation.refused(Permission.PUBLIC, new Fault(Sentinel.ORIGIN_REFUSED, "")));
+    follower.run(APP, Operation.refused(Permission.PUBLIC, new Fault(Sentinel.ORIGIN_REFUSED, "")));
 
     assertThat(member.auditLog).map(AuditRecord::principal).containsExactly("app");
   }
@@ -251,24 +254,24 @@ final class PipelineTest {
   void a_key_that_is_reused_for_another_name_is_another_request() {
     ValueName other = new ValueName("app/other");
     Edit.Store edit = new Edit.Store(other, Condition.NONE, "", Bytes.utf8("x"));
-    var unused = resultOf(member.run(APP, KEY, 0, () -> put("second")));
-    unused = resultOf(member.run(APP, KEY, 0, () -> member.writes.put(edit)));
+    var unused = resultOf(follower.run(APP, KEY, 0, () -> put("second")));
+    unused = resultOf(follower.run(APP, KEY, 0, () -> member.writes.put(edit)));
 
-    assertThat(member.succeed(member.reads.get(other, 0)).plaintext()).contains(Bytes.utf8("x"));
+    assertThat(follower.succeed(member.reads.get(other, 0)).plaintext()).contains(Bytes.utf8("x"));
   }
 
   @Test
   void without_a_quorum_only_local_operations_work_and_local_denials_stand() {
-    member.commitElsewhere(new ChangeAccess(new AccessChange.Deny("eve")));
-    member.catchUp();
-    member.hasQuorum = false;
+    follower.commitElsewhere(new ChangeAccess(new AccessChange.Deny("eve")));
+    follower.catchUp();
+    follower.hasQuorum = false;
     Operation<String> local =
         Operation.localRead("local", Permission.CLUSTER_STATUS, context -> completedFuture("up"));
 
-    assertFails(member.run(APP, member.reads.get(NAME, 0)), Sentinel.NO_LEADER);
-    assertFails(member.run(APP, put("second")), Sentinel.NO_LEADER);
-    assertThat(resultOf(member.run(APP, local))).isEqualTo("up");
-    assertFails(member.run(certificate("eve"), local), Sentinel.NOT_PERMITTED);
+    assertFails(follower.run(APP, member.reads.get(NAME, 0)), Sentinel.NO_LEADER);
+    assertFails(follower.run(APP, put("second")), Sentinel.NO_LEADER);
+    assertThat(resultOf(follower.run(APP, local))).isEqualTo("up");
+    assertFails(follower.run(certificate("eve"), local), Sentinel.NOT_PERMITTED);
   }
 
   @Test
@@ -278,10 +281,10 @@ final class PipelineTest {
           throw new AssertionError("Parsed.");
         };
 
-    assertFails(member.run(ANONYMOUS, member.reads.get(NAME, 0)), Sentinel.NOT_AUTHENTICATED);
-    assertFails(member.run(ANONYMOUS, KEY, 1 << 20, parser), Sentinel.NOT_AUTHENTICATED);
-    assertThat(member.barriers).isZero();
-    assertFails(member.run(token("wrong"), KEY, 1 << 20, parser), Sentinel.TOKEN_UNKNOWN);
+    assertFails(follower.run(ANONYMOUS, member.reads.get(NAME, 0)), Sentinel.NOT_AUTHENTICATED);
+    assertFails(follower.run(ANONYMOUS, KEY, 1 << 20, parser), Sentinel.NOT_AUTHENTICATED);
+    assertThat(follower.barriers).isZero();
+    assertFails(follower.run(token("wrong"), KEY, 1 << 20, parser), Sentinel.TOKEN_UNKNOWN);
     assertThat(outcomes())
         .containsExactly("NOT_AUTHENTICATED", "NOT_AUTHENTICATED", "TOKEN_UNKNOWN");
   }
@@ -295,7 +298,7 @@ final class PipelineTest {
     log.addAppender(lines);
     try {
       Outcome<String> outcome =
-          member.run(
+          follower.run(
               APP,
               KEY,
               0,
@@ -320,22 +323,26 @@ final class PipelineTest {
   }
 
   private String read() {
-    return member.succeed(member.reads.get(NAME, 0)).plaintext().flatMap(Bytes::text).orElseThrow();
+    return follower
+        .succeed(member.reads.get(NAME, 0))
+        .plaintext()
+        .flatMap(Bytes::text)
+        .orElseThrow();
   }
 
   private void createToken(String secret) {
     Token token = new Token(Token.digestOf(secret), "app", false, 0, 0);
-    member.commitElsewhere(new ChangeAccess(new AccessChange.Create(token, List.of())));
+    follower.commitElsewhere(new ChangeAccess(new AccessChange.Create(token, List.of())));
   }
 
   private void revoke() {
-    member.commitElsewhere(new ChangeAccess(new AccessChange.Revoke(APP.token().orElseThrow())));
+    follower.commitElsewhere(new ChangeAccess(new AccessChange.Revoke(APP.token().orElseThrow())));
   }
 
   private void loseNextResponse(Runnable afterCommit) {
-    member.script.add(
+    follower.script.add(
         proposal -> {
-          member.commit(proposal).orThrow();
+          follower.commit(proposal).orThrow();
           afterCommit.run();
           return new Result.Unknown();
         });

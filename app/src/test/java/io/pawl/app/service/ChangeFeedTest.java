@@ -24,15 +24,16 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 final class ChangeFeedTest {
-  private final InMemoryMember member = new InMemoryMember();
+  private final ScriptedFollower follower = new ScriptedFollower();
+  private final InMemoryMember member = follower.member;
   private final ChangeFeed feed;
 
   ChangeFeedTest() {
-    member.commitElsewhere(
+    follower.commitElsewhere(
         new ChangeAccess(new AccessChange.Allow("bob", new Rule(Right.READ, "app/"))));
     feed =
         InMemoryMember.resultOf(
-            member.run(
+            follower.run(
                 InMemoryMember.certificate("bob"), member.reads.watch("app/", Optional.empty())));
   }
 
@@ -41,18 +42,18 @@ final class ChangeFeedTest {
     put("app/a");
     put("other/a");
 
-    assertThat(feed.next().join().events())
+    assertThat(nextBatch().events())
         .extracting(event -> event.value().name().text())
         .containsExactly("app/a");
-    assertThat(feed.next().join().events()).isEmpty();
+    assertThat(nextBatch().events()).isEmpty();
   }
 
   @Test
   void no_change_that_follows_a_denial_is_delivered() {
-    member.commitElsewhere(new ChangeAccess(new AccessChange.Deny("bob")));
+    follower.commitElsewhere(new ChangeAccess(new AccessChange.Deny("bob")));
     put("app/a");
 
-    assertThatThrownBy(feed.next()::join).hasMessageContaining("NOT_PERMITTED");
+    assertThatThrownBy(this::nextBatch).hasMessageContaining("NOT_PERMITTED");
     assertThat(member.auditLog)
         .map(record -> record.operation() + " " + record.outcome())
         .endsWith("value.watch NOT_PERMITTED");
@@ -60,27 +61,31 @@ final class ChangeFeedTest {
 
   @Test
   void a_feed_ends_when_its_member_loses_the_quorum() {
-    member.hasQuorum = false;
+    follower.hasQuorum = false;
 
-    assertThatThrownBy(feed.next()::join).hasMessageContaining("NO_LEADER");
+    assertThatThrownBy(this::nextBatch).hasMessageContaining("NO_LEADER");
   }
 
   @Test
   void a_client_that_reads_too_slowly_is_told_instead_of_missing_changes() {
     Command refused =
         new Command.Write(0, List.of(new Delete(new ValueName("none"), Condition.NONE, false)));
-    member.commit(
+    follower.commit(
         LongStream.rangeClosed(0, StateMachine.CHANGE_RETENTION)
             .mapToObj(i -> new Proposal(new RequestId(0, 0, i), refused))
             .toList());
-    member.catchUp();
+    follower.catchUp();
 
-    assertThatThrownBy(feed.next()::join).hasMessageContaining("CHANGES_FORGOTTEN");
+    assertThatThrownBy(this::nextBatch).hasMessageContaining("CHANGES_FORGOTTEN");
+  }
+
+  private ChangeFeed.Batch nextBatch() {
+    return follower.await(feed.next());
   }
 
   private void put(String name) {
-    member.succeed(
+    follower.succeed(
         member.writes.put(new Edit.Store(new ValueName(name), Condition.NONE, "", Bytes.EMPTY)));
-    member.catchUp();
+    follower.catchUp();
   }
 }

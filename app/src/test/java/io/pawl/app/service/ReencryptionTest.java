@@ -18,7 +18,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class ReencryptionTest {
-  private final InMemoryMember member = new InMemoryMember();
+  private final ScriptedFollower follower = new ScriptedFollower();
+  private final InMemoryMember member = follower.member;
 
   @Test
   void a_damaged_value_is_named_and_the_others_are_reencrypted() {
@@ -60,16 +61,16 @@ final class ReencryptionTest {
 
   private Progress step(Optional<String> key) {
     return InMemoryMember.resultOf(
-        member.run(InMemoryMember.certificate("ops"), key, 0, () -> member.reencryption.step("")));
+        follower.run(InMemoryMember.OPERATOR, key, 0, () -> member.reencryption.step("")));
   }
 
   private void rotate() {
-    member.succeed(member.keys.rotate(Purpose.STORAGE));
+    follower.succeed(member.keys.rotate(Purpose.STORAGE));
   }
 
   private void put(String name, int length) {
     Bytes plaintext = Bytes.owning(new byte[length]);
-    member.succeed(
+    follower.succeed(
         member.writes.put(new Edit.Store(new ValueName(name), Condition.NONE, "", plaintext)));
   }
 
@@ -77,13 +78,13 @@ final class ReencryptionTest {
   private void putDamaged(String name, int length) {
     ValueName source = new ValueName("source");
     put(source.text(), length);
-    State state = new State(member.leaderStore);
+    State state = new State(follower.leaderStore);
     Bytes envelope =
         state
             .values()
             .envelope(source, state.values().history(source).orElseThrow().newest())
             .orElseThrow();
-    member.commitElsewhere(
+    follower.commitElsewhere(
         new Command.Write(
             0,
             List.of(
