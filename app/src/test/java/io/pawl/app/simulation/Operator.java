@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.simulation;
+
+import static io.pawl.app.simulation.SimulatedProcess.MAX_CLOCK_SKEW;
+
+import io.pawl.app.pipeline.Operation;
+import io.pawl.app.service.InMemoryMember;
+import io.pawl.domain.Result.Done;
+import io.pawl.domain.access.Rule;
+import io.pawl.domain.key.Purpose;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Rotates keys, hands out credentials, and revokes them while they are in use. */
+final class Operator {
+  /** The principal of all tokens. It owns the values under {@link #PREFIX}. */
+  private static final String PRINCIPAL = "app";
+
+  static final String PREFIX = PRINCIPAL + "/";
+
+  private static final Duration MAX_PAUSE = Duration.ofMillis(500);
+  private static final Duration TOKEN_TTL = Duration.ofMillis(300);
+
+  private final World world;
+  private final Client client;
+  private final List<Credential> issued = new ArrayList<>();
+
+  /** Needs no grant and is never revoked, so that the workload always makes progress. */
+  private final Credential owner = new Credential("owner", InMemoryMember.certificate(PRINCIPAL));
+
+  Operator(World world, Client client) {
+    this.world = world;
+    this.client = client;
+  }
+
+  CompletableFuture<Void> runWhile(BooleanSupplier condition) {
+    List<Supplier<CompletableFuture<Void>>> grants =
+        List.of(this::issueAndRevokeToken, this::allowAndDenyPrincipal, this::issueExpiringToken);
+    return CompletableFuture.allOf(
+        world.repeat(condition, MAX_PAUSE, () -> world.pick(grants).get()),
+        world.repeat(condition, MAX_PAUSE, this::rotateKey));
+  }
+
+  /** Often the latest credential, even if it has been revoked. */
+  Credential pickCredential() {
+    return issued.isEmpty() || world.oneIn(2) ? owner : issued.get(issued.size() - 1);
+  }
+
+  /** Each rotation makes all processes register new epochs at about the same time. */
+  private CompletableFuture<Void> rotateKey() {
+    return client
+        .callAsOperator(member -> member.keys.rotate(Purpose.STORAGE))
+        .thenAccept(key -> world.record(Event.KEY_ROTATED, key.id()));
+  }
+
+  private CompletableFuture<Void> issueAndRevokeToken() {
+    return client
+        .callAsOperator(member -> member.tokens.create(PRINCIPAL, false, Duration.ZERO))
+        .thenCompose(
+            token -> {
+              String id = token.token().id();
+              return lend(
+                  new Credential(id, InMemoryMember.token(token.secret())),
+                  member -> member.tokens.revoke(id),
+                  Event.TOKEN_REVOKED);
+            });
+  }
+
+  private CompletableFuture<Void> allowAndDenyPrincipal() {
+    String name = "guest" + issued.size();
+    return client
+        .callAsOperator(member -> member.access.allow(name, new Rule(Rule.Right.WRITE, PREFIX)))
+        .thenCompose(
+            allowed ->
+                lend(
+                    new Credential(name, InMemoryMember.certificate(name)),
+                    member -> member.access.deny(name),
+                    Event.PRINCIPAL_DENIED));
+  }
+
+  /** Hands out a credential, and revokes it shortly afterwards. */
+  private CompletableFuture<Void> lend(
+      Credential credential, Function<InMemoryMember, Operation<Done>> revocation, Event event) {
+    issued.add(credential);
+    return world
+        .time()
+        .after(world.upTo(MAX_PAUSE))
+        .thenCompose(
+            elapsed -> {
+              Duration start = world.now();
+              return client
+                  .callAsOperator(revocation)
+                  .thenAccept(
+                      done -> {
+                        credential.endsBetween(start, world.now());
+                        credential.revokedIn(done.revision());
+                        world.record(event, credential + " " + done);
+                      });
+            });
+  }
+
+  /** The issuing member's clock sets the expiry, and each serving member's clock judges it. */
+  private CompletableFuture<Void> issueExpiringToken() {
+    Duration tolerance = MAX_CLOCK_SKEW.multipliedBy(2);
+    Duration earliestExpiry = world.now().plus(TOKEN_TTL).minus(tolerance);
+    return client
+        .callAsOperator(member -> member.tokens.create(PRINCIPAL, false, TOKEN_TTL))
+        .thenAccept(
+            token -> {
+              Credential credential =
+                  new Credential(token.token().id(), InMemoryMember.token(token.secret()));
+              credential.endsBetween(earliestExpiry, world.now().plus(TOKEN_TTL).plus(tolerance));
+              issued.add(credential);
+              world.record(Event.EXPIRING_TOKEN_ISSUED, credential);
+            });
+  }
+}

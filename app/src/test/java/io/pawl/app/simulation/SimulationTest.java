@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.EnumMultiset;
+import com.google.common.collect.Multiset;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+final class SimulationTest {
+  private static final int DEFAULT_SEEDS = 50;
+  private static final int EXTENDED_SEEDS = 1000;
+
+  private static final String REPLAY =
+      "mvn test -pl app -am -Dtest='SimulationTest#a_seed*'"
+          + " -Dsurefire.failIfNoSpecifiedTests=false -Dpawl.seed=";
+
+  @Test
+  void the_guarantees_hold_under_faults_and_every_event_occurs() throws IOException {
+    Multiset<Event> events = EnumMultiset.create(Event.class);
+    for (long seed = 0; seed < DEFAULT_SEEDS; seed++) {
+      events.addAll(simulate(seed).events());
+    }
+
+    assertThat(EnumSet.complementOf(EnumSet.copyOf(events)))
+        .as("Events that never occurred")
+        .isEmpty();
+  }
+
+  @Test
+  @Tag("faults")
+  void the_guarantees_hold_for_many_more_seeds() throws IOException {
+    for (long seed = DEFAULT_SEEDS; seed < DEFAULT_SEEDS + EXTENDED_SEEDS; seed++) {
+      simulate(seed);
+    }
+  }
+
+  /** Also replays a failure, with {@code -Dpawl.seed}. */
+  @Test
+  void a_seed_determines_the_trace() throws IOException {
+    long seed = Long.getLong("pawl.seed", 0);
+
+    assertThat(simulate(seed).trace())
+        .isEqualTo(simulate(seed).trace())
+        .isNotEqualTo(simulate(seed + 1).trace());
+  }
+
+  private static World simulate(long seed) throws IOException {
+    World world = new World(seed);
+    try {
+      Simulation.run(world);
+      return world;
+    } catch (RuntimeException | AssertionError e) {
+      Path trace = Files.write(Path.of("target", "simulation-" + seed + ".log"), world.trace());
+      throw new AssertionError(
+          "Seed %s failed. Trace: %s%nReplay: %s%s"
+              .formatted(seed, trace.toAbsolutePath(), REPLAY, seed),
+          e);
+    }
+  }
+}
