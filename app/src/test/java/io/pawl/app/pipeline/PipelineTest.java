@@ -42,7 +42,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
-/** The pipeline on a follower that knows nothing of a commit until it passes a barrier. */
+/** Tests the pipeline on a follower that applies committed entries only at a read barrier. */
 final class PipelineTest {
   private static final ValueName NAME = new ValueName("app/db");
   private static final Caller APP = token("app's token");
@@ -62,7 +62,7 @@ final class PipelineTest {
   }
 
   @Test
-  void a_write_costs_no_barrier_and_is_audited_before_and_after() {
+  void a_write_needs_no_read_barrier_and_is_audited_before_and_after() {
     assertThat(resultOf(follower.run(APP, put("second"))).version()).isEqualTo(2);
 
     assertThat(follower.barriers).isZero();
@@ -77,7 +77,7 @@ final class PipelineTest {
   }
 
   @Test
-  void a_revoked_token_neither_reads_nor_writes() {
+  void a_revoked_token_can_neither_read_nor_write() {
     revoke();
     assertFails(follower.run(APP, put("second")), Sentinel.TOKEN_UNKNOWN);
     assertFails(follower.run(APP, member.reads.get(NAME, 0)), Sentinel.TOKEN_UNKNOWN);
@@ -86,7 +86,7 @@ final class PipelineTest {
   }
 
   @Test
-  void a_denied_principal_does_not_write() {
+  void a_denied_principal_cannot_write() {
     follower.commitElsewhere(new ChangeAccess(new AccessChange.Deny("app")));
 
     assertFails(follower.run(certificate("app"), put("second")), Sentinel.NOT_PERMITTED);
@@ -94,7 +94,7 @@ final class PipelineTest {
   }
 
   @Test
-  void a_write_that_proposes_nothing_is_still_confirmed() {
+  void a_write_that_proposes_nothing_is_authorized_again_after_a_barrier() {
     revoke();
     Operation<String> idle =
         Operation.write("idle", Permission.writeValue(NAME), context -> completedFuture("done"));
@@ -128,7 +128,7 @@ final class PipelineTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1 << 20})
-  void a_new_token_works_at_once(int bodyLength) {
+  void a_new_token_works_immediately(int bodyLength) {
     createToken("new");
 
     assertThat(follower.run(token("new"), KEY, bodyLength, () -> put("second")))
@@ -136,7 +136,7 @@ final class PipelineTest {
   }
 
   @Test
-  void a_write_is_encrypted_again_after_a_rotation() {
+  void a_write_that_races_with_a_key_rotation_is_reencrypted() {
     follower.script.add(
         proposal -> {
           follower.succeed(member.keys.rotate(Purpose.STORAGE));
@@ -164,7 +164,7 @@ final class PipelineTest {
   }
 
   @Test
-  void a_token_whose_response_is_lost_is_the_one_that_was_stored() {
+  void a_retried_token_creation_returns_the_token_that_was_stored() {
     loseNextResponse(() -> {});
     String secret = follower.succeed(member.tokens.create("app", false, Duration.ZERO)).secret();
 
@@ -181,7 +181,7 @@ final class PipelineTest {
   }
 
   @Test
-  void an_unknown_outcome_names_the_key_under_which_a_retry_is_safe() {
+  void an_unknown_outcome_includes_the_idempotency_key_for_a_safe_retry() {
     loseNextResponse(() -> follower.hasQuorum = false);
     Outcome<?> unknown = follower.run(APP, put("second"));
     assertFails(unknown, Sentinel.OUTCOME_UNKNOWN);
@@ -192,7 +192,7 @@ final class PipelineTest {
   }
 
   @Test
-  void a_replayed_conflict_does_not_hide_that_a_later_alternative_may_have_committed() {
+  void a_replayed_conflict_does_not_mask_a_later_attempt_that_may_have_committed() {
     follower.script.add(
         proposal -> {
           follower.succeed(put("second"));
@@ -212,7 +212,7 @@ final class PipelineTest {
   }
 
   @Test
-  void a_removal_that_has_started_is_not_reported_as_having_changed_nothing() {
+  void an_interrupted_member_removal_is_an_unknown_outcome() {
     Operation<Long> removal =
         new MembershipService(InMemoryMember.CLUSTER, follower).remove("n2-1");
 
@@ -220,7 +220,7 @@ final class PipelineTest {
   }
 
   @Test
-  void two_tokens_of_a_principal_that_revoke_themselves_under_one_key_are_both_revoked() {
+  void two_tokens_can_revoke_themselves_with_the_same_idempotency_key() {
     createToken("other");
     for (Caller caller : List.of(APP, token("other"))) {
       var unused = resultOf(follower.run(caller, KEY, 0, member.tokens::revokeSelf));
@@ -230,7 +230,7 @@ final class PipelineTest {
   }
 
   @Test
-  void a_client_that_is_named_like_a_member_cannot_use_up_its_epochs() {
+  void a_client_with_the_name_of_a_member_cannot_exhaust_its_epochs() {
     DekId key = new State(follower.leaderStore).keys().activeStorageKey().orElseThrow();
     Operation<Done> last =
         new WriterService(follower)
@@ -244,14 +244,14 @@ final class PipelineTest {
   }
 
   @Test
-  void a_refusal_that_needs_no_credential_is_still_audited_with_the_principal() {
+  void a_refused_public_request_is_audited_with_its_principal() {
     follower.run(APP, Operation.refused(Permission.PUBLIC, new Fault(Sentinel.ORIGIN_REFUSED, "")));
 
     assertThat(member.auditLog).map(AuditRecord::principal).containsExactly("app");
   }
 
   @Test
-  void a_key_that_is_reused_for_another_name_is_another_request() {
+  void an_idempotency_key_is_scoped_to_the_value_name() {
     ValueName other = new ValueName("app/other");
     Edit.Store edit = new Edit.Store(other, Condition.NONE, "", Bytes.utf8("x"));
     var unused = resultOf(follower.run(APP, KEY, 0, () -> put("second")));
@@ -261,7 +261,7 @@ final class PipelineTest {
   }
 
   @Test
-  void without_a_quorum_only_local_operations_work_and_local_denials_stand() {
+  void without_a_quorum_only_local_operations_work_and_they_are_authorized_locally() {
     follower.commitElsewhere(new ChangeAccess(new AccessChange.Deny("eve")));
     follower.catchUp();
     follower.hasQuorum = false;
@@ -275,10 +275,10 @@ final class PipelineTest {
   }
 
   @Test
-  void an_anonymous_caller_costs_no_barrier_and_its_large_body_is_not_parsed() {
+  void an_anonymous_caller_is_denied_without_a_barrier_or_parsing_its_large_body() {
     Supplier<Operation<String>> parser =
         () -> {
-          throw new AssertionError("Parsed.");
+          throw new AssertionError("The body must not be parsed.");
         };
 
     assertFails(follower.run(ANONYMOUS, member.reads.get(NAME, 0)), Sentinel.NOT_AUTHENTICATED);
@@ -290,7 +290,7 @@ final class PipelineTest {
   }
 
   @Test
-  void a_bug_is_reported_and_logged_without_its_message() {
+  void an_unexpected_exception_is_reported_and_logged_without_its_message() {
     ListAppender<ILoggingEvent> lines = new ListAppender<>();
     lines.start();
     ch.qos.logback.classic.Logger log =

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Tests of the pipeline on a member that lags. */
+/** Tests of the pipeline on a lagging member. */
 @NullMarked
 package io.pawl.app.pipeline;
 

@@ -38,7 +38,7 @@ final class ChangeFeedTest {
   }
 
   @Test
-  void a_batch_has_only_the_changes_under_the_prefix() {
+  void a_batch_contains_only_changes_under_the_prefix() {
     put("app/a");
     put("other/a");
 
@@ -49,7 +49,7 @@ final class ChangeFeedTest {
   }
 
   @Test
-  void no_change_that_follows_a_denial_is_delivered() {
+  void no_change_is_delivered_after_the_principal_is_denied() {
     follower.commitElsewhere(new ChangeAccess(new AccessChange.Deny("bob")));
     put("app/a");
 
@@ -67,7 +67,7 @@ final class ChangeFeedTest {
   }
 
   @Test
-  void a_client_that_reads_too_slowly_is_told_instead_of_missing_changes() {
+  void a_client_that_falls_too_far_behind_gets_an_error_instead_of_a_gap() {
     Command refused =
         new Command.Write(0, List.of(new Delete(new ValueName("none"), Condition.NONE, false)));
     follower.commit(

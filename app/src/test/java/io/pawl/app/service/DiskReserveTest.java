@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class DiskReserveTest {
   @ParameterizedTest(name = "{1} of {0} MiB")
   @CsvSource({"64, 32", "4000, 512", "40000, 2000", "1000000, 4096"})
-  void the_default_reserve_suits_small_and_large_disks(long disk, long reserve) {
+  void the_default_reserve_scales_with_the_disk_within_bounds(long disk, long reserve) {
     assertThat(DiskReserve.defaultFor(disk << 20)).isEqualTo(reserve << 20);
   }
 }

@@ -22,19 +22,19 @@ final class ReencryptionTest {
   private final InMemoryMember member = follower.member;
 
   @Test
-  void a_damaged_value_is_named_and_the_others_are_reencrypted() {
-    putDamaged("damaged", 9);
-    put("sound", 9);
+  void a_corrupt_value_is_reported_and_the_others_are_reencrypted() {
+    putCorrupt("corrupt", 9);
+    put("intact", 9);
     rotate();
 
-    assertThat(step()).isEqualTo(new Progress(1, List.of("damaged"), Optional.empty()));
-    assertThat(step()).isEqualTo(new Progress(0, List.of("damaged"), Optional.empty()));
+    assertThat(step()).isEqualTo(new Progress(1, List.of("corrupt"), Optional.empty()));
+    assertThat(step()).isEqualTo(new Progress(0, List.of("corrupt"), Optional.empty()));
   }
 
   @Test
-  void damaged_versions_do_not_hide_later_ones() {
+  void corrupt_versions_do_not_block_the_reencryption_of_later_ones() {
     for (int i = 0; i < 2; i++) {
-      putDamaged("value", 1 << 20);
+      putCorrupt("value", 1 << 20);
       put("value", 1 << 20);
     }
     rotate();
@@ -75,7 +75,7 @@ final class ReencryptionTest {
   }
 
   /** Stores an envelope that was encrypted for another name, so that it fails authentication. */
-  private void putDamaged(String name, int length) {
+  private void putCorrupt(String name, int length) {
     ValueName source = new ValueName("source");
     put(source.text(), length);
     State state = new State(follower.leaderStore);
