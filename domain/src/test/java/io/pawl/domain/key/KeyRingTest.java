@@ -37,11 +37,11 @@ class KeyRingTest {
         new RingKey(
             new WrappedKey(new DekId(10), RAFT.wrapped()), Purpose.RAFT, RAFT.createdAt(), 0);
 
-    assertRefused(storage, raft, List.of(STORAGE, RAFT), "not in the order of their ids");
-    assertRefused(storage, raft, List.of(RAFT, RAFT, STORAGE), "not in the order of their ids");
-    assertRefused(storage, raft, List.of(RAFT, STORAGE, twin), "share their bytes");
-    assertRefused(storage, raft, List.of(STORAGE), "missing, or has another purpose");
-    assertRefused(raft, storage, List.of(RAFT, STORAGE), "missing, or has another purpose");
+    assertRefused(storage, raft, List.of(STORAGE, RAFT), "not sorted by id");
+    assertRefused(storage, raft, List.of(RAFT, RAFT, STORAGE), "not sorted by id");
+    assertRefused(storage, raft, List.of(RAFT, STORAGE, twin), "identical");
+    assertRefused(storage, raft, List.of(STORAGE), "missing or has the wrong purpose");
+    assertRefused(raft, storage, List.of(RAFT, STORAGE), "missing or has the wrong purpose");
   }
 
   private static void assertRefused(DekId storage, DekId raft, List<RingKey> keys, String why) {
@@ -58,7 +58,7 @@ class KeyRingTest {
 
     assertThat(KeyRingCodec.decode(Bytes.owning(bytes)))
         .isEqualTo(
-            new Decoded.Malformed<>(Sentinel.KEY_RING_VERSION_UNKNOWN, "The version is 02."));
+            new Decoded.Malformed<>(Sentinel.KEY_RING_VERSION_UNKNOWN, "Unknown version 02."));
   }
 
   @Test

@@ -37,7 +37,7 @@ class ReceiptsTest {
             new Registration(DEK, NODE, SEVEN, new Incarnation.Drawn(3, 5)))) {
       assertThatIllegalArgumentException()
           .isThrownBy(() -> receipts.redeem(again, 2))
-          .withMessageStartingWith("The nonces of epoch 7 are open already");
+          .withMessageStartingWith("Epoch 7 has already been redeemed");
     }
   }
 

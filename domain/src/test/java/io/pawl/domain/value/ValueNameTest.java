@@ -31,31 +31,31 @@ class ValueNameTest {
   @Test
   void a_name_has_1_to_512_bytes() {
     assertThat(new ValueName("é".repeat(256)).utf8().length()).isEqualTo(ValueName.LENGTH_MAX);
-    assertRefused("", "A name is not empty.");
-    assertRefused("é".repeat(256) + "a", "A name has at most 512 bytes, not 513.");
+    assertRefused("", "The name is empty.");
+    assertRefused("é".repeat(256) + "a", "The name is 513 bytes long. The limit is 512.");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"a\nb", "\u0000", "\u001f", "\u007f", "\u009f"})
   void control_characters_are_refused(String text) {
-    assertRefused(text, "A name has no line breaks and no other control characters.");
+    assertRefused(text, "The name contains a line break or another control character.");
   }
 
   /** Otherwise, two names would have the same bytes. */
   @Test
   void half_a_surrogate_pair_is_refused() {
-    assertRefused("a\ud83d", "A name is well-formed Unicode.");
-    assertRefused("\ude00a", "A name is well-formed Unicode.");
+    assertRefused("a\ud83d", "The name is not well-formed Unicode.");
+    assertRefused("\ude00a", "The name is not well-formed Unicode.");
   }
 
   @ParameterizedTest
   @CsvSource({
-    "'', A name is not empty.",
-    "0a, A name has no line breaks and no other control characters.",
-    "ff, Field name is not UTF-8.",
-    "c3, Field name is not UTF-8.",
-    "c0af, Field name is not UTF-8.",
-    "eda080, Field name is not UTF-8."
+    "'', The name is empty.",
+    "0a, The name contains a line break or another control character.",
+    "ff, Field name is not valid UTF-8.",
+    "c3, Field name is not valid UTF-8.",
+    "c0af, Field name is not valid UTF-8.",
+    "eda080, Field name is not valid UTF-8."
   })
   void bytes_that_no_name_has_are_refused(String hex, String detail) {
     assertThat(read(Bytes.ofHex(hex)))

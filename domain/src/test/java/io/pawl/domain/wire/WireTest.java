@@ -58,12 +58,14 @@ class WireTest {
 
   @Test
   void malformed_bytes_are_reported_with_their_first_error() {
-    assertMalformed("00", cursor -> cursor.u16("it"), "Field it needs 2 bytes, 1 are left.");
-    assertMalformed("00", cursor -> cursor.take(-1, "it"), "Field it needs -1 bytes, 1 are left.");
-    assertMalformed("0000", cursor -> cursor.u8("it"), "1 bytes follow the last field.");
-    assertMalformed("02", cursor -> cursor.flag("it"), "Field it is 0 or 1, not 02.");
-    assertMalformed("80", cursor -> cursor.text(1, US_ASCII, "it"), "Field it is not US-ASCII.");
-    assertMalformed("c0af", cursor -> cursor.text(2, UTF_8, "it"), "Field it is not UTF-8.");
+    assertMalformed("00", cursor -> cursor.u16("it"), "Field it needs 2 bytes, but only 1 remain.");
+    assertMalformed(
+        "00", cursor -> cursor.take(-1, "it"), "Field it needs -1 bytes, but only 1 remain.");
+    assertMalformed("0000", cursor -> cursor.u8("it"), "1 unexpected bytes follow the last field.");
+    assertMalformed("02", cursor -> cursor.flag("it"), "Field it must be 0 or 1, not 02.");
+    assertMalformed(
+        "80", cursor -> cursor.text(1, US_ASCII, "it"), "Field it is not valid US-ASCII.");
+    assertMalformed("c0af", cursor -> cursor.text(2, UTF_8, "it"), "Field it is not valid UTF-8.");
     assertMalformed("", cursor -> new Natural(-1), "Negative.");
   }
 
