@@ -44,10 +44,9 @@ import net.jqwik.api.domains.DomainContext;
 import net.jqwik.api.domains.DomainContextBase;
 
 /**
- * Generates values from small ranges, so that writers and values often collide: three keys, three
- * nodes for each slot, neighboring epochs, few names. Sometimes a value comes from the end of its
- * whole range. The generators name these ends themselves, because jqwik would combine its own edge
- * cases too often.
+ * Generates values from small pools, so that writers and values often collide: three keys, three
+ * nodes per slot, adjacent epochs and a few names. Boundary values are listed explicitly and mixed
+ * in at a low rate, because jqwik's own edge cases would crowd out the collisions.
  */
 @Domain(DomainContext.Global.class)
 public class EncryptionDomain extends DomainContextBase {
@@ -83,7 +82,7 @@ public class EncryptionDomain extends DomainContextBase {
     return Arbitraries.oneOf(drawn(), drawn(), Arbitraries.just(Incarnation.ABSENT));
   }
 
-  /** Three of the four differ in one half only. */
+  /** Includes pairs that differ in only one half, to catch a partial comparison. */
   private static Arbitrary<Incarnation> drawn() {
     return some(
         new Incarnation.Drawn(1, 1),
@@ -112,7 +111,7 @@ public class EncryptionDomain extends DomainContextBase {
                     : new WriterRow(owner, one, other, incarnation));
   }
 
-  /** Every kind of command, in every version that it has. */
+  /** Every kind of command, in each of its format versions. */
   @Provide
   public Arbitrary<Command> commands() {
     return Arbitraries.frequencyOf(
@@ -133,7 +132,7 @@ public class EncryptionDomain extends DomainContextBase {
                 .map(keys -> new Rewrap(new CreatedAt.Recorded(5), keys))));
   }
 
-  /** Some texts are too long. A change must refuse them, and not its decoder. */
+  /** Tries oversized strings too. A constructor that accepted one would break the round trip. */
   private static Arbitrary<ChangeAccess> accessChanges() {
     Arbitrary<String> names =
         mostly(some("", "a", "ü"), some("~".repeat(ValueName.LENGTH_MAX), "a".repeat(1 << 16)));
@@ -169,7 +168,7 @@ public class EncryptionDomain extends DomainContextBase {
         .as(Bootstrap::new);
   }
 
-  /** A rotation has to register its proposer under the new key. */
+  /** A rotation must register its proposer under the new key. */
   private Arbitrary<Rotate> rotations(
       Arbitrary<Incarnation> incarnations, Arbitrary<CreatedAt> times) {
     return Combinators.combine(
@@ -255,7 +254,7 @@ public class EncryptionDomain extends DomainContextBase {
         .map(ValueName::new);
   }
 
-  /** Most are under the key that {@code State.founded} has. */
+  /** Biased toward key 7, which is the active storage key in {@code TestState}. */
   private Arbitrary<Bytes> envelopes() {
     return Combinators.combine(
             Arbitraries.oneOf(Arbitraries.just(new DekId(7)), dekIds()),

@@ -11,7 +11,7 @@ import io.pawl.domain.wire.Decoded.Malformed;
 import io.pawl.domain.writer.LocalEpoch;
 import io.pawl.domain.writer.NodeSlot;
 
-/** Envelopes in the right format, but with a readable text. For tests that need no encryption. */
+/** Builds well-formed envelopes without encrypting, for tests that never decrypt them. */
 public final class PlainEnvelope {
   private static final int TAG_LENGTH = 16;
   private static final Salt SALT = new Salt(0, 0);

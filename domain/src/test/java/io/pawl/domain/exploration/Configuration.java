@@ -17,13 +17,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Bounds, switches and invariants, from the file that TLC reads, too. So both programs explore the
- * same model.
+ * The constants and properties in a TLC configuration file. The Java checker reads the same file as
+ * TLC, so that both explore the same model.
  */
 record Configuration(List<String> processes, Map<String, Integer> constants, List<String> claims) {
   static final Path FOLDER = Path.of("..", "docs", "tla");
 
-  /** Two names whose ids end in the same sixteen bits. */
+  /** Two nodes that share a slot. */
   private static final List<NodeId> NODES =
       List.of(NodeId.of(new NodeName("n1")), NodeId.of(new NodeName("node-1748")));
 
@@ -53,7 +53,7 @@ record Configuration(List<String> processes, Map<String, Integer> constants, Lis
     try {
       return Files.readAllLines(file);
     } catch (IOException e) {
-      throw new UncheckedIOException("The model's configuration cannot be read.", e);
+      throw new UncheckedIOException("Cannot read " + file, e);
     }
   }
 
@@ -69,7 +69,7 @@ record Configuration(List<String> processes, Map<String, Integer> constants, Lis
     return number(constant) == 1;
   }
 
-  /** All are copies of one node, or two nodes whose ids end in the same slot. */
+  /** The node that a process runs as. Either all are clones of one node, or their slots collide. */
   NodeId node(int process) {
     return NODES.get(has("OneNode") ? 0 : process);
   }

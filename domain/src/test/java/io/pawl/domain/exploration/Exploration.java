@@ -21,16 +21,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Visits every reachable state once, breadth first. So the first violation that it finds is one of
- * the shortest.
+ * An explicit-state model checker. It searches breadth-first, so a counterexample is as short as
+ * possible.
  */
 final class Exploration {
-  /** A condition for each step, and the state after it. */
+  /** An invariant or an action property, which is checked on every transition. */
   private interface Claim {
     boolean holds(Configuration configuration, World before, World after);
   }
 
-  /** With the names of the TLA+ module, which explains them. */
+  /** The properties that {@code WriterRegistry.tla} defines and documents, by name. */
   private static final Map<String, Claim> CLAIMS =
       ImmutableMap.of(
           "NoNonceReuse",
@@ -48,7 +48,7 @@ final class Exploration {
           (configuration, before, after) ->
               before.row().isEmpty() || advances(before.row().get(), after.row()));
 
-  /** The first claim that failed, and the steps of a shortest way to it. */
+  /** A violated property, and a shortest trace that violates it. */
   record Violation(String claim, List<Step> steps) {
     @Override
     public String toString() {
@@ -57,10 +57,12 @@ final class Exploration {
   }
 
   /**
-   * What was explored. Counts like TLC: {@code generated} the first state and every step from every
-   * state, {@code depth} the states on the way to the farthest one.
+   * The result of a search, with the statistics that TLC reports.
    *
-   * @param steps the names of all steps that occurred
+   * @param distinct the number of distinct states
+   * @param generated the number of transitions, plus one for the initial state
+   * @param depth the number of states on the shortest path to the most distant state
+   * @param steps the names of the actions that were taken
    */
   record Findings(
       long distinct, long generated, int depth, Set<String> steps, Optional<Violation> violation) {}

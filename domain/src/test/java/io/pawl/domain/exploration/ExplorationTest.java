@@ -38,7 +38,7 @@ class ExplorationTest {
                 findings.depth()));
   }
 
-  /** The page shows the shortest way to the repeated nonce. */
+  /** Also checks that the README quotes the counterexample exactly. */
   @ParameterizedTest
   @ValueSource(strings = {"gap_clone", "gap_apply", "gap_forgetting", "limit_memory"})
   void without_a_protection_a_nonce_is_reused(String configuration) throws IOException {
@@ -49,7 +49,7 @@ class ExplorationTest {
         .contains("[%1$s](%1$s.cfg)\n```text\n%2$s\n```".formatted(configuration, violation));
   }
 
-  /** The exploration proves nothing about a step that never occurs. */
+  /** Guards against a vacuous pass, in which an action is never enabled. */
   @Test
   void the_safe_explorations_reach_every_step_and_every_answer() {
     TreeSet<String> steps = new TreeSet<>(explore("safe").steps());
@@ -80,7 +80,10 @@ class ExplorationTest {
     assertFound("safe_collision", "HoldersOwnTheSlot", "SlotCollision", (held, next) -> held);
   }
 
-  /** Instead of one answer, the registry accepts the registration and stores a wrong row. */
+  /**
+   * Plants a bug that replaces one outcome with an acceptance of the given row, and asserts that
+   * the checker finds a violation.
+   */
   private static void assertFound(
       String configuration,
       String claim,

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tlc2.TLC;
 
-/** Runs TLC on the models in TLA+. */
+/** Runs TLC on the TLA+ models, and compares its results with those of {@link Exploration}. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 @Tag("faults")
 class ModelCheckerTest {
@@ -54,7 +54,6 @@ class ModelCheckerTest {
     assertBroken("WriterRegistry", configuration, "NoNonceReuse", steps);
   }
 
-  /** Each rule for members that join and leave is necessary. */
   @ParameterizedTest
   @CsvSource({
     "joining_gap_founding, OneLeaderPerTerm, 2",
@@ -89,9 +88,8 @@ class ModelCheckerTest {
   }
 
   /**
-   * Returns the lines of TLC's output that have its result. TLC runs in a process of its own,
-   * because it ends the JVM. With more than one worker, a counterexample may be longer than
-   * necessary.
+   * Runs TLC and returns the parts of its output that state the result. It needs a separate process
+   * because it calls {@link System#exit}, and a single worker to find the shortest counterexample.
    */
   private List<String> check(String module, String configuration) {
     Path log = work.resolve("tlc.log");
@@ -128,7 +126,7 @@ class ModelCheckerTest {
           .map(MatchResult::group)
           .collect(Collectors.toList());
     } catch (IOException | InterruptedException e) {
-      throw new IllegalStateException("TLC cannot be run on " + configuration, e);
+      throw new IllegalStateException("Cannot run TLC on " + configuration, e);
     }
   }
 
@@ -136,7 +134,7 @@ class ModelCheckerTest {
     try {
       return Path.of(TLC.class.getProtectionDomain().getCodeSource().getLocation().toURI());
     } catch (URISyntaxException e) {
-      throw new IllegalStateException("TLC was not loaded from a file.", e);
+      throw new IllegalStateException("Cannot locate the TLC jar.", e);
     }
   }
 }

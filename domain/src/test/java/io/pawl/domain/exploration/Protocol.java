@@ -21,20 +21,20 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * What can happen in a state. There is one method for each action of the TLA+ module, except that
- * the answers of the registry come from the production code.
+ * The next-state relation of {@code WriterRegistry.tla}. It mirrors the module's actions, but calls
+ * the production code to decide each registration.
  */
 record Protocol(Configuration configuration, Decision decision) {
   private static final DekId DEK = new DekId(1);
 
-  /** Answers registrations: the production code, or a variant with an error. */
+  /** The registry dispatch: either the production code, or a variant with a planted bug. */
   interface Decision {
     Decision PRODUCTION = WriterRegistry::decide;
 
     RegistrationOutcome decide(Optional<WriterRow> held, Registration registration);
   }
 
-  /** An action, in one word and in a sentence, and the state after it. */
+  /** A transition: the action's name, its line in a trace, and the resulting state. */
   record Step(String name, Supplier<String> sentence, World after) {}
 
   List<Step> next(World world) {
@@ -76,7 +76,7 @@ record Protocol(Configuration configuration, Decision decision) {
     }
   }
 
-  /** The actions Register and RegisterUnanswered. In the second one, the answer is lost. */
+  /** The actions {@code Register} and {@code RegisterUnanswered}, in which the response is lost. */
   private void register(World world, int process, Session session, List<Step> next) {
     Incarnation incarnation =
         configuration.has("Incarnations")
@@ -103,12 +103,12 @@ record Protocol(Configuration configuration, Decision decision) {
       next.add(
           new Step(
               "Unanswered",
-              sentence(process, "registers epoch %s, and the answer is lost", session.epoch()),
+              sentence(process, "registers epoch %s, and the response is lost", session.epoch()),
               after));
     }
   }
 
-  /** The name that the TLA+ module has for an answer. */
+  /** The outcome's name in the TLA+ module. */
   static String name(RegistrationOutcome outcome) {
     return outcome.getClass().getSimpleName();
   }

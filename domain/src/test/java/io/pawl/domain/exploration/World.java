@@ -11,9 +11,12 @@ import java.util.Optional;
 /**
  * One state of the model. Its components are the variables of the TLA+ module.
  *
- * @param memory what each process knows
- * @param row what the registry has stored for the slot
- * @param earlier the states that a registry that loses data can revert to
+ * @param memory the in-memory state of each process
+ * @param row the registry's row for the slot
+ * @param earlier the rows that the registry can roll back to if it loses data
+ * @param sessions the number of sessions opened so far
+ * @param spent every nonce used so far, with its salt
+ * @param reused whether any nonce has been used twice
  */
 record World(
     ImmutableList<Session> memory,
@@ -30,17 +33,16 @@ record World(
   }
 
   /**
-   * A session of a process.
+   * A process's current session.
    *
-   * @param number counts sessions from 1. It stands for the random bytes that a real one draws: its
-   *     incarnation and its salt
-   * @param count of the nonces that it has used
+   * @param number unique, starting at 1. It stands in for the random incarnation and salt
+   * @param count the number of nonces used so far
    */
   record Session(Phase phase, int epoch, int number, int count) {
     static final Session OFF = new Session(Phase.OFF, 0, 0, 0);
   }
 
-  /** A nonce under the key that is derived from this salt. Salt 0 is the same for all sessions. */
+  /** A nonce and the salt that it was used with. If salts are disabled, every session uses 0. */
   record Used(int salt, Nonce nonce) {
     @Override
     public String toString() {

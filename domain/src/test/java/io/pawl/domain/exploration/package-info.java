@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Explores every order of events around a registration, with the production code and with TLC. The
- * page {@code docs/tla/README.md} explains the model.
+ * Model checks the registration protocol, both in Java against the production code and with TLC.
+ * See {@code docs/tla/README.md}.
  */
 @NullMarked
 package io.pawl.domain.exploration;

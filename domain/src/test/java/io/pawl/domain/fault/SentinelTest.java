@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class SentinelTest {
   private static final Path PAGE = Path.of("..", "docs", "sentinels.md");
 
-  /** Programs use the names, and scripts the exit codes. If a row changes, say so in a release. */
+  /** Clients depend on the names and scripts on the exit codes, so changing either breaks them. */
   @Test
   void the_page_has_a_row_for_each_sentinel() throws IOException {
     String rows =

@@ -50,7 +50,7 @@ class KeyRingTest {
         .withMessageContaining(why);
   }
 
-  /** An older version stops, and does not lose keys. */
+  /** An older release must fail rather than misread the ring and lose keys. */
   @Test
   void a_ring_of_an_unknown_version_is_refused() {
     byte[] bytes = KeyRingCodec.encode(FIRST).toArray();

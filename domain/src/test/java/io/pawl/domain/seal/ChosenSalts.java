@@ -4,7 +4,7 @@ package io.pawl.domain.seal;
 import io.pawl.domain.wire.Bytes;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Returns the same random bytes each time. Only the test moves the clock. */
+/** A fake whose "random" bytes are constant, and whose clock moves only when told to. */
 public final class ChosenSalts implements SaltSource {
   private final byte[] random;
   private final AtomicLong nanos = new AtomicLong();
@@ -13,12 +13,12 @@ public final class ChosenSalts implements SaltSource {
     this.random = random;
   }
 
-  /** Sessions use this salt until the test moves the clock. */
+  /** Returns a source that yields this salt until its clock is advanced. */
   public static ChosenSalts of(Bytes salt) {
     return new ChosenSalts(salt.toArray());
   }
 
-  /** Moves the clock forwards or backwards. */
+  /** Advances the clock. A negative duration moves it backward. */
   void pass(long passed) {
     nanos.addAndGet(passed);
   }

@@ -51,13 +51,13 @@ class KeyWrapTest {
     assertThat(KeyWrap.unwrap(kek, BINDING, new WrappedDek(longer))).isEmpty();
   }
 
-  /** The expected id was computed by another program. */
+  /** The expected value comes from an independent implementation. */
   @Test
   void an_id_is_a_part_of_an_encrypted_block() {
     assertThat(KeyWrap.id(kek)).isEqualTo("01d5fb12");
   }
 
-  /** The closed KEK is reported even if the bytes are no wrapped key. */
+  /** A closed KEK is reported even if the wrapped key is malformed. */
   @Test
   void a_closed_kek_and_a_nonce_of_another_length_are_bugs() {
     assertThatIllegalArgumentException()

@@ -50,12 +50,12 @@ class KeystoreTest {
 
     keys.close();
 
-    assertThat(kept).matches(secret(0)::isSameAs, "is zeroes");
+    assertThat(kept).matches(secret(0)::isSameAs, "is zeroed");
     assertThatIllegalStateException().isThrownBy(() -> keys.get(DEK));
     assertThatIllegalStateException().isThrownBy(() -> keys.add(ONE, secret(1)));
   }
 
-  /** Adding a key holds the lock of the keystore. */
+  /** Holds the keystore's monitor, as a concurrent {@link Keystore#add} would. */
   @Test
   void sealing_and_opening_do_not_wait_for_a_change_of_the_keys() throws Exception {
     byte[] text = {1, 2, 3};

@@ -27,7 +27,7 @@ class NoncesTest {
     assertThat(counts(nonces, 5)).containsExactly(1L, 2L, 3L, 4L, 5L);
   }
 
-  /** The count is unsigned: -1 is the last one. */
+  /** The count is unsigned, so -1 is the maximum. */
   @Property
   void after_the_last_count_a_session_never_gets_another(
       @ForAll @IntRange(min = 1, max = 5000) int left) {

@@ -22,8 +22,8 @@ class ReceiptsTest {
   private final Receipts receipts = new Receipts(Sessions.CLUSTER);
 
   /**
-   * The registry confirms a repeated registration again. No registry accepts the other nodes and
-   * incarnations, which would use the same nonces.
+   * The registry accepts a replay, so only this check stops a process from restarting its counter.
+   * Another node in the same slot, or another incarnation, would get the same nonces too.
    */
   @Test
   void the_nonces_of_an_epoch_open_once() {

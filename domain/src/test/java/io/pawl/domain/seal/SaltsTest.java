@@ -14,7 +14,10 @@ import java.util.HashSet;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** When a salt changes. The random bytes are constant here, so only the clock changes a salt. */
+/**
+ * Tests when a {@link Sealer} replaces its salt. The fake's random bytes are constant, so two salts
+ * differ only if they were generated at different times.
+ */
 class SaltsTest {
   private static final byte[] TEXT = {1, 2, 3};
   private static final long SECOND = 1_000_000_000;
@@ -23,7 +26,7 @@ class SaltsTest {
   private final ChosenSalts salts = ChosenSalts.of(Bytes.ofHex("5a".repeat(Salt.LENGTH)));
   private final Sealer sealer = new Sealer(keys, Sessions.sequence(), salts);
 
-  /** As if the registry had forgotten the first session and registered its epoch again. */
+  /** Simulates a registry that has lost data and grants the same epoch repeatedly. */
   @Test
   void sessions_with_the_same_nonces_never_share_a_salt() {
     Nonce first = new Nonce(new NodeSlot(1), new LocalEpoch(7), 1);
@@ -45,7 +48,7 @@ class SaltsTest {
     assertThat(saltOf(sealer)).isNotEqualTo(first);
   }
 
-  /** As if the process had been resumed on a machine that started later. */
+  /** Simulates a process that is resumed on a host with a shorter uptime. */
   @Test
   void a_salt_expires_if_the_clock_goes_back() {
     Salt first = saltOf(sealer);
@@ -75,7 +78,7 @@ class SaltsTest {
     assertThat(saltOf(sealer)).isEqualTo(first);
   }
 
-  /** A process and its copy may read the same random bytes. */
+  /** A process and its clone may read the same random bytes. */
   @Test
   void equal_random_bytes_give_another_salt_at_another_time() {
     byte[] random = new byte[Salt.LENGTH];

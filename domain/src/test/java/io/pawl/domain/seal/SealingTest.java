@@ -36,7 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SealingTest {
-  private static final byte[] TEXT = "a text of some length".getBytes(StandardCharsets.UTF_8);
+  private static final byte[] TEXT = "longer than one block".getBytes(StandardCharsets.UTF_8);
   private static final byte[] CONTEXT = {1, 2, 3};
 
   private final Keystore keys = Sessions.keystore(CLUSTER, DEK, secret(1));
@@ -89,7 +89,6 @@ class SealingTest {
     return changed;
   }
 
-  /** The refusal names the first fault, even if there are more. */
   @Test
   void an_envelope_is_checked_in_a_fixed_order() {
     byte[] envelope = new byte[Envelope.OVERHEAD];
@@ -108,7 +107,7 @@ class SealingTest {
     assertThat(shown(envelope).bytes()).isEqualTo(Bytes.copyOf(envelope));
   }
 
-  /** Without the key, the same faults are found. */
+  /** Asserts that decrypting, decoding and reading the key id all report the same error. */
   private void assertFirstFault(byte[] envelope, Sentinel fault) {
     Bytes bytes = Bytes.copyOf(envelope);
 
@@ -132,7 +131,7 @@ class SealingTest {
         .isThrownBy(() -> new Sealer(elsewhere, sequence(), Sessions.SALTS));
   }
 
-  /** The key has the same id in both clusters. */
+  /** The two clusters have different keys with the same id. */
   @Test
   void a_thread_can_alternate_between_sessions() {
     ClusterId elsewhere = new ClusterId(1, 3);

@@ -54,7 +54,7 @@ class SecretBytesTest {
                     bytes -> {
                       bytes[0] = 7;
                       begun.add(bytes);
-                      throw new IllegalStateException("no chance");
+                      throw new IllegalStateException("no entropy");
                     }));
     assertThat(begun).containsExactly(new byte[SecretBytes.LENGTH]);
   }
@@ -65,11 +65,11 @@ class SecretBytesTest {
 
     secret.close();
 
-    assertThat(secret).matches(secret(0)::isSameAs, "is zeroes");
+    assertThat(secret).matches(secret(0)::isSameAs, "is zeroed");
     assertThatIllegalStateException().isThrownBy(() -> secret.toArray(ACCESS));
   }
 
-  /** Everyone could open a value that was sealed under zeroes. */
+  /** A partly zeroed copy would be a weak key, and the caller would encrypt with it. */
   @Test
   void a_copy_that_is_made_while_a_secret_is_closed_is_whole() {
     for (int turn = 0; turn < 5000; turn++) {

@@ -40,12 +40,12 @@ public final class Sessions {
     return new Registration(DEK, NODE, new LocalEpoch(epoch), INCARNATION);
   }
 
-  /** The nonces of a session with epoch 7. */
+  /** Returns a new nonce sequence for epoch 7. */
   static NonceSequence sequence() {
     return new Receipts(CLUSTER).redeem(registration(7), 1);
   }
 
-  /** A sequence that continues with this nonce. Only tests can create one. */
+  /** Returns a sequence that starts at an arbitrary nonce, which production code cannot do. */
   public static NonceSequence sequenceAt(ClusterId cluster, DekId dek, Nonce first) {
     Registration registration =
         new Registration(

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** From the salt on, an envelope is XAES-256-GCM, as C2SP specifies it and Tink implements it. */
+/** Checks the cipher against the C2SP test vectors for XAES-256-GCM, and against Tink. */
 class XaesGcmTest {
   private static final byte[] CONTEXT = {1, 2, 3};
   private static final int HEADER_BEFORE_SALT = 6;
@@ -31,7 +31,7 @@ class XaesGcmTest {
   private final Keystore keys =
       Sessions.keystore(CLUSTER, DEK, SecretBytes.copyOf(dek, SecretAccess.granted()));
 
-  /** The vectors of the specification. They have other additional data than Pawl's envelopes. */
+  /** Calls the cipher directly, because an envelope cannot carry the vectors' associated data. */
   @ParameterizedTest
   @CsvSource({
     "1, '', ce546ef63c9cc60765923609b33a9a1974e96e52daf2fcf7075e2271",

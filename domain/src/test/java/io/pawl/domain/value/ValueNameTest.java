@@ -41,7 +41,7 @@ class ValueNameTest {
     assertRefused(text, "The name contains a line break or another control character.");
   }
 
-  /** Otherwise, two names would have the same bytes. */
+  /** UTF-8 encodes every lone surrogate as a question mark, so distinct names would collide. */
   @Test
   void half_a_surrogate_pair_is_refused() {
     assertRefused("a\ud83d", "The name is not well-formed Unicode.");
@@ -62,7 +62,7 @@ class ValueNameTest {
         .isEqualTo(new Decoded.Malformed<>(Sentinel.ENTRY_MALFORMED, detail));
   }
 
-  /** Java strings would have the last two in the opposite order. */
+  /** {@link String#compareTo} puts the last two in the opposite order. */
   @Test
   void names_are_sorted_by_their_bytes() {
     List<ValueName> names =

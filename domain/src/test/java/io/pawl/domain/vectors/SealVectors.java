@@ -23,7 +23,7 @@ import io.pawl.domain.wire.Decoded;
 import io.pawl.domain.writer.NodeSlot;
 import java.util.HexFormat;
 
-/** Checks nonces, wrapped keys and sealed values. */
+/** Checks the vectors for nonces, wrapped keys and envelopes. */
 final class SealVectors {
   private static final ClusterId CLUSTER =
       new ClusterId(
@@ -70,7 +70,7 @@ final class SealVectors {
     assertThat(new Opener(keys).open(envelope, context)).isEqualTo(text);
   }
 
-  /** No release has ever sealed values in this way, so none opens them. */
+  /** No release has written envelopes without a salt, so they must be rejected. */
   static void withoutSalt(Vector vector) {
     VectorsTest.assertMalformed(
         Envelope.decode(vector.bytes("envelope")),

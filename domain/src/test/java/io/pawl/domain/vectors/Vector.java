@@ -22,9 +22,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.StreamSupport;
 
-/** One case of a file with test vectors. Reading a missing field is an error. */
+/** A file of test vectors, or one case within it. Reading a missing field fails the test. */
 record Vector(JsonNode json) {
-  /** Values of the system that the first layouts come from. */
+  /** Vectors from the system that defined the version 1 formats. */
   static final Vector V1 = read("vectors-v1.json");
 
   static final Vector V2 = read("vectors.json");
@@ -37,7 +37,7 @@ record Vector(JsonNode json) {
     }
   }
 
-  /** Every array and every single value in the file, as JSON pointers. */
+  /** Returns a JSON pointer to each array and scalar that is not inside an array. */
   Set<String> sections() {
     Set<String> sections = new TreeSet<>();
     collect(json, "", sections);
@@ -109,7 +109,7 @@ record Vector(JsonNode json) {
     return new Incarnation.Drawn(half(hex, 0), half(hex, 16));
   }
 
-  /** Half of an id with 32 hex digits. */
+  /** Parses the 16 hex digits that start at this index. */
   static long half(String hex, int from) {
     return Long.parseUnsignedLong(hex.substring(from, from + 16), 16);
   }

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** Pawl computes the same bytes as other programs. The test also checks that it leaves out none. */
+/** Checks the codecs and ciphers against the golden vectors. */
 class VectorsTest {
   private static final Map<String, Consumer<Vector>> V1 =
       ImmutableMap.<String, Consumer<Vector>>builder()
@@ -189,7 +189,9 @@ class VectorsTest {
                 vector.incarnation())));
   }
 
-  /** The file has the wrapped keys in another section, and the rows only as encoded bytes. */
+  /**
+   * The vector takes its keys from {@code /wrapped_dek}, and lists its rows only in encoded form.
+   */
   private static void bootstrapV2(Vector vector) {
     check(
         vector.bytes("entry"),
@@ -200,7 +202,7 @@ class VectorsTest {
             vector.list("/rows").stream().map(row -> writerV2(row.json().textValue())).toList()));
   }
 
-  /** The file has the proposer only as the last bytes of the entry. */
+  /** The vector has no field for the proposer, so it is read from the end of the entry. */
   private static void rotationV2(Vector vector) {
     String entry = vector.text("entry");
     check(
@@ -226,7 +228,7 @@ class VectorsTest {
         .orElseThrow();
   }
 
-  /** Decodes the bytes without the codec, because the codec is what the test checks. */
+  /** Decodes a registration by hand, to stay independent of the codec under test. */
   private static Registration writerV2(String hex) {
     return new Registration(
         new DekId(Long.parseLong(hex.substring(0, 8), 16)),
@@ -244,7 +246,10 @@ class VectorsTest {
     };
   }
 
-  /** The vectors have one error for both refusals. Only the name of a case distinguishes them. */
+  /**
+   * The vectors expect the same error for a rollback and a collision, so the case's name is used to
+   * tell them apart.
+   */
   private static void decision(Vector vector) {
     Registration incoming = vector.nested("incoming").writerV1();
     Optional<WriterRow> held = Optional.empty();
@@ -269,7 +274,7 @@ class VectorsTest {
     assertThat(StoredRowCodec.encodeValue(outcome.row())).isEqualTo(vector.bytes("row_after"));
   }
 
-  /** The file has only the payloads of entries, without their opcodes. */
+  /** The vectors contain payloads only, so the opcode is prepended here. */
   private static void malformedV1(Vector vector) {
     String input = vector.text("input");
     Decoded<?> decoded =

@@ -36,7 +36,7 @@ class WireTest {
     assertThat(cursor.remaining()).isZero();
   }
 
-  /** Otherwise, it would be a decoder that fails, on all members. */
+  /** A truncated field would only be noticed when the entry is decoded, on every member at once. */
   @Test
   void a_number_that_does_not_fit_is_not_written() {
     ByteTape tape = new ByteTape();
