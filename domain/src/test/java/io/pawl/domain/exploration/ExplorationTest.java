@@ -41,7 +41,7 @@ class ExplorationTest {
   /** Also checks that the README quotes the counterexample exactly. */
   @ParameterizedTest
   @ValueSource(strings = {"gap_clone", "gap_apply", "gap_forgetting", "limit_memory"})
-  void without_a_protection_a_nonce_is_reused(String configuration) throws IOException {
+  void removing_any_safeguard_leads_to_nonce_reuse(String configuration) throws IOException {
     Violation violation = explore(configuration).violation().orElseThrow();
 
     assertThat(violation.claim()).isEqualTo("NoNonceReuse");
@@ -51,7 +51,7 @@ class ExplorationTest {
 
   /** Guards against a vacuous pass, in which an action is never enabled. */
   @Test
-  void the_safe_explorations_reach_every_step_and_every_answer() {
+  void the_safe_configurations_cover_every_action_and_outcome() {
     TreeSet<String> steps = new TreeSet<>(explore("safe").steps());
     steps.addAll(explore("safe_collision").steps());
     steps.addAll(explore("safe_forgetting").steps());
@@ -72,7 +72,7 @@ class ExplorationTest {
   }
 
   @Test
-  void each_wrong_decision_is_found() {
+  void every_bug_planted_in_the_dispatch_is_caught() {
     assertFound("safe", "NoNonceReuse", "Cloned", (held, next) -> held);
     assertFound("safe", "NoNonceReuse", "EpochRollback", (held, next) -> held);
     assertFound("safe", "OneHolderPerEpoch", "Cloned", ExplorationTest::renewed);

@@ -36,7 +36,7 @@ class ModelCheckerTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"safe", "safe_collision", "safe_forgetting"})
-  void tlc_finds_as_many_states_as_the_exploration(String configuration) {
+  void tlc_and_the_java_checker_find_the_same_number_of_states(String configuration) {
     Findings findings = explore(configuration);
 
     assertThat(check("WriterRegistry", configuration))
@@ -48,7 +48,7 @@ class ModelCheckerTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"gap_clone", "gap_apply", "gap_forgetting", "limit_memory"})
-  void tlc_reuses_a_nonce_after_as_many_steps_as_the_exploration(String configuration) {
+  void tlc_and_the_java_checker_find_counterexamples_of_the_same_length(String configuration) {
     int steps = explore(configuration).violation().orElseThrow().steps().size();
 
     assertBroken("WriterRegistry", configuration, "NoNonceReuse", steps);
@@ -61,7 +61,8 @@ class ModelCheckerTest {
     "joining_gap_replace, OneLeaderPerTerm, 8",
     "joining_limit_revert, OneLeaderPerTerm, 3"
   })
-  void without_a_rule_members_break_a_promise(String configuration, String broken, int steps) {
+  void omitting_a_membership_rule_violates_an_invariant(
+      String configuration, String broken, int steps) {
     assertBroken("Joining", configuration, broken, steps);
   }
 
@@ -72,7 +73,7 @@ class ModelCheckerTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"joining_safe_founding", "joining_safe_grow", "joining_safe_writes"})
-  void the_rules_hold_in_other_clusters(String configuration) {
+  void the_membership_invariants_hold_in_other_scenarios(String configuration) {
     assertThat(check("Joining", configuration)).hasSize(2);
   }
 

@@ -17,7 +17,7 @@ class SentinelTest {
 
   /** Clients depend on the names and scripts on the exit codes, so changing either breaks them. */
   @Test
-  void the_page_has_a_row_for_each_sentinel() throws IOException {
+  void the_reference_page_lists_every_sentinel() throws IOException {
     String rows =
         Stream.of(Sentinel.values()).map(SentinelTest::row).collect(Collectors.joining("\n"));
 
@@ -31,7 +31,7 @@ class SentinelTest {
 
   @ParameterizedTest
   @EnumSource
-  void a_sentinel_has_a_meaning_and_a_remedy_in_whole_sentences(Sentinel sentinel) {
+  void the_description_and_the_remedy_are_complete_sentences(Sentinel sentinel) {
     assertThat(sentinel.meaning()).matches("[A-Z].*\\.").isNotEqualTo(sentinel.remedy());
     assertThat(sentinel.remedy()).matches("[A-Z].*\\.");
     assertThat(sentinel.exitClass()).isNotEqualTo(ExitClass.OK);

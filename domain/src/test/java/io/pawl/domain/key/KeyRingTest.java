@@ -16,7 +16,7 @@ class KeyRingTest {
   private static final KeyRing FIRST = KeyRing.ofFirst(STORAGE, RAFT);
 
   @Test
-  void rotation_makes_another_key_of_one_purpose_active_and_keeps_the_old_one() {
+  void rotation_activates_the_new_key_for_its_purpose_and_keeps_the_old_one() {
     RingKey next = key(8, Purpose.STORAGE);
 
     KeyRing rotated = FIRST.rotatedTo(next);
@@ -30,7 +30,7 @@ class KeyRingTest {
   }
 
   @Test
-  void an_invalid_ring_is_refused() {
+  void an_invalid_ring_is_rejected() {
     DekId storage = STORAGE.id();
     DekId raft = RAFT.id();
     RingKey twin =
@@ -52,7 +52,7 @@ class KeyRingTest {
 
   /** An older release must fail rather than misread the ring and lose keys. */
   @Test
-  void a_ring_of_an_unknown_version_is_refused() {
+  void an_unknown_format_version_is_rejected() {
     byte[] bytes = KeyRingCodec.encode(FIRST).toArray();
     bytes[0] = 2;
 
@@ -62,7 +62,7 @@ class KeyRingTest {
   }
 
   @Test
-  void a_ring_prints_ids_but_no_bytes() {
+  void to_string_shows_ids_but_no_key_material() {
     assertThat(FIRST).hasToString("2 keys, active 9 for storage and 7 for raft");
     assertThat(STORAGE).hasToString("key 9 for STORAGE from revision 3");
   }

@@ -25,7 +25,7 @@ class KeyWrapTest {
   private final WrappedDek wrapped = KeyWrap.wrap(kek, BINDING, dek, NONCE);
 
   @Test
-  void a_wrapped_key_unwraps_only_under_its_kek_and_in_its_place() {
+  void unwrapping_requires_the_same_kek_and_binding() {
     assertThat(KeyWrap.unwrap(kek, BINDING, wrapped)).get().matches(dek::isSameAs, "is the DEK");
     assertThat(KeyWrap.unwrap(dek, BINDING, wrapped)).isEmpty();
     for (KeyBinding other :
@@ -39,7 +39,7 @@ class KeyWrapTest {
   }
 
   @Test
-  void a_damaged_key_does_not_unwrap() {
+  void a_corrupt_truncated_or_extended_key_does_not_unwrap() {
     byte[] bytes = wrapped.bytes().toArray();
     for (int i = 0; i < bytes.length; i++) {
       byte[] changed = bytes.clone();
@@ -53,13 +53,13 @@ class KeyWrapTest {
 
   /** The expected value comes from an independent implementation. */
   @Test
-  void an_id_is_a_part_of_an_encrypted_block() {
+  void the_key_check_value_matches_a_known_answer() {
     assertThat(KeyWrap.id(kek)).isEqualTo("01d5fb12");
   }
 
   /** A closed KEK is reported even if the wrapped key is malformed. */
   @Test
-  void a_closed_kek_and_a_nonce_of_another_length_are_bugs() {
+  void a_closed_kek_or_a_nonce_of_the_wrong_length_is_rejected() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> KeyWrap.wrap(kek, BINDING, dek, Bytes.EMPTY));
     kek.close();

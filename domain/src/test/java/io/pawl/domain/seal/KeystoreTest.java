@@ -24,7 +24,7 @@ class KeystoreTest {
   private final Keystore keys = new Keystore(CLUSTER);
 
   @Test
-  void a_key_id_never_changes_its_bytes_or_its_purpose_and_no_two_share_their_bytes() {
+  void adding_a_key_is_idempotent_but_reusing_its_id_or_material_is_a_conflict() {
     keys.add(ONE, secret(1));
     keys.add(ONE, secret(1));
 
@@ -41,7 +41,7 @@ class KeystoreTest {
   }
 
   @Test
-  void a_keystore_has_its_own_copies_and_zeroes_them_when_it_is_closed() {
+  void a_keystore_copies_its_keys_and_zeroes_them_on_close() {
     try (SecretBytes given = secret(1)) {
       keys.add(ONE, given);
     }
@@ -57,7 +57,7 @@ class KeystoreTest {
 
   /** Holds the keystore's monitor, as a concurrent {@link Keystore#add} would. */
   @Test
-  void sealing_and_opening_do_not_wait_for_a_change_of_the_keys() throws Exception {
+  void sealing_and_opening_do_not_block_while_a_key_is_added() throws Exception {
     byte[] text = {1, 2, 3};
     keys.add(ONE, secret(1));
     Sealer sealer = new Sealer(keys, Sessions.sequence(), Sessions.SALTS);

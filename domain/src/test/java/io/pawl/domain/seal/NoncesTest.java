@@ -21,7 +21,7 @@ class NoncesTest {
   private static final NodeSlot SLOT = new NodeSlot(1);
 
   @Test
-  void a_session_uses_every_count_from_1_on() {
+  void write_counts_are_consecutive_and_start_at_1() {
     NonceSequence nonces = Sessions.sequence();
 
     assertThat(counts(nonces, 5)).containsExactly(1L, 2L, 3L, 4L, 5L);
@@ -29,7 +29,7 @@ class NoncesTest {
 
   /** The count is unsigned, so -1 is the maximum. */
   @Property
-  void after_the_last_count_a_session_never_gets_another(
+  void a_sequence_stays_exhausted_instead_of_wrapping_around(
       @ForAll @IntRange(min = 1, max = 5000) int left) {
     NonceSequence nonces =
         Sessions.sequenceAt(Sessions.CLUSTER, Sessions.DEK, new Nonce(SLOT, EPOCH, -left));

@@ -26,7 +26,7 @@ class ReceiptsTest {
    * Another node in the same slot, or another incarnation, would get the same nonces too.
    */
   @Test
-  void the_nonces_of_an_epoch_open_once() {
+  void an_epoch_cannot_be_redeemed_twice_or_after_a_later_one() {
     receipts.redeem(registration(7), 1);
 
     for (Registration again :
@@ -42,7 +42,7 @@ class ReceiptsTest {
   }
 
   @Test
-  void the_next_epoch_another_key_and_another_slot_have_nonces_of_their_own() {
+  void each_epoch_key_and_slot_gets_its_own_sequence() {
     receipts.redeem(registration(7), 1);
 
     for (Registration other :
@@ -56,7 +56,7 @@ class ReceiptsTest {
   }
 
   @Test
-  void a_registration_without_a_revision_or_an_incarnation_opens_no_nonces() {
+  void redeeming_requires_a_revision_and_an_incarnation() {
     Registration absent = new Registration(DEK, NODE, SEVEN, Incarnation.ABSENT);
 
     assertThatIllegalArgumentException().isThrownBy(() -> receipts.redeem(registration(7), 0));

@@ -50,7 +50,7 @@ class SaltsTest {
 
   /** Simulates a process that is resumed on a host with a shorter uptime. */
   @Test
-  void a_salt_expires_if_the_clock_goes_back() {
+  void a_salt_expires_if_the_clock_moves_backward() {
     Salt first = saltOf(sealer);
 
     salts.pass(-1);
@@ -59,7 +59,7 @@ class SaltsTest {
   }
 
   @Test
-  void a_salt_expires_after_1024_counts() {
+  void a_salt_expires_after_1024_nonces() {
     Salt first = saltOf(sealer);
     salts.pass(1);
     for (int value = 1; value < 1024; value++) {
@@ -80,7 +80,7 @@ class SaltsTest {
 
   /** A process and its clone may read the same random bytes. */
   @Test
-  void equal_random_bytes_give_another_salt_at_another_time() {
+  void the_same_random_bytes_yield_different_salts_at_different_times() {
     byte[] random = new byte[Salt.LENGTH];
     Arrays.fill(random, (byte) 0x5a);
 

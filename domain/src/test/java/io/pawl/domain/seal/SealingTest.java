@@ -45,13 +45,13 @@ class SealingTest {
   private final ExecutorService threads = Executors.newFixedThreadPool(4);
 
   @AfterEach
-  void stop_the_threads() {
+  void shut_down_the_executor() {
     threads.shutdownNow();
   }
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 5000})
-  void values_of_every_length_open_in_any_order(int contextLength) {
+  void envelopes_of_various_lengths_round_trip_in_any_order(int contextLength) {
     byte[] context = new byte[contextLength];
     List<byte[]> envelopes = new ArrayList<>();
     for (int length : new int[] {0, 1, 15, 16, 33, 1100, 9000}) {
@@ -68,7 +68,7 @@ class SealingTest {
   }
 
   @Test
-  void every_changed_byte_is_refused() {
+  void any_modification_of_the_envelope_or_context_is_detected() {
     byte[] envelope = sealer.seal(TEXT, CONTEXT);
 
     for (int i = 0; i < envelope.length; i++) {
@@ -90,7 +90,7 @@ class SealingTest {
   }
 
   @Test
-  void an_envelope_is_checked_in_a_fixed_order() {
+  void a_malformed_envelope_is_reported_with_its_first_error() {
     byte[] envelope = new byte[Envelope.OVERHEAD];
     assertFirstFault(new byte[0], Sentinel.ENVELOPE_SHORT);
     assertFirstFault(Arrays.copyOf(envelope, 45), Sentinel.ENVELOPE_SHORT);
@@ -117,7 +117,7 @@ class SealingTest {
   }
 
   @Test
-  void a_value_does_not_open_in_another_cluster_or_for_another_purpose() {
+  void an_envelope_is_bound_to_its_cluster_and_key_purpose() {
     byte[] envelope = sealer.seal(TEXT, CONTEXT);
     Keystore elsewhere = Sessions.keystore(new ClusterId(1, 3), DEK, secret(1));
     Keystore other = new Keystore(CLUSTER);
@@ -152,7 +152,7 @@ class SealingTest {
   }
 
   @Test
-  void threads_never_seal_with_the_same_nonce() throws Exception {
+  void concurrent_threads_never_use_the_same_nonce() throws Exception {
     Callable<List<Nonce>> sealing =
         () -> Stream.generate(() -> shown(sealer.seal(TEXT, CONTEXT)).nonce()).limit(5000).toList();
     List<Nonce> used = new ArrayList<>();
@@ -163,7 +163,7 @@ class SealingTest {
   }
 
   @Test
-  void an_exhausted_session_refuses_every_further_value() {
+  void sealing_keeps_failing_once_the_nonces_are_exhausted() {
     Sealer last = new Sealer(keys, Sessions.sequenceAt(CLUSTER, DEK, nonce(-1)), Sessions.SALTS);
 
     assertThat(shown(last.seal(TEXT, CONTEXT)).nonce()).isEqualTo(nonce(-1));

@@ -20,7 +20,7 @@ class SecretBytesTest {
   private static final SecretAccess ACCESS = SecretAccess.granted();
 
   @Test
-  void a_secret_copies_its_bytes_in_and_out() {
+  void a_secret_makes_defensive_copies() {
     byte[] bytes = new byte[SecretBytes.LENGTH];
     for (int place = 0; place < bytes.length; place++) {
       bytes[place] = (byte) (0xf0 + place);
@@ -38,13 +38,13 @@ class SecretBytesTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 31, 33})
-  void a_secret_of_another_length_is_a_bug(int length) {
+  void a_secret_must_be_32_bytes_long(int length) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> SecretBytes.copyOf(new byte[length], ACCESS));
   }
 
   @Test
-  void the_bytes_are_zeroed_if_their_source_fails() {
+  void the_buffer_is_zeroed_if_the_random_source_fails() {
     List<byte[]> begun = new ArrayList<>();
 
     assertThatIllegalStateException()
@@ -71,7 +71,7 @@ class SecretBytesTest {
 
   /** A partly zeroed copy would be a weak key, and the caller would encrypt with it. */
   @Test
-  void a_copy_that_is_made_while_a_secret_is_closed_is_whole() {
+  void a_copy_that_races_with_close_is_never_partly_zeroed() {
     for (int turn = 0; turn < 5000; turn++) {
       SecretBytes secret = secret(7);
       CountDownLatch begun = new CountDownLatch(1);
@@ -108,7 +108,7 @@ class SecretBytesTest {
   }
 
   @Test
-  void a_secret_is_not_printed_or_compared_by_accident() {
+  void to_string_and_equals_do_not_depend_on_the_key_material() {
     assertThat(secret(7)).hasToString("SecretBytes").isNotEqualTo(secret(7));
   }
 }

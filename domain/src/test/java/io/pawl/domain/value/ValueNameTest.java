@@ -20,7 +20,7 @@ class ValueNameTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"a", " ", "app/db/password", "größe", "\uffff", "😀"})
-  void decoding_an_encoded_name_gives_it_back(String text) {
+  void a_name_round_trips_through_utf_8(String text) {
     ValueName name = new ValueName(text);
 
     assertThat(read(name.utf8())).isEqualTo(new Decoded.Value<>(name));
@@ -29,7 +29,7 @@ class ValueNameTest {
 
   /** The limit counts bytes, not characters. */
   @Test
-  void a_name_has_1_to_512_bytes() {
+  void a_name_must_be_1_to_512_bytes_long() {
     assertThat(new ValueName("é".repeat(256)).utf8().length()).isEqualTo(ValueName.LENGTH_MAX);
     assertRefused("", "The name is empty.");
     assertRefused("é".repeat(256) + "a", "The name is 513 bytes long. The limit is 512.");
@@ -37,13 +37,13 @@ class ValueNameTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"a\nb", "\u0000", "\u001f", "\u007f", "\u009f"})
-  void control_characters_are_refused(String text) {
+  void control_characters_are_rejected(String text) {
     assertRefused(text, "The name contains a line break or another control character.");
   }
 
   /** UTF-8 encodes every lone surrogate as a question mark, so distinct names would collide. */
   @Test
-  void half_a_surrogate_pair_is_refused() {
+  void a_lone_surrogate_is_rejected() {
     assertRefused("a\ud83d", "The name is not well-formed Unicode.");
     assertRefused("\ude00a", "The name is not well-formed Unicode.");
   }
@@ -57,14 +57,14 @@ class ValueNameTest {
     "c0af, Field name is not valid UTF-8.",
     "eda080, Field name is not valid UTF-8."
   })
-  void bytes_that_no_name_has_are_refused(String hex, String detail) {
+  void an_invalid_name_does_not_decode(String hex, String detail) {
     assertThat(read(Bytes.ofHex(hex)))
         .isEqualTo(new Decoded.Malformed<>(Sentinel.ENTRY_MALFORMED, detail));
   }
 
   /** {@link String#compareTo} puts the last two in the opposite order. */
   @Test
-  void names_are_sorted_by_their_bytes() {
+  void names_sort_by_their_utf_8_bytes() {
     List<ValueName> names =
         Stream.of("a", "a ", "a/b", "aa", "b", "~", "ÿ", "Ā", "\uffff", "😀")
             .map(ValueName::new)

@@ -71,7 +71,7 @@ class VectorsTest {
           .build();
 
   @TestFactory
-  Stream<DynamicTest> every_case_has_the_expected_bytes() {
+  Stream<DynamicTest> every_vector_matches() {
     return Stream.concat(tests(Vector.V1, V1), tests(Vector.V2, V2));
   }
 
@@ -88,7 +88,7 @@ class VectorsTest {
   }
 
   @Test
-  void every_section_is_checked() {
+  void no_section_of_the_vector_files_is_skipped() {
     assertThat(Vector.V1.sections())
         .isEqualTo(Sets.union(V1.keySet(), Set.of("/_about/what", "/node_id/algorithm")));
     assertThat(Vector.V2.sections())

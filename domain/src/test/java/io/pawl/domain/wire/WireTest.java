@@ -38,7 +38,7 @@ class WireTest {
 
   /** A truncated field would only be noticed when the entry is decoded, on every member at once. */
   @Test
-  void a_number_that_does_not_fit_is_not_written() {
+  void a_value_that_overflows_its_field_is_rejected() {
     ByteTape tape = new ByteTape();
 
     assertThatIllegalArgumentException().isThrownBy(() -> tape.u8(1 << 8));
@@ -49,7 +49,7 @@ class WireTest {
   }
 
   @Test
-  void a_tape_grows() {
+  void a_writer_grows_beyond_its_initial_capacity() {
     Bytes bytes = Bytes.ofHex("00".repeat(1000));
 
     assertThat(new ByteTape().u8(1).run(bytes).u8(2).bytes())
@@ -102,7 +102,7 @@ class WireTest {
   }
 
   @Test
-  void bytes_never_change() {
+  void bytes_are_immutable() {
     byte[] array = {1, 2, 3};
     Bytes bytes = Bytes.copyOf(array);
 
@@ -114,7 +114,7 @@ class WireTest {
   }
 
   @Test
-  void bytes_are_sorted_as_unsigned_numbers_and_a_prefix_comes_first() {
+  void bytes_sort_in_unsigned_lexicographic_order() {
     assertThat(Bytes.ofHex("7f")).isLessThan(Bytes.ofHex("80"));
     assertThat(Bytes.ofHex("80")).isLessThan(Bytes.ofHex("8000"));
     assertThat(Bytes.ofHex("8000").startsWith(Bytes.ofHex("80"))).isTrue();

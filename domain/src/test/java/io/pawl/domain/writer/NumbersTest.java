@@ -38,7 +38,7 @@ class NumbersTest {
   }
 
   @Test
-  void rows_are_sorted_by_key_and_then_by_slot() {
+  void registry_keys_sort_by_dek_and_then_by_slot() {
     assertThat(new WriterKey(new DekId(1), new NodeSlot(9)))
         .isLessThan(new WriterKey(new DekId(0x8000_0000L), new NodeSlot(0)))
         .isLessThan(new WriterKey(new DekId(1), new NodeSlot(0x8000)))
