@@ -63,7 +63,6 @@ public final class KeyWrap {
         "A nonce must be %s bytes long, not %s.",
         NONCE_LENGTH,
         nonce.length());
-    requireOpen(kek);
     byte[] text = dek.toArray(SecretAccess.granted());
     try {
       Bytes sealed = Bytes.copyOf(cipher(Cipher.ENCRYPT_MODE, kek, binding, nonce).doFinal(text));
@@ -81,7 +80,8 @@ public final class KeyWrap {
    */
   public static Optional<SecretBytes> unwrap(
       SecretBytes kek, KeyBinding binding, WrappedDek wrapped) {
-    requireOpen(kek);
+    // Checked first, so that a closed KEK is reported for every input.
+    checkState(!kek.isClosed(), "The KEK is closed.");
     if (wrapped.bytes().length() != LENGTH) {
       return Optional.empty();
     }
@@ -95,11 +95,6 @@ public final class KeyWrap {
     } catch (GeneralSecurityException failure) {
       throw XaesGcm.bug(failure);
     }
-  }
-
-  /** Checked first, so that a closed KEK is reported for every input. */
-  private static void requireOpen(SecretBytes kek) {
-    checkState(!kek.isClosed(), "The KEK is closed.");
   }
 
   private static Cipher cipher(int mode, SecretBytes kek, KeyBinding binding, Bytes nonce)

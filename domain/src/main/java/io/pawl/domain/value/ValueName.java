@@ -9,11 +9,8 @@ import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/**
- * The name of a value, such as {@code app/db/password}. Names are ordered by their UTF-8 bytes, and
- * are stored unencrypted.
- */
-public record ValueName(String text) implements Comparable<ValueName> {
+/** The name of a value, such as {@code app/db/password}. Names are stored unencrypted. */
+public record ValueName(String text) {
   /** The maximum length, in UTF-8 bytes. */
   public static final int LENGTH_MAX = 512;
 
@@ -54,11 +51,6 @@ public record ValueName(String text) implements Comparable<ValueName> {
 
   public Bytes utf8() {
     return Bytes.utf8(text);
-  }
-
-  @Override
-  public int compareTo(ValueName other) {
-    return utf8().compareTo(other.utf8());
   }
 
   @Override

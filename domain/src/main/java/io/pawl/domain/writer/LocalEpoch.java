@@ -7,7 +7,7 @@ import static com.google.common.base.Preconditions.checkArgument;
  * Numbers the sessions of one node under one key, from 0 to 0xFFFF. Every process registers a new
  * epoch before it encrypts.
  */
-public record LocalEpoch(int value) implements Comparable<LocalEpoch> {
+public record LocalEpoch(int value) {
   public static final int MAX = 0xFFFF;
 
   public LocalEpoch {
@@ -22,11 +22,6 @@ public record LocalEpoch(int value) implements Comparable<LocalEpoch> {
   /** The number of epochs after this one. */
   public int left() {
     return MAX - value;
-  }
-
-  @Override
-  public int compareTo(LocalEpoch other) {
-    return Integer.compare(value, other.value);
   }
 
   @Override

@@ -7,10 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -60,21 +56,6 @@ class ValueNameTest {
   void an_invalid_name_does_not_decode(String hex, String detail) {
     assertThat(read(Bytes.ofHex(hex)))
         .isEqualTo(new Decoded.Malformed<>(Sentinel.ENTRY_MALFORMED, detail));
-  }
-
-  /** {@link String#compareTo} puts the last two in the opposite order. */
-  @Test
-  void names_sort_by_their_utf_8_bytes() {
-    List<ValueName> names =
-        Stream.of("a", "a ", "a/b", "aa", "b", "~", "ÿ", "Ā", "\uffff", "😀")
-            .map(ValueName::new)
-            .toList();
-    List<ValueName> sorted = new ArrayList<>(names);
-    Collections.reverse(sorted);
-
-    Collections.sort(sorted);
-
-    assertThat(sorted).isEqualTo(names);
   }
 
   private static void assertRefused(String text, String flaw) {
