@@ -31,7 +31,6 @@ import io.pawl.domain.writer.LocalEpoch;
 import io.pawl.domain.writer.NodeId;
 import io.pawl.domain.writer.NodeSlot;
 import io.pawl.domain.writer.Registration;
-import io.pawl.domain.writer.WriterRow;
 import java.util.List;
 import java.util.Random;
 import net.jqwik.api.Arbitraries;
@@ -99,16 +98,6 @@ public class EncryptionDomain extends DomainContextBase {
   private Arbitrary<Registration> registrations(Arbitrary<Incarnation> incarnations) {
     return Combinators.combine(dekIds(), nodeIds(), localEpochs(), incarnations)
         .as(Registration::new);
-  }
-
-  @Provide
-  public Arbitrary<WriterRow> writerRows() {
-    return Combinators.combine(nodeIds(), localEpochs(), localEpochs(), incarnations())
-        .as(
-            (owner, one, other, incarnation) ->
-                one.isAfter(other)
-                    ? new WriterRow(owner, other, one, incarnation)
-                    : new WriterRow(owner, one, other, incarnation));
   }
 
   /** Every kind of command, in each of its format versions. */

@@ -7,7 +7,6 @@ import io.pawl.domain.seal.Nonce;
 import io.pawl.domain.seal.Salt;
 import io.pawl.domain.wire.ByteTape;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.domain.wire.Decoded.Malformed;
 import io.pawl.domain.writer.LocalEpoch;
 import io.pawl.domain.writer.NodeSlot;
 
@@ -23,14 +22,5 @@ public final class PlainEnvelope {
     Bytes tag = Bytes.copyOf(new byte[TAG_LENGTH]);
     Bytes sealed = new ByteTape().run(text).run(tag).bytes();
     return new Envelope(key, SALT, NONCE, sealed).bytes();
-  }
-
-  public static Bytes textOf(Bytes envelope) {
-    Bytes sealed = Envelope.decode(envelope).orElse(PlainEnvelope::unexpected).sealed();
-    return sealed.prefix(sealed.length() - TAG_LENGTH);
-  }
-
-  private static Envelope unexpected(Malformed<Envelope> malformed) {
-    throw new AssertionError(malformed.toString());
   }
 }
