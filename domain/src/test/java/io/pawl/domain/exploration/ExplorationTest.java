@@ -13,13 +13,17 @@ import io.pawl.domain.writer.WriterRow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Locale;
+import java.util.Map;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ExplorationTest {
+  /** Several tests examine the same search, so its result is cached by configuration. */
+  private static final Map<String, Findings> RESULTS = new ConcurrentHashMap<>();
 
   @ParameterizedTest
   @ValueSource(strings = {"safe", "safe_collision", "safe_forgetting"})
@@ -106,7 +110,8 @@ class ExplorationTest {
   }
 
   private static Findings explore(String configuration) {
-    return Exploration.of(Configuration.named(configuration), Decision.PRODUCTION);
+    return RESULTS.computeIfAbsent(
+        configuration, name -> Exploration.of(Configuration.named(name), Decision.PRODUCTION));
   }
 
   private static String page() throws IOException {
