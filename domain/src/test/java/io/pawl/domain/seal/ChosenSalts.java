@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class ChosenSalts implements SaltSource {
   private final byte[] random;
   private final AtomicLong nanos = new AtomicLong();
+  private final AtomicLong fills = new AtomicLong();
 
   private ChosenSalts(byte[] random) {
     this.random = random;
@@ -23,8 +24,14 @@ public final class ChosenSalts implements SaltSource {
     nanos.addAndGet(passed);
   }
 
+  /** How often random bytes were requested. */
+  long fills() {
+    return fills.get();
+  }
+
   @Override
   public void fill(byte[] bytes) {
+    fills.incrementAndGet();
     System.arraycopy(random, 0, bytes, 0, bytes.length);
   }
 

@@ -31,6 +31,8 @@ class KeystoreTest {
     assertConflict(ONE, 2);
     assertConflict(new KeyBinding(CLUSTER, DEK, Purpose.RAFT), 1);
     assertConflict(OTHER, 1);
+    assertThat(keys.holds(ONE.id())).isTrue();
+    assertThat(keys.holds(OTHER.id())).isFalse();
     assertThat(keys).as("prints only ids").hasToString("Keystore[7]");
   }
 

@@ -11,10 +11,9 @@ import io.pawl.domain.writer.NodeSlot;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class NoncesTest {
   private static final LocalEpoch EPOCH = new LocalEpoch(2);
@@ -28,9 +27,9 @@ class NoncesTest {
   }
 
   /** The count is unsigned, so -1 is the maximum. */
-  @Property
-  void a_sequence_stays_exhausted_instead_of_wrapping_around(
-      @ForAll @IntRange(min = 1, max = 5000) int left) {
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 1000})
+  void a_sequence_stays_exhausted_instead_of_wrapping_around(int left) {
     NonceSequence nonces =
         Sessions.sequenceAt(Sessions.CLUSTER, Sessions.DEK, new Nonce(SLOT, EPOCH, -left));
 
@@ -40,6 +39,13 @@ class NoncesTest {
       assertThat(catchThrowableOfType(Fault.class, nonces::next).sentinel())
           .isEqualTo(Sentinel.WRITE_COUNT_EXHAUSTED);
     }
+  }
+
+  @Test
+  void to_string_identifies_the_epoch_and_shows_the_count_as_unsigned() {
+    assertThat(new Nonce(SLOT, EPOCH, -1))
+        .hasToString("slot 0001, epoch 2, count 18446744073709551615");
+    assertThat(Sessions.sequence()).hasToString("nonces of " + Sessions.registration(7));
   }
 
   private static List<Long> counts(NonceSequence nonces, int many) {

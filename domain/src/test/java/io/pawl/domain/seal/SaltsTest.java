@@ -39,7 +39,16 @@ class SaltsTest {
   }
 
   @Test
+  void a_salt_is_not_regenerated_within_one_clock_tick() {
+    sealer.seal(TEXT, TEXT);
+    sealer.seal(TEXT, TEXT);
+
+    assertThat(salts.fills()).isOne();
+  }
+
+  @Test
   void a_salt_expires_after_a_second() {
+    salts.pass(5 * SECOND);
     Salt first = saltOf(sealer);
 
     salts.pass(SECOND - 1);
@@ -84,8 +93,8 @@ class SaltsTest {
     byte[] random = new byte[Salt.LENGTH];
     Arrays.fill(random, (byte) 0x5a);
 
-    assertThat(Salt.mixed(random, 12)).isNotEqualTo(Salt.mixed(random, 13));
-    assertThat(Salt.mixed(random, 12)).isEqualTo(Salt.mixed(random, 12));
+    assertThat(Salt.mixed(random, 0)).hasToString("5a5a5a5a5a5a5a5a" + "5a5a5a5a");
+    assertThat(Salt.mixed(random, 0xff)).hasToString("5a5a5a5a5a5a5aa5" + "5a5a5a5a");
   }
 
   private static Salt saltOf(Sealer sealer) {

@@ -44,6 +44,21 @@ class SecretBytesTest {
   }
 
   @Test
+  void the_buffer_is_zeroed_once_the_secret_is_generated() {
+    List<byte[]> buffers = new ArrayList<>();
+
+    SecretBytes secret =
+        SecretBytes.filledBy(
+            bytes -> {
+              Arrays.fill(bytes, (byte) 7);
+              buffers.add(bytes);
+            });
+
+    assertThat(secret.toArray(ACCESS)).containsOnly(7);
+    assertThat(buffers).containsExactly(new byte[SecretBytes.LENGTH]);
+  }
+
+  @Test
   void the_buffer_is_zeroed_if_the_random_source_fails() {
     List<byte[]> begun = new ArrayList<>();
 

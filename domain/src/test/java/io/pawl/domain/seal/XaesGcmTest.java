@@ -61,21 +61,38 @@ class XaesGcmTest {
     byte[] envelope = sealer.seal(text, CONTEXT);
 
     byte[] fromSalt = Arrays.copyOfRange(envelope, HEADER_BEFORE_SALT, envelope.length);
-    assertThat(tink().decrypt(fromSalt, additional())).isEqualTo(text);
+    assertThat(tink(dek).decrypt(fromSalt, additional())).isEqualTo(text);
   }
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 5000})
   void pawl_opens_what_tink_seals(int length) throws GeneralSecurityException {
     byte[] text = text(length);
-    byte[] before = Arrays.copyOf(additional(), HEADER_BEFORE_SALT);
 
-    byte[] envelope = Bytes.concat(before, tink().encrypt(text, additional()));
+    byte[] envelope = sealedByTink(dek, text);
 
     assertThat(new Opener(keys).open(envelope, CONTEXT)).isEqualTo(text);
   }
 
-  private Aead tink() throws GeneralSecurityException {
+  /** For these keys, the block that CMAC doubles starts with 00, 7f and 80 respectively. */
+  @ParameterizedTest
+  @ValueSource(ints = {362, 78, 292})
+  void key_derivation_matches_tink_on_both_sides_of_the_carry(int key)
+      throws GeneralSecurityException {
+    byte[] dek = HexFormat.of().parseHex("%064x".formatted(key));
+    Opener opener =
+        new Opener(
+            Sessions.keystore(CLUSTER, DEK, SecretBytes.copyOf(dek, SecretAccess.granted())));
+
+    assertThat(opener.open(sealedByTink(dek, text(1)), CONTEXT)).isEqualTo(text(1));
+  }
+
+  private byte[] sealedByTink(byte[] dek, byte[] text) throws GeneralSecurityException {
+    byte[] header = Arrays.copyOf(additional(), HEADER_BEFORE_SALT);
+    return Bytes.concat(header, tink(dek).encrypt(text, additional()));
+  }
+
+  private static Aead tink(byte[] dek) throws GeneralSecurityException {
     return XAesGcm.create(
         XAesGcmKey.create(
             XAesGcmParameters.create(XAesGcmParameters.Variant.NO_PREFIX, Salt.LENGTH),
