@@ -43,6 +43,7 @@ class NodeNameTest {
     assertThat(IntStream.of(0, 1, 2, 3, 31).mapToObj(alpha::nameAfter))
         .extracting(NodeName::value)
         .containsExactly("alpha", "alpha#1", "alpha#2", "alpha#4", "alpha#1073741824");
+    assertThatIllegalArgumentException().isThrownBy(() -> alpha.nameAfter(-1));
     assertThatIllegalArgumentException().isThrownBy(() -> alpha.nameAfter(32));
     assertThat(Stream.of("alpha", "alpha#1", "alpha#1073741824").map(NodeNameTest::id))
         .allMatch(alpha::owns);
@@ -58,7 +59,7 @@ class NodeNameTest {
     for (String free : List.of("alpha", "#1", "alpha#", "alpha#b", "alpha#1b", "alpha-1")) {
       assertThat(new NodeName(free).forWriter().value()).isEqualTo(free);
     }
-    for (String owned : List.of("alpha#1", "alpha#3", "alpha#1#1", "\n#5")) {
+    for (String owned : List.of("alpha#1", "alpha#0", "alpha#9", "alpha#1#1", "\n#5")) {
       assertThatIllegalArgumentException().isThrownBy(() -> new NodeName(owned).forWriter());
     }
   }

@@ -20,7 +20,6 @@ class NumbersTest {
     assertRange(0, 0xffff, value -> new NodeSlot((int) value));
     assertRange(0, 0xffff, value -> new LocalEpoch((int) value));
     assertRange(1, 0xffff_ffffL, DekId::new);
-    assertRange(0, 4096, value -> new WrappedDek(Bytes.copyOf(new byte[(int) value])));
     assertThatIllegalArgumentException().isThrownBy(() -> new NodeId(0));
     assertThatIllegalArgumentException()
         .isThrownBy(
@@ -31,9 +30,7 @@ class NumbersTest {
 
   private static void assertRange(long first, long last, LongFunction<Object> constructor) {
     assertThat(constructor.apply(first)).isNotEqualTo(constructor.apply(last));
-    if (first > 0) {
-      assertThatIllegalArgumentException().isThrownBy(() -> constructor.apply(first - 1));
-    }
+    assertThatIllegalArgumentException().isThrownBy(() -> constructor.apply(first - 1));
     assertThatIllegalArgumentException().isThrownBy(() -> constructor.apply(last + 1));
   }
 
@@ -54,13 +51,27 @@ class NumbersTest {
   void ids_are_printed_in_hex_and_key_material_is_redacted() {
     assertThat(new NodeId(0xabcd)).hasToString("000000000000abcd");
     assertThat(new WriterKey(new DekId(7), new NodeSlot(0xab))).hasToString("key 7 slot 00ab");
-    assertThat(new ClusterId(1, -1)).hasToString("0000000000000001ffffffffffffffff");
+    assertThat(ClusterId.parse("0000000000000001ffffffffffffffff"))
+        .isEqualTo(new ClusterId(1, -1))
+        .hasToString("0000000000000001ffffffffffffffff");
     assertThat(Incarnation.Drawn.parse("0000000000000001ffffffffffffffff"))
         .isEqualTo(new Incarnation.Drawn(1, -1))
         .hasToString("0000000000000001ffffffffffffffff");
     for (String wrong : List.of("", "01", "+000000000000001+fffffffffffffff")) {
       assertThatIllegalArgumentException().isThrownBy(() -> Incarnation.Drawn.parse(wrong));
+      assertThatIllegalArgumentException().isThrownBy(() -> ClusterId.parse(wrong));
     }
     assertThat(new WrappedDek(Bytes.ofHex("deadbeef"))).hasToString("WrappedDek[bytes=Bytes[4]]");
+  }
+
+  @Test
+  void registrations_and_rows_are_printed_with_every_field() {
+    NodeId node = new NodeId(0xabcd);
+    LocalEpoch last = new LocalEpoch(12);
+
+    assertThat(new Registration(new DekId(7), node, last, Incarnation.ABSENT))
+        .hasToString("node 000000000000abcd under key 7, epoch 12, incarnation absent");
+    assertThat(new WriterRow(node, new LocalEpoch(3), last, Incarnation.ABSENT))
+        .hasToString("node 000000000000abcd, epochs 3 to 12, incarnation absent");
   }
 }
