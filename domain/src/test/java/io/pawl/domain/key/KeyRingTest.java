@@ -8,6 +8,7 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class KeyRingTest {
@@ -33,9 +34,7 @@ class KeyRingTest {
   void an_invalid_ring_is_rejected() {
     DekId storage = STORAGE.id();
     DekId raft = RAFT.id();
-    RingKey twin =
-        new RingKey(
-            new WrappedKey(new DekId(10), RAFT.wrapped()), Purpose.RAFT, RAFT.createdAt(), 0);
+    RingKey twin = key(10, RAFT.wrapped());
 
     assertRefused(storage, raft, List.of(STORAGE, RAFT), "not sorted by id");
     assertRefused(storage, raft, List.of(RAFT, RAFT, STORAGE), "not sorted by id");
@@ -48,6 +47,84 @@ class KeyRingTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new KeyRing(storage, raft, keys))
         .withMessageContaining(why);
+  }
+
+  @Test
+  void a_ring_is_limited_to_4096_keys() {
+    List<RingKey> keys =
+        LongStream.rangeClosed(1, 4095)
+            .mapToObj(id -> key(id, id == 1 ? Purpose.RAFT : Purpose.STORAGE))
+            .toList();
+    KeyRing almostFull = new KeyRing(new DekId(2), new DekId(1), keys);
+
+    KeyRing full = almostFull.rotatedTo(key(4096, Purpose.RAFT));
+
+    assertThat(almostFull.isFull()).isFalse();
+    assertThat(full.isFull()).isTrue();
+    assertThatIllegalArgumentException().isThrownBy(() -> full.rotatedTo(key(4097, Purpose.RAFT)));
+  }
+
+  @Test
+  void a_key_must_have_1_to_4096_wrapped_bytes_and_a_nonnegative_revision() {
+    assertThat(key(1, wrapped(4096)).wrapped().bytes().length()).isEqualTo(4096);
+    assertThatIllegalArgumentException().isThrownBy(() -> key(1, wrapped(4097)));
+    assertThatIllegalArgumentException().isThrownBy(() -> key(1, wrapped(0)));
+    assertThatIllegalArgumentException()
+        .isThrownBy(
+            () ->
+                new RingKey(
+                    new WrappedKey(RAFT.id(), RAFT.wrapped()),
+                    Purpose.RAFT,
+                    CreatedAt.UNRECORDED,
+                    -1));
+  }
+
+  @Test
+  void a_key_conflicts_with_one_that_has_the_same_id_or_wrapped_bytes() {
+    assertThat(FIRST.conflictWith(key(9, wrapped(1)))).contains(STORAGE);
+    assertThat(FIRST.conflictWith(key(1, STORAGE.wrapped()))).contains(STORAGE);
+    assertThat(FIRST.conflictWith(key(1, wrapped(1)))).isEmpty();
+    assertThat(STORAGE.conflictsWith(key(9, wrapped(1)))).isTrue();
+  }
+
+  @Test
+  void rewrapping_changes_only_the_wrapped_bytes() {
+    KeyRing rewrapped = FIRST.rewrapped(List.of(wrapped(1), wrapped(2)));
+
+    assertThat(rewrapped.keys())
+        .extracting(RingKey::wrapped)
+        .containsExactly(wrapped(1), wrapped(2));
+    assertThat(rewrapped.rewrapped(List.of(RAFT.wrapped(), STORAGE.wrapped()))).isEqualTo(FIRST);
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> FIRST.rewrapped(List.of(wrapped(1), wrapped(2), wrapped(3))));
+  }
+
+  @Test
+  void a_key_keeps_its_origin_across_repeated_restores() {
+    ClusterId first = new ClusterId(1, 2);
+    ClusterId second = new ClusterId(3, 4);
+
+    KeyRing ring = FIRST.from(first).rotatedTo(key(10, Purpose.RAFT)).from(second);
+
+    assertThat(ring.keys())
+        .extracting(key -> key.origin().orElseThrow())
+        .containsExactly(first, first, second);
+  }
+
+  @Test
+  void a_ring_round_trips_with_and_without_its_optional_fields() {
+    RingKey timestamped =
+        new RingKey(
+            new WrappedKey(new DekId(DekId.MAX), wrapped(1)),
+            Purpose.STORAGE,
+            new CreatedAt.Recorded(-1),
+            5);
+    KeyRing ring = FIRST.from(new ClusterId(1, 2)).rotatedTo(timestamped);
+
+    Bytes encoded = KeyRingCodec.encode(ring);
+
+    assertThat(KeyRingCodec.decode(encoded)).isEqualTo(new Decoded.Value<>(ring));
+    assertThat(KeyRingCodec.activeStorage(encoded)).isEqualTo(timestamped.id());
   }
 
   /** An older release must fail rather than misread the ring and lose keys. */
@@ -65,6 +142,15 @@ class KeyRingTest {
   void to_string_shows_ids_but_no_key_material() {
     assertThat(FIRST).hasToString("2 keys, active 9 for storage and 7 for raft");
     assertThat(STORAGE).hasToString("key 9 for STORAGE from revision 3");
+  }
+
+  private static WrappedDek wrapped(int length) {
+    return new WrappedDek(Bytes.copyOf(new byte[length]));
+  }
+
+  private static RingKey key(long id, WrappedDek wrapped) {
+    return new RingKey(
+        new WrappedKey(new DekId(id), wrapped), Purpose.RAFT, CreatedAt.UNRECORDED, 0);
   }
 
   private static RingKey key(long id, Purpose purpose) {

@@ -27,7 +27,9 @@ class ValueNameTest {
   @Test
   void a_name_must_be_1_to_512_bytes_long() {
     assertThat(new ValueName("é".repeat(256)).utf8().length()).isEqualTo(ValueName.LENGTH_MAX);
+    assertThat(ValueName.flawOf("a".repeat(512))).isEmpty();
     assertRefused("", "The name is empty.");
+    assertRefused("a".repeat(513), "The name is 513 bytes long. The limit is 512.");
     assertRefused("é".repeat(256) + "a", "The name is 513 bytes long. The limit is 512.");
   }
 
