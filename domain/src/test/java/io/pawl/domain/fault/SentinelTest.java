@@ -38,6 +38,12 @@ class SentinelTest {
   }
 
   @Test
+  void a_sentinel_is_found_by_its_exact_name() {
+    assertThat(Sentinel.named("SLOT_TAKEN")).contains(Sentinel.SLOT_TAKEN);
+    assertThat(Sentinel.named("slot_taken")).isEmpty();
+  }
+
+  @Test
   void a_fault_says_what_happened_and_what_to_do() {
     assertThat(new Fault(Sentinel.STORE_UNAVAILABLE, "The disk is full."))
         .hasMessage("STORE_UNAVAILABLE: The disk is full. %s", Sentinel.STORE_UNAVAILABLE.remedy());

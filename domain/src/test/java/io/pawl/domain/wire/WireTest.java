@@ -49,11 +49,25 @@ class WireTest {
   }
 
   @Test
-  void a_writer_grows_beyond_its_initial_capacity() {
-    Bytes bytes = Bytes.ofHex("00".repeat(1000));
+  void the_output_does_not_depend_on_the_initial_capacity() {
+    for (int capacity = 0; capacity <= 12; capacity++) {
+      ByteTape out = new ByteTape(capacity).u8(1).run(Bytes.ofHex("0203040506070809"));
+      Bytes earlier = out.bytes();
 
-    assertThat(new ByteTape().u8(1).run(bytes).u8(2).bytes())
-        .isEqualTo(Bytes.ofHex("01").and(bytes).and(Bytes.ofHex("02")));
+      assertThat(out.u8(10).bytes().toHex()).isEqualTo("0102030405060708090a");
+      assertThat(earlier.toHex()).as("unaffected by later writes").isEqualTo("010203040506070809");
+    }
+  }
+
+  /** U+FFFD is also what malformed input decodes to, but it is a valid character. */
+  @Test
+  void flags_strings_and_lists_round_trip() {
+    Bytes bytes = new ByteTape().flag(true).flag(false).text("\ufffd").text("").text("é").bytes();
+    assertThat(bytes.toHex()).isEqualTo("01" + "00" + "0003efbfbd" + "0000" + "0002c3a9");
+
+    ByteCursor in = new ByteCursor(bytes, Sentinel.ENTRY_MALFORMED);
+    assertThat(in.list(2, element -> element.flag("flag"))).containsExactly(true, false);
+    assertThat(in.all(element -> element.text("string"))).containsExactly("\ufffd", "", "é");
   }
 
   @Test
@@ -111,6 +125,34 @@ class WireTest {
 
     assertThat(bytes).isEqualTo(Bytes.ofHex("010203")).hasSameHashCodeAs(Bytes.ofHex("010203"));
     assertThat(bytes).as("may be confidential").hasToString("Bytes[3]");
+  }
+
+  @Test
+  void equality_and_the_hash_code_depend_on_the_content() {
+    assertThat(Bytes.ofHex("01"))
+        .isNotEqualTo(Bytes.ofHex("02"))
+        .doesNotHaveSameHashCodeAs(Bytes.ofHex("02"));
+  }
+
+  @Test
+  void a_prefix_and_its_suffix_concatenate_to_the_whole() {
+    Bytes whole = Bytes.ofHex("010203");
+
+    for (int i = 0; i <= whole.length(); i++) {
+      assertThat(whole.prefix(i).and(whole.suffix(i))).isEqualTo(whole);
+      assertThat(whole.startsWith(whole.prefix(i))).isTrue();
+    }
+  }
+
+  @Test
+  void only_well_formed_utf_8_is_decoded() {
+    assertThat(Bytes.ofHex("c3a9").text()).contains("é");
+    assertThat(Bytes.ofHex("c3").text()).isEmpty();
+  }
+
+  @Test
+  void crc32c_matches_the_standard_check_value() {
+    assertThat(Bytes.utf8("123456789").crc32c()).isEqualTo(0xe306_9283L);
   }
 
   @Test
