@@ -78,11 +78,12 @@ public class EncryptionDomain extends DomainContextBase {
 
   @Provide
   public Arbitrary<Incarnation> incarnations() {
-    return Arbitraries.oneOf(drawn(), drawn(), Arbitraries.just(Incarnation.ABSENT));
+    return Arbitraries.oneOf(
+        presentIncarnations(), presentIncarnations(), Arbitraries.just(Incarnation.ABSENT));
   }
 
   /** Includes pairs that differ in only one half, to catch a partial comparison. */
-  private static Arbitrary<Incarnation> drawn() {
+  private static Arbitrary<Incarnation> presentIncarnations() {
     return some(
         new Incarnation.Drawn(1, 1),
         new Incarnation.Drawn(1, 2),
@@ -108,9 +109,9 @@ public class EncryptionDomain extends DomainContextBase {
         Tuple.of(4, registrations().map(Register::new)),
         Tuple.of(3, accessChanges()),
         Tuple.of(1, bootstraps(Arbitraries.just(Incarnation.ABSENT), unrecorded())),
-        Tuple.of(1, bootstraps(drawn(), recorded())),
+        Tuple.of(1, bootstraps(presentIncarnations(), recorded())),
         Tuple.of(1, rotations(Arbitraries.just(Incarnation.ABSENT), unrecorded())),
-        Tuple.of(3, rotations(drawn(), recorded())),
+        Tuple.of(3, rotations(presentIncarnations(), recorded())),
         Tuple.of(1, keyChangesWithoutBytes()),
         Tuple.of(
             1,
@@ -173,7 +174,7 @@ public class EncryptionDomain extends DomainContextBase {
   }
 
   private Arbitrary<Rotate> keyChangesWithoutBytes() {
-    return Combinators.combine(Arbitraries.of(Purpose.class), registrations(drawn()))
+    return Combinators.combine(Arbitraries.of(Purpose.class), registrations(presentIncarnations()))
         .as(
             (purpose, proposer) ->
                 new Rotate(
