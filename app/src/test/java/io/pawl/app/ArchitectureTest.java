@@ -23,13 +23,13 @@ import com.tngtech.archunit.lang.ArchRule;
 import io.pawl.app.pipeline.Context;
 import io.pawl.app.replica.CachedStore;
 import io.pawl.app.replica.StoreApplier;
-import io.pawl.app.vault.SystemRandom;
+import io.pawl.app.vault.SystemEntropy;
 import io.pawl.domain.Command;
 import io.pawl.domain.OrderedBytes;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.State;
+import io.pawl.domain.access.Grants;
 import io.pawl.domain.access.Policy;
-import io.pawl.domain.access.Rights;
 import io.pawl.domain.seal.NonceSequence;
 import io.pawl.domain.seal.Receipts;
 import io.pawl.ports.Applier;
@@ -51,7 +51,7 @@ import java.util.stream.Stream;
     packages = "io.pawl",
     importOptions = {ImportOption.DoNotIncludeTests.class, ArchitectureTest.WithoutTestJars.class})
 class ArchitectureTest {
-  private static final Set<String> DIFFERENT =
+  private static final Set<String> NONDETERMINISTIC_METHODS =
       Set.of(
           "now",
           "currentTimeMillis",
@@ -99,7 +99,9 @@ class ArchitectureTest {
           .resideInAPackage("io.pawl.domain..")
           .should()
           .onlyAccessMembersThat(
-              describe("are deterministic", member -> !DIFFERENT.contains(member.getName())));
+              describe(
+                  "are deterministic",
+                  member -> !NONDETERMINISTIC_METHODS.contains(member.getName())));
 
   /** An adapter can be replaced by changing only the wiring. */
   @ArchTest
@@ -136,7 +138,7 @@ class ArchitectureTest {
           .should()
           .accessTargetWhere(
               JavaAccess.Predicates.target(
-                  describe("it creates a nonce sequence", ArchitectureTest::makesNonces)));
+                  describe("it creates a nonce sequence", ArchitectureTest::createsNonceSequence)));
 
   /** Use cases can be tested and simulated without a network, a disk or a wire format. */
   @ArchTest
@@ -170,7 +172,9 @@ class ArchitectureTest {
           .should()
           .accessTargetWhere(
               JavaAccess.Predicates.target(
-                  describe("it is nondeterministic or blocks", ArchitectureTest::isUnscheduled)));
+                  describe(
+                      "it is nondeterministic or blocks",
+                      ArchitectureTest::isNondeterministicOrBlocking)));
 
   /** A route can only select an operation, so it cannot bypass the pipeline. */
   @ArchTest
@@ -204,7 +208,7 @@ class ArchitectureTest {
               JavaAccess.Predicates.target(
                   describe(
                       "it authorizes, audits or creates a context",
-                      ArchitectureTest::isPipelineDuty)));
+                      ArchitectureTest::isReservedForPipeline)));
 
   /** These classes may change with any release of Ratis. */
   @ArchTest
@@ -223,12 +227,12 @@ class ArchitectureTest {
   static final ArchRule packages_have_no_cycles =
       slices().matching("io.pawl.(**)").should().beFreeOfCycles();
 
-  private static boolean makesNonces(AccessTarget target) {
+  private static boolean createsNonceSequence(AccessTarget target) {
     return target.getName().equals(JavaConstructor.CONSTRUCTOR_NAME)
         && target.getOwner().isEquivalentTo(NonceSequence.class);
   }
 
-  private static boolean isUnscheduled(AccessTarget target) {
+  private static boolean isNondeterministicOrBlocking(AccessTarget target) {
     JavaClass owner = target.getOwner();
     String name = target.getName();
     if (owner.isAssignableTo(Future.class)) {
@@ -237,23 +241,23 @@ class ArchitectureTest {
           || (name.endsWith("Async") && !target.getFullName().contains("Executor"));
     }
     return (owner.getPackageName().startsWith("java.")
-            && (DIFFERENT.contains(name) || name.matches("parallel.*|wait|await")))
+            && (NONDETERMINISTIC_METHODS.contains(name) || name.matches("parallel.*|wait|await")))
         || Stream.of(
                 Thread.class,
                 Executors.class,
                 ForkJoinPool.class,
                 Random.class,
-                SystemRandom.class,
+                SystemEntropy.class,
                 InstantSource.class,
                 LockSupport.class,
                 Uninterruptibles.class)
             .anyMatch(owner::isAssignableTo);
   }
 
-  private static boolean isPipelineDuty(AccessTarget target) {
+  private static boolean isReservedForPipeline(AccessTarget target) {
     JavaClass owner = target.getOwner();
     return owner.isEquivalentTo(Policy.class)
-        || (owner.isEquivalentTo(Rights.class) && target.getName().equals("permit"))
+        || (owner.isEquivalentTo(Grants.class) && target.getName().equals("permit"))
         || (owner.isAssignableTo(AuditLog.class) && target.getName().equals("append"))
         || (owner.isEquivalentTo(Context.class)
             && target.getName().equals(JavaConstructor.CONSTRUCTOR_NAME));

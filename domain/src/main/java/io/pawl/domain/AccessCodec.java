@@ -3,18 +3,18 @@ package io.pawl.domain;
 
 import io.pawl.domain.access.AccessChange;
 import io.pawl.domain.access.AccessChange.Allow;
-import io.pawl.domain.access.AccessChange.Create;
+import io.pawl.domain.access.AccessChange.CreateToken;
 import io.pawl.domain.access.AccessChange.Deny;
-import io.pawl.domain.access.AccessChange.Remove;
+import io.pawl.domain.access.AccessChange.RemoveRules;
 import io.pawl.domain.access.AccessChange.Restore;
-import io.pawl.domain.access.AccessChange.Revoke;
-import io.pawl.domain.access.Rights;
+import io.pawl.domain.access.AccessChange.RevokeToken;
+import io.pawl.domain.access.Grants;
 import io.pawl.domain.access.Rule;
-import io.pawl.domain.access.Rule.Right;
+import io.pawl.domain.access.Rule.Level;
 import io.pawl.domain.access.Token;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.wire.ByteCursor;
-import io.pawl.domain.wire.ByteTape;
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 
 /**
@@ -36,78 +36,77 @@ import io.pawl.domain.wire.Bytes;
 final class AccessCodec {
   private AccessCodec() {}
 
-  static void write(ByteTape tape, AccessChange change) {
-    if (change instanceof Create create) {
-      write(tape.u8(1).run(create.token().digest()), create.token());
-      tape.u16(create.replaced().size());
-      create.replaced().forEach(tape::run);
-    } else if (change instanceof Revoke revoke) {
-      tape.u8(2).run(revoke.digest());
+  static void write(ByteWriter out, AccessChange change) {
+    if (change instanceof CreateToken create) {
+      write(out.u8(1).bytes(create.token().digest()), create.token());
+      out.u16(create.evicted().size());
+      create.evicted().forEach(out::bytes);
+    } else if (change instanceof RevokeToken revoke) {
+      out.u8(2).bytes(revoke.digest());
     } else if (change instanceof Allow allow) {
-      write(tape.u8(3).text(allow.name()), allow.rule());
+      write(out.u8(3).string(allow.principal()), allow.rule());
     } else if (change instanceof Deny deny) {
-      tape.u8(4).text(deny.name());
+      out.u8(4).string(deny.principal());
     } else if (change instanceof Restore restore) {
-      tape.u8(5).text(restore.name());
+      out.u8(5).string(restore.principal());
     } else {
-      Remove remove = (Remove) change;
-      tape.u8(6).text(remove.name()).text(remove.prefix());
+      RemoveRules remove = (RemoveRules) change;
+      out.u8(6).string(remove.principal()).string(remove.prefix());
     }
   }
 
-  static AccessChange read(ByteCursor cursor) {
-    int kind = cursor.u8("kind");
+  static AccessChange read(ByteReader in) {
+    int kind = in.u8("kind");
     return switch (kind) {
       case 1 ->
-          new Create(
-              readToken(readDigest(cursor), cursor),
-              cursor.list(cursor.u16("count"), AccessCodec::readDigest));
-      case 2 -> new Revoke(readDigest(cursor));
-      case 3 -> new Allow(cursor.text("name"), readRule(cursor));
-      case 4 -> new Deny(cursor.text("name"));
-      case 5 -> new Restore(cursor.text("name"));
-      case 6 -> new Remove(cursor.text("name"), cursor.text("prefix"));
+          new CreateToken(
+              readToken(readDigest(in), in), in.list(in.u16("count"), AccessCodec::readDigest));
+      case 2 -> new RevokeToken(readDigest(in));
+      case 3 -> new Allow(in.string("name"), readRule(in));
+      case 4 -> new Deny(in.string("name"));
+      case 5 -> new Restore(in.string("name"));
+      case 6 -> new RemoveRules(in.string("name"), in.string("prefix"));
       default ->
-          throw cursor.malformed(Sentinel.ENTRY_MALFORMED, "Unknown access change kind %s.", kind);
+          throw in.malformed(Sentinel.ENTRY_MALFORMED, "Unknown access change kind %s.", kind);
     };
   }
 
-  private static Bytes readDigest(ByteCursor cursor) {
-    return cursor.take(Token.DIGEST_LENGTH, "digest");
+  private static Bytes readDigest(ByteReader in) {
+    return in.bytes(Token.DIGEST_LENGTH, "digest");
   }
 
   /** Omits the digest, which is the key of the token's row. */
-  static ByteTape write(ByteTape tape, Token token) {
-    return tape.text(token.name())
+  static ByteWriter write(ByteWriter out, Token token) {
+    return out.string(token.name())
         .flag(token.operator())
         .u64(token.createdAt())
         .u64(token.expiresAt());
   }
 
-  static Token readToken(Bytes digest, ByteCursor cursor) {
+  static Token readToken(Bytes digest, ByteReader in) {
     return new Token(
         digest,
-        cursor.text("name"),
-        cursor.flag("operator"),
-        cursor.u64("created_at_ms"),
-        cursor.u64("expires_at_ms"));
+        in.string("name"),
+        in.flag("operator"),
+        in.u64("created_at_ms"),
+        in.u64("expires_at_ms"));
   }
 
-  static ByteTape write(ByteTape tape, Rights rights) {
-    tape.flag(rights.denied());
-    rights.rules().forEach(rule -> write(tape, rule));
-    return tape;
+  static ByteWriter write(ByteWriter out, Grants grants) {
+    out.flag(grants.denied());
+    grants.rules().forEach(rule -> write(out, rule));
+    return out;
   }
 
-  static Rights readRights(ByteCursor cursor) {
-    return new Rights(cursor.flag("denied"), cursor.all(AccessCodec::readRule));
+  static Grants readGrants(ByteReader in) {
+    return new Grants(in.flag("denied"), in.listToEnd(AccessCodec::readRule));
   }
 
-  private static void write(ByteTape tape, Rule rule) {
-    tape.flag(rule.right() == Right.WRITE).text(rule.prefix());
+  private static void write(ByteWriter out, Rule rule) {
+    out.flag(rule.level() == Level.WRITE).string(rule.prefix());
   }
 
-  private static Rule readRule(ByteCursor cursor) {
-    return new Rule(cursor.flag("level") ? Right.WRITE : Right.READ, cursor.text("prefix"));
+  private static Rule readRule(ByteReader in) {
+    return new Rule(in.flag("level") ? Level.WRITE : Level.READ, in.string("prefix"));
   }
 }

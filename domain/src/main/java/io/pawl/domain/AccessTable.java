@@ -2,9 +2,9 @@
 package io.pawl.domain;
 
 import com.google.common.collect.ImmutableSortedMap;
-import io.pawl.domain.access.Rights;
+import io.pawl.domain.access.Grants;
 import io.pawl.domain.access.Token;
-import io.pawl.domain.wire.ByteTape;
+import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
 import java.util.Map;
@@ -31,17 +31,17 @@ public final class AccessTable {
     this.rows = rows;
   }
 
-  public Rights grants(String principal) {
-    return rows.get(grantsKey(principal), AccessCodec::readRights).orElse(Rights.NONE);
+  public Grants grants(String principal) {
+    return rows.get(grantsKey(principal), AccessCodec::readGrants).orElse(Grants.NONE);
   }
 
   /** The grants of every principal that has rules or is denied. */
-  public SortedMap<String, Rights> grants() {
+  public SortedMap<String, Grants> grants() {
     return ImmutableSortedMap.copyOf(
         rows.list(
             GRANTS,
             (principal, row) ->
-                Map.entry(Rows.string(principal), Rows.parse(row, AccessCodec::readRights))));
+                Map.entry(Rows.string(principal), Rows.parse(row, AccessCodec::readGrants))));
   }
 
   /** The revision that last changed an access rule. Tokens do not affect it. */
@@ -49,17 +49,17 @@ public final class AccessTable {
     return rows.counter(RULES_VERSION);
   }
 
-  void putGrants(String principal, Rights grants, long revision) {
+  void putGrants(String principal, Grants grants, long revision) {
     rows.put(RULES_VERSION, Rows.u64(revision));
-    if (grants.equals(Rights.NONE)) {
+    if (grants.equals(Grants.NONE)) {
       rows.remove(grantsKey(principal));
     } else {
-      rows.put(grantsKey(principal), AccessCodec.write(new ByteTape(), grants).bytes());
+      rows.put(grantsKey(principal), AccessCodec.write(new ByteWriter(), grants).toBytes());
     }
   }
 
   public Optional<Token> token(Bytes digest) {
-    return rows.get(TOKENS.and(digest)).map(row -> decodeToken(digest, row));
+    return rows.get(TOKENS.concat(digest)).map(row -> decodeToken(digest, row));
   }
 
   /** All stored tokens, including expired ones. */
@@ -68,18 +68,18 @@ public final class AccessTable {
   }
 
   void putToken(Token token) {
-    rows.put(TOKENS.and(token.digest()), AccessCodec.write(new ByteTape(), token).bytes());
+    rows.put(TOKENS.concat(token.digest()), AccessCodec.write(new ByteWriter(), token).toBytes());
   }
 
   void removeToken(Bytes digest) {
-    rows.remove(TOKENS.and(digest));
+    rows.remove(TOKENS.concat(digest));
   }
 
   private static Bytes grantsKey(String principal) {
-    return GRANTS.and(Bytes.utf8(principal));
+    return GRANTS.concat(Bytes.utf8(principal));
   }
 
   private static Token decodeToken(Bytes digest, Bytes row) {
-    return Rows.parse(row, cursor -> AccessCodec.readToken(digest, cursor));
+    return Rows.parse(row, in -> AccessCodec.readToken(digest, in));
   }
 }

@@ -49,6 +49,6 @@ public final class ChangeTable {
   }
 
   private static Bytes key(long revision) {
-    return CHANGES.and(Rows.u64(revision));
+    return CHANGES.concat(Rows.u64(revision));
   }
 }

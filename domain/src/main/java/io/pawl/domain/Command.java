@@ -39,12 +39,14 @@ public sealed interface Command {
   record Bootstrap(
       CreatedAt createdAt, WrappedKey storage, WrappedKey raft, List<Registration> cohort)
       implements Command {
-    public static final int COHORT_MAX = 16_384;
+    public static final int MAX_COHORT_SIZE = 16_384;
 
     public Bootstrap {
       cohort = List.copyOf(cohort);
       checkArgument(
-          cohort.size() <= COHORT_MAX, "A cohort must not exceed %s writers.", COHORT_MAX);
+          cohort.size() <= MAX_COHORT_SIZE,
+          "A cohort must not exceed %s writers.",
+          MAX_COHORT_SIZE);
     }
 
     @Override
@@ -77,15 +79,15 @@ public sealed interface Command {
         return subtag;
       }
 
-      boolean admits(Purpose purpose, WrappedKey key) {
-        return key.wrapped().isNone() == (this != ROTATE)
+      boolean allows(Purpose purpose, WrappedKey key) {
+        return key.wrapped().isEmpty() == (this != ROTATE)
             && (this != ENABLE_STORAGE_ENVELOPE || purpose == Purpose.STORAGE)
             && (this != ENABLE_RAFT_ENVELOPE || purpose == Purpose.RAFT);
       }
     }
 
     public Rotate {
-      checkArgument(kind.admits(purpose, key), "Wrong purpose or key for %s.", kind);
+      checkArgument(kind.allows(purpose, key), "Wrong purpose or key for %s.", kind);
     }
 
     @Override
@@ -102,11 +104,12 @@ public sealed interface Command {
   record Rewrap(CreatedAt.Recorded createdAt, List<WrappedKey> keys) implements Command {
     public Rewrap {
       keys = List.copyOf(keys);
-      checkArgument(isCount(keys.size()), "A key ring must have 2 to %s keys.", KeyRing.KEYS_MAX);
+      checkArgument(
+          isValidCount(keys.size()), "A key ring must have 2 to %s keys.", KeyRing.MAX_KEYS);
     }
 
-    static boolean isCount(long keys) {
-      return keys >= 2 && keys <= KeyRing.KEYS_MAX;
+    static boolean isValidCount(long keys) {
+      return keys >= 2 && keys <= KeyRing.MAX_KEYS;
     }
 
     @Override
@@ -130,28 +133,29 @@ public sealed interface Command {
    * @param at the serving member's clock, in Unix milliseconds
    */
   record Write(long at, List<ValueChange> changes) implements Command {
-    public static final int CHANGES_MAX = 1000;
+    public static final int MAX_CHANGES = 1000;
 
     public Write {
       changes = List.copyOf(changes);
-      checkArgument(isCount(changes.size()), "A request must have 1 to %s changes.", CHANGES_MAX);
       checkArgument(
-          changes.size() == 1 || areOfDifferentValues(changes),
+          isValidCount(changes.size()), "A request must have 1 to %s changes.", MAX_CHANGES);
+      checkArgument(
+          changes.size() == 1 || haveDistinctNames(changes),
           "A request must not change the same value twice.");
       checkArgument(
           changes.size() == 1 || changes.stream().noneMatch(ValueChange.Undo.class::isInstance),
           "An undo cannot be combined with other changes.");
     }
 
-    static boolean isCount(int changes) {
-      return changes >= 1 && changes <= CHANGES_MAX;
+    static boolean isValidCount(int changes) {
+      return changes >= 1 && changes <= MAX_CHANGES;
     }
 
     /** Re-encryption is exempt, because it may change several versions of one value. */
-    static boolean areOfDifferentValues(List<ValueChange> changes) {
+    static boolean haveDistinctNames(List<ValueChange> changes) {
       List<ValueName> names =
           changes.stream()
-              .filter(change -> !(change instanceof ValueChange.Reseal))
+              .filter(change -> !(change instanceof ValueChange.Reencrypt))
               .map(ValueChange::name)
               .toList();
       return names.stream().distinct().count() == names.size();

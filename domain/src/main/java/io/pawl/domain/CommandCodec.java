@@ -20,11 +20,11 @@ import io.pawl.domain.value.ValueChange.Condition;
 import io.pawl.domain.value.ValueChange.Delete;
 import io.pawl.domain.value.ValueChange.Mark;
 import io.pawl.domain.value.ValueChange.Put;
-import io.pawl.domain.value.ValueChange.Reseal;
+import io.pawl.domain.value.ValueChange.Reencrypt;
 import io.pawl.domain.value.ValueChange.Undo;
 import io.pawl.domain.value.ValueName;
-import io.pawl.domain.wire.ByteCursor;
-import io.pawl.domain.wire.ByteTape;
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 import io.pawl.domain.writer.Incarnation;
@@ -71,82 +71,81 @@ public final class CommandCodec {
   private CommandCodec() {}
 
   public static Bytes encode(Command command) {
-    ByteTape tape = new ByteTape();
+    ByteWriter out = new ByteWriter();
     if (command instanceof Write write) {
-      tape.u8(WRITE).u8(2).u64(write.at());
-      write.changes().forEach(change -> write(tape, change));
+      out.u8(WRITE).u8(2).u64(write.at());
+      write.changes().forEach(change -> write(out, change));
     } else if (command instanceof Register register) {
       int version = version(register.registration());
-      write(tape.u8(REGISTER).u8(version), register.registration(), version);
+      write(out.u8(REGISTER).u8(version), register.registration(), version);
     } else if (command instanceof Bootstrap bootstrap) {
-      int version = begin(tape, BOOTSTRAP, bootstrap.createdAt());
-      write(tape, bootstrap.storage());
-      write(tape, bootstrap.raft());
-      tape.u32(bootstrap.cohort().size());
-      bootstrap.cohort().forEach(writer -> write(tape, writer, version));
+      int version = writeHeader(out, BOOTSTRAP, bootstrap.createdAt());
+      write(out, bootstrap.storage());
+      write(out, bootstrap.raft());
+      out.u32(bootstrap.cohort().size());
+      bootstrap.cohort().forEach(writer -> write(out, writer, version));
     } else if (command instanceof ChangeAccess access) {
-      AccessCodec.write(tape.u8(CHANGE_ACCESS).u8(2), access.change());
+      AccessCodec.write(out.u8(CHANGE_ACCESS).u8(2), access.change());
     } else if (command instanceof Rewrap rewrap) {
-      begin(tape, CHANGE_KEYS, rewrap.createdAt());
-      tape.u8(REWRAP).u32(rewrap.keys().size());
-      rewrap.keys().forEach(key -> write(tape, key));
+      writeHeader(out, CHANGE_KEYS, rewrap.createdAt());
+      out.u8(REWRAP).u32(rewrap.keys().size());
+      rewrap.keys().forEach(key -> write(out, key));
     } else {
       Rotate rotate = (Rotate) command;
-      int version = begin(tape, CHANGE_KEYS, rotate.createdAt());
-      tape.u8(rotate.kind().subtag()).u32(rotate.key().id().value()).u8(rotate.purpose().code());
-      write(tape, rotate.key().wrapped().bytes());
-      write(tape, rotate.proposer(), version);
+      int version = writeHeader(out, CHANGE_KEYS, rotate.createdAt());
+      out.u8(rotate.kind().subtag()).u32(rotate.key().id().value()).u8(rotate.purpose().code());
+      write(out, rotate.key().wrapped().bytes());
+      write(out, rotate.proposer(), version);
     }
-    return tape.bytes();
+    return out.toBytes();
   }
 
   public static Decoded<Command> decode(Bytes bytes) {
     return Decoded.parse(bytes, Sentinel.ENTRY_MALFORMED, CommandCodec::read);
   }
 
-  private static Command read(ByteCursor cursor) {
-    int opcode = cursor.u8("opcode");
+  private static Command read(ByteReader in) {
+    int opcode = in.u8("opcode");
     return switch (opcode) {
       case WRITE -> {
-        requireVersion2(cursor);
-        yield new Write(cursor.u64("at_ms"), cursor.all(CommandCodec::readChange));
+        requireVersion2(in);
+        yield new Write(in.u64("at_ms"), in.listToEnd(CommandCodec::readChange));
       }
       case REGISTER -> {
         // A truncated registration is malformed regardless of its version.
-        cursor.require(cursor.remaining() >= 15, "A registration must be 15 or 31 bytes long.");
-        yield new Register(readWriter(cursor, readVersion(cursor)));
+        in.require(in.remaining() >= 15, "A registration must be 15 or 31 bytes long.");
+        yield new Register(readWriter(in, readVersion(in)));
       }
       case BOOTSTRAP -> {
-        int version = readVersion(cursor);
+        int version = readVersion(in);
         yield new Bootstrap(
-            readCreatedAt(cursor, version),
-            readKey(cursor),
-            readKey(cursor),
-            cursor.list(cursor.u32("count"), each -> readWriter(each, version)));
+            readCreatedAt(in, version),
+            readKey(in),
+            readKey(in),
+            in.list(in.u32("count"), each -> readWriter(each, version)));
       }
-      case CHANGE_KEYS -> readKeyChange(cursor);
+      case CHANGE_KEYS -> readKeyChange(in);
       case CHANGE_ACCESS -> {
-        requireVersion2(cursor);
-        yield new ChangeAccess(AccessCodec.read(cursor));
+        requireVersion2(in);
+        yield new ChangeAccess(AccessCodec.read(in));
       }
-      default ->
-          throw cursor.malformed(Sentinel.ENTRY_OPCODE_UNKNOWN, "Unknown opcode %02x.", opcode);
+      default -> throw in.malformed(Sentinel.ENTRY_OPCODE_UNKNOWN, "Unknown opcode %02x.", opcode);
     };
   }
 
   /** Writes the header, and returns the format version that it chose. */
-  private static int begin(ByteTape tape, int opcode, CreatedAt createdAt) {
+  private static int writeHeader(ByteWriter out, int opcode, CreatedAt createdAt) {
     if (createdAt instanceof CreatedAt.Recorded recorded) {
-      tape.u8(opcode).u8(2).u64(recorded.unixMillis());
+      out.u8(opcode).u8(2).u64(recorded.unixMillis());
       return 2;
     }
-    tape.u8(opcode).u8(1);
+    out.u8(opcode).u8(1);
     return 1;
   }
 
-  private static int readVersion(ByteCursor cursor) {
-    int version = cursor.u8("version");
-    cursor.require(
+  private static int readVersion(ByteReader in) {
+    int version = in.u8("version");
+    in.require(
         version == 1 || version == 2,
         Sentinel.ENTRY_VERSION_UNKNOWN,
         "Unknown version %02x.",
@@ -154,128 +153,124 @@ public final class CommandCodec {
     return version;
   }
 
-  private static void requireVersion2(ByteCursor cursor) {
-    cursor.require(
-        readVersion(cursor) == 2,
+  private static void requireVersion2(ByteReader in) {
+    in.require(
+        readVersion(in) == 2,
         Sentinel.ENTRY_VERSION_UNKNOWN,
         "This command does not exist in version 1.");
   }
 
-  private static CreatedAt readCreatedAt(ByteCursor cursor, int version) {
-    return version == 1
-        ? CreatedAt.UNRECORDED
-        : new CreatedAt.Recorded(cursor.u64("created_at_ms"));
+  private static CreatedAt readCreatedAt(ByteReader in, int version) {
+    return version == 1 ? CreatedAt.UNRECORDED : new CreatedAt.Recorded(in.u64("created_at_ms"));
   }
 
-  private static void write(ByteTape tape, ValueChange change) {
-    String name = change.name().text();
+  private static void write(ByteWriter out, ValueChange change) {
+    String name = change.name().value();
     if (change instanceof Put put) {
-      tape.u8(1).text(name).u64(put.condition().revision());
-      ValueCodec.write(tape, put.type());
-      write(tape, put.envelope());
+      out.u8(1).string(name).u64(put.condition().revision());
+      ValueCodec.write(out, put.type());
+      write(out, put.envelope());
     } else if (change instanceof Delete delete) {
-      tape.u8(2).text(name).u64(delete.condition().revision()).flag(delete.withHistory());
+      out.u8(2).string(name).u64(delete.condition().revision()).flag(delete.withHistory());
     } else if (change instanceof Undo undo) {
-      tape.u8(3).text(name).u64(undo.condition().revision());
-    } else if (change instanceof Reseal reseal) {
-      tape.u8(4).text(name).u64(reseal.version()).u64(reseal.revision());
-      write(tape, reseal.envelope());
+      out.u8(3).string(name).u64(undo.condition().revision());
+    } else if (change instanceof Reencrypt reencrypt) {
+      out.u8(4).string(name).u64(reencrypt.version()).u64(reencrypt.revision());
+      write(out, reencrypt.envelope());
     } else {
       Mark mark = (Mark) change;
-      tape.u8(5).text(name).u8(mark.kind().code()).u8(mark.versions().size());
-      mark.versions().forEach(tape::u64);
+      out.u8(5).string(name).u8(mark.kind().code()).u8(mark.versions().size());
+      mark.versions().forEach(out::u64);
     }
   }
 
-  private static ValueChange readChange(ByteCursor cursor) {
-    int kind = cursor.u8("kind");
-    ValueName name = new ValueName(cursor.text("name"));
+  private static ValueChange readChange(ByteReader in) {
+    int kind = in.u8("kind");
+    ValueName name = new ValueName(in.string("name"));
     return switch (kind) {
-      case 1 ->
-          new Put(name, readCondition(cursor), ValueCodec.readType(cursor), readBytes(cursor));
-      case 2 -> new Delete(name, readCondition(cursor), cursor.flag("with_history"));
-      case 3 -> new Undo(name, readCondition(cursor));
-      case 4 -> new Reseal(name, cursor.u64("version"), cursor.u64("revision"), readBytes(cursor));
+      case 1 -> new Put(name, readCondition(in), ValueCodec.readType(in), readBytes(in));
+      case 2 -> new Delete(name, readCondition(in), in.flag("with_history"));
+      case 3 -> new Undo(name, readCondition(in));
+      case 4 -> new Reencrypt(name, in.u64("version"), in.u64("revision"), readBytes(in));
       case 5 ->
           new Mark(
               name,
-              Mark.Kind.ofCode(cursor.u8("mark")),
-              cursor.list(cursor.u8("count"), each -> each.u64("version")));
+              Mark.Kind.ofCode(in.u8("mark")),
+              in.list(in.u8("count"), each -> each.u64("version")));
       default ->
-          throw cursor.malformed(Sentinel.ENTRY_MALFORMED, "Unknown value change kind %02x.", kind);
+          throw in.malformed(Sentinel.ENTRY_MALFORMED, "Unknown value change kind %02x.", kind);
     };
   }
 
-  private static Condition readCondition(ByteCursor cursor) {
-    return new Condition(cursor.u64("condition"));
+  private static Condition readCondition(ByteReader in) {
+    return new Condition(in.u64("condition"));
   }
 
-  private static void write(ByteTape tape, Bytes bytes) {
-    tape.u32(bytes.length()).run(bytes);
+  private static void write(ByteWriter out, Bytes bytes) {
+    out.u32(bytes.length()).bytes(bytes);
   }
 
-  private static Bytes readBytes(ByteCursor cursor) {
-    return cursor.take(cursor.u32("length"), "bytes");
+  private static Bytes readBytes(ByteReader in) {
+    return in.bytes(in.u32("length"), "bytes");
   }
 
-  private static Command readKeyChange(ByteCursor cursor) {
-    int version = readVersion(cursor);
-    CreatedAt createdAt = readCreatedAt(cursor, version);
-    int subtag = cursor.u8("kind");
+  private static Command readKeyChange(ByteReader in) {
+    int version = readVersion(in);
+    CreatedAt createdAt = readCreatedAt(in, version);
+    int subtag = in.u8("kind");
     if (subtag == REWRAP && createdAt instanceof CreatedAt.Recorded recorded) {
-      return new Rewrap(recorded, cursor.list(cursor.u32("count"), CommandCodec::readKey));
+      return new Rewrap(recorded, in.list(in.u32("count"), CommandCodec::readKey));
     }
     Rotate.Kind kind =
         Stream.of(Rotate.Kind.values())
-            .filter(known -> known.subtag() == subtag)
+            .filter(candidate -> candidate.subtag() == subtag)
             .findFirst()
             .orElseThrow(
-                () ->
-                    cursor.malformed(Sentinel.ENTRY_SUBTAG_UNKNOWN, "Unknown kind %02x.", subtag));
-    DekId id = readDekId(cursor);
-    Purpose purpose = Purpose.ofCode(cursor.u8("purpose"));
-    WrappedKey key = new WrappedKey(id, new WrappedDek(readBytes(cursor)));
-    return new Rotate(createdAt, kind, purpose, key, readWriter(cursor, version));
+                () -> in.malformed(Sentinel.ENTRY_SUBTAG_UNKNOWN, "Unknown kind %02x.", subtag));
+    DekId id = readDekId(in);
+    Purpose purpose = Purpose.ofCode(in.u8("purpose"));
+    WrappedKey key = new WrappedKey(id, new WrappedDek(readBytes(in)));
+    return new Rotate(createdAt, kind, purpose, key, readWriter(in, version));
   }
 
-  private static void write(ByteTape tape, WrappedKey key) {
-    write(tape.u32(key.id().value()), key.wrapped().bytes());
+  private static void write(ByteWriter out, WrappedKey key) {
+    write(out.u32(key.id().value()), key.wrapped().bytes());
   }
 
-  private static WrappedKey readKey(ByteCursor cursor) {
-    return new WrappedKey(readDekId(cursor), new WrappedDek(readBytes(cursor)));
+  private static WrappedKey readKey(ByteReader in) {
+    return new WrappedKey(readDekId(in), new WrappedDek(readBytes(in)));
   }
 
-  private static DekId readDekId(ByteCursor cursor) {
-    long dek = cursor.u32("dek_id");
-    cursor.require(!DekId.isReserved(dek), Sentinel.KEY_ID_RESERVED, "The command uses key id 0.");
+  private static DekId readDekId(ByteReader in) {
+    long dek = in.u32("dek_id");
+    in.require(!DekId.isReserved(dek), Sentinel.KEY_ID_RESERVED, "The command uses key id 0.");
     return new DekId(dek);
   }
 
   private static int version(Registration writer) {
-    return writer.incarnation() instanceof Incarnation.Drawn ? 2 : 1;
+    return writer.incarnation() instanceof Incarnation.Present ? 2 : 1;
   }
 
-  private static void write(ByteTape tape, Registration writer, int version) {
+  private static void write(ByteWriter out, Registration writer, int version) {
     checkArgument(
         version(writer) == version, "%s cannot be encoded in version %s.", writer, version);
-    tape.u32(writer.dek().value()).u64(writer.node().bits()).u16(writer.epoch().value());
-    if (writer.incarnation() instanceof Incarnation.Drawn drawn) {
-      tape.u64(drawn.high()).u64(drawn.low());
+    out.u32(writer.dek().value()).u64(writer.node().bits()).u16(writer.epoch().value());
+    if (writer.incarnation() instanceof Incarnation.Present incarnation) {
+      out.u64(incarnation.high()).u64(incarnation.low());
     }
   }
 
-  private static Registration readWriter(ByteCursor cursor, int version) {
-    DekId dek = readDekId(cursor);
-    long node = cursor.u64("node_id");
-    cursor.require(
+  private static Registration readWriter(ByteReader in, int version) {
+    DekId dek = readDekId(in);
+    long node = in.u64("node_id");
+    in.require(
         !NodeId.isReserved(node), Sentinel.NODE_ID_RESERVED, "The registration uses node id 0.");
     return new Registration(
         dek,
         new NodeId(node),
-        new LocalEpoch(cursor.u16("epoch")),
+        new LocalEpoch(in.u16("epoch")),
         version == 1
             ? Incarnation.ABSENT
-            : new Incarnation.Drawn(cursor.u64("incarnation"), cursor.u64("incarnation")));
+            : new Incarnation.Present(in.u64("incarnation"), in.u64("incarnation")));
   }
 }

@@ -5,8 +5,8 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import io.pawl.domain.access.Token;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.wire.ByteCursor;
-import io.pawl.domain.wire.ByteTape;
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 
 /**
@@ -26,7 +26,7 @@ public sealed interface Guard {
   /** Whether the authorization is still valid in this state. */
   boolean holdsIn(State state);
 
-  ByteTape writeTo(ByteTape tape);
+  ByteWriter writeTo(ByteWriter out);
 
   /** For proposals that no access rule applies to, such as a member's own. */
   record None() implements Guard {
@@ -36,8 +36,8 @@ public sealed interface Guard {
     }
 
     @Override
-    public ByteTape writeTo(ByteTape tape) {
-      return tape.u8(0);
+    public ByteWriter writeTo(ByteWriter out) {
+      return out.u8(0);
     }
   }
 
@@ -49,8 +49,8 @@ public sealed interface Guard {
     }
 
     @Override
-    public ByteTape writeTo(ByteTape tape) {
-      return tape.u8(1).u64(rulesVersion);
+    public ByteWriter writeTo(ByteWriter out) {
+      return out.u8(1).u64(rulesVersion);
     }
   }
 
@@ -71,22 +71,22 @@ public sealed interface Guard {
     }
 
     @Override
-    public ByteTape writeTo(ByteTape tape) {
-      return tape.u8(2).u64(rulesVersion).run(digest).u64(at);
+    public ByteWriter writeTo(ByteWriter out) {
+      return out.u8(2).u64(rulesVersion).bytes(digest).u64(at);
     }
   }
 
-  static Guard read(ByteCursor cursor) {
-    int kind = cursor.u8("guard");
+  static Guard read(ByteReader in) {
+    int kind = in.u8("guard");
     return switch (kind) {
       case 0 -> NONE;
-      case 1 -> new ByCertificate(cursor.u64("rules_version"));
+      case 1 -> new ByCertificate(in.u64("rules_version"));
       case 2 ->
           new ByToken(
-              cursor.u64("rules_version"),
-              cursor.take(Token.DIGEST_LENGTH, "token_digest"),
-              cursor.u64("at_ms"));
-      default -> throw cursor.malformed(Sentinel.ENTRY_MALFORMED, "Unknown guard %02x.", kind);
+              in.u64("rules_version"),
+              in.bytes(Token.DIGEST_LENGTH, "token_digest"),
+              in.u64("at_ms"));
+      default -> throw in.malformed(Sentinel.ENTRY_MALFORMED, "Unknown guard %02x.", kind);
     };
   }
 }

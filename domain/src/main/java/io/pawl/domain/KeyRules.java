@@ -28,15 +28,15 @@ final class KeyRules {
   private KeyRules() {}
 
   static StoredResult bootstrap(State state, Bootstrap command, long revision) {
-    Optional<KeyRing> held = state.keys().ring();
-    if (held.isPresent()) {
+    Optional<KeyRing> existing = state.keys().ring();
+    if (existing.isPresent()) {
       return Refusal.of(
           RefusalCode.ALREADY_BOOTSTRAPPED,
-          held.get().activeStorage().value(),
-          held.get().activeRaft().value());
+          existing.get().activeStorage().value(),
+          existing.get().activeRaft().value());
     }
     for (WrappedKey key : List.of(command.storage(), command.raft())) {
-      if (key.wrapped().isNone()) {
+      if (key.wrapped().isEmpty()) {
         return Refusal.of(RefusalCode.KEY_EMPTY, key.id().value());
       }
     }
@@ -46,12 +46,12 @@ final class KeyRules {
     if (storage.conflictsWith(raft)) {
       return conflict(storage, raft);
     }
-    state.keys().put(KeyRing.ofFirst(storage, raft));
+    state.keys().put(KeyRing.initial(storage, raft));
     return register(state, List.of(storage.id(), raft.id()), command.cohort(), revision);
   }
 
   /** Makes the keys of a backup decrypt-only, because it may lack their latest epochs. */
-  static void restore(State state, Bootstrap command, ClusterId before, long revision) {
+  static void restore(State state, Bootstrap command, ClusterId origin, long revision) {
     RingKey storage =
         new RingKey(command.storage(), Purpose.STORAGE, command.createdAt(), revision);
     RingKey raft = new RingKey(command.raft(), Purpose.RAFT, command.createdAt(), revision);
@@ -61,8 +61,8 @@ final class KeyRules {
             state
                 .keys()
                 .ring()
-                .map(ring -> ring.from(before).rotatedTo(storage).rotatedTo(raft))
-                .orElseGet(() -> KeyRing.ofFirst(storage, raft)));
+                .map(ring -> ring.restoredFrom(origin).rotatedTo(storage).rotatedTo(raft))
+                .orElseGet(() -> KeyRing.initial(storage, raft)));
   }
 
   static StoredResult rotate(State state, Rotate command, long revision) {
@@ -74,16 +74,16 @@ final class KeyRules {
     if (ring.isEmpty()) {
       return Refusal.of(RefusalCode.NOT_BOOTSTRAPPED);
     }
-    KeyRing held = ring.get();
+    KeyRing existing = ring.get();
     RingKey added = new RingKey(command.key(), command.purpose(), command.createdAt(), revision);
-    Optional<RingKey> conflict = held.conflictWith(added);
+    Optional<RingKey> conflict = existing.conflictWith(added);
     if (conflict.isPresent()) {
       return conflict(conflict.get(), added);
     }
-    if (held.isFull()) {
-      return Refusal.of(RefusalCode.KEY_RING_FULL, held.keys().size());
+    if (existing.isFull()) {
+      return Refusal.of(RefusalCode.KEY_RING_FULL, existing.keys().size());
     }
-    state.keys().put(held.rotatedTo(added));
+    state.keys().put(existing.rotatedTo(added));
     return register(state, List.of(id), List.of(command.proposer()), revision);
   }
 
@@ -93,20 +93,20 @@ final class KeyRules {
     if (ring.isEmpty()) {
       return Refusal.of(RefusalCode.NOT_BOOTSTRAPPED);
     }
-    KeyRing held = ring.get();
-    if (!Lists.transform(held.keys(), RingKey::id)
+    KeyRing existing = ring.get();
+    if (!Lists.transform(existing.keys(), RingKey::id)
         .equals(Lists.transform(command.keys(), WrappedKey::id))) {
-      return Refusal.of(RefusalCode.KEY_RING_CHANGED, wrapped.size(), held.keys().size());
+      return Refusal.of(RefusalCode.KEY_RING_CHANGED, wrapped.size(), existing.keys().size());
     }
     for (WrappedKey key : command.keys()) {
-      if (key.wrapped().isNone()) {
+      if (key.wrapped().isEmpty()) {
         return Refusal.of(RefusalCode.KEY_EMPTY, key.id().value());
       }
     }
     if (Set.copyOf(wrapped).size() < wrapped.size()) {
       return Refusal.of(RefusalCode.REWRAP_DUPLICATE);
     }
-    state.keys().put(held.rewrapped(wrapped));
+    state.keys().put(existing.rewrapped(wrapped));
     return new Done(revision, 0);
   }
 
@@ -126,9 +126,9 @@ final class KeyRules {
     return new Done(revision, 0);
   }
 
-  private static Refusal conflict(RingKey held, RingKey proposed) {
-    return held.id().equals(proposed.id())
+  private static Refusal conflict(RingKey existing, RingKey proposed) {
+    return existing.id().equals(proposed.id())
         ? Refusal.of(RefusalCode.KEY_ID_IN_USE, proposed.id().value())
-        : Refusal.of(RefusalCode.KEY_BYTES_IN_USE, proposed.id().value(), held.id().value());
+        : Refusal.of(RefusalCode.KEY_BYTES_IN_USE, proposed.id().value(), existing.id().value());
   }
 }

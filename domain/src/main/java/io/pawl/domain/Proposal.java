@@ -2,8 +2,8 @@
 package io.pawl.domain;
 
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.wire.ByteCursor;
-import io.pawl.domain.wire.ByteTape;
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 import java.util.List;
@@ -28,23 +28,23 @@ public record Proposal(RequestId id, Command command, Guard guard) {
    * </pre>
    */
   public static Bytes encode(List<Proposal> proposals) {
-    ByteTape tape = new ByteTape();
+    ByteWriter out = new ByteWriter();
     for (Proposal proposal : proposals) {
       Bytes command = CommandCodec.encode(proposal.command());
-      proposal.id().writeTo(tape);
-      proposal.guard().writeTo(tape).u32(command.length()).run(command);
+      proposal.id().writeTo(out);
+      proposal.guard().writeTo(out).u32(command.length()).bytes(command);
     }
-    return tape.bytes();
+    return out.toBytes();
   }
 
   public static Decoded<List<Proposal>> decode(Bytes entry) {
-    return Decoded.parse(entry, Sentinel.ENTRY_MALFORMED, cursor -> cursor.all(Proposal::read));
+    return Decoded.parse(entry, Sentinel.ENTRY_MALFORMED, in -> in.listToEnd(Proposal::read));
   }
 
-  private static Proposal read(ByteCursor cursor) {
-    RequestId id = RequestId.read(cursor);
-    Guard guard = Guard.read(cursor);
-    Bytes command = cursor.take(cursor.u32("length"), "command");
+  private static Proposal read(ByteReader in) {
+    RequestId id = RequestId.read(in);
+    Guard guard = Guard.read(in);
+    Bytes command = in.bytes(in.u32("length"), "command");
     return new Proposal(id, CommandCodec.decode(command).orElseThrow(), guard);
   }
 }

@@ -5,11 +5,11 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.primitives.Longs;
 import io.pawl.domain.access.AccessChange.Allow;
-import io.pawl.domain.access.AccessChange.Remove;
+import io.pawl.domain.access.AccessChange.RemoveRules;
 import io.pawl.domain.fault.RefusalCode;
 import io.pawl.domain.value.ValueName;
-import io.pawl.domain.wire.ByteCursor;
-import io.pawl.domain.wire.ByteTape;
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.ByteWriter;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -39,31 +39,31 @@ final class Refusal implements StoredResult {
   }
 
   static Refusal of(RefusalCode code, ValueName name, long... numbers) {
-    return new Refusal(code, List.of(name.text()), Longs.asList(numbers));
+    return new Refusal(code, List.of(name.value()), Longs.asList(numbers));
   }
 
   static Refusal rulesFull(Allow change, long limit) {
-    return new Refusal(RefusalCode.RULES_FULL, List.of(change.name()), List.of(limit));
+    return new Refusal(RefusalCode.RULES_FULL, List.of(change.principal()), List.of(limit));
   }
 
-  static Refusal ruleUnknown(Remove change) {
+  static Refusal ruleUnknown(RemoveRules change) {
     return new Refusal(
-        RefusalCode.RULE_UNKNOWN, List.of(change.name(), change.prefix()), List.of());
+        RefusalCode.RULE_UNKNOWN, List.of(change.principal(), change.prefix()), List.of());
   }
 
-  static Refusal read(ByteCursor cursor) {
-    RefusalCode code = RefusalCode.of(cursor.u16("code"));
+  static Refusal read(ByteReader in) {
+    RefusalCode code = RefusalCode.of(in.u16("code"));
     return new Refusal(
         code,
-        cursor.list(code.nameCount(), each -> each.text("name")),
-        cursor.list(code.numberCount(), each -> each.u64("number")));
+        in.list(code.nameCount(), each -> each.string("name")),
+        in.list(code.numberCount(), each -> each.u64("number")));
   }
 
-  ByteTape writeTo(ByteTape tape) {
-    tape.u16(code.code());
-    names.forEach(tape::text);
-    numbers.forEach(tape::u64);
-    return tape;
+  ByteWriter writeTo(ByteWriter out) {
+    out.u16(code.code());
+    names.forEach(out::string);
+    numbers.forEach(out::u64);
+    return out;
   }
 
   @Override

@@ -4,8 +4,8 @@ package io.pawl.domain;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.hash.Hashing;
-import io.pawl.domain.wire.ByteCursor;
-import io.pawl.domain.wire.ByteTape;
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.ByteWriter;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Matcher;
@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
  */
 public record RequestId(long seen, long high, long low) {
 
-  private static final Pattern TEXT = Pattern.compile("(\\d{1,18})-([\\w-]{8,64})");
+  private static final Pattern KEY_FORMAT = Pattern.compile("(\\d{1,18})-([\\w-]{8,64})");
 
   public RequestId {
     checkArgument(seen >= 0, "Negative revision %s.", seen);
@@ -35,8 +35,8 @@ public record RequestId(long seen, long high, long low) {
    * @param scope the principal and the operation, so that a reused key is a different request
    * @throws IllegalArgumentException if the key is malformed
    */
-  public static RequestId of(String scope, String text) {
-    Matcher parts = TEXT.matcher(text);
+  public static RequestId of(String scope, String key) {
+    Matcher parts = KEY_FORMAT.matcher(key);
     checkArgument(
         parts.matches(),
         "An idempotency key must be a revision, a hyphen, and 8 to 64 random letters or digits.");
@@ -46,11 +46,11 @@ public record RequestId(long seen, long high, long low) {
     return new RequestId(Long.parseLong(parts.group(1)), digest.getLong(), digest.getLong());
   }
 
-  static RequestId read(ByteCursor cursor) {
-    return new RequestId(cursor.u64("seen"), cursor.u64("digest"), cursor.u64("digest"));
+  static RequestId read(ByteReader in) {
+    return new RequestId(in.u64("seen"), in.u64("digest"), in.u64("digest"));
   }
 
-  ByteTape writeTo(ByteTape tape) {
-    return tape.u64(seen).u64(high).u64(low);
+  ByteWriter writeTo(ByteWriter out) {
+    return out.u64(seen).u64(high).u64(low);
   }
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain;
 
-import io.pawl.domain.wire.ByteTape;
+import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,6 +51,6 @@ final class ResultTable {
   }
 
   private static Bytes key(RequestId id) {
-    return id.writeTo(new ByteTape().run(RESULTS)).bytes();
+    return id.writeTo(new ByteWriter().bytes(RESULTS)).toBytes();
   }
 }

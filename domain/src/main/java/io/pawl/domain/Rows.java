@@ -2,8 +2,8 @@
 package io.pawl.domain;
 
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.wire.ByteCursor;
-import io.pawl.domain.wire.ByteTape;
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 import java.util.ArrayList;
@@ -43,7 +43,7 @@ final class Rows implements OrderedBytes {
   }
 
   /** Reads and decodes a row. */
-  <T> Optional<T> get(Bytes key, Function<ByteCursor, T> parser) {
+  <T> Optional<T> get(Bytes key, Function<ByteReader, T> parser) {
     return get(key).map(row -> parse(row, parser));
   }
 
@@ -83,19 +83,19 @@ final class Rows implements OrderedBytes {
   }
 
   /** A malformed row means that the store is corrupt. It is never treated as a missing row. */
-  static <T> T parse(Bytes row, Function<ByteCursor, T> parser) {
+  static <T> T parse(Bytes row, Function<ByteReader, T> parser) {
     return Decoded.parse(row, Sentinel.STORED_VALUE_MALFORMED, parser).orElseThrow();
   }
 
   static String string(Bytes utf8) {
-    return parse(utf8, cursor -> cursor.lastText("name"));
+    return parse(utf8, in -> in.remainingString("name"));
   }
 
   static long number(Bytes row) {
-    return parse(row, cursor -> cursor.u64("number"));
+    return parse(row, in -> in.u64("number"));
   }
 
   static Bytes u64(long number) {
-    return new ByteTape().u64(number).bytes();
+    return new ByteWriter().u64(number).toBytes();
   }
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain;
 
-import io.pawl.domain.wire.ByteTape;
+import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.util.Map;
 import java.util.Optional;
@@ -83,8 +83,7 @@ public final class State {
   /** Decodes the position in the {@link #APPLIED} row. */
   public static LogPosition readApplied(Bytes row) {
     return Rows.parse(
-        row.prefix(DIGEST_OFFSET),
-        cursor -> new LogPosition(cursor.u64("term"), cursor.u64("index")));
+        row.prefix(DIGEST_OFFSET), in -> new LogPosition(in.u64("term"), in.u64("index")));
   }
 
   /** The {@link StateDigest} as of the last applied entry. */
@@ -96,7 +95,7 @@ public final class State {
   void putApplied(LogPosition position) {
     long digest = StateDigest.after(digest(), position, rows.pending());
     rows.put(
-        APPLIED, new ByteTape().u64(position.term()).u64(position.index()).u64(digest).bytes());
+        APPLIED, new ByteWriter().u64(position.term()).u64(position.index()).u64(digest).toBytes());
   }
 
   /** The buffered writes. An empty value deletes its key. */

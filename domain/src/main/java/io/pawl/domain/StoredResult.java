@@ -3,8 +3,8 @@ package io.pawl.domain;
 
 import io.pawl.domain.Result.Done;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.wire.ByteCursor;
-import io.pawl.domain.wire.ByteTape;
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 import io.pawl.domain.writer.RegistrationOutcome.Accepted;
@@ -33,39 +33,39 @@ public sealed interface StoredResult permits Done, Refusal {
   Result toResult();
 
   static Bytes encode(StoredResult result) {
-    ByteTape tape = new ByteTape();
+    ByteWriter out = new ByteWriter();
     if (!(result instanceof Done done)) {
-      return ((Refusal) result).writeTo(tape.u8(2)).bytes();
+      return ((Refusal) result).writeTo(out.u8(2)).toBytes();
     }
     if (done.registration().isEmpty()) {
-      return tape.u8(1).u64(done.revision()).u64(done.version()).bytes();
+      return out.u8(1).u64(done.revision()).u64(done.version()).toBytes();
     }
     Accepted outcome = done.registration().get();
     int kind = outcome instanceof Inserted ? 3 : outcome instanceof Advanced ? 4 : 5;
-    return tape.u8(kind)
+    return out.u8(kind)
         .u64(done.revision())
-        .run(StoredRowCodec.encodeValue(outcome.row()))
-        .bytes();
+        .bytes(StoredRowCodec.encodeValue(outcome.row()))
+        .toBytes();
   }
 
   static Decoded<StoredResult> decode(Bytes bytes) {
     return Decoded.parse(bytes, Sentinel.STORED_VALUE_MALFORMED, StoredResult::read);
   }
 
-  private static StoredResult read(ByteCursor cursor) {
-    int kind = cursor.u8("kind");
+  private static StoredResult read(ByteReader in) {
+    int kind = in.u8("kind");
     return switch (kind) {
-      case 1 -> new Done(cursor.u64("revision"), cursor.u64("version"));
-      case 2 -> Refusal.read(cursor);
-      case 3 -> readRegistered(cursor, Inserted::new);
-      case 4 -> readRegistered(cursor, Advanced::new);
-      case 5 -> readRegistered(cursor, Replayed::new);
+      case 1 -> new Done(in.u64("revision"), in.u64("version"));
+      case 2 -> Refusal.read(in);
+      case 3 -> readRegistered(in, Inserted::new);
+      case 4 -> readRegistered(in, Advanced::new);
+      case 5 -> readRegistered(in, Replayed::new);
       default ->
-          throw cursor.malformed(Sentinel.STORED_VALUE_MALFORMED, "Unknown result kind %s.", kind);
+          throw in.malformed(Sentinel.STORED_VALUE_MALFORMED, "Unknown result kind %s.", kind);
     };
   }
 
-  private static Done readRegistered(ByteCursor cursor, Function<WriterRow, Accepted> outcome) {
-    return Done.registered(cursor.u64("revision"), outcome.apply(StoredRowCodec.readValue(cursor)));
+  private static Done readRegistered(ByteReader in, Function<WriterRow, Accepted> outcome) {
+    return Done.registered(in.u64("revision"), outcome.apply(StoredRowCodec.readValue(in)));
   }
 }

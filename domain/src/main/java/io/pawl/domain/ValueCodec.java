@@ -7,8 +7,8 @@ import io.pawl.domain.value.ChangedValue;
 import io.pawl.domain.value.ValueHistory;
 import io.pawl.domain.value.ValueName;
 import io.pawl.domain.value.ValueVersion;
-import io.pawl.domain.wire.ByteCursor;
-import io.pawl.domain.wire.ByteTape;
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -28,58 +28,59 @@ final class ValueCodec {
   private ValueCodec() {}
 
   static Bytes encode(ValueHistory history) {
-    ByteTape tape = new ByteTape(history.versions().size() * TYPICAL_VERSION_BYTES);
+    ByteWriter out = new ByteWriter(history.versions().size() * TYPICAL_VERSION_BYTES);
     for (ValueVersion version : history.versions()) {
-      tape.u64(version.number())
+      out.u64(version.number())
           .u64(version.revision())
           .u64(version.storedAt())
           .u64(version.deletedAt())
           .flag(version.destroyed())
           .u32(version.key().value())
           .u32(version.length());
-      write(tape, version.type());
+      write(out, version.type());
     }
-    return tape.bytes();
+    return out.toBytes();
   }
 
-  static ValueHistory readHistory(ByteCursor cursor) {
-    return new ValueHistory(cursor.all(ValueCodec::readVersion));
+  static ValueHistory readHistory(ByteReader in) {
+    return new ValueHistory(in.listToEnd(ValueCodec::readVersion));
   }
 
-  private static ValueVersion readVersion(ByteCursor cursor) {
+  private static ValueVersion readVersion(ByteReader in) {
     return new ValueVersion(
-        cursor.u64("number"),
-        cursor.u64("revision"),
-        cursor.u64("stored_at"),
-        cursor.u64("deleted_at"),
-        cursor.flag("destroyed"),
-        new DekId(cursor.u32("dek_id")),
-        Ints.checkedCast(cursor.u32("length")),
-        readType(cursor));
+        in.u64("number"),
+        in.u64("revision"),
+        in.u64("stored_at"),
+        in.u64("deleted_at"),
+        in.flag("destroyed"),
+        new DekId(in.u32("dek_id")),
+        Ints.checkedCast(in.u32("length")),
+        readType(in));
   }
 
   /** Writes a media type, which is always ASCII. */
-  static void write(ByteTape tape, String type) {
-    tape.u8(type.length()).run(Bytes.utf8(type));
+  static void write(ByteWriter out, String type) {
+    out.u8(type.length()).bytes(Bytes.utf8(type));
   }
 
-  static String readType(ByteCursor cursor) {
-    return cursor.text(cursor.u8("type_len"), StandardCharsets.US_ASCII, "type");
+  static String readType(ByteReader in) {
+    return in.string(in.u8("type_len"), StandardCharsets.US_ASCII, "type");
   }
 
   static Bytes encode(List<ChangedValue> changes) {
-    ByteTape tape = new ByteTape();
-    changes.forEach(each -> tape.u64(each.version()).flag(each.deleted()).text(each.name().text()));
-    return tape.bytes();
+    ByteWriter out = new ByteWriter();
+    changes.forEach(
+        each -> out.u64(each.version()).flag(each.deleted()).string(each.name().value()));
+    return out.toBytes();
   }
 
-  static List<ChangedValue> readChanges(ByteCursor cursor) {
-    return cursor.all(ValueCodec::readChange);
+  static List<ChangedValue> readChanges(ByteReader in) {
+    return in.listToEnd(ValueCodec::readChange);
   }
 
-  private static ChangedValue readChange(ByteCursor cursor) {
-    long version = cursor.u64("version");
-    boolean deleted = cursor.flag("deleted");
-    return new ChangedValue(new ValueName(cursor.text("name")), version, deleted);
+  private static ChangedValue readChange(ByteReader in) {
+    long version = in.u64("version");
+    boolean deleted = in.flag("deleted");
+    return new ChangedValue(new ValueName(in.string("name")), version, deleted);
   }
 }

@@ -12,7 +12,7 @@ import io.pawl.domain.value.ValueChange.Condition;
 import io.pawl.domain.value.ValueChange.Delete;
 import io.pawl.domain.value.ValueChange.Mark;
 import io.pawl.domain.value.ValueChange.Put;
-import io.pawl.domain.value.ValueChange.Reseal;
+import io.pawl.domain.value.ValueChange.Reencrypt;
 import io.pawl.domain.value.ValueChange.Undo;
 import io.pawl.domain.value.ValueHistory;
 import io.pawl.domain.value.ValueName;
@@ -73,9 +73,11 @@ final class ValueRules {
     }
     if (change instanceof Undo undo) {
       return refusal(undo.name(), history, undo.condition())
-          .orElseGet(() -> restore(undo.name(), history));
+          .orElseGet(() -> undo(undo.name(), history));
     }
-    return change instanceof Mark mark ? mark(mark, history) : reseal((Reseal) change, history);
+    return change instanceof Mark mark
+        ? mark(mark, history)
+        : reencrypt((Reencrypt) change, history);
   }
 
   private static Optional<StoredResult> refusal(
@@ -114,7 +116,7 @@ final class ValueRules {
       ValueName name, Optional<ValueHistory> history, String type, Bytes envelope) {
     ValueVersion added =
         new ValueVersion(
-            history.map(known -> known.newest().number()).orElse(0L) + 1,
+            history.map(existing -> existing.newest().number()).orElse(0L) + 1,
             revision,
             at,
             0,
@@ -123,9 +125,11 @@ final class ValueRules {
             envelope.length() - Envelope.OVERHEAD,
             type);
     ValueHistory after =
-        history.map(known -> known.with(added)).orElseGet(() -> new ValueHistory(List.of(added)));
+        history
+            .map(existing -> existing.with(added))
+            .orElseGet(() -> new ValueHistory(List.of(added)));
     history
-        .map(known -> known.versions().get(0))
+        .map(existing -> existing.versions().get(0))
         .filter(oldest -> !oldest.destroyed() && oldest.number() < after.versions().get(0).number())
         .ifPresent(evicted -> table.removeEnvelope(name, evicted));
     table.putEnvelope(name, added, envelope);
@@ -135,14 +139,16 @@ final class ValueRules {
 
   private StoredResult delete(Delete delete, Optional<ValueHistory> history) {
     boolean exists =
-        history.filter(known -> delete.withHistory() || known.current().isPresent()).isPresent();
+        history
+            .filter(existing -> delete.withHistory() || existing.current().isPresent())
+            .isPresent();
     if (!exists) {
-      return unknown(delete.name());
+      return notFound(delete.name());
     }
-    ValueHistory known = history.orElseThrow();
-    ValueHistory after = known.marked(Mark.Kind.DELETE, List.of(known.newest().number()), at);
+    ValueHistory existing = history.orElseThrow();
+    ValueHistory after = existing.marked(Mark.Kind.DELETE, List.of(existing.newest().number()), at);
     if (delete.withHistory()) {
-      known.versions().stream()
+      existing.versions().stream()
           .filter(version -> !version.destroyed())
           .forEach(version -> table.removeEnvelope(delete.name(), version));
       table.removeHistory(delete.name());
@@ -154,7 +160,7 @@ final class ValueRules {
 
   private StoredResult mark(Mark mark, Optional<ValueHistory> history) {
     if (history.isEmpty()) {
-      return unknown(mark.name());
+      return notFound(mark.name());
     }
     if (mark.kind() == Mark.Kind.DESTROY) {
       history.get().versions().stream()
@@ -166,14 +172,14 @@ final class ValueRules {
     return changed(mark.name(), after);
   }
 
-  private static Refusal unknown(ValueName name) {
+  private static Refusal notFound(ValueName name) {
     return Refusal.of(RefusalCode.VALUE_UNKNOWN, name);
   }
 
   /** The envelope can be copied, because it is bound to the name but not to the version. */
-  private StoredResult restore(ValueName name, Optional<ValueHistory> history) {
+  private StoredResult undo(ValueName name, Optional<ValueHistory> history) {
     if (history.isEmpty()) {
-      return unknown(name);
+      return notFound(name);
     }
     ValueVersion newest = history.get().newest();
     long number = newest.deleted() ? newest.number() : newest.number() - 1;
@@ -187,19 +193,19 @@ final class ValueRules {
         .orElseGet(() -> Refusal.of(RefusalCode.NO_EARLIER_VERSION, name, newest.number()));
   }
 
-  private StoredResult reseal(Reseal reseal, Optional<ValueHistory> history) {
-    Optional<ValueVersion> held =
+  private StoredResult reencrypt(Reencrypt reencrypt, Optional<ValueHistory> history) {
+    Optional<ValueVersion> target =
         history
-            .flatMap(known -> known.version(reseal.version()))
-            .filter(version -> version.revision() == reseal.revision() && !version.destroyed());
-    Optional<StoredResult> refusal = refusal(reseal.envelope());
-    if (held.isPresent() && refusal.isEmpty()) {
-      DekId key = keyOf(reseal.envelope());
-      ValueHistory after = history.orElseThrow().sealedUnder(key, held.get());
-      table.removeEnvelope(reseal.name(), held.get());
+            .flatMap(existing -> existing.version(reencrypt.version()))
+            .filter(version -> version.revision() == reencrypt.revision() && !version.destroyed());
+    Optional<StoredResult> refusal = refusal(reencrypt.envelope());
+    if (target.isPresent() && refusal.isEmpty()) {
+      DekId key = keyOf(reencrypt.envelope());
+      ValueHistory after = history.orElseThrow().encryptedUnder(key, target.get());
+      table.removeEnvelope(reencrypt.name(), target.get());
       table.putEnvelope(
-          reseal.name(), after.version(reseal.version()).orElseThrow(), reseal.envelope());
-      table.putHistory(reseal.name(), after);
+          reencrypt.name(), after.version(reencrypt.version()).orElseThrow(), reencrypt.envelope());
+      table.putHistory(reencrypt.name(), after);
     }
     return refusal.orElse(new Done(revision, 0));
   }

@@ -7,7 +7,7 @@ import io.pawl.domain.key.DekId;
 import io.pawl.domain.value.ValueHistory;
 import io.pawl.domain.value.ValueName;
 import io.pawl.domain.value.ValueVersion;
-import io.pawl.domain.wire.ByteTape;
+import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,15 +44,15 @@ public final class ValueTable {
   }
 
   public Optional<ValueHistory> history(ValueName name) {
-    return rows.get(HISTORIES.and(name.utf8()), ValueCodec::readHistory);
+    return rows.get(HISTORIES.concat(name.utf8()), ValueCodec::readHistory);
   }
 
   void putHistory(ValueName name, ValueHistory history) {
-    rows.put(HISTORIES.and(name.utf8()), ValueCodec.encode(history));
+    rows.put(HISTORIES.concat(name.utf8()), ValueCodec.encode(history));
   }
 
   void removeHistory(ValueName name) {
-    rows.remove(HISTORIES.and(name.utf8()));
+    rows.remove(HISTORIES.concat(name.utf8()));
   }
 
   /**
@@ -61,15 +61,15 @@ public final class ValueTable {
    * @param after an exclusive lower bound for the names
    */
   public List<Listed> list(String prefix, String after, int limit) {
-    Bytes first = HISTORIES.and(Bytes.utf8(prefix));
-    Bytes successor = HISTORIES.and(Bytes.utf8(after)).and(ZERO);
+    Bytes first = HISTORIES.concat(Bytes.utf8(prefix));
+    Bytes successor = HISTORIES.concat(Bytes.utf8(after)).concat(ZERO);
     return rows.list(
         first,
         Comparators.max(first, successor),
         limit,
         (suffix, row) ->
             new Listed(
-                decodeName(Bytes.utf8(prefix).and(suffix)),
+                decodeName(Bytes.utf8(prefix).concat(suffix)),
                 Rows.parse(row, ValueCodec::readHistory)));
   }
 
@@ -78,7 +78,7 @@ public final class ValueTable {
    * slash. Deleted values are included.
    */
   public List<String> children(String directory) {
-    Bytes prefix = HISTORIES.and(Bytes.utf8(directory));
+    Bytes prefix = HISTORIES.concat(Bytes.utf8(directory));
     List<String> children = new ArrayList<>();
     Bytes from = prefix;
     while (true) {
@@ -90,7 +90,7 @@ public final class ValueTable {
       int slash = name.indexOf('/');
       children.add(slash < 0 ? name : name.substring(0, slash + 1));
       // '0' follows '/', so "sub0" is the first possible key after everything in "sub/".
-      from = prefix.and(Bytes.utf8(slash < 0 ? name + '\0' : name.substring(0, slash) + '0'));
+      from = prefix.concat(Bytes.utf8(slash < 0 ? name + '\0' : name.substring(0, slash) + '0'));
     }
   }
 
@@ -124,12 +124,11 @@ public final class ValueTable {
         rows.list(
             COUNTS,
             (key, row) ->
-                Map.entry(
-                    Rows.parse(key, cursor -> new DekId(cursor.u32("dek_id"))), Rows.number(row))));
+                Map.entry(Rows.parse(key, in -> new DekId(in.u32("dek_id"))), Rows.number(row))));
   }
 
   private void addToCount(DekId dek, int delta) {
-    Bytes key = new ByteTape().run(COUNTS).u32(dek.value()).bytes();
+    Bytes key = new ByteWriter().bytes(COUNTS).u32(dek.value()).toBytes();
     long count = rows.counter(key) + delta;
     if (count == 0) {
       rows.remove(key);
@@ -139,10 +138,15 @@ public final class ValueTable {
   }
 
   private static Bytes envelopeKey(ValueName name, ValueVersion version) {
-    return new ByteTape().run(ENVELOPES).run(name.utf8()).run(ZERO).u64(version.revision()).bytes();
+    return new ByteWriter()
+        .bytes(ENVELOPES)
+        .bytes(name.utf8())
+        .bytes(ZERO)
+        .u64(version.revision())
+        .toBytes();
   }
 
   private static ValueName decodeName(Bytes utf8) {
-    return Rows.parse(utf8, cursor -> new ValueName(cursor.lastText("name")));
+    return Rows.parse(utf8, in -> new ValueName(in.remainingString("name")));
   }
 }

@@ -27,7 +27,7 @@ public final class WriterTable {
   public List<StoredRow> list(DekId dek) {
     Bytes prefix = StoredRowCodec.dekPrefix(dek);
     return rows.list(
-        prefix, (slot, row) -> StoredRowCodec.decode(prefix.and(slot), row).orElseThrow());
+        prefix, (slot, row) -> StoredRowCodec.decode(prefix.concat(slot), row).orElseThrow());
   }
 
   void put(WriterKey key, WriterRow row) {

@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import com.sun.management.ThreadMXBean;
 import io.pawl.domain.Command.Bootstrap;
-import io.pawl.domain.arbitrary.EncryptionDomain;
+import io.pawl.domain.arbitrary.DomainArbitraries;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.KeyRingCodec;
 import io.pawl.domain.value.ValueName;
-import io.pawl.domain.wire.ByteCursor;
-import io.pawl.domain.wire.ByteTape;
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 import io.pawl.domain.writer.Incarnation;
@@ -42,18 +42,19 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The codecs for log entries and rows are strict: corrupt input is either rejected, or decodes to a
  * value that encodes to exactly that input.
  */
-@Domain(EncryptionDomain.class)
+@Domain(DomainArbitraries.class)
 class CodecsTest {
   private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
   /** Far more than a decoder needs to allocate for the inputs of these tests. */
-  private static final long MEMORY_MAX = 1 << 20;
+  private static final long MAX_ALLOCATED_BYTES = 1 << 20;
 
   @Property
   void entries_round_trip(@ForAll @Size(max = 3) List<Command> commands) {
-    List<Proposal> requests = requests(commands);
+    List<Proposal> proposals = proposals(commands);
 
-    assertThat(Proposal.decode(Proposal.encode(requests))).isEqualTo(new Decoded.Value<>(requests));
+    assertThat(Proposal.decode(Proposal.encode(proposals)))
+        .isEqualTo(new Decoded.Value<>(proposals));
   }
 
   /** Version 1 of the format has neither, and version 2 has both. */
@@ -76,20 +77,21 @@ class CodecsTest {
   void a_corrupt_entry_is_rejected_or_round_trips(
       @ForAll @Size(max = 2) List<Command> commands,
       @ForAll @IntRange(min = 1, max = 255) int mask) {
-    damaged(
-        Proposal.encode(requests(commands)),
+    forEachCorruption(
+        Proposal.encode(proposals(commands)),
         mask,
         bytes -> {
           long before = THREADS.getCurrentThreadAllocatedBytes();
           Decoded<List<Proposal>> decoded = Proposal.decode(bytes);
-          assertThat(THREADS.getCurrentThreadAllocatedBytes() - before).isLessThan(MEMORY_MAX);
+          assertThat(THREADS.getCurrentThreadAllocatedBytes() - before)
+              .isLessThan(MAX_ALLOCATED_BYTES);
           if (decoded instanceof Decoded.Value<List<Proposal>> value) {
             assertThat(Proposal.encode(value.value())).isEqualTo(bytes);
           }
         });
   }
 
-  private static List<Proposal> requests(List<Command> commands) {
+  private static List<Proposal> proposals(List<Command> commands) {
     List<Guard> guards =
         List.of(
             new Guard.ByToken(3, Bytes.ofHex("ab".repeat(32)), 4),
@@ -106,28 +108,28 @@ class CodecsTest {
   }
 
   /** Checks every truncation of the input, and every single-byte corruption with this mask. */
-  private static void damaged(Bytes bytes, int mask, Consumer<Bytes> check) {
+  private static void forEachCorruption(Bytes bytes, int mask, Consumer<Bytes> check) {
     for (int i = 0; i < bytes.length(); i++) {
       check.accept(bytes.prefix(i));
       byte[] changed = bytes.toArray();
       changed[i] ^= (byte) mask;
-      check.accept(Bytes.owning(changed));
+      check.accept(Bytes.wrap(changed));
     }
   }
 
   @Property
   void a_corrupt_row_is_rejected_or_round_trips(
       @ForAll @Size(20) List<Command> commands, @ForAll @IntRange(min = 1, max = 255) int mask) {
-    TestState state = TestState.founded();
-    commands.forEach(state::make);
+    TestState state = TestState.bootstrapped();
+    commands.forEach(state::execute);
     for (Map.Entry<Bytes, Bytes> row : state.rows().entrySet()) {
-      assertThat(readAgain(state, row.getKey(), row.getValue())).isEqualTo(row.getValue());
-      damaged(
+      assertThat(reencode(state, row.getKey(), row.getValue())).isEqualTo(row.getValue());
+      forEachCorruption(
           row.getValue(),
           mask,
           bytes -> {
             try {
-              assertThat(readAgain(state, row.getKey(), bytes)).isEqualTo(bytes);
+              assertThat(reencode(state, row.getKey(), bytes)).isEqualTo(bytes);
             } catch (Fault fault) {
               assertThat(fault.sentinel().name()).matches(".*_(MALFORMED|VERSION_UNKNOWN)");
             }
@@ -136,27 +138,26 @@ class CodecsTest {
   }
 
   /** Decodes {@code row} as if it were stored under {@code key}, and encodes the result. */
-  private static Bytes readAgain(TestState state, Bytes key, Bytes row) {
-    State tables = new State(new Replaced(state, key, row));
+  private static Bytes reencode(TestState state, Bytes key, Bytes row) {
+    State view = new State(new WithReplacedRow(state, key, row));
     String table = new String(key.toArray(), StandardCharsets.ISO_8859_1).replaceAll("\\|.*", "");
     return switch (table) {
       case "!encryption" ->
           key.equals(KeyRingCodec.KEY)
-              ? KeyRingCodec.encode(tables.keys().ring().orElseThrow())
+              ? KeyRingCodec.encode(view.keys().ring().orElseThrow())
               : StoredRowCodec.encodeValue(
-                  tables.writers().get(StoredRowCodec.decodeKey(key).orElseThrow()).orElseThrow());
-      case "!value" ->
-          ValueCodec.encode(tables.values().history(name(key.suffix(7))).orElseThrow());
+                  view.writers().get(StoredRowCodec.decodeKey(key).orElseThrow()).orElseThrow());
+      case "!value" -> ValueCodec.encode(view.values().history(name(key.suffix(7))).orElseThrow());
       case "!change" ->
-          ValueCodec.encode(tables.changes().after(number(key.suffix(8)) - 1, 1).get(0).values());
+          ValueCodec.encode(view.changes().after(number(key.suffix(8)) - 1, 1).get(0).values());
       case "!rights" ->
-          AccessCodec.write(new ByteTape(), tables.access().grants(text(key.suffix(8)))).bytes();
+          AccessCodec.write(new ByteWriter(), view.access().grants(text(key.suffix(8)))).toBytes();
       case "!token" ->
-          AccessCodec.write(new ByteTape(), tables.access().token(key.suffix(7)).orElseThrow())
-              .bytes();
+          AccessCodec.write(new ByteWriter(), view.access().token(key.suffix(7)).orElseThrow())
+              .toBytes();
       case "!result" -> {
         RequestId id = parse(key.suffix(8), RequestId::read);
-        yield StoredResult.encode(tables.results().get(id).orElseThrow());
+        yield StoredResult.encode(view.results().get(id).orElseThrow());
       }
       default -> row;
     };
@@ -171,23 +172,23 @@ class CodecsTest {
   }
 
   private static long number(Bytes bytes) {
-    return parse(bytes, cursor -> cursor.u64("number"));
+    return parse(bytes, in -> in.u64("number"));
   }
 
-  private static <T> T parse(Bytes bytes, Function<ByteCursor, T> parser) {
+  private static <T> T parse(Bytes bytes, Function<ByteReader, T> parser) {
     return Decoded.parse(bytes, Sentinel.ENTRY_MALFORMED, parser).orElseThrow();
   }
 
   /** A view of a store in which one row is replaced. */
-  private record Replaced(OrderedBytes store, Bytes key, Bytes row) implements OrderedBytes {
+  private record WithReplacedRow(OrderedBytes store, Bytes key, Bytes row) implements OrderedBytes {
     @Override
-    public Optional<Bytes> get(Bytes asked) {
-      return asked.equals(key) ? Optional.of(row) : store.get(asked);
+    public Optional<Bytes> get(Bytes requested) {
+      return requested.equals(key) ? Optional.of(row) : store.get(requested);
     }
 
     @Override
     public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
-      store.scan(from, (at, held) -> visitor.test(at, at.equals(key) ? row : held));
+      store.scan(from, (rowKey, stored) -> visitor.test(rowKey, rowKey.equals(key) ? row : stored));
     }
   }
 

@@ -26,12 +26,12 @@ class FormatsPageTest {
   @Test
   void the_documented_layouts_match_the_javadoc() throws IOException {
     String page = page();
-    List<String> sources = all("\\((\\.\\./[^)]*\\.java)\\)", page);
+    List<String> sources = findAll("\\((\\.\\./[^)]*\\.java)\\)", page);
 
     assertThat(sources).isNotEmpty();
     for (String source : sources) {
       String code = Files.readString(DOCS.resolve(source));
-      for (String layout : all("(?s)<pre>\\n(.*?)\\n *\\* </pre>", code)) {
+      for (String layout : findAll("(?s)<pre>\\n(.*?)\\n *\\* </pre>", code)) {
         String text =
             layout
                 .replaceAll("(?m)^ *\\* ?", "")
@@ -44,25 +44,25 @@ class FormatsPageTest {
 
   @Test
   void the_documented_tables_are_exactly_the_stored_ones() throws IOException {
-    TestState state = TestState.founded();
-    state.make(new Register(TestState.registration(TestState.STORAGE, 1)));
+    TestState state = TestState.bootstrapped();
+    state.execute(new Register(TestState.registration(TestState.STORAGE, 1)));
     state.write(TestState.put("a"));
-    state.make(new ChangeAccess(new AccessChange.Deny("a")));
+    state.execute(new ChangeAccess(new AccessChange.Deny("a")));
     Token token = new Token(Bytes.ofHex("00".repeat(32)), "a", false, 5, 0);
-    state.make(new ChangeAccess(new AccessChange.Create(token, List.of())));
+    state.execute(new ChangeAccess(new AccessChange.CreateToken(token, List.of())));
     // Triggers a cleanup, which writes its cursor.
-    state.continueAt(StateMachine.RESULT_RETENTION + 999);
+    state.skipTo(StateMachine.RESULT_RETENTION + 999);
     state.apply(
         List.of(
             new Proposal(
                 new RequestId(999, 0, 0),
                 new Register(TestState.registration(TestState.STORAGE, 2)))));
 
-    assertThat(new TreeSet<>(all("(?m)^\"(![a-z|-]+)\"", page())))
+    assertThat(new TreeSet<>(findAll("(?m)^\"(![a-z|-]+)\"", page())))
         .isEqualTo(
             state.rows().keySet().stream()
                 .map(key -> new String(key.toArray(), StandardCharsets.ISO_8859_1))
-                .map(key -> all("^(![a-z-]+\\|?)", key).get(0))
+                .map(key -> findAll("^(![a-z-]+\\|?)", key).get(0))
                 // The key ring and the writers are documented with their codecs.
                 .filter(table -> !table.equals("!encryption|"))
                 .collect(Collectors.toCollection(TreeSet::new)));
@@ -72,7 +72,7 @@ class FormatsPageTest {
     return Files.readString(DOCS.resolve("formats.md"));
   }
 
-  private static List<String> all(String pattern, String text) {
+  private static List<String> findAll(String pattern, String text) {
     return Pattern.compile(pattern)
         .matcher(text)
         .results()

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pawl.domain.ChangeTable.ChangeSet;
 import io.pawl.domain.Result.Done;
 import io.pawl.domain.Result.Refused;
-import io.pawl.domain.arbitrary.EncryptionDomain;
+import io.pawl.domain.arbitrary.DomainArbitraries;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
  * What {@link StateMachineProperties} cannot reach or does not specify: cleanup, repeated restores,
  * the digest, and independence from the environment.
  */
-@Domain(EncryptionDomain.class)
+@Domain(DomainArbitraries.class)
 class StateMachineTest {
 
   @Property
@@ -56,24 +56,24 @@ class StateMachineTest {
   }
 
   private static Map<Bytes, Bytes> rowsAfter(List<Command> commands) {
-    TestState state = TestState.founded();
-    commands.forEach(state::make);
+    TestState state = TestState.bootstrapped();
+    commands.forEach(state::execute);
     return state.rows();
   }
 
   @Test
   void the_digest_covers_the_position_the_writes_and_all_earlier_entries() {
     LogPosition position = new LogPosition(2, 3);
-    State withEarlierEntry = TestState.founded().view();
+    State withEarlierEntry = TestState.bootstrapped().view();
     StateMachine.apply(withEarlierEntry, new LogPosition(1, 1), List.of());
-    long digest = digestAfter(TestState.founded().view(), position, "a");
+    long digest = digestAfter(TestState.bootstrapped().view(), position, "a");
 
-    assertThat(digestAfter(TestState.founded().view(), position, "a")).isEqualTo(digest);
+    assertThat(digestAfter(TestState.bootstrapped().view(), position, "a")).isEqualTo(digest);
     assertThat(
             List.of(
-                digestAfter(TestState.founded().view(), position, "b"),
-                digestAfter(TestState.founded().view(), new LogPosition(3, 3), "a"),
-                digestAfter(TestState.founded().view(), new LogPosition(2, 4), "a"),
+                digestAfter(TestState.bootstrapped().view(), position, "b"),
+                digestAfter(TestState.bootstrapped().view(), new LogPosition(3, 3), "a"),
+                digestAfter(TestState.bootstrapped().view(), new LogPosition(2, 4), "a"),
                 digestAfter(withEarlierEntry, position, "a")))
         .doesNotContain(digest);
   }
@@ -86,7 +86,7 @@ class StateMachineTest {
 
   @Test
   void an_etag_mismatch_names_the_value_and_both_etags() {
-    TestState state = TestState.founded();
+    TestState state = TestState.bootstrapped();
     state.write(put("a"));
 
     assertThat(state.write(new ValueChange.Delete(new ValueName("a"), new Condition(1), false)))
@@ -95,12 +95,12 @@ class StateMachineTest {
 
   @Test
   void cleanup_keeps_the_oldest_result_that_a_retry_can_still_ask_for() {
-    TestState state = TestState.founded();
-    state.continueAt(1000);
+    TestState state = TestState.bootstrapped();
+    state.skipTo(1000);
     Proposal proposal = proposal(new RequestId(1000, 0, 0), "a");
     state.apply(List.of(proposal));
 
-    state.continueAt(RESULT_RETENTION + 999);
+    state.skipTo(RESULT_RETENTION + 999);
     state.apply(List.of(proposal(new RequestId(RESULT_RETENTION, 0, 0), "b")));
 
     assertThat(state.apply(List.of(proposal))).containsExactly(new Done(1001, 1));
@@ -110,7 +110,7 @@ class StateMachineTest {
   @Test
   void cleanup_removes_results_as_fast_as_they_expire() {
     TestState state = new TestState();
-    state.continueAt(RESULT_RETENTION);
+    state.skipTo(RESULT_RETENTION);
     Command refused = new Command.Register(TestState.registration(TestState.STORAGE, 1));
     long requests = 0;
     while (requests < 20_000) {
@@ -135,7 +135,7 @@ class StateMachineTest {
 
   @Test
   void changes_are_listed_after_a_revision_and_up_to_a_limit() {
-    TestState state = TestState.founded();
+    TestState state = TestState.bootstrapped();
     Stream.of("a", "b", "c").forEach(name -> state.write(put(name)));
 
     assertThat(state.view().changes().after(2, 1))
@@ -144,9 +144,9 @@ class StateMachineTest {
 
   @Test
   void cleanup_keeps_the_changes_of_the_last_100_000_revisions() {
-    TestState state = TestState.founded();
+    TestState state = TestState.bootstrapped();
     for (long revision : List.of(2L, 1000L, 1001L, CHANGE_RETENTION + 1000)) {
-      state.continueAt(revision - 1);
+      state.skipTo(revision - 1);
       state.write(put("a"));
     }
 
@@ -158,7 +158,7 @@ class StateMachineTest {
   /** Envelopes are bound to the cluster that generated their key, however many restores ago. */
   @Test
   void a_key_keeps_its_origin_across_repeated_restores() {
-    TestState state = TestState.founded();
+    TestState state = TestState.bootstrapped();
     ClusterId first = new ClusterId(1, 2);
     ClusterId second = new ClusterId(3, 4);
 

@@ -18,11 +18,11 @@ import io.pawl.domain.Command.Write;
 import io.pawl.domain.Result.Done;
 import io.pawl.domain.Result.Refused;
 import io.pawl.domain.access.AccessChange.Allow;
-import io.pawl.domain.access.AccessChange.Remove;
-import io.pawl.domain.access.AccessChange.Revoke;
-import io.pawl.domain.access.Rights;
+import io.pawl.domain.access.AccessChange.RemoveRules;
+import io.pawl.domain.access.AccessChange.RevokeToken;
+import io.pawl.domain.access.Grants;
 import io.pawl.domain.access.Rule;
-import io.pawl.domain.arbitrary.PlainEnvelope;
+import io.pawl.domain.arbitrary.UnencryptedEnvelope;
 import io.pawl.domain.fault.RefusalCode;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
@@ -65,49 +65,50 @@ class StoredResultTest {
   /** Has no default case, so a code without a sample does not compile. */
   private static Sample sample(RefusalCode code) {
     return switch (code) {
-      case VALUE_UNKNOWN -> founded("0001 0001 61", undo());
+      case VALUE_UNKNOWN -> bootstrapped("0001 0001 61", undo());
       case ETAG_MISMATCH ->
-          founded("0002 0001 61 0000000000000002 0000000000000001", put(0), put(1));
-      case VALUE_EXISTS -> founded("0003 0001 61 0000000000000002", put(0), put(0));
-      case VALUE_MISSING -> founded("0004 0001 61 0000000000000005", put(5));
-      case NO_EARLIER_VERSION -> founded("0005 0001 61 0000000000000001", put(0), undo());
+          bootstrapped("0002 0001 61 0000000000000002 0000000000000001", put(0), put(1));
+      case VALUE_EXISTS -> bootstrapped("0003 0001 61 0000000000000002", put(0), put(0));
+      case VALUE_MISSING -> bootstrapped("0004 0001 61 0000000000000005", put(5));
+      case NO_EARLIER_VERSION -> bootstrapped("0005 0001 61 0000000000000001", put(0), undo());
       case KEY_REPLACED ->
-          founded(
+          bootstrapped(
               "0006 0000000000000007 0000000000000009", rotation(Purpose.STORAGE, NEXT), put(0));
       case NO_ACTIVE_KEY -> empty("0007 0000000000000007", put(0));
       case WRITER_KEY_UNKNOWN ->
-          founded("0014 000000000000abcd 0000000000000009", new Register(registration(NEXT, 1)));
+          bootstrapped(
+              "0014 000000000000abcd 0000000000000009", new Register(registration(NEXT, 1)));
       case WRITER_KEY_NOT_ADDED ->
           empty(
               "0015 000000000000abcd 0000000000000009",
               new Bootstrap(TIME, key(STORAGE), key(RAFT), List.of(registration(NEXT, 1))));
       case SLOT_TAKEN ->
-          founded(
+          bootstrapped(
               "0016 000000000001abcd 0000000000000007 0000000000000004"
                   + " 000000000000abcd 0000000000000003",
               register(0xabcd, 3, 1),
               register(0x1abcd, 4, 2));
       case EPOCH_ROLLBACK ->
-          founded(
+          bootstrapped(
               "0017 000000000000abcd 0000000000000007 0000000000000002"
                   + " 000000000000abcd 0000000000000003",
               register(0xabcd, 3, 1),
               register(0xabcd, 2, 2));
       case WRITER_CLONED ->
-          founded(
+          bootstrapped(
               "0018 000000000000abcd 0000000000000007 0000000000000003"
                   + " 000000000000abcd 0000000000000003",
               register(0xabcd, 3, 1),
               register(0xabcd, 3, 2));
       case ALREADY_BOOTSTRAPPED ->
-          founded("0028 0000000000000007 0000000000000008", bootstrap(key(NEXT)));
+          bootstrapped("0028 0000000000000007 0000000000000008", bootstrap(key(NEXT)));
       case NOT_BOOTSTRAPPED -> empty("0029", rotation(Purpose.STORAGE, NEXT));
       case KEY_EMPTY -> empty("002a 0000000000000009", bootstrap(withoutBytes(NEXT)));
-      case KEY_ID_IN_USE -> founded("002b 0000000000000008", rotation(Purpose.STORAGE, RAFT));
+      case KEY_ID_IN_USE -> bootstrapped("002b 0000000000000008", rotation(Purpose.STORAGE, RAFT));
       case KEY_BYTES_IN_USE ->
           empty("002c 0000000000000009 0000000000000007", bootstrap(withStorageBytes(NEXT)));
       case ROTATION_UNSUPPORTED ->
-          founded(
+          bootstrapped(
               "002d 0000000000000005 0000000000000008",
               new Rotate(
                   TIME,
@@ -118,17 +119,17 @@ class StoredResultTest {
       case KEY_RING_FULL ->
           sample(withFullRing(), "002e 0000000000001000", rotation(Purpose.RAFT, new DekId(5000)));
       case KEY_RING_CHANGED ->
-          founded(
+          bootstrapped(
               "002f 0000000000000002 0000000000000003",
               rotation(Purpose.STORAGE, NEXT),
               new Rewrap(TIME, List.of(key(STORAGE), key(RAFT))));
       case REWRAP_DUPLICATE ->
-          founded("0030", new Rewrap(TIME, List.of(key(STORAGE), withStorageBytes(RAFT))));
+          bootstrapped("0030", new Rewrap(TIME, List.of(key(STORAGE), withStorageBytes(RAFT))));
       case TOKEN_UNKNOWN ->
-          founded("003c", new ChangeAccess(new Revoke(Bytes.ofHex("00".repeat(32)))));
+          bootstrapped("003c", new ChangeAccess(new RevokeToken(Bytes.ofHex("00".repeat(32)))));
       case RULES_FULL -> sample(withFullRules(), "003d 0001 61 0000000000000064", allow("more/"));
       case RULE_UNKNOWN ->
-          founded("003e 0001 61 0003 c3a92f", new ChangeAccess(new Remove("a", "é/")));
+          bootstrapped("003e 0001 61 0003 c3a92f", new ChangeAccess(new RemoveRules("a", "é/")));
     };
   }
 
@@ -137,7 +138,7 @@ class StoredResultTest {
   void a_refusal_is_stored_as_its_code_and_arguments(RefusalCode code) {
     Sample sample = sample(code);
     int last = sample.commands().size() - 1;
-    sample.commands().subList(0, last).forEach(sample.state()::make);
+    sample.commands().subList(0, last).forEach(sample.state()::execute);
 
     StoredResult refusal = sample.commands().get(last).decide(sample.state().view(), 1000);
 
@@ -173,8 +174,8 @@ class StoredResultTest {
     assertThat(StoredResult.decode(hex(row))).isInstanceOf(Decoded.Malformed.class);
   }
 
-  private static Sample founded(String refusal, Command... commands) {
-    return sample(TestState.founded(), refusal, commands);
+  private static Sample bootstrapped(String refusal, Command... commands) {
+    return sample(TestState.bootstrapped(), refusal, commands);
   }
 
   private static Sample empty(String refusal, Command... commands) {
@@ -190,7 +191,7 @@ class StoredResultTest {
   }
 
   private static Command put(long expectedRevision) {
-    Bytes envelope = PlainEnvelope.of(STORAGE, Bytes.EMPTY);
+    Bytes envelope = UnencryptedEnvelope.of(STORAGE, Bytes.EMPTY);
     return new Write(
         5, List.of(new Put(new ValueName("a"), new Condition(expectedRevision), "", envelope)));
   }
@@ -205,7 +206,7 @@ class StoredResultTest {
             STORAGE,
             new NodeId(node),
             new LocalEpoch(epoch),
-            new Incarnation.Drawn(0, incarnation)));
+            new Incarnation.Present(0, incarnation)));
   }
 
   private static Command bootstrap(WrappedKey raft) {
@@ -213,11 +214,11 @@ class StoredResultTest {
   }
 
   private static Command allow(String prefix) {
-    return new ChangeAccess(new Allow("a", new Rule(Rule.Right.READ, prefix)));
+    return new ChangeAccess(new Allow("a", new Rule(Rule.Level.READ, prefix)));
   }
 
   private static WrappedKey withoutBytes(DekId id) {
-    return new WrappedKey(id, WrappedDek.NONE);
+    return new WrappedKey(id, WrappedDek.EMPTY);
   }
 
   private static WrappedKey withStorageBytes(DekId id) {
@@ -225,23 +226,23 @@ class StoredResultTest {
   }
 
   private static TestState withFullRules() {
-    TestState state = TestState.founded();
-    for (int i = 0; i < Rights.RULES_MAX; i++) {
-      state.make(allow(i + "/"));
+    TestState state = TestState.bootstrapped();
+    for (int i = 0; i < Grants.MAX_RULES; i++) {
+      state.execute(allow(i + "/"));
     }
     return state;
   }
 
   private static TestState withFullRing() {
     List<RingKey> keys =
-        LongStream.rangeClosed(1, KeyRing.KEYS_MAX)
+        LongStream.rangeClosed(1, KeyRing.MAX_KEYS)
             .mapToObj(DekId::new)
             .map(
                 id ->
                     new RingKey(key(id), id.equals(RAFT) ? Purpose.RAFT : Purpose.STORAGE, TIME, 1))
             .toList();
     TestState state = new TestState();
-    state.change(tables -> tables.keys().put(new KeyRing(STORAGE, RAFT, keys)));
+    state.change(view -> view.keys().put(new KeyRing(STORAGE, RAFT, keys)));
     return state;
   }
 }

@@ -4,7 +4,7 @@ package io.pawl.domain;
 import io.pawl.domain.Command.Bootstrap;
 import io.pawl.domain.Command.Rotate;
 import io.pawl.domain.Command.Write;
-import io.pawl.domain.arbitrary.PlainEnvelope;
+import io.pawl.domain.arbitrary.UnencryptedEnvelope;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
@@ -37,9 +37,9 @@ final class TestState implements OrderedBytes {
   private long lastIndex;
 
   /** Returns a bootstrapped state at revision 1. */
-  static TestState founded() {
+  static TestState bootstrapped() {
     TestState state = new TestState();
-    state.make(new Bootstrap(TIME, key(STORAGE), key(RAFT), List.of()));
+    state.execute(new Bootstrap(TIME, key(STORAGE), key(RAFT), List.of()));
     return state;
   }
 
@@ -72,16 +72,16 @@ final class TestState implements OrderedBytes {
   }
 
   /** Applies a command under a fresh request id, in an entry of its own. */
-  Result make(Command command) {
+  Result execute(Command command) {
     return apply(List.of(new Proposal(new RequestId(0, -1, ++requests), command))).get(0);
   }
 
   Result write(ValueChange... changes) {
-    return make(new Write(5, List.of(changes)));
+    return execute(new Write(5, List.of(changes)));
   }
 
   /** Skips ahead to a revision without applying the requests in between. */
-  void continueAt(long revision) {
+  void skipTo(long revision) {
     change(view -> view.putRevision(revision));
   }
 
@@ -101,9 +101,9 @@ final class TestState implements OrderedBytes {
 
   /** The rows of one table. */
   Map<Bytes, Bytes> rows(String prefix) {
-    Bytes first = Bytes.copyOf(prefix.getBytes(StandardCharsets.US_ASCII));
+    Bytes prefixBytes = Bytes.copyOf(prefix.getBytes(StandardCharsets.US_ASCII));
     Map<Bytes, Bytes> found = rows();
-    found.keySet().removeIf(key -> !key.startsWith(first));
+    found.keySet().removeIf(key -> !key.startsWith(prefixBytes));
     return found;
   }
 
@@ -113,7 +113,7 @@ final class TestState implements OrderedBytes {
         new ValueName(name),
         ValueChange.Condition.NONE,
         "",
-        PlainEnvelope.of(STORAGE, Bytes.EMPTY));
+        UnencryptedEnvelope.of(STORAGE, Bytes.EMPTY));
   }
 
   static WrappedKey key(DekId id) {
@@ -126,6 +126,6 @@ final class TestState implements OrderedBytes {
 
   static Registration registration(DekId key, int epoch) {
     return new Registration(
-        key, new NodeId(0xabcd), new LocalEpoch(epoch), new Incarnation.Drawn(1, epoch));
+        key, new NodeId(0xabcd), new LocalEpoch(epoch), new Incarnation.Present(1, epoch));
   }
 }

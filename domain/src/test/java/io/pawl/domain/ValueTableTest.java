@@ -21,7 +21,7 @@ class ValueTableTest {
   /** UTF-16 would sort the emoji before U+FFFF. */
   @Test
   void values_are_listed_in_utf_8_order() {
-    TestState state = TestState.founded();
+    TestState state = TestState.bootstrapped();
     for (String name : List.of("b", "\ud83d\ude00", "a/\uffff", "a/b", "a", "a/\ud83d\ude00")) {
       state.write(put(name));
     }
@@ -35,13 +35,13 @@ class ValueTableTest {
 
   private static List<String> list(TestState state, String prefix, String after, int limit) {
     return state.view().values().list(prefix, after, limit).stream()
-        .map(listed -> listed.name().text())
+        .map(listed -> listed.name().value())
         .toList();
   }
 
   @Property
   void a_directory_lists_each_child_once_and_in_order(@ForAll("names") List<String> names) {
-    TestState state = TestState.founded();
+    TestState state = TestState.bootstrapped();
     names.forEach(name -> state.write(put("dir/" + name)));
     state.write(put("dir0"));
 
@@ -68,7 +68,7 @@ class ValueTableTest {
 
   @Test
   void an_envelope_row_can_be_decoded_on_its_own() {
-    TestState state = TestState.founded();
+    TestState state = TestState.bootstrapped();
     ValueChange.Put put = put("a/b");
     state.write(put);
 

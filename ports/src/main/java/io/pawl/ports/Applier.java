@@ -37,12 +37,12 @@ public interface Applier {
    * <p>This method is idempotent, because the log may replay entries after a restart: an entry at
    * or before {@link #applied} changes nothing.
    *
-   * @param at the position of the entry. Indexes need not be consecutive, because Raft's own
+   * @param position the position of the entry. Indexes need not be consecutive, because Raft's own
    *     entries are not passed to the applier
    * @return one result per proposal, in the same order, or an empty list if the entry had already
    *     been applied
    */
-  List<Result> apply(LogPosition at, List<Proposal> requests);
+  List<Result> apply(LogPosition position, List<Proposal> proposals);
 
   /**
    * Writes a consistent snapshot of the entire state to a new file, without blocking {@link

@@ -8,14 +8,14 @@ import java.nio.ByteBuffer;
 /** A source of random bytes for keys, tokens, salts and ids. Thread-safe. */
 public interface Entropy extends SaltSource {
 
-  default ByteBuffer draw(int length) {
+  default ByteBuffer nextBytes(int length) {
     byte[] bytes = new byte[length];
     fill(bytes);
     return ByteBuffer.wrap(bytes);
   }
 
-  default Incarnation.Drawn incarnation() {
-    ByteBuffer drawn = draw(2 * Long.BYTES);
-    return new Incarnation.Drawn(drawn.getLong(), drawn.getLong());
+  default Incarnation.Present incarnation() {
+    ByteBuffer bytes = nextBytes(2 * Long.BYTES);
+    return new Incarnation.Present(bytes.getLong(), bytes.getLong());
   }
 }

@@ -17,24 +17,24 @@ import java.util.function.Supplier;
  * waits for calls in progress. Later calls throw {@code STORE_CLOSED}.
  */
 public final class GuardedStore implements WriterRegistryStore {
-  private final WriterRegistryStore store;
-  private final ReadWriteLock uses = new ReentrantReadWriteLock();
+  private final WriterRegistryStore delegate;
+  private final ReadWriteLock lock = new ReentrantReadWriteLock();
   private volatile boolean closed;
 
-  public GuardedStore(WriterRegistryStore store) {
-    this.store = store;
+  public GuardedStore(WriterRegistryStore delegate) {
+    this.delegate = delegate;
   }
 
   @Override
   public Optional<Bytes> get(Bytes key) {
-    return using(() -> store.get(key));
+    return whileOpen(() -> delegate.get(key));
   }
 
   @Override
   public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
-    using(
+    whileOpen(
         () ->
-            store.scan(
+            delegate.scan(
                 from,
                 (key, row) -> {
                   requireOpen();
@@ -44,12 +44,12 @@ public final class GuardedStore implements WriterRegistryStore {
 
   @Override
   public void commit(Map<Bytes, Optional<Bytes>> changes) {
-    using(() -> store.commit(changes));
+    whileOpen(() -> delegate.commit(changes));
   }
 
   @Override
   public void sync() {
-    using(store::sync);
+    whileOpen(delegate::sync);
   }
 
   @Override
@@ -58,31 +58,31 @@ public final class GuardedStore implements WriterRegistryStore {
       return;
     }
     closed = true;
-    uses.writeLock().lock();
+    lock.writeLock().lock();
     try {
-      store.close();
+      delegate.close();
     } finally {
-      uses.writeLock().unlock();
+      lock.writeLock().unlock();
     }
   }
 
-  private void using(Runnable use) {
+  private void whileOpen(Runnable operation) {
     var unused =
-        using(
+        whileOpen(
             () -> {
-              use.run();
+              operation.run();
               return true;
             });
   }
 
-  private <T> T using(Supplier<T> use) {
+  private <T> T whileOpen(Supplier<T> operation) {
     requireOpen();
-    uses.readLock().lock();
+    lock.readLock().lock();
     try {
       requireOpen();
-      return use.get();
+      return operation.get();
     } finally {
-      uses.readLock().unlock();
+      lock.readLock().unlock();
     }
   }
 

@@ -30,7 +30,7 @@ public interface Kek extends AutoCloseable {
   Optional<SecretBytes> unwrap(KeyBinding binding, WrappedDek wrapped);
 
   /** Returns whether {@link #unwrap} would succeed. */
-  default boolean unwraps(KeyBinding binding, WrappedDek wrapped) {
+  default boolean canUnwrap(KeyBinding binding, WrappedDek wrapped) {
     Optional<SecretBytes> dek = unwrap(binding, wrapped);
     dek.ifPresent(SecretBytes::close);
     return dek.isPresent();

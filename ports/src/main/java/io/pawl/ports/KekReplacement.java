@@ -12,7 +12,7 @@ import java.util.Optional;
  * works both before and after the cluster's keys are rewrapped. All other operations use the new
  * KEK.
  */
-public record KekReplacement(Kek current, Kek old) implements Kek {
+public record KekReplacement(Kek current, Kek previous) implements Kek {
 
   @Override
   public String kind() {
@@ -21,7 +21,7 @@ public record KekReplacement(Kek current, Kek old) implements Kek {
 
   @Override
   public List<Kek> all() {
-    return List.of(current, old);
+    return List.of(current, previous);
   }
 
   @Override
@@ -31,7 +31,7 @@ public record KekReplacement(Kek current, Kek old) implements Kek {
 
   @Override
   public Optional<SecretBytes> unwrap(KeyBinding binding, WrappedDek wrapped) {
-    return current.unwrap(binding, wrapped).or(() -> old.unwrap(binding, wrapped));
+    return current.unwrap(binding, wrapped).or(() -> previous.unwrap(binding, wrapped));
   }
 
   @Override
@@ -41,7 +41,7 @@ public record KekReplacement(Kek current, Kek old) implements Kek {
 
   @Override
   public void close() {
-    try (old) {
+    try (previous) {
       current.close();
     }
   }

@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param leader the leader's node name, if known
  * @param kekIds the ids of the KEKs that the member holds, starting with the one that wraps new
  *     keys
- * @param obstacle why the member is not ready to participate fully; empty if it is ready
+ * @param notReadyReason why the member is not ready to participate fully; empty if it is ready
  * @param certificateExpiry empty if TLS is disabled
  */
 public record MemberStatus(
@@ -25,5 +25,5 @@ public record MemberStatus(
     String version,
     String kekKind,
     List<String> kekIds,
-    Optional<String> obstacle,
+    Optional<String> notReadyReason,
     Optional<Instant> certificateExpiry) {}

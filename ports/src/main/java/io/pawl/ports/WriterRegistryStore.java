@@ -72,7 +72,7 @@ public interface WriterRegistryStore extends OrderedBytes, AutoCloseable {
      *       not run on this platform.
      * </ul>
      */
-    WriterRegistryStore open(Path folder);
+    WriterRegistryStore open(Path directory);
   }
 
   /**

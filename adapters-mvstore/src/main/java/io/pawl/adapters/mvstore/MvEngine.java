@@ -5,9 +5,9 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.GuardedStore;
 import io.pawl.ports.WriterRegistryStore;
-import io.pawl.ports.file.ClosedFiles;
-import io.pawl.ports.file.FolderLock;
+import io.pawl.ports.file.DirectoryLock;
 import io.pawl.ports.file.ResourceStack;
+import io.pawl.ports.file.ShutdownMarker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,36 +26,36 @@ public final class MvEngine implements WriterRegistryStore.Engine {
   }
 
   @Override
-  public WriterRegistryStore open(Path folder) {
-    ResourceStack opened = new ResourceStack();
+  public WriterRegistryStore open(Path directory) {
+    ResourceStack resources = new ResourceStack();
     try {
-      opened.add(FolderLock.acquire(folder, LOCK));
-      ClosedFiles files = new ClosedFiles(folder, FILE);
-      requireClosed(files, folder.resolve(FILE));
-      MVStore store = open(folder.resolve(FILE).toString());
-      opened.add(store::closeImmediately);
-      files.opened();
-      return new GuardedStore(new MvStore(store, files, opened));
+      resources.add(DirectoryLock.acquire(directory, LOCK));
+      ShutdownMarker marker = new ShutdownMarker(directory, FILE);
+      requireCleanShutdown(marker, directory.resolve(FILE));
+      MVStore store = open(directory.resolve(FILE).toString());
+      resources.add(store::closeImmediately);
+      marker.markOpen();
+      return new GuardedStore(new MvStore(store, marker, resources));
     } catch (MVStoreException e) {
-      opened.closeAfter(e);
-      throw MvStore.fault("open " + folder, e);
+      resources.closeAfter(e);
+      throw MvStore.fault("open " + directory, e);
     } catch (IOException e) {
-      opened.closeAfter(e);
-      throw new Fault(Sentinel.STORE_UNAVAILABLE, "Cannot open " + folder + ".", e);
+      resources.closeAfter(e);
+      throw new Fault(Sentinel.STORE_UNAVAILABLE, "Cannot open " + directory + ".", e);
     } catch (RuntimeException e) {
-      opened.closeAfter(e);
+      resources.closeAfter(e);
       throw e;
     }
   }
 
-  private static void requireClosed(ClosedFiles files, Path file) throws IOException {
-    ClosedFiles.State state = files.state();
-    boolean isNew = state == ClosedFiles.State.NOT_CLOSED && Files.notExists(file);
-    if (state != ClosedFiles.State.UNCHANGED && !isNew) {
+  private static void requireCleanShutdown(ShutdownMarker marker, Path file) throws IOException {
+    ShutdownMarker.Verdict verdict = marker.verify();
+    boolean isNew = verdict == ShutdownMarker.Verdict.NOT_CLOSED && Files.notExists(file);
+    if (verdict != ShutdownMarker.Verdict.UNCHANGED && !isNew) {
       throw new Fault(
           Sentinel.STORE_CORRUPTED,
           file
-              + (state == ClosedFiles.State.CHANGED
+              + (verdict == ShutdownMarker.Verdict.CHANGED
                   ? " was modified or corrupted after it was last closed."
                   : " was not closed cleanly."));
     }
@@ -65,7 +65,7 @@ public final class MvEngine implements WriterRegistryStore.Engine {
   private static MVStore open(String file) {
     MVStore store =
         new MVStore.Builder()
-            .fileName(SteadyPath.of(file))
+            .fileName(UninterruptiblePath.of(file))
             .cacheSize(CACHE_MEGABYTES)
             .autoCommitDisabled()
             .autoCommitBufferSize(0)

@@ -5,8 +5,8 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;
-import io.pawl.ports.file.ClosedFiles;
 import io.pawl.ports.file.ResourceStack;
+import io.pawl.ports.file.ShutdownMarker;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -29,16 +29,16 @@ import org.h2.mvstore.type.ByteArrayDataType;
  */
 final class MvStore implements WriterRegistryStore {
   /** Commits are buffered in memory up to this size, and then written together. */
-  private static final int UNWRITTEN_BYTES_MAX = 4 << 20;
+  private static final int MAX_BUFFERED_BYTES = 4 << 20;
 
   /** While less of the file than this is live data, each write also compacts part of it. */
-  private static final int USED_PERCENT_MIN = 50;
+  private static final int TARGET_FILL_PERCENT = 50;
 
-  private static final int MOVED_BYTES_MAX = 1 << 20;
+  private static final int MAX_COMPACTION_BYTES = 1 << 20;
 
   private final MVStore store;
-  private final ClosedFiles files;
-  private final ResourceStack opened;
+  private final ShutdownMarker marker;
+  private final ResourceStack resources;
   private final MVMap<byte[], byte[]> rows;
 
   /** The immutable root of the map as of the last commit. This is what readers see. */
@@ -48,10 +48,10 @@ final class MvStore implements WriterRegistryStore {
   private boolean inCommit;
 
   /** Takes ownership of {@code resources}, which must include the store. */
-  MvStore(MVStore store, ClosedFiles files, ResourceStack opened) {
+  MvStore(MVStore store, ShutdownMarker marker, ResourceStack resources) {
     this.store = store;
-    this.files = files;
-    this.opened = opened;
+    this.marker = marker;
+    this.resources = resources;
     this.rows =
         store.openMap(
             "rows",
@@ -63,17 +63,17 @@ final class MvStore implements WriterRegistryStore {
 
   @Override
   public Optional<Bytes> get(Bytes key) {
-    return read(root -> Optional.ofNullable(rows.get(root.root, key.toArray())).map(Bytes::owning));
+    return read(root -> Optional.ofNullable(rows.get(root.root, key.toArray())).map(Bytes::wrap));
   }
 
   @Override
   public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
     read(
         root -> {
-          Cursor<byte[], byte[]> cursor = rows.cursor(root, from.toArray(), null, false);
+          Cursor<byte[], byte[]> in = rows.cursor(root, from.toArray(), null, false);
           boolean more = true;
-          while (more && cursor.hasNext()) {
-            more = visitor.test(Bytes.owning(cursor.next()), Bytes.owning(cursor.getValue()));
+          while (more && in.hasNext()) {
+            more = visitor.test(Bytes.wrap(in.next()), Bytes.wrap(in.getValue()));
           }
           return root;
         });
@@ -101,11 +101,11 @@ final class MvStore implements WriterRegistryStore {
                   present -> rows.put(key.toArray(), present.toArray()),
                   () -> rows.remove(key.toArray())));
       committed = rows.flushAndGetRoot();
-      if (store.getUnsavedMemory() > UNWRITTEN_BYTES_MAX) {
+      if (store.getUnsavedMemory() > MAX_BUFFERED_BYTES) {
         store.commit();
         // Compaction would fail on an interrupted thread, and can wait for the next write.
         if (!Thread.currentThread().isInterrupted()) {
-          store.compact(USED_PERCENT_MIN, MOVED_BYTES_MAX);
+          store.compact(TARGET_FILL_PERCENT, MAX_COMPACTION_BYTES);
           committed = rows.flushAndGetRoot();
         }
       }
@@ -121,10 +121,10 @@ final class MvStore implements WriterRegistryStore {
 
   @Override
   public void close() {
-    try (opened) {
+    try (resources) {
       if (!inCommit) {
         store.close();
-        files.closed();
+        marker.markClosed();
       }
     } catch (MVStoreException e) {
       throw fault("close", e);
@@ -134,7 +134,7 @@ final class MvStore implements WriterRegistryStore {
   }
 
   /** Translates an exception. {@code action} completes the sentence "MVStore could not ...". */
-  static Fault fault(String doing, MVStoreException e) {
+  static Fault fault(String action, MVStoreException e) {
     Sentinel sentinel =
         switch (e.getErrorCode()) {
           // MVStore closes itself after a failure.
@@ -145,6 +145,6 @@ final class MvStore implements WriterRegistryStore {
           case DataUtils.ERROR_UNSUPPORTED_FORMAT -> Sentinel.STORE_UNSUPPORTED;
           default -> Sentinel.STORE_CORRUPTED;
         };
-    return new Fault(sentinel, "MVStore could not " + doing + ": " + e.getMessage(), e);
+    return new Fault(sentinel, "MVStore could not " + action + ": " + e.getMessage(), e);
   }
 }

@@ -51,7 +51,7 @@ final class AppliedIndex {
   }
 
   /** Returns the number of waiters. Visible for testing. */
-  synchronized int waiting() {
+  synchronized int waiterCount() {
     return waiters.size();
   }
 }

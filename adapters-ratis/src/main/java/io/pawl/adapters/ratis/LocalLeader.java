@@ -33,9 +33,10 @@ final class LocalLeader implements Leader {
   private final RaftServer.Division division;
   private final ReadConfirmation confirmation;
   private final Function<Proposal, Optional<Result>> admission;
-  private final MemberChanges changes;
-  private final ClientId client = ClientId.randomId();
-  private final Batches entries = new Batches(this::append, Batches.TIMEOUT);
+  private final MembershipChanges changes;
+  private final ClientId clientId = ClientId.randomId();
+  private final ProposalBatcher batcher =
+      new ProposalBatcher(this::append, ProposalBatcher.TIMEOUT);
 
   LocalLeader(
       RaftServer.Division division,
@@ -44,7 +45,7 @@ final class LocalLeader implements Leader {
     this.division = division;
     this.confirmation = confirmation;
     this.admission = admission;
-    this.changes = new MemberChanges(division.getRaftServer(), division, confirmation);
+    this.changes = new MembershipChanges(division.getRaftServer(), division, confirmation);
   }
 
   /**
@@ -64,14 +65,14 @@ final class LocalLeader implements Leader {
    */
   void requireLeaderOf(String sender) {
     if (!isReady()) {
-      throw notLeading();
+      throw notLeader();
     }
     if (division.getRaftConf().getPeer(RaftPeerId.valueOf(sender)) == null) {
       throw new Fault(Sentinel.NO_LEADER, "%s is not a member.".formatted(sender));
     }
   }
 
-  private Fault notLeading() {
+  private Fault notLeader() {
     return new Fault(Sentinel.NO_LEADER, "%s is not the leader.".formatted(division.getId()));
   }
 
@@ -88,19 +89,19 @@ final class LocalLeader implements Leader {
           admission
               .apply(proposal)
               .map(CompletableFuture::completedFuture)
-              .orElseGet(() -> entries.add(proposal)));
+              .orElseGet(() -> batcher.add(proposal)));
     }
-    entries.flush();
+    batcher.flush();
     return results;
   }
 
   private CompletableFuture<List<Result>> append(ByteString entry) {
     if (!isReady()) {
-      return CompletableFuture.failedFuture(notLeading());
+      return CompletableFuture.failedFuture(notLeader());
     }
     RaftClientRequest request =
         RaftClientRequest.newBuilder()
-            .setClientId(client)
+            .setClientId(clientId)
             .setServerId(division.getId())
             .setGroupId(division.getMemberId().getGroupId())
             .setCallId(CallId.getAndIncrement())
@@ -125,7 +126,7 @@ final class LocalLeader implements Leader {
    */
   private List<Result> resultsOf(RaftClientReply reply) {
     if (reply.getException() instanceof LeaderSteppingDownException) {
-      throw notLeading();
+      throw notLeader();
     }
     return reply.getMessage() instanceof LogStateMachine.Results applied
         ? applied.results()
@@ -144,7 +145,7 @@ final class LocalLeader implements Leader {
    */
   CompletableFuture<Long> readIndex(RaftPeerId requester, long term) {
     if (!isReadyIn(term)) {
-      return CompletableFuture.failedFuture(notLeading());
+      return CompletableFuture.failedFuture(notLeader());
     }
     // Not the applied index: a follower can apply an entry before the leader does.
     long index = division.getRaftLog().getLastCommittedIndex();
@@ -154,7 +155,7 @@ final class LocalLeader implements Leader {
         .thenApply(
             confirmed -> {
               if (!confirmed || !isReadyIn(term)) {
-                throw notLeading();
+                throw notLeader();
               }
               return index;
             });

@@ -42,8 +42,8 @@ final class LogStateMachine extends BaseStateMachine {
   private final Applier applier;
   private final Consumer<Fault> halt;
   private final boolean startsNewLog;
-  private final SnapshotFolder folder;
-  private final SnapshotTaker taker;
+  private final SnapshotDirectory snapshotDirectory;
+  private final Snapshotter snapshotter;
   private final AppliedIndex appliedIndex = new AppliedIndex();
 
   /** The highest index that Ratis has delivered. Ratis rejects a snapshot beyond it. */
@@ -53,7 +53,7 @@ final class LogStateMachine extends BaseStateMachine {
    * Held while applying an entry, because Ratis calls {@link #pause} from another thread without
    * waiting for the entry.
    */
-  private final ReentrantLock applying = new ReentrantLock();
+  private final ReentrantLock applyLock = new ReentrantLock();
 
   /** The latest snapshot that has been reported to Ratis, or null if there is none. */
   private volatile @Nullable SnapshotInfo reportedSnapshot;
@@ -73,14 +73,15 @@ final class LogStateMachine extends BaseStateMachine {
     this.applier = applier;
     this.halt = halt;
     this.startsNewLog =
-        settings.isFounder() && LogStart.of(settings.folder(), settings.cluster()).isLogEmpty();
-    this.folder = new SnapshotFolder(settings.groupFolder());
-    this.taker = new SnapshotTaker(settings, applier, folder);
-    adoptApplied();
+        settings.bootstrap()
+            && RaftDirectory.of(settings.directory(), settings.cluster()).isLogEmpty();
+    this.snapshotDirectory = new SnapshotDirectory(settings.groupDirectory());
+    this.snapshotter = new Snapshotter(settings, applier, snapshotDirectory);
+    refreshAppliedIndex();
   }
 
-  SnapshotTaker snapshots() {
-    return taker;
+  Snapshotter snapshotter() {
+    return snapshotter;
   }
 
   AppliedIndex appliedIndex() {
@@ -98,20 +99,22 @@ final class LogStateMachine extends BaseStateMachine {
 
   /** Writes a snapshot synchronously. For use before Ratis starts. */
   void writeSnapshot() throws IOException {
-    folder.open();
-    var unused = taker.write();
+    snapshotDirectory.open();
+    var unused = snapshotter.write();
   }
 
   @Override
   public void initialize(RaftServer server, RaftGroupId group, RaftStorage storage)
       throws IOException {
     super.initialize(server, group, storage);
-    folder.init(storage);
-    if (startsNewLog && folder.getLatestSnapshot() == null && applier.applied().index() > 0) {
+    snapshotDirectory.init(storage);
+    if (startsNewLog
+        && snapshotDirectory.getLatestSnapshot() == null
+        && applier.applied().index() > 0) {
       // The store was restored from a backup. A snapshot makes the new log start after it.
-      var unused = taker.write();
+      var unused = snapshotter.write();
     }
-    getLifeCycle().startAndTransition(this::adoptSnapshot);
+    getLifeCycle().startAndTransition(this::loadLatestSnapshot);
   }
 
   /**
@@ -120,14 +123,14 @@ final class LogStateMachine extends BaseStateMachine {
    */
   @Override
   public void pause() {
-    applying.lock();
+    applyLock.lock();
     try {
       if (getLifeCycleState() != LifeCycle.State.PAUSED) {
         getLifeCycle().transition(LifeCycle.State.PAUSING);
         getLifeCycle().transition(LifeCycle.State.PAUSED);
       }
     } finally {
-      applying.unlock();
+      applyLock.unlock();
     }
   }
 
@@ -135,9 +138,9 @@ final class LogStateMachine extends BaseStateMachine {
   @Override
   public void reinitialize() throws IOException {
     try {
-      folder.open();
-      LogStart.makeDurable(folder.path());
-      getLifeCycle().startAndTransition(this::adoptSnapshot);
+      snapshotDirectory.open();
+      RaftDirectory.syncAll(snapshotDirectory.path());
+      getLifeCycle().startAndTransition(this::loadLatestSnapshot);
     } catch (IOException | RuntimeException e) {
       halt.accept(
           e instanceof Fault fault
@@ -151,19 +154,19 @@ final class LogStateMachine extends BaseStateMachine {
    * Loads the latest snapshot if it is ahead of the store. That happens when the snapshot has just
    * been received, when a crash interrupted its installation, or when the store is being rebuilt.
    */
-  private void adoptSnapshot() {
-    SingleFileSnapshotInfo latest = folder.getLatestSnapshot();
+  private void loadLatestSnapshot() {
+    SingleFileSnapshotInfo latest = snapshotDirectory.getLatestSnapshot();
     reportedSnapshot = latest;
     if (latest != null) {
-      taker.written(latest.getIndex());
+      snapshotter.onSnapshot(latest.getIndex());
       if (latest.getIndex() > applier.applied().index()) {
-        taker.read(latest.getFile().getPath());
+        snapshotter.read(latest.getFile().getPath());
       }
     }
-    adoptApplied();
+    refreshAppliedIndex();
   }
 
-  private void adoptApplied() {
+  private void refreshAppliedIndex() {
     LogPosition applied = applier.applied();
     if (applied.index() > 0) {
       setLastAppliedTermIndex(TermIndex.valueOf(applied.term(), applied.index()));
@@ -193,28 +196,29 @@ final class LogStateMachine extends BaseStateMachine {
   @Override
   public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
     LogEntryProto entry = transaction.getLogEntry();
-    LogPosition at = new LogPosition(entry.getTerm(), entry.getIndex());
-    applying.lock();
+    LogPosition position = new LogPosition(entry.getTerm(), entry.getIndex());
+    applyLock.lock();
     try {
       ByteString data = entry.getStateMachineLogEntry().getLogData();
-      taker.applied(data.size());
-      List<Proposal> requests = Proposal.decode(Bytes.owning(data.toByteArray())).orElseThrow();
-      List<Result> results = applier.apply(at, requests);
-      notifyTermIndexUpdated(at.term(), at.index());
+      snapshotter.onEntryApplied(data.size());
+      List<Proposal> proposals = Proposal.decode(Bytes.wrap(data.toByteArray())).orElseThrow();
+      List<Result> results = applier.apply(position, proposals);
+      notifyTermIndexUpdated(position.term(), position.index());
       return CompletableFuture.completedFuture(new Results(results));
     } catch (RuntimeException | Error failure) {
-      halt.accept(haltedAt(at, failure));
+      halt.accept(applyFailure(position, failure));
       throw failure;
     } finally {
-      applying.unlock();
+      applyLock.unlock();
     }
   }
 
-  private static Fault haltedAt(LogPosition at, Throwable failure) {
-    String where = "Cannot apply the entry at %s, so this member is halting. ".formatted(at);
+  private static Fault applyFailure(LogPosition position, Throwable failure) {
+    String context =
+        "Cannot apply the entry at %s, so this member is halting. ".formatted(position);
     return failure instanceof Fault fault
-        ? new Fault(fault.sentinel(), where + fault.detail(), fault)
-        : new Fault(Sentinel.INTERNAL_ERROR, where + failure, failure);
+        ? new Fault(fault.sentinel(), context + fault.detail(), fault)
+        : new Fault(Sentinel.INTERNAL_ERROR, context + failure, failure);
   }
 
   /**
@@ -238,7 +242,7 @@ final class LogStateMachine extends BaseStateMachine {
 
   @Override
   public StateMachineStorage getStateMachineStorage() {
-    return folder;
+    return snapshotDirectory;
   }
 
   /**
@@ -251,21 +255,22 @@ final class LogStateMachine extends BaseStateMachine {
     if (delivered < getLastAppliedTermIndex().getIndex()) {
       return RaftLog.INVALID_LOG_INDEX;
     }
-    SnapshotInfo latest = folder.getLatestSnapshot();
+    SnapshotInfo latest = snapshotDirectory.getLatestSnapshot();
     if (latest != null && !isReported(latest)) {
       reportedSnapshot = latest;
-      taker.written(latest.getIndex());
+      snapshotter.onSnapshot(latest.getIndex());
       return latest.getIndex();
     }
-    if (taker.isDueAt(getLastAppliedTermIndex().getIndex()) && applier.applied().index() > 0) {
-      taker.begin();
+    if (snapshotter.isDueAt(getLastAppliedTermIndex().getIndex())
+        && applier.applied().index() > 0) {
+      snapshotter.startIfIdle();
     }
     return RaftLog.INVALID_LOG_INDEX;
   }
 
   private boolean isReported(SnapshotInfo latest) {
-    SnapshotInfo known = reportedSnapshot;
-    return known != null && latest.getIndex() <= known.getIndex();
+    SnapshotInfo reported = reportedSnapshot;
+    return reported != null && latest.getIndex() <= reported.getIndex();
   }
 
   /**

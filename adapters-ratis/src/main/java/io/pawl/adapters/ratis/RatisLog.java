@@ -53,7 +53,7 @@ public final class RatisLog implements ReplicatedLog {
           + "java.util.concurrent.RejectedExecutionException;java.util.concurrent.TimeoutException;"
           + "!org.apache.ratis.thirdparty.**;org.apache.ratis.**;!*";
 
-  private static final long PURGE_MILLIS_MAX = 10_000;
+  private static final long PURGE_TIMEOUT_MILLIS = 10_000;
   private static final long PURGE_AFTER_ENTRIES = 1;
 
   private static final String EVENT_LOOPS = "org.apache.ratis.thirdparty.io.netty.eventLoopThreads";
@@ -65,20 +65,20 @@ public final class RatisLog implements ReplicatedLog {
 
   private final RaftServer server;
   private final RaftServer.Division division;
-  private final LogStateMachine machine;
+  private final LogStateMachine stateMachine;
   private final LocalLeader local;
   private final RemoteLeader remote;
   private final ReadBarrier barrier;
-  private final ClientId self = ClientId.randomId();
+  private final ClientId clientId = ClientId.randomId();
 
   /** Completes with the first fatal error, or is cancelled by a normal shutdown. */
   private final CompletableFuture<Fault> halted = new CompletableFuture<>();
 
   private RatisLog(RatisSettings settings, Applier applier, InstantSource clock)
       throws IOException {
-    machine = new LogStateMachine(settings, applier, halted::complete);
-    LogStart.of(settings.folder(), settings.cluster())
-        .prepare(machine, applier, settings.isFounder());
+    stateMachine = new LogStateMachine(settings, applier, halted::complete);
+    RaftDirectory.of(settings.directory(), settings.cluster())
+        .prepare(stateMachine, applier, settings.bootstrap());
     ReadConfirmation confirmation = new ReadConfirmation();
     server =
         RaftServer.newBuilder()
@@ -86,21 +86,22 @@ public final class RatisLog implements ReplicatedLog {
             .setGroup(settings.group())
             .setProperties(settings.properties())
             .setParameters(
-                new PatchedRpc.Parts(
+                new PatchedRpc.Dependencies(
                         confirmation,
-                        settings.obstacle(),
+                        settings.notReadyReason(),
                         settings.tls(),
                         clock,
                         new RelayService(settings, this::localLeader)::addTo)
                     .parameters())
-            .setStateMachineRegistry(id -> machineOf(id, settings.group().getGroupId()))
+            .setStateMachineRegistry(id -> stateMachineFor(id, settings.group().getGroupId()))
             .setOption(RaftStorage.StartupOption.RECOVER)
             .build();
     division = server.getDivision(settings.group().getGroupId());
     local = new LocalLeader(division, confirmation, settings.admission());
     remote = new RemoteLeader(settings, this::leader, division.getInfo()::getCurrentTerm);
     barrier =
-        new ReadBarrier(() -> route().readIndex(), machine.appliedIndex(), ReadBarrier.TIMEOUT);
+        new ReadBarrier(
+            () -> route().readIndex(), stateMachine.appliedIndex(), ReadBarrier.TIMEOUT);
   }
 
   private LocalLeader localLeader() {
@@ -108,12 +109,12 @@ public final class RatisLog implements ReplicatedLog {
   }
 
   /** Called by Ratis for each Raft group that it finds in the storage directory. */
-  private LogStateMachine machineOf(RaftGroupId found, RaftGroupId own) {
-    if (!found.equals(own)) {
+  private LogStateMachine stateMachineFor(RaftGroupId found, RaftGroupId expected) {
+    if (!found.equals(expected)) {
       throw new Fault(
           Sentinel.STATE_MISMATCH, "The data directory contains another cluster's log.");
     }
-    return machine;
+    return stateMachine;
   }
 
   /**
@@ -141,11 +142,11 @@ public final class RatisLog implements ReplicatedLog {
       if (log != null) {
         ResourceStack.closeAfter(e, log);
       }
-      throw faultIn(e);
+      throw toFault(e);
     }
   }
 
-  private static Fault faultIn(Exception failure) {
+  private static Fault toFault(Exception failure) {
     for (Throwable cause : Throwables.getCausalChain(failure)) {
       String message = String.valueOf(cause.getMessage());
       if (cause instanceof Fault fault) {
@@ -185,20 +186,20 @@ public final class RatisLog implements ReplicatedLog {
    * Returns whether a stopped member's store can be rebuilt from its snapshot and log. Does not
    * modify any files.
    *
-   * @param folder the directory given in the member's {@link RatisSettings}
+   * @param directory the directory given in the member's {@link RatisSettings}
    */
-  public static boolean canFillStore(Path folder, ClusterId cluster) {
-    return LogStart.of(folder, cluster).isWhole();
+  public static boolean canRebuildStore(Path directory, ClusterId cluster) {
+    return RaftDirectory.of(directory, cluster).canRebuildStore();
   }
 
   /** Returns whether a stopped member is the only member of its cluster. */
-  public static boolean isOnlyMember(Path folder, ClusterId cluster) {
-    return LogStart.of(folder, cluster).isOnlyMember();
+  public static boolean isOnlyMember(Path directory, ClusterId cluster) {
+    return RaftDirectory.of(directory, cluster).isOnlyMember();
   }
 
   /** Applies the entries in a stopped member's log that its store is missing, committed or not. */
-  public static void applyRest(Path folder, ClusterId cluster, Applier applier) {
-    LogStart.of(folder, cluster).applyRest(applier);
+  public static void replay(Path directory, ClusterId cluster, Applier applier) {
+    RaftDirectory.of(directory, cluster).replay(applier);
   }
 
   @Override
@@ -248,7 +249,7 @@ public final class RatisLog implements ReplicatedLog {
   @Override
   public Status status() {
     DivisionInfo info = division.getInfo();
-    long applied = Math.max(0, machine.getLastAppliedTermIndex().getIndex());
+    long applied = Math.max(0, stateMachine.getLastAppliedTermIndex().getIndex());
     boolean isMember = division.getRaftConf().getPeer(division.getId()) != null;
     boolean isOpen = info.isAlive();
     return new Status(
@@ -261,8 +262,8 @@ public final class RatisLog implements ReplicatedLog {
 
   @Override
   public CompletableFuture<LogPosition> takeSnapshot() {
-    return machine
-        .snapshots()
+    return stateMachine
+        .snapshotter()
         .take()
         .thenCompose(position -> purge().handle((reply, failure) -> position));
   }
@@ -270,11 +271,11 @@ public final class RatisLog implements ReplicatedLog {
   private CompletableFuture<?> purge() {
     return server.snapshotManagementAsync(
         SnapshotManagementRequest.newCreate(
-            self,
+            clientId,
             division.getId(),
             division.getMemberId().getGroupId(),
             CallId.getAndIncrement(),
-            PURGE_MILLIS_MAX,
+            PURGE_TIMEOUT_MILLIS,
             PURGE_AFTER_ENTRIES));
   }
 
@@ -288,10 +289,10 @@ public final class RatisLog implements ReplicatedLog {
   public void close() {
     halted.cancel(false);
     // Closed in reverse order.
-    ResourceStack parts = new ResourceStack();
-    parts.add(machine.snapshots());
-    parts.add(server);
-    parts.add(remote);
-    parts.close();
+    ResourceStack resources = new ResourceStack();
+    resources.add(stateMachine.snapshotter());
+    resources.add(server);
+    resources.add(remote);
+    resources.close();
   }
 }

@@ -32,12 +32,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The configuration of one member's {@link RatisLog}.
  *
- * @param isFounder whether this member bootstraps the cluster, as opposed to joining it
- * @param folder holds this member's log, vote and snapshots. It must never be copied to another
+ * @param bootstrap whether this member bootstraps the cluster, as opposed to joining it
+ * @param directory holds this member's log, vote and snapshots. It must never be copied to another
  *     member
  * @param snapshotEvery the number of entries between snapshots. Large entries trigger one sooner
- * @param obstacle supplies the reason why this member must not be elected at the moment, such as
- *     being unable to unwrap its keys, or empty if it is eligible
+ * @param notReadyReason supplies the reason why this member must not be elected at the moment, such
+ *     as being unable to unwrap its keys, or empty if it is eligible
  * @param tls must trust only member certificates; null disables TLS
  * @param admission called on the leader for every proposal, local or relayed, before it is queued.
  *     If it returns a result, the proposal completes with that result and is not appended. Must
@@ -45,21 +45,21 @@ import org.jspecify.annotations.Nullable;
  */
 public record RatisSettings(
     Member self,
-    boolean isFounder,
-    Path folder,
+    boolean bootstrap,
+    Path directory,
     ClusterId cluster,
     long snapshotEvery,
-    Supplier<Optional<String>> obstacle,
+    Supplier<Optional<String>> notReadyReason,
     @Nullable SSLContext tls,
     Function<Proposal, Optional<Result>> admission) {
   /**
    * The size of the largest entry that Ratis replicates. Appending a larger one makes the leader
    * step down.
    */
-  static final int ENTRY_MAX = 4 << 20;
+  static final int MAX_ENTRY_BYTES = 4 << 20;
 
   /** The maximum size of a gRPC message between members. */
-  static final int MESSAGE_MAX = 8 << 20;
+  static final int MAX_MESSAGE_BYTES = 8 << 20;
 
   private static final long SNAPSHOT_CHECK_EVERY = 100;
 
@@ -76,7 +76,7 @@ public record RatisSettings(
    * Returns the initial Raft group. Once the log contains a configuration, that takes precedence.
    */
   RaftGroup group() {
-    return RaftGroup.valueOf(groupId(cluster), isFounder ? List.of(peer(self)) : List.of());
+    return RaftGroup.valueOf(groupId(cluster), bootstrap ? List.of(peer(self)) : List.of());
   }
 
   static RaftGroupId groupId(ClusterId cluster) {
@@ -84,12 +84,12 @@ public record RatisSettings(
   }
 
   /** Returns the directory in which Ratis keeps the log and the snapshots. */
-  Path groupFolder() {
-    return groupFolder(folder, cluster);
+  Path groupDirectory() {
+    return groupDirectory(directory, cluster);
   }
 
-  static Path groupFolder(Path folder, ClusterId cluster) {
-    return folder.resolve(groupId(cluster).getUuid().toString());
+  static Path groupDirectory(Path directory, ClusterId cluster) {
+    return directory.resolve(groupId(cluster).getUuid().toString());
   }
 
   RaftPeerId selfId() {
@@ -111,22 +111,22 @@ public record RatisSettings(
 
   RaftProperties properties() {
     RaftProperties properties = new RaftProperties();
-    RaftServerConfigKeys.setStorageDir(properties, List.of(folder.toFile()));
+    RaftServerConfigKeys.setStorageDir(properties, List.of(directory.toFile()));
     HostAndPort address = HostAndPort.fromString(self.address());
     GrpcConfigKeys.Server.setHost(properties, address.getHost());
     GrpcConfigKeys.Server.setPort(properties, address.getPort());
     RaftConfigKeys.Rpc.setType(properties, new PatchedRpc());
     // An append carries up to 4 MiB of entries, and Ratis requires another 1 MiB of headroom.
-    GrpcConfigKeys.setMessageSizeMax(properties, SizeInBytes.valueOf(MESSAGE_MAX));
+    GrpcConfigKeys.setMessageSizeMax(properties, SizeInBytes.valueOf(MAX_MESSAGE_BYTES));
     RaftServerConfigKeys.Log.Appender.setBufferByteLimit(
-        properties, SizeInBytes.valueOf(ENTRY_MAX));
-    setTimes(properties);
-    setLog(properties);
-    setSnapshots(properties);
+        properties, SizeInBytes.valueOf(MAX_ENTRY_BYTES));
+    configureTimeouts(properties);
+    configureLog(properties);
+    configureSnapshots(properties);
     return properties;
   }
 
-  private static void setTimes(RaftProperties properties) {
+  private static void configureTimeouts(RaftProperties properties) {
     RaftServerConfigKeys.Rpc.setTimeoutMin(properties, ELECTION_TIMEOUT);
     RaftServerConfigKeys.Rpc.setTimeoutMax(properties, ELECTION_TIMEOUT.multiply(2));
     RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, millis(100));
@@ -141,7 +141,7 @@ public record RatisSettings(
     RaftServerConfigKeys.RetryCache.setExpiryTime(properties, TimeDuration.ZERO);
   }
 
-  private static void setLog(RaftProperties properties) {
+  private static void configureLog(RaftProperties properties) {
     // An entry must not commit until a quorum has synced it.
     RaftServerConfigKeys.Log.setUnsafeFlushEnabled(properties, false);
     RaftServerConfigKeys.Log.setAsyncFlushEnabled(properties, false);
@@ -168,7 +168,7 @@ public record RatisSettings(
     RaftServerConfigKeys.Log.setPurgeGap(properties, 1);
   }
 
-  private void setSnapshots(RaftProperties properties) {
+  private void configureSnapshots(RaftProperties properties) {
     RaftServerConfigKeys.Log.Appender.setInstallSnapshotEnabled(properties, true);
     RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(
         properties, SizeInBytes.valueOf("1MB"));

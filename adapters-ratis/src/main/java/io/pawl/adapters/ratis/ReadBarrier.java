@@ -62,14 +62,14 @@ final class ReadBarrier {
         var unused =
             index.whenComplete(
                 (value, failure) -> {
-                  endFlight();
+                  clearInFlight();
                   // Send the next request first, so that it overlaps with serving this round.
                   sendNext();
                   complete(sent, index);
                 });
         return;
       }
-      endFlight();
+      clearInFlight();
       complete(sent, index);
     }
   }
@@ -84,7 +84,7 @@ final class ReadBarrier {
     return round;
   }
 
-  private synchronized void endFlight() {
+  private synchronized void clearInFlight() {
     isInFlight = false;
   }
 

@@ -6,8 +6,8 @@ import io.pawl.domain.StoredResult;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.wire.ByteCursor;
-import io.pawl.domain.wire.ByteTape;
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 import io.pawl.ports.Member;
@@ -49,38 +49,39 @@ final class RelayProtocol {
 
   private RelayProtocol() {}
 
-  record Request(ClusterId cluster, String receiver, String sender, Bytes arguments) {
+  record RelayRequest(ClusterId cluster, String receiver, String sender, Bytes arguments) {
 
     Bytes encode() {
-      ByteTape tape = new ByteTape().u64(cluster.high()).u64(cluster.low());
-      return tape.text(receiver).text(sender).run(arguments).bytes();
+      ByteWriter writer = new ByteWriter().u64(cluster.high()).u64(cluster.low());
+      return writer.string(receiver).string(sender).bytes(arguments).toBytes();
     }
 
-    static Request read(ByteCursor cursor) {
-      return new Request(
-          new ClusterId(cursor.u64("cluster"), cursor.u64("cluster")),
-          cursor.text("receiver"),
-          cursor.text("sender"),
-          cursor.take(cursor.remaining(), "arguments"));
+    static RelayRequest read(ByteReader reader) {
+      return new RelayRequest(
+          new ClusterId(reader.u64("cluster"), reader.u64("cluster")),
+          reader.string("receiver"),
+          reader.string("sender"),
+          reader.bytes(reader.remaining(), "arguments"));
     }
   }
 
   record Join(Member node, boolean wasMember) {
 
     Bytes encode() {
-      ByteTape tape = new ByteTape().text(node.id()).text(node.address()).text(node.http());
-      return tape.flag(wasMember).bytes();
+      ByteWriter writer =
+          new ByteWriter().string(node.id()).string(node.address()).string(node.http());
+      return writer.flag(wasMember).toBytes();
     }
 
-    static Join read(ByteCursor cursor) {
+    static Join read(ByteReader reader) {
       return new Join(
-          new Member(cursor.text("id"), cursor.text("address"), cursor.text("http")),
-          cursor.flag("wasMember"));
+          new Member(reader.string("id"), reader.string("address"), reader.string("http")),
+          reader.flag("wasMember"));
     }
   }
 
   static Bytes response(Bytes value) {
-    return new ByteTape().u8(DONE).run(value).bytes();
+    return new ByteWriter().u8(DONE).bytes(value).toBytes();
   }
 
   static Bytes refusal(Fault reason) {
@@ -93,7 +94,7 @@ final class RelayProtocol {
    * @throws Fault if the leader refused the request
    * @throws IllegalStateException if the response is malformed, so the outcome is unknown
    */
-  static <T> T valueOf(Bytes response, Function<ByteCursor, T> value) {
+  static <T> T valueOf(Bytes response, Function<ByteReader, T> value) {
     if (response.startsWith(response(Bytes.EMPTY))) {
       return parseResponse(response.suffix(1), value);
     }
@@ -103,7 +104,7 @@ final class RelayProtocol {
     throw new IllegalStateException("The leader's response has neither a value nor a refusal.");
   }
 
-  private static <T> T parseResponse(Bytes bytes, Function<ByteCursor, T> parser) {
+  private static <T> T parseResponse(Bytes bytes, Function<ByteReader, T> parser) {
     return Decoded.parse(bytes, Sentinel.INPUT_MALFORMED, parser)
         .orElse(
             malformed -> {
@@ -112,33 +113,35 @@ final class RelayProtocol {
   }
 
   static Bytes encode(long number) {
-    return new ByteTape().u64(number).bytes();
+    return new ByteWriter().u64(number).toBytes();
   }
 
   static Bytes encode(List<Result> results) {
-    ByteTape tape = new ByteTape();
+    ByteWriter writer = new ByteWriter();
     for (Result result : results) {
       if (result instanceof Result.Done done) {
         Bytes encoded = StoredResult.encode(done);
-        tape.u8(DONE).u16(encoded.length()).run(encoded);
+        writer.u8(DONE).u16(encoded.length()).bytes(encoded);
       } else if (result instanceof Result.Refused refused) {
-        tape.u8(REFUSED).text(refused.sentinel().name()).text(refused.detail());
+        writer.u8(REFUSED).string(refused.sentinel().name()).string(refused.detail());
       } else {
-        tape.u8(UNKNOWN);
+        writer.u8(UNKNOWN);
       }
     }
-    return tape.bytes();
+    return writer.toBytes();
   }
 
-  static Result readResult(ByteCursor cursor) {
-    int kind = cursor.u8("kind");
+  static Result readResult(ByteReader reader) {
+    int kind = reader.u8("kind");
     return switch (kind) {
       case DONE ->
-          StoredResult.decode(cursor.take(cursor.u16("length"), "result")).orElseThrow().toResult();
+          StoredResult.decode(reader.bytes(reader.u16("length"), "result"))
+              .orElseThrow()
+              .toResult();
       case REFUSED ->
-          new Result.Refused(Sentinel.valueOf(cursor.text("sentinel")), cursor.text("detail"));
+          new Result.Refused(Sentinel.valueOf(reader.string("sentinel")), reader.string("detail"));
       case UNKNOWN -> new Result.Unknown();
-      default -> throw cursor.malformed(Sentinel.INPUT_MALFORMED, "Unknown result kind %s.", kind);
+      default -> throw reader.malformed(Sentinel.INPUT_MALFORMED, "Unknown result kind %s.", kind);
     };
   }
 
@@ -159,7 +162,7 @@ final class RelayProtocol {
     public Bytes parse(InputStream message) {
       try {
         // The size hint avoids the 8 KB buffer that readAllBytes allocates for every message.
-        return Bytes.owning(
+        return Bytes.wrap(
             message instanceof KnownLength
                 ? message.readNBytes(message.available())
                 : message.readAllBytes());

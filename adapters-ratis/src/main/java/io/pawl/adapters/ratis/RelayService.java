@@ -3,12 +3,12 @@ package io.pawl.adapters.ratis;
 
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.pawl.adapters.ratis.RelayProtocol.Join;
-import io.pawl.adapters.ratis.RelayProtocol.Request;
+import io.pawl.adapters.ratis.RelayProtocol.RelayRequest;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.Result;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.wire.ByteCursor;
+import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 import java.util.List;
@@ -74,7 +74,7 @@ final class RelayService {
     return isDirect ? null : BLOCKING;
   }
 
-  private CompletableFuture<Bytes> propose(Request request) {
+  private CompletableFuture<Bytes> propose(RelayRequest request) {
     leader.get().requireLeaderOf(request.sender());
     // A malformed proposal in the log would halt every member.
     List<Proposal> proposals = Proposal.decode(request.arguments()).orElseThrow();
@@ -84,23 +84,23 @@ final class RelayService {
             all -> RelayProtocol.encode(results.stream().map(CompletableFuture::join).toList()));
   }
 
-  private CompletableFuture<Bytes> readIndex(Request request) {
+  private CompletableFuture<Bytes> readIndex(RelayRequest request) {
     leader.get().requireLeaderOf(request.sender());
-    long term = parse(request.arguments(), cursor -> cursor.u64("term"));
+    long term = parse(request.arguments(), reader -> reader.u64("term"));
     return leader
         .get()
         .readIndex(RaftPeerId.valueOf(request.sender()), term)
         .thenApply(RelayProtocol::encode);
   }
 
-  private CompletableFuture<Bytes> join(Request request) {
+  private CompletableFuture<Bytes> join(RelayRequest request) {
     Join join = parse(request.arguments(), Join::read);
     requireMayChange(request.sender(), join.node().id());
     return leader.get().join(join.node(), join.wasMember()).thenApply(RelayProtocol::encode);
   }
 
-  private CompletableFuture<Bytes> remove(Request request) {
-    String id = parse(request.arguments(), cursor -> cursor.text("id"));
+  private CompletableFuture<Bytes> remove(RelayRequest request) {
+    String id = parse(request.arguments(), reader -> reader.string("id"));
     requireMayChange(request.sender(), id);
     return leader.get().remove(id).thenApply(removed -> Bytes.EMPTY);
   }
@@ -113,7 +113,7 @@ final class RelayService {
   }
 
   private ServerCallHandler<Bytes, Bytes> handler(
-      Function<Request, CompletableFuture<Bytes>> method) {
+      Function<RelayRequest, CompletableFuture<Bytes>> method) {
     return ServerCalls.asyncUnaryCall(
         (message, response) ->
             CompletableFuture.completedFuture(message)
@@ -126,8 +126,8 @@ final class RelayService {
    * Parses a request and checks that it is addressed to this member. The leader's last known
    * address may now belong to a different node, even one in another cluster.
    */
-  private Request accept(Bytes message) {
-    Request request = parse(message, Request::read);
+  private RelayRequest accept(Bytes message) {
+    RelayRequest request = parse(message, RelayRequest::read);
     if (!request.cluster().equals(settings.cluster())
         || !request.receiver().equals(settings.self().id())) {
       throw new Fault(
@@ -139,7 +139,7 @@ final class RelayService {
     return request;
   }
 
-  private static <T> T parse(Bytes bytes, Function<ByteCursor, T> parser) {
+  private static <T> T parse(Bytes bytes, Function<ByteReader, T> parser) {
     return Decoded.parse(bytes, Sentinel.INPUT_MALFORMED, parser).orElseThrow();
   }
 

@@ -3,14 +3,14 @@ package io.pawl.adapters.ratis;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.pawl.adapters.ratis.RelayProtocol.Join;
-import io.pawl.adapters.ratis.RelayProtocol.Request;
+import io.pawl.adapters.ratis.RelayProtocol.RelayRequest;
 import io.pawl.adapters.ratis.patched.MemberTls;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.Result;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.wire.ByteCursor;
-import io.pawl.domain.wire.ByteTape;
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Member;
 import java.io.IOException;
@@ -43,15 +43,15 @@ final class RemoteLeader implements Leader, AutoCloseable {
   private final @Nullable SslContext tls;
   private final Supplier<Optional<Member>> leader;
   private final LongSupplier term;
-  private final Batches proposals = new Batches(this::relay, Batches.TIMEOUT);
+  private final ProposalBatcher batcher = new ProposalBatcher(this::relay, ProposalBatcher.TIMEOUT);
 
   @GuardedBy("this")
-  private @Nullable Connection connection;
+  private @Nullable LeaderChannel connection;
 
   @GuardedBy("this")
   private boolean isClosed;
 
-  private record Connection(Member leader, ManagedChannel channel) {}
+  private record LeaderChannel(Member leader, ManagedChannel channel) {}
 
   /**
    * @param leader supplies the current leader, if known
@@ -66,16 +66,16 @@ final class RemoteLeader implements Leader, AutoCloseable {
 
   @Override
   public CompletableFuture<Result> propose(Proposal proposal) {
-    CompletableFuture<Result> result = proposals.add(proposal);
-    proposals.flush();
+    CompletableFuture<Result> result = batcher.add(proposal);
+    batcher.flush();
     return result;
   }
 
   private CompletableFuture<List<Result>> relay(ByteString batch) {
     return call(
         RelayProtocol.PROPOSE,
-        Bytes.owning(batch.toByteArray()),
-        cursor -> cursor.all(RelayProtocol::readResult));
+        Bytes.wrap(batch.toByteArray()),
+        reader -> reader.listToEnd(RelayProtocol::readResult));
   }
 
   @Override
@@ -83,19 +83,19 @@ final class RemoteLeader implements Leader, AutoCloseable {
     return call(
         RelayProtocol.READ_INDEX,
         RelayProtocol.encode(term.getAsLong()),
-        cursor -> cursor.u64("index"));
+        reader -> reader.u64("index"));
   }
 
   @Override
   public CompletableFuture<Long> join(Member node, boolean wasMember) {
     Bytes arguments = new Join(node, wasMember).encode();
-    return call(RelayProtocol.JOIN, arguments, cursor -> cursor.u64("index"))
+    return call(RelayProtocol.JOIN, arguments, reader -> reader.u64("index"))
         .exceptionallyCompose(RemoteLeader::asFault);
   }
 
   @Override
   public CompletableFuture<Void> remove(String id) {
-    return call(RelayProtocol.REMOVE, new ByteTape().text(id).bytes(), cursor -> true)
+    return call(RelayProtocol.REMOVE, new ByteWriter().string(id).toBytes(), reader -> true)
         .exceptionallyCompose(RemoteLeader::asFault)
         .thenAccept(removed -> {});
   }
@@ -110,7 +110,7 @@ final class RemoteLeader implements Leader, AutoCloseable {
 
   /** Fails with a {@link Fault} only if the request was refused or never sent. */
   private <T> CompletableFuture<T> call(
-      MethodDescriptor<Bytes, Bytes> method, Bytes arguments, Function<ByteCursor, T> value) {
+      MethodDescriptor<Bytes, Bytes> method, Bytes arguments, Function<ByteReader, T> value) {
     return leader
         .get()
         .flatMap(this::connect)
@@ -124,14 +124,14 @@ final class RemoteLeader implements Leader, AutoCloseable {
   }
 
   private CompletableFuture<Bytes> send(
-      Connection target, MethodDescriptor<Bytes, Bytes> method, Bytes arguments) {
+      LeaderChannel target, MethodDescriptor<Bytes, Bytes> method, Bytes arguments) {
     String receiver = target.leader().id();
     CompletableFuture<Bytes> response = new CompletableFuture<>();
     CallOptions options =
         CallOptions.DEFAULT.withDeadlineAfter(DEADLINE_MILLIS, TimeUnit.MILLISECONDS);
     ClientCalls.asyncUnaryCall(
         target.channel().newCall(method, options),
-        new Request(settings.cluster(), receiver, settings.self().id(), arguments).encode(),
+        new RelayRequest(settings.cluster(), receiver, settings.self().id(), arguments).encode(),
         new StreamObserver<>() {
           @Override
           public void onNext(Bytes message) {
@@ -156,7 +156,7 @@ final class RemoteLeader implements Leader, AutoCloseable {
     return response;
   }
 
-  private synchronized Optional<Connection> connect(Member target) {
+  private synchronized Optional<LeaderChannel> connect(Member target) {
     if (connection != null && !connection.leader().equals(target)) {
       discard(connection);
     }
@@ -164,11 +164,11 @@ final class RemoteLeader implements Leader, AutoCloseable {
       NettyChannelBuilder channel =
           NettyChannelBuilder.forTarget(target.address())
               .proxyDetector(address -> null)
-              .maxInboundMessageSize(RatisSettings.MESSAGE_MAX)
+              .maxInboundMessageSize(RatisSettings.MAX_MESSAGE_BYTES)
               .disableRetry()
               .directExecutor();
       connection =
-          new Connection(
+          new LeaderChannel(
               target, (tls == null ? channel.usePlaintext() : channel.sslContext(tls)).build());
     }
     return Optional.ofNullable(connection);
@@ -179,7 +179,7 @@ final class RemoteLeader implements Leader, AutoCloseable {
    * black-holed, and would back off for up to two minutes after failing to connect. Calls in flight
    * continue until their deadline.
    */
-  private synchronized void discard(Connection stale) {
+  private synchronized void discard(LeaderChannel stale) {
     if (stale.equals(connection)) {
       connection = null;
       stale.channel().shutdown();

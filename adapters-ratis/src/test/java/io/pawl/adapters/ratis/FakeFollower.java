@@ -35,14 +35,14 @@ final class FakeFollower implements AutoCloseable {
   private final AtomicLong heartbeats = new AtomicLong();
   private final Queue<Long> received = new ConcurrentLinkedQueue<>();
   private final AtomicReference<Loss> loss = new AtomicReference<>(Loss.NONE);
-  private final Queue<Runnable> held = new ConcurrentLinkedQueue<>();
+  private final Queue<Runnable> delayedReplies = new ConcurrentLinkedQueue<>();
   private volatile Mode mode = Mode.FOLLOWING;
-  private volatile int terms;
+  private volatile int termOffset;
 
   private enum Mode {
     FOLLOWING,
     DELAYING,
-    REFUSING_COMMITTED,
+    REJECTING_AS_COMMITTED,
     FOLLOWING_ANOTHER
   }
 
@@ -67,8 +67,8 @@ final class FakeFollower implements AutoCloseable {
     return server.getPort();
   }
 
-  void loseNextReply(Loss how) {
-    loss.set(how);
+  void loseNextReply(Loss kind) {
+    loss.set(kind);
   }
 
   /** Stops voting, and queues replies until {@link #sendDelayed} or {@link #resume}. */
@@ -77,25 +77,25 @@ final class FakeFollower implements AutoCloseable {
   }
 
   /** Rejects all further entries as already committed. */
-  void refuseCommitted() {
-    mode = Mode.REFUSING_COMMITTED;
+  void rejectAsCommitted() {
+    mode = Mode.REJECTING_AS_COMMITTED;
   }
 
   synchronized int delayed() {
-    return held.size();
+    return delayedReplies.size();
   }
 
   /**
    * Sends the oldest queued reply. After {@link #followAnother}, it is a {@code NOT_LEADER} reply.
    */
   synchronized void sendDelayed() {
-    requireNonNull(held.poll()).run();
+    requireNonNull(delayedReplies.poll()).run();
   }
 
   /** Sends all queued replies and stops delaying. */
   synchronized void resume() {
     mode = Mode.FOLLOWING;
-    while (!held.isEmpty()) {
+    while (!delayedReplies.isEmpty()) {
       sendDelayed();
     }
   }
@@ -103,10 +103,10 @@ final class FakeFollower implements AutoCloseable {
   /**
    * Stops voting, and replies {@code NOT_LEADER} as if another member had been elected.
    *
-   * @param termsLater how far the other leader's term is ahead of this leader's
+   * @param offset how far the other leader's term is ahead of this leader's
    */
-  void followAnother(int termsLater) {
-    terms = termsLater;
+  void followAnother(int offset) {
+    termOffset = offset;
     mode = Mode.FOLLOWING_ANOTHER;
   }
 
@@ -136,7 +136,7 @@ final class FakeFollower implements AutoCloseable {
     server.shutdownNow();
   }
 
-  private static RaftRpcReplyProto.Builder replyTo(RaftRpcRequestProto request) {
+  private static RaftRpcReplyProto.Builder replyHeader(RaftRpcRequestProto request) {
     return RaftRpcReplyProto.newBuilder()
         .setRequestorId(request.getRequestorId())
         .setReplyId(request.getReplyId())
@@ -145,8 +145,8 @@ final class FakeFollower implements AutoCloseable {
         .setSuccess(true);
   }
 
-  private synchronized void take(
-      AppendEntriesRequestProto request, StreamObserver<AppendEntriesReplyProto> answers) {
+  private synchronized void handle(
+      AppendEntriesRequestProto request, StreamObserver<AppendEntriesReplyProto> replies) {
     boolean heartbeat = request.getEntriesCount() == 0;
     if (heartbeat) {
       heartbeats.incrementAndGet();
@@ -157,27 +157,27 @@ final class FakeFollower implements AutoCloseable {
       lastIndex.accumulateAndGet(entry.getIndex(), Math::max);
     }
     switch (heartbeat ? Loss.NONE : loss.getAndSet(Loss.NONE)) {
-      case DISCONNECT -> answers.onError(Status.UNAVAILABLE.asRuntimeException());
+      case DISCONNECT -> replies.onError(Status.UNAVAILABLE.asRuntimeException());
       case NO_REPLY -> {}
-      case NONE -> answer(request, answers);
+      case NONE -> reply(request, replies);
     }
   }
 
-  private void answer(
-      AppendEntriesRequestProto request, StreamObserver<AppendEntriesReplyProto> answers) {
+  private void reply(
+      AppendEntriesRequestProto request, StreamObserver<AppendEntriesReplyProto> replies) {
     if (mode == Mode.DELAYING) {
-      held.add(() -> answers.onNext(answerTo(request)));
+      delayedReplies.add(() -> replies.onNext(replyFor(request)));
     } else {
-      answers.onNext(answerTo(request));
+      replies.onNext(replyFor(request));
       acknowledged.set(lastIndex.get());
     }
   }
 
-  private AppendEntriesReplyProto answerTo(AppendEntriesRequestProto request) {
+  private AppendEntriesReplyProto replyFor(AppendEntriesRequestProto request) {
     AppendEntriesReplyProto acknowledgement = acknowledgementOf(request);
     return mode == Mode.FOLLOWING_ANOTHER
         ? acknowledgement.toBuilder()
-            .setTerm(request.getLeaderTerm() + terms)
+            .setTerm(request.getLeaderTerm() + termOffset)
             .setResult(AppendResult.NOT_LEADER)
             .build()
         : acknowledgement;
@@ -185,15 +185,15 @@ final class FakeFollower implements AutoCloseable {
 
   private AppendEntriesReplyProto acknowledgementOf(AppendEntriesRequestProto request) {
     boolean heartbeat = request.getEntriesCount() == 0;
-    boolean refuses = mode == Mode.REFUSING_COMMITTED;
+    boolean rejects = mode == Mode.REJECTING_AS_COMMITTED;
     return AppendEntriesReplyProto.newBuilder()
-        .setServerReply(replyTo(request.getServerRequest()))
+        .setServerReply(replyHeader(request.getServerRequest()))
         .setTerm(request.getLeaderTerm())
-        .setResult(refuses && !heartbeat ? AppendResult.INCONSISTENCY : AppendResult.SUCCESS)
+        .setResult(rejects && !heartbeat ? AppendResult.INCONSISTENCY : AppendResult.SUCCESS)
         .setNextIndex(lastIndex.get() + 1)
         .setMatchIndex(
             heartbeat ? -1 : request.getEntries(request.getEntriesCount() - 1).getIndex())
-        .setFollowerCommit(refuses ? lastIndex.get() : request.getLeaderCommit())
+        .setFollowerCommit(rejects ? lastIndex.get() : request.getLeaderCommit())
         .setIsHearbeat(heartbeat)
         .build();
   }
@@ -202,30 +202,30 @@ final class FakeFollower implements AutoCloseable {
       extends RaftServerProtocolServiceGrpc.RaftServerProtocolServiceImplBase {
     @Override
     public void requestVote(
-        RequestVoteRequestProto request, StreamObserver<RequestVoteReplyProto> answer) {
-      if (mode != Mode.FOLLOWING && mode != Mode.REFUSING_COMMITTED) {
+        RequestVoteRequestProto request, StreamObserver<RequestVoteReplyProto> reply) {
+      if (mode != Mode.FOLLOWING && mode != Mode.REJECTING_AS_COMMITTED) {
         return;
       }
-      answer.onNext(
+      reply.onNext(
           RequestVoteReplyProto.newBuilder()
-              .setServerReply(replyTo(request.getServerRequest()))
+              .setServerReply(replyHeader(request.getServerRequest()))
               .setTerm(request.getCandidateTerm())
               .build());
-      answer.onCompleted();
+      reply.onCompleted();
     }
 
     @Override
     public StreamObserver<AppendEntriesRequestProto> appendEntries(
-        StreamObserver<AppendEntriesReplyProto> answers) {
-      return new Requests(request -> take(request, answers));
+        StreamObserver<AppendEntriesReplyProto> replies) {
+      return new RequestObserver(request -> handle(request, replies));
     }
   }
 
-  private record Requests(Consumer<AppendEntriesRequestProto> taker)
+  private record RequestObserver(Consumer<AppendEntriesRequestProto> handler)
       implements StreamObserver<AppendEntriesRequestProto> {
     @Override
     public void onNext(AppendEntriesRequestProto request) {
-      taker.accept(request);
+      handler.accept(request);
     }
 
     @Override

@@ -5,7 +5,7 @@ import static io.pawl.adapters.ratis.RaftRequests.NEW_TERM;
 import static io.pawl.adapters.ratis.RaftRequests.OLD_TERM;
 import static io.pawl.adapters.ratis.RaftRequests.entries;
 import static io.pawl.adapters.ratis.RaftRequests.heartbeat;
-import static io.pawl.adapters.ratis.RaftRequests.replacing;
+import static io.pawl.adapters.ratis.RaftRequests.overwriting;
 import static io.pawl.adapters.ratis.RaftRequests.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -26,14 +26,14 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  */
 @Execution(ExecutionMode.CONCURRENT)
 final class FollowerAcksTest {
-  @TempDir Path folder;
+  @TempDir Path directory;
   private final SlowDisk disk = new SlowDisk();
   private TestFollower follower;
   private LeaderConnection connection;
 
   @BeforeEach
   void start() throws IOException {
-    follower = new TestFollower(folder, disk, (properties, parameters) -> {});
+    follower = new TestFollower(directory, disk, (properties, parameters) -> {});
     connection = follower.connect();
   }
 
@@ -46,13 +46,13 @@ final class FollowerAcksTest {
   @Test
   void entries_resent_on_a_new_connection_are_acknowledged_after_the_sync()
       throws InterruptedException {
-    disk.hold();
+    disk.stall();
     connection.send(entries(OLD_TERM, 0, 2));
-    assertThat(connection.acknowledgesAtOnce(heartbeat(OLD_TERM))).isFalse();
+    assertThat(connection.acknowledgesImmediately(heartbeat(OLD_TERM))).isFalse();
     try (LeaderConnection second = follower.connect()) {
       second.send(entries(OLD_TERM, 0, 2));
 
-      assertThat(second.acknowledgesAtOnce(heartbeat(OLD_TERM))).isFalse();
+      assertThat(second.acknowledgesImmediately(heartbeat(OLD_TERM))).isFalse();
       disk.release();
       assertThat(second.acknowledgement().getMatchIndex()).isEqualTo(2);
     }
@@ -62,13 +62,13 @@ final class FollowerAcksTest {
   @Test
   void entries_resent_with_new_ones_are_acknowledged_after_all_are_synced()
       throws InterruptedException {
-    disk.hold();
+    disk.stall();
     connection.send(entries(OLD_TERM, 0, 2));
-    assertThat(connection.acknowledgesAtOnce(heartbeat(OLD_TERM))).isFalse();
+    assertThat(connection.acknowledgesImmediately(heartbeat(OLD_TERM))).isFalse();
     try (LeaderConnection second = follower.connect()) {
       second.send(entries(OLD_TERM, 0, 4));
 
-      assertThat(second.acknowledgesAtOnce(heartbeat(OLD_TERM))).isFalse();
+      assertThat(second.acknowledgesImmediately(heartbeat(OLD_TERM))).isFalse();
       disk.release();
       assertThat(second.acknowledgement().getMatchIndex()).isEqualTo(4);
     }
@@ -79,18 +79,18 @@ final class FollowerAcksTest {
   void entries_that_overwrite_others_are_acknowledged_after_the_sync() throws InterruptedException {
     connection.send(entries(OLD_TERM, 0, 9));
     assertThat(connection.acknowledgement().getMatchIndex()).isEqualTo(9);
-    disk.hold();
+    disk.stall();
     connection.send(entries(OLD_TERM, 10, 10));
-    assertThat(connection.acknowledgesAtOnce(heartbeat(OLD_TERM))).isFalse();
+    assertThat(connection.acknowledgesImmediately(heartbeat(OLD_TERM))).isFalse();
     try (LeaderConnection second = follower.connect()) {
-      second.send(replacing(5, 7));
+      second.send(overwriting(5, 7));
       second.send(entries(NEW_TERM, 8, 9));
-      assertThat(second.acknowledgesAtOnce(heartbeat(NEW_TERM))).isFalse();
+      assertThat(second.acknowledgesImmediately(heartbeat(NEW_TERM))).isFalse();
 
       disk.finishOneSync();
       assertThat(connection.failure()).hasMessageContaining("no longer in the log");
       disk.awaitSync();
-      assertThat(second.acknowledgesAtOnce(heartbeat(NEW_TERM))).isFalse();
+      assertThat(second.acknowledgesImmediately(heartbeat(NEW_TERM))).isFalse();
       disk.release();
       assertThat(second.acknowledgement().getMatchIndex()).isEqualTo(7);
       assertThat(second.acknowledgement().getMatchIndex()).isEqualTo(9);
@@ -102,16 +102,16 @@ final class FollowerAcksTest {
       throws InterruptedException {
     connection.send(entries(OLD_TERM, 0, 9));
     assertThat(connection.acknowledgement().getMatchIndex()).isEqualTo(9);
-    disk.hold();
+    disk.stall();
     connection.send(entries(OLD_TERM, 10, 10));
-    assertThat(connection.acknowledgesAtOnce(heartbeat(OLD_TERM))).isFalse();
+    assertThat(connection.acknowledgesImmediately(heartbeat(OLD_TERM))).isFalse();
     try (LeaderConnection second = follower.connect();
         LeaderConnection third = follower.connect()) {
-      second.send(replacing(5, 7));
-      assertThat(second.acknowledgesAtOnce(heartbeat(NEW_TERM))).isFalse();
-      third.send(replacing(5, 7));
+      second.send(overwriting(5, 7));
+      assertThat(second.acknowledgesImmediately(heartbeat(NEW_TERM))).isFalse();
+      third.send(overwriting(5, 7));
 
-      assertThat(third.acknowledgesAtOnce(heartbeat(NEW_TERM))).isFalse();
+      assertThat(third.acknowledgesImmediately(heartbeat(NEW_TERM))).isFalse();
       disk.release();
       assertThat(third.acknowledgement().getMatchIndex()).isEqualTo(7);
     }
@@ -119,13 +119,13 @@ final class FollowerAcksTest {
 
   @Test
   void entries_overwritten_by_a_new_leader_are_not_acknowledged() throws InterruptedException {
-    disk.hold();
+    disk.stall();
     connection.send(entries(OLD_TERM, 0, 2));
-    assertThat(connection.acknowledgesAtOnce(heartbeat(OLD_TERM))).isFalse();
+    assertThat(connection.acknowledgesImmediately(heartbeat(OLD_TERM))).isFalse();
     try (LeaderConnection second = follower.connect()) {
       second.send(entries(NEW_TERM, 0, 0));
 
-      assertThat(second.acknowledgesAtOnce(heartbeat(NEW_TERM))).isFalse();
+      assertThat(second.acknowledgesImmediately(heartbeat(NEW_TERM))).isFalse();
       disk.release();
       assertThat(second.acknowledgement().getResult()).isEqualTo(AppendResult.SUCCESS);
       assertThat(connection.failure()).hasMessageContaining("no longer in the log");
@@ -134,11 +134,11 @@ final class FollowerAcksTest {
 
   @Test
   void appends_before_a_snapshot_do_not_delay_those_after_it() throws InterruptedException {
-    disk.hold();
+    disk.stall();
     connection.send(entries(OLD_TERM, 0, 2));
     disk.awaitSync();
     connection.send(entries(OLD_TERM, 3, 4));
-    assertThat(connection.acknowledgesAtOnce(heartbeat(OLD_TERM))).isFalse();
+    assertThat(connection.acknowledgesImmediately(heartbeat(OLD_TERM))).isFalse();
     assertThat(connection.install(snapshot()).getResult()).isEqualTo(InstallSnapshotResult.SUCCESS);
     assertThat(connection.failure()).hasMessageContaining("A snapshot replaced the log");
     disk.release();

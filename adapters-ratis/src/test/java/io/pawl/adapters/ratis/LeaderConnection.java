@@ -20,7 +20,7 @@ import org.apache.ratis.util.TimeDuration;
 
 /** A connection on which the test plays the leader to a real follower. */
 final class LeaderConnection implements AutoCloseable {
-  private static final int HEARTBEATS_MAX = 50;
+  private static final int MAX_HEARTBEATS = 50;
 
   private final ManagedChannel channel;
   private final StreamObserver<AppendEntriesRequestProto> requests;
@@ -40,7 +40,8 @@ final class LeaderConnection implements AutoCloseable {
   private LeaderConnection(NettyChannelBuilder builder) {
     this.channel = builder.build();
     this.requests =
-        RaftServerProtocolServiceGrpc.newStub(channel).appendEntries(new Answers<>(this::sort));
+        RaftServerProtocolServiceGrpc.newStub(channel)
+            .appendEntries(new ReplyObserver<>(this::dispatch));
   }
 
   void send(AppendEntriesRequestProto request) {
@@ -60,7 +61,7 @@ final class LeaderConnection implements AutoCloseable {
             interceptor ->
                 RaftServerProtocolServiceGrpc.newStub(channel)
                     .withInterceptors(interceptor)
-                    .installSnapshot(new Answers<>(replies::add)))
+                    .installSnapshot(new ReplyObserver<>(replies::add)))
         .onNext(request);
     return next(replies, "snapshot reply");
   }
@@ -78,18 +79,19 @@ final class LeaderConnection implements AutoCloseable {
    * Whether the follower has acknowledged an append without waiting for its disk. Such an
    * acknowledgement would arrive during the heartbeat round trips that this method makes.
    */
-  boolean acknowledgesAtOnce(AppendEntriesRequestProto heartbeat) throws InterruptedException {
-    for (int i = 0; i < HEARTBEATS_MAX && acknowledgements.isEmpty(); i++) {
+  boolean acknowledgesImmediately(AppendEntriesRequestProto heartbeat) throws InterruptedException {
+    for (int i = 0; i < MAX_HEARTBEATS && acknowledgements.isEmpty(); i++) {
       send(heartbeat);
       next(heartbeats, "heartbeat reply");
     }
     return !acknowledgements.isEmpty();
   }
 
-  private static <T> T next(BlockingQueue<T> queue, String what) throws InterruptedException {
+  private static <T> T next(BlockingQueue<T> queue, String description)
+      throws InterruptedException {
     T next = queue.poll(10, TimeUnit.SECONDS);
     if (next == null) {
-      throw new AssertionError("Timed out waiting for the next " + what + ".");
+      throw new AssertionError("Timed out waiting for the next " + description + ".");
     }
     return next;
   }
@@ -99,20 +101,20 @@ final class LeaderConnection implements AutoCloseable {
     channel.shutdownNow();
   }
 
-  private void sort(AppendEntriesReplyProto reply) {
+  private void dispatch(AppendEntriesReplyProto reply) {
     (reply.getIsHearbeat() ? heartbeats : acknowledgements).add(reply);
   }
 
-  private final class Answers<T> implements StreamObserver<T> {
-    private final Consumer<T> answers;
+  private final class ReplyObserver<T> implements StreamObserver<T> {
+    private final Consumer<T> handler;
 
-    private Answers(Consumer<T> answers) {
-      this.answers = answers;
+    private ReplyObserver(Consumer<T> handler) {
+      this.handler = handler;
     }
 
     @Override
-    public void onNext(T answer) {
-      answers.accept(answer);
+    public void onNext(T reply) {
+      handler.accept(reply);
     }
 
     @Override

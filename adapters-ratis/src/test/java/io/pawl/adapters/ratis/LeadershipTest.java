@@ -24,45 +24,45 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Execution(ExecutionMode.CONCURRENT)
 final class LeadershipTest {
-  private static final Duration SHORT = Duration.ofMillis(600);
+  private static final Duration SHORT_ELECTION_TIMEOUT = Duration.ofMillis(600);
 
   /** Long enough that no periodic heartbeat is sent during a test. */
-  private static final Duration LONG = Duration.ofSeconds(40);
+  private static final Duration LONG_ELECTION_TIMEOUT = Duration.ofSeconds(40);
 
-  private static final Duration SOON = Duration.ofSeconds(8);
+  private static final Duration TIMEOUT = Duration.ofSeconds(8);
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @Test
   void a_partitioned_former_leader_cannot_confirm_a_read() throws IOException {
-    try (TestLeader leader = leader(2, SHORT)) {
-      assertThat(leader.confirm()).succeedsWithin(SOON).isEqualTo(true);
+    try (TestLeader leader = leader(2, SHORT_ELECTION_TIMEOUT)) {
+      assertThat(leader.confirm()).succeedsWithin(TIMEOUT).isEqualTo(true);
       leader.follower(0).delayReplies();
       leader.follower(1).followAnother(0);
 
-      assertThat(leader.confirm()).succeedsWithin(SOON).isEqualTo(false);
+      assertThat(leader.confirm()).succeedsWithin(TIMEOUT).isEqualTo(false);
     }
   }
 
   /** This happens when a node retries a failed join. */
   @Test
   void entries_rejected_as_already_committed_count_as_replicated() throws IOException {
-    try (TestLeader leader = new TestLeader(folder, 2, SHORT)) {
-      leader.follower(1).refuseCommitted();
+    try (TestLeader leader = new TestLeader(directory, 2, SHORT_ELECTION_TIMEOUT)) {
+      leader.follower(1).rejectAsCommitted();
       leader.start();
 
-      TestCluster.await(() -> leader.acknowledgedBy(1) == 0);
+      TestCluster.await(() -> leader.matchIndex(1) == 0);
     }
   }
 
   @Test
   void replies_from_a_minority_do_not_confirm_a_read() throws IOException {
-    try (TestLeader leader = leader(4, SHORT)) {
+    try (TestLeader leader = leader(4, SHORT_ELECTION_TIMEOUT)) {
       leader.follower(0).delayReplies();
       leader.follower(2).delayReplies();
       leader.follower(3).delayReplies();
 
-      assertThat(leader.confirm()).succeedsWithin(SOON).isEqualTo(false);
+      assertThat(leader.confirm()).succeedsWithin(TIMEOUT).isEqualTo(false);
     }
   }
 
@@ -72,7 +72,7 @@ final class LeadershipTest {
    */
   @Test
   void only_requests_sent_after_a_read_confirm_it() throws IOException {
-    try (TestLeader leader = leader(2, LONG)) {
+    try (TestLeader leader = leader(2, LONG_ELECTION_TIMEOUT)) {
       FakeFollower late = leader.follower(0);
       late.delayReplies();
       for (int i = 0; i < 2; i++) {
@@ -88,12 +88,12 @@ final class LeadershipTest {
       }
 
       // Replies are handled in order, so the leader has finished with the first one by now.
-      await(() -> leader.acknowledgedBy(0) == 2);
+      await(() -> leader.matchIndex(0) == 2);
       assertThat(read).isNotDone();
 
       late.resume();
 
-      assertThat(read).succeedsWithin(SOON).isEqualTo(true);
+      assertThat(read).succeedsWithin(TIMEOUT).isEqualTo(true);
     }
   }
 
@@ -101,12 +101,12 @@ final class LeadershipTest {
   @CsvSource({"2, true", "3, false", "4, false"})
   void a_follower_read_skips_heartbeats_only_if_follower_and_leader_form_a_quorum(
       int followers, boolean isConfirmed) throws IOException {
-    try (TestLeader leader = leader(followers, SHORT)) {
+    try (TestLeader leader = leader(followers, SHORT_ELECTION_TIMEOUT)) {
       for (int i = 0; i < followers; i++) {
         leader.follower(i).delayReplies();
       }
 
-      assertThat(leader.confirmFor(0)).succeedsWithin(SOON).isEqualTo(isConfirmed);
+      assertThat(leader.confirmFor(0)).succeedsWithin(TIMEOUT).isEqualTo(isConfirmed);
     }
   }
 
@@ -124,17 +124,17 @@ final class LeadershipTest {
   /** Covers both followers, because the leader may contact either one first. */
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
-  void a_read_does_not_wait_for_an_unresponsive_follower(int silent) throws IOException {
-    try (TestLeader leader = leader(2, LONG)) {
-      leader.follower(silent).delayReplies();
+  void a_read_does_not_wait_for_an_unresponsive_follower(int unresponsive) throws IOException {
+    try (TestLeader leader = leader(2, LONG_ELECTION_TIMEOUT)) {
+      leader.follower(unresponsive).delayReplies();
 
-      assertThat(leader.confirm()).succeedsWithin(SOON).isEqualTo(true);
+      assertThat(leader.confirm()).succeedsWithin(TIMEOUT).isEqualTo(true);
     }
   }
 
   @Test
   void a_pending_read_fails_when_the_leader_steps_down() throws IOException {
-    try (TestLeader leader = leader(1, LONG)) {
+    try (TestLeader leader = leader(1, LONG_ELECTION_TIMEOUT)) {
       FakeFollower follower = leader.follower(0);
       follower.delayReplies();
       CompletableFuture<Boolean> read = leader.confirm();
@@ -143,24 +143,24 @@ final class LeadershipTest {
       follower.followAnother(1);
       follower.sendDelayed();
 
-      assertThat(read).succeedsWithin(SOON).isEqualTo(false);
+      assertThat(read).succeedsWithin(TIMEOUT).isEqualTo(false);
     }
   }
 
   /** The leader cannot wait for the next entry, because clients are waiting for this one. */
   @ParameterizedTest
   @EnumSource(names = {"NO_REPLY", "DISCONNECT"})
-  void the_last_entry_is_resent_if_its_acknowledgement_is_lost(Loss how) throws IOException {
-    try (TestLeader leader = leader(1, SHORT)) {
-      leader.follower(0).loseNextReply(how);
+  void the_last_entry_is_resent_if_its_acknowledgement_is_lost(Loss loss) throws IOException {
+    try (TestLeader leader = leader(1, SHORT_ELECTION_TIMEOUT)) {
+      leader.follower(0).loseNextReply(loss);
 
-      assertThat(leader.append()).succeedsWithin(SOON).isEqualTo(1L);
+      assertThat(leader.append()).succeedsWithin(TIMEOUT).isEqualTo(1L);
       assertThat(leader.follower(0).received()).containsSubsequence(1L, 1L);
     }
   }
 
   private TestLeader leader(int followers, Duration electionTimeout) throws IOException {
-    TestLeader leader = new TestLeader(folder, followers, electionTimeout);
+    TestLeader leader = new TestLeader(directory, followers, electionTimeout);
     leader.start();
     return leader;
   }

@@ -31,7 +31,7 @@ final class MemoryApplier implements Applier {
   /** Applying the proposal with this number throws. */
   private final long poison;
 
-  private record Applied(LogPosition at, List<Long> requests) {}
+  private record Applied(LogPosition position, List<Long> proposals) {}
 
   MemoryApplier() {
     this(-1);
@@ -43,7 +43,7 @@ final class MemoryApplier implements Applier {
 
   @Override
   public synchronized LogPosition applied() {
-    return entries.isEmpty() ? NOTHING : entries.get(entries.size() - 1).at();
+    return entries.isEmpty() ? NOTHING : entries.get(entries.size() - 1).position();
   }
 
   /**
@@ -58,20 +58,20 @@ final class MemoryApplier implements Applier {
   }
 
   @Override
-  public List<Result> apply(LogPosition at, List<Proposal> requests) {
+  public List<Result> apply(LogPosition position, List<Proposal> proposals) {
     gate.join();
-    return applyNow(at, requests);
+    return applyNow(position, proposals);
   }
 
-  private synchronized List<Result> applyNow(LogPosition at, List<Proposal> requests) {
-    if (!at.isAfter(applied())) {
+  private synchronized List<Result> applyNow(LogPosition position, List<Proposal> proposals) {
+    if (!position.isAfter(applied())) {
       return List.of();
     }
-    List<Long> numbers = requests.stream().map(request -> request.id().low()).toList();
+    List<Long> numbers = proposals.stream().map(proposal -> proposal.id().low()).toList();
     if (numbers.contains(poison)) {
       throw new Fault(Sentinel.STORE_UNAVAILABLE, "The disk is full.");
     }
-    entries.add(new Applied(at, numbers));
+    entries.add(new Applied(position, numbers));
     return numbers.stream().<Result>map(number -> new Result.Done(number, 0)).toList();
   }
 
@@ -79,26 +79,28 @@ final class MemoryApplier implements Applier {
     return snapshotsRead;
   }
 
-  synchronized List<Long> requests() {
-    return entries.stream().flatMap(entry -> entry.requests().stream()).toList();
+  synchronized List<Long> proposals() {
+    return entries.stream().flatMap(entry -> entry.proposals().stream()).toList();
   }
 
   /**
    * Returns the state that would survive a crash, which loses everything since the last snapshot.
    */
   synchronized MemoryApplier afterCrash() {
-    MemoryApplier left = new MemoryApplier(poison);
-    entries.stream().filter(entry -> !entry.at().isAfter(synced)).forEach(left.entries::add);
-    left.synced = synced;
-    return left;
+    MemoryApplier survivor = new MemoryApplier(poison);
+    entries.stream()
+        .filter(entry -> !entry.position().isAfter(synced))
+        .forEach(survivor.entries::add);
+    survivor.synced = synced;
+    return survivor;
   }
 
   @Override
   public synchronized LogPosition writeSnapshot(Path file) {
     List<String> lines = new ArrayList<>();
     for (Applied entry : entries) {
-      lines.add(entry.at().term() + " " + entry.at().index());
-      entry.requests().forEach(number -> lines.add(number.toString()));
+      lines.add(entry.position().term() + " " + entry.position().index());
+      entry.proposals().forEach(number -> lines.add(number.toString()));
     }
     try {
       Files.write(file, lines);
@@ -117,13 +119,13 @@ final class MemoryApplier implements Applier {
       for (String line : Files.readAllLines(file)) {
         int space = line.indexOf(' ');
         if (space < 0) {
-          entries.get(entries.size() - 1).requests().add(Long.parseLong(line));
+          entries.get(entries.size() - 1).proposals().add(Long.parseLong(line));
         } else {
-          LogPosition at =
+          LogPosition position =
               new LogPosition(
                   Long.parseLong(line.substring(0, space)),
                   Long.parseLong(line.substring(space + 1)));
-          entries.add(new Applied(at, new ArrayList<>()));
+          entries.add(new Applied(position, new ArrayList<>()));
         }
       }
     } catch (IOException e) {

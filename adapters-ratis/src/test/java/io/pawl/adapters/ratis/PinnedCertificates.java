@@ -30,13 +30,13 @@ final class PinnedCertificates {
 
   private static final String PASSWORD = "password";
 
-  private final Path folder;
+  private final Path directory;
 
-  private PinnedCertificates(Path folder) {
-    this.folder = folder;
+  private PinnedCertificates(Path directory) {
+    this.directory = directory;
   }
 
-  static PinnedCertificates create(Path folder, String... names)
+  static PinnedCertificates create(Path directory, String... names)
       throws IOException, InterruptedException {
     for (String name : names) {
       Process keytool =
@@ -54,20 +54,20 @@ final class PinnedCertificates {
                   "-keyalg",
                   "EC",
                   "-keystore",
-                  folder.resolve(name).toString(),
+                  directory.resolve(name).toString(),
                   "-storepass",
                   PASSWORD)
               .redirectErrorStream(true)
-              .redirectOutput(folder.resolve("output").toFile())
+              .redirectOutput(directory.resolve("output").toFile())
               .start();
-      assertThat(keytool.waitFor()).as(Files.readString(folder.resolve("output"))).isZero();
+      assertThat(keytool.waitFor()).as(Files.readString(directory.resolve("output"))).isZero();
     }
-    return new PinnedCertificates(folder);
+    return new PinnedCertificates(directory);
   }
 
   private KeyStore store(String name) throws GeneralSecurityException, IOException {
     KeyStore store = KeyStore.getInstance("PKCS12");
-    try (InputStream in = Files.newInputStream(folder.resolve(name))) {
+    try (InputStream in = Files.newInputStream(directory.resolve(name))) {
       store.load(in, PASSWORD.toCharArray());
     }
     return store;
@@ -94,23 +94,23 @@ final class PinnedCertificates {
   }
 
   TrustManager trustManager(Map<Integer, String> members) {
-    return new Trust(members);
+    return new PinningTrustManager(members);
   }
 
-  private final class Trust extends X509ExtendedTrustManager {
+  private final class PinningTrustManager extends X509ExtendedTrustManager {
     private final Map<Integer, String> members;
 
-    Trust(Map<Integer, String> members) {
+    PinningTrustManager(Map<Integer, String> members) {
       this.members = members;
     }
 
-    private void require(boolean isAccepted) throws CertificateException {
-      if (!isAccepted) {
+    private void require(boolean isTrusted) throws CertificateException {
+      if (!isTrusted) {
         throw new CertificateException("Certificate does not belong to a member.");
       }
     }
 
-    private boolean isOf(String name, X509Certificate[] chain) throws CertificateException {
+    private boolean matches(String name, X509Certificate[] chain) throws CertificateException {
       try {
         return chain[0].equals(store(name).getCertificate(name))
             || chain[0].equals(store(SHORT_LIVED).getCertificate(SHORT_LIVED));
@@ -124,7 +124,7 @@ final class PinnedCertificates {
         throws CertificateException {
       boolean isMember = false;
       for (String name : members.values()) {
-        isMember |= isOf(name, chain);
+        isMember |= matches(name, chain);
       }
       require(isMember);
     }
@@ -133,7 +133,7 @@ final class PinnedCertificates {
     public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine)
         throws CertificateException {
       String expected = members.get(engine.getPeerPort());
-      require(expected != null && isOf(expected, chain));
+      require(expected != null && matches(expected, chain));
     }
 
     @Override

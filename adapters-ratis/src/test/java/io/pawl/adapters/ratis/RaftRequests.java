@@ -25,20 +25,20 @@ final class RaftRequests {
   private RaftRequests() {}
 
   static AppendEntriesRequestProto heartbeat(long term) {
-    return appendOf(term).build();
+    return emptyAppend(term).build();
   }
 
   /** Entries whose predecessor has the same term. */
   static AppendEntriesRequestProto entries(long term, long first, long last) {
-    return following(append(term, first, last), term, first);
+    return withPrevious(append(term, first, last), term, first);
   }
 
   /** Entries of the new term whose predecessor has the old term. */
-  static AppendEntriesRequestProto replacing(long first, long last) {
-    return following(append(NEW_TERM, first, last), OLD_TERM, first);
+  static AppendEntriesRequestProto overwriting(long first, long last) {
+    return withPrevious(append(NEW_TERM, first, last), OLD_TERM, first);
   }
 
-  private static AppendEntriesRequestProto following(
+  private static AppendEntriesRequestProto withPrevious(
       AppendEntriesRequestProto.Builder append, long term, long first) {
     if (first > 0) {
       append.setPreviousLog(TermIndexProto.newBuilder().setTerm(term).setIndex(first - 1));
@@ -47,12 +47,12 @@ final class RaftRequests {
   }
 
   private static AppendEntriesRequestProto.Builder append(long term, long first, long last) {
-    return appendOf(term)
+    return emptyAppend(term)
         .addAllEntries(
             LongStream.rangeClosed(first, last).mapToObj(index -> entry(term, index)).toList());
   }
 
-  private static AppendEntriesRequestProto.Builder appendOf(long term) {
+  private static AppendEntriesRequestProto.Builder emptyAppend(long term) {
     return AppendEntriesRequestProto.newBuilder()
         .setServerRequest(header())
         .setLeaderTerm(term)

@@ -27,7 +27,7 @@ final class RatisLogContractTest extends ReplicatedLogContract {
 
     @Override
     public List<Long> applied(String name) {
-      return members.applier(name).requests();
+      return members.applier(name).proposals();
     }
 
     @Override

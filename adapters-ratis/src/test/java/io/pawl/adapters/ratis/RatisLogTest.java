@@ -26,11 +26,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Execution(ExecutionMode.CONCURRENT)
 final class RatisLogTest {
-  @TempDir Path home;
+  @TempDir Path directory;
 
   @Test
   void a_changed_client_address_propagates_to_every_member() {
-    try (TestCluster cluster = TestCluster.started(home, 3)) {
+    try (TestCluster cluster = TestCluster.started(directory, 3)) {
       awaitAddresses(cluster, List.of("http-of-n1", "http-of-n2", "http-of-n3"));
 
       cluster.stop("n2");
@@ -54,7 +54,7 @@ final class RatisLogTest {
   /** A crash can lose what the store has not synced, and the log must replay it. */
   @Test
   void each_proposal_is_applied_once_after_a_restart_a_crash_or_the_loss_of_the_store() {
-    try (TestCluster cluster = TestCluster.started(home, 1)) {
+    try (TestCluster cluster = TestCluster.started(directory, 1)) {
       cluster.append(1);
       cluster.stop("n1");
       cluster.start("n1");
@@ -62,19 +62,19 @@ final class RatisLogTest {
       cluster.log("n1").takeSnapshot().join();
       cluster.append(3);
 
-      for (MemoryApplier left :
+      for (MemoryApplier survivor :
           List.of(cluster.applier("n1"), cluster.applier("n1").afterCrash(), new MemoryApplier())) {
         cluster.stop("n1");
-        cluster.start("n1", left);
+        cluster.start("n1", survivor);
         cluster.awaitLeader();
-        assertThat(cluster.applier("n1").requests()).containsExactly(1L, 2L, 3L);
+        assertThat(cluster.applier("n1").proposals()).containsExactly(1L, 2L, 3L);
       }
     }
   }
 
   @Test
   void a_member_that_lacks_purged_entries_gets_a_snapshot() throws IOException {
-    try (TestCluster cluster = TestCluster.started(home, 3)) {
+    try (TestCluster cluster = TestCluster.started(directory, 3)) {
       cluster.append(1);
       cluster.stop("n3");
       cluster.append(2);
@@ -84,7 +84,8 @@ final class RatisLogTest {
       cluster.append(3);
       for (String name : List.of("n1", "n2")) {
         cluster.log(name).takeSnapshot().join();
-        await(() -> LogStart.of(cluster.folder(name), TestCluster.CLUSTER).first() > 1);
+        await(
+            () -> RaftDirectory.of(cluster.directory(name), TestCluster.CLUSTER).firstIndex() > 1);
       }
 
       cluster.start("n3");
@@ -92,35 +93,36 @@ final class RatisLogTest {
       cluster.append(4);
       cluster.awaitSameState();
 
-      assertThat(cluster.applier("n3").requests()).containsExactly(1L, 2L, 3L, 4L);
+      assertThat(cluster.applier("n3").proposals()).containsExactly(1L, 2L, 3L, 4L);
       assertThat(cluster.applier("n3").snapshotsRead()).isEqualTo(1);
     }
   }
 
   @Test
   void a_snapshot_is_taken_after_the_configured_number_of_entries() {
-    try (TestCluster cluster = TestCluster.started(home, 1)) {
+    try (TestCluster cluster = TestCluster.started(directory, 1)) {
       cluster.awaitLeader();
       for (int number = 0; number < 2 * TestCluster.SNAPSHOT_EVERY; number++) {
-        cluster.log("n1").propose(TestCluster.request(number)).join();
+        cluster.log("n1").propose(TestCluster.proposal(number)).join();
       }
 
-      await(() -> LogStart.of(cluster.folder("n1"), TestCluster.CLUSTER).snapshot() > 0);
+      await(
+          () -> RaftDirectory.of(cluster.directory("n1"), TestCluster.CLUSTER).snapshotIndex() > 0);
     }
   }
 
   /** The partial snapshot would otherwise leave no space for the log. */
   @Test
   void a_snapshot_that_fills_the_disk_is_deleted_and_the_member_keeps_running() throws IOException {
-    try (TestCluster cluster = TestCluster.started(home, 1)) {
+    try (TestCluster cluster = TestCluster.started(directory, 1)) {
       cluster.append(1);
-      Path part = cluster.folder("n1").resolve(".pawl-snapshot.new");
-      Files.createSymbolicLink(part, Path.of("/dev/full"));
+      Path tempFile = cluster.directory("n1").resolve(".pawl-snapshot.new");
+      Files.createSymbolicLink(tempFile, Path.of("/dev/full"));
 
       assertThatThrownBy(() -> cluster.log("n1").takeSnapshot().join())
           .hasStackTraceContaining("No space left on device");
 
-      assertThat(part).doesNotExist();
+      assertThat(tempFile).doesNotExist();
       cluster.append(2);
       assertThat(cluster.halts()).isEmpty();
     }
@@ -128,11 +130,11 @@ final class RatisLogTest {
 
   @Test
   void a_member_halts_before_an_entry_that_it_cannot_apply() {
-    try (TestCluster cluster = new TestCluster(home, 1)) {
+    try (TestCluster cluster = new TestCluster(directory, 1)) {
       cluster.start("n1", new MemoryApplier(13));
       cluster.append(1);
 
-      Result result = cluster.log("n1").propose(TestCluster.request(13)).join();
+      Result result = cluster.log("n1").propose(TestCluster.proposal(13)).join();
 
       assertThat(result).isInstanceOf(Result.Unknown.class);
       await(() -> !cluster.halts().isEmpty());
@@ -145,7 +147,7 @@ final class RatisLogTest {
       cluster.stop("n1");
       cluster.start("n1", new MemoryApplier());
       cluster.awaitLeader();
-      assertThat(cluster.applier("n1").requests()).containsExactly(1L, 13L);
+      assertThat(cluster.applier("n1").proposals()).containsExactly(1L, 13L);
     }
   }
 
@@ -153,7 +155,7 @@ final class RatisLogTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void a_member_halts_when_its_log_fails_or_is_closed_by_ratis(boolean isFailure) {
-    try (TestCluster cluster = TestCluster.started(home, 1)) {
+    try (TestCluster cluster = TestCluster.started(directory, 1)) {
       RaftServer.Division division = cluster.log("n1").division();
       if (isFailure) {
         division
@@ -176,18 +178,18 @@ final class RatisLogTest {
    */
   @Test
   void a_new_node_with_an_empty_log_can_rebuild_its_store() {
-    try (TestCluster cluster = new TestCluster(home, 2)) {
+    try (TestCluster cluster = new TestCluster(directory, 2)) {
       cluster.start("n2");
       cluster.stop("n2");
 
-      assertThat(RatisLog.canFillStore(cluster.folder("n2"), TestCluster.CLUSTER)).isTrue();
+      assertThat(RatisLog.canRebuildStore(cluster.directory("n2"), TestCluster.CLUSTER)).isTrue();
     }
   }
 
   /** By default, Ratis would exit the process. */
   @Test
   void a_port_conflict_is_reported() throws IOException {
-    TestCluster cluster = new TestCluster(home, 1);
+    TestCluster cluster = new TestCluster(directory, 1);
     int port = HostAndPort.fromString(cluster.member("n1").address()).getPort();
     try (ServerSocket other = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
       assertThat(other.isBound()).isTrue();
@@ -200,14 +202,14 @@ final class RatisLogTest {
   /** With a fresh log, the member could vote twice in the same term. */
   @Test
   void a_member_refuses_to_start_with_a_store_but_no_log() throws IOException {
-    try (TestCluster cluster = TestCluster.started(home, 1)) {
+    try (TestCluster cluster = TestCluster.started(directory, 1)) {
       cluster.append(1);
       MemoryApplier store = cluster.applier("n1");
       cluster.stop("n1");
       cluster.wipe("n1");
 
       assertFault(() -> cluster.start("n1", store), Sentinel.STATE_MISMATCH);
-      assertThat(cluster.folder("n1")).doesNotExist();
+      assertThat(cluster.directory("n1")).doesNotExist();
     }
   }
 

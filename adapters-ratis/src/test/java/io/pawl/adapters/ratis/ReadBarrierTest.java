@@ -63,12 +63,12 @@ final class ReadBarrierTest {
         new ReadBarrier(() -> CompletableFuture.completedFuture(1L), applied, Duration.ofMillis(1));
 
     assertThat(lagging.await().join()).isFalse();
-    await(() -> applied.waiting() == 0);
+    await(() -> applied.waiterCount() == 0);
   }
 
   @Test
-  void waiters_wake_for_an_entry_without_proposals(@TempDir Path home) {
-    LogStateMachine machine = machine(home, new MemoryApplier());
+  void waiters_wake_for_an_entry_without_proposals(@TempDir Path directory) {
+    LogStateMachine machine = machine(directory, new MemoryApplier());
     CompletableFuture<Boolean> read = new CompletableFuture<>();
     machine.appliedIndex().completeAt(1, read);
 
@@ -78,14 +78,14 @@ final class ReadBarrierTest {
   }
 
   @Test
-  void waiters_wake_for_an_installed_snapshot(@TempDir Path home) throws IOException {
-    LogStateMachine follower = machine(home, new MemoryApplier());
+  void waiters_wake_for_an_installed_snapshot(@TempDir Path directory) throws IOException {
+    LogStateMachine follower = machine(directory, new MemoryApplier());
     CompletableFuture<Boolean> read = new CompletableFuture<>();
     follower.appliedIndex().completeAt(7, read);
     MemoryApplier ahead = new MemoryApplier();
-    var unused = ahead.apply(new LogPosition(1, 7), List.of(TestCluster.request(1)));
-    Files.createDirectories(home.resolve("n1"));
-    machine(home, ahead).writeSnapshot();
+    var unused = ahead.apply(new LogPosition(1, 7), List.of(TestCluster.proposal(1)));
+    Files.createDirectories(directory.resolve("n1"));
+    machine(directory, ahead).writeSnapshot();
     assertThat(read).isNotDone();
 
     follower.reinitialize();
@@ -93,7 +93,8 @@ final class ReadBarrierTest {
     assertThat(read).isCompletedWithValue(true);
   }
 
-  private static LogStateMachine machine(Path home, MemoryApplier applier) {
-    return new LogStateMachine(new TestCluster(home, 1).settings("n1", null), applier, halt -> {});
+  private static LogStateMachine machine(Path directory, MemoryApplier applier) {
+    return new LogStateMachine(
+        new TestCluster(directory, 1).settings("n1", null), applier, halt -> {});
   }
 }

@@ -27,12 +27,12 @@ final class SlowDisk extends BaseStateMachine {
   /** The position of the only snapshot that this state machine can install. */
   static final TermIndex SNAPSHOT = TermIndex.valueOf(1, 10);
 
-  private final BlockingQueue<CompletableFuture<@Nullable Void>> waiting =
+  private final BlockingQueue<CompletableFuture<@Nullable Void>> pendingSyncs =
       new LinkedBlockingQueue<>();
-  private volatile boolean held;
+  private volatile boolean stalled;
 
-  void hold() {
-    held = true;
+  void stall() {
+    stalled = true;
   }
 
   /** Waits for the next sync and lets it finish. */
@@ -42,11 +42,11 @@ final class SlowDisk extends BaseStateMachine {
 
   /** Waits for the next sync and leaves it stalled. */
   void awaitSync() throws InterruptedException {
-    waiting.add(nextSync());
+    pendingSyncs.add(nextSync());
   }
 
   private CompletableFuture<@Nullable Void> nextSync() throws InterruptedException {
-    CompletableFuture<@Nullable Void> sync = waiting.poll(10, TimeUnit.SECONDS);
+    CompletableFuture<@Nullable Void> sync = pendingSyncs.poll(10, TimeUnit.SECONDS);
     if (sync == null) {
       throw new AssertionError("Timed out waiting for the log to sync.");
     }
@@ -54,13 +54,13 @@ final class SlowDisk extends BaseStateMachine {
   }
 
   void release() {
-    held = false;
+    stalled = false;
     finishAllSyncs();
   }
 
   private void finishAllSyncs() {
     List<CompletableFuture<@Nullable Void>> finished = new ArrayList<>();
-    waiting.drainTo(finished);
+    pendingSyncs.drainTo(finished);
     finished.forEach(sync -> sync.complete(null));
   }
 
@@ -96,8 +96,8 @@ final class SlowDisk extends BaseStateMachine {
       @Override
       public CompletableFuture<@Nullable Void> flush(long index) {
         CompletableFuture<@Nullable Void> sync = new CompletableFuture<>();
-        waiting.add(sync);
-        if (!held) {
+        pendingSyncs.add(sync);
+        if (!stalled) {
           finishAllSyncs();
         }
         return sync;

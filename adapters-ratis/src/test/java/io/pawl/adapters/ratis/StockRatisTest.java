@@ -6,7 +6,7 @@ import static io.pawl.adapters.ratis.RaftRequests.NEW_TERM;
 import static io.pawl.adapters.ratis.RaftRequests.OLD_TERM;
 import static io.pawl.adapters.ratis.RaftRequests.entries;
 import static io.pawl.adapters.ratis.RaftRequests.heartbeat;
-import static io.pawl.adapters.ratis.RaftRequests.replacing;
+import static io.pawl.adapters.ratis.RaftRequests.overwriting;
 import static io.pawl.adapters.ratis.RaftRequests.snapshot;
 import static io.pawl.adapters.ratis.RaftRequests.voteRequest;
 import static io.pawl.adapters.ratis.TestCluster.await;
@@ -116,7 +116,7 @@ final class StockRatisTest {
     try (TestFollower follower = follower();
         LeaderConnection first = follower.connect();
         LeaderConnection second = follower.connect()) {
-      disk.hold();
+      disk.stall();
       first.send(entries(OLD_TERM, 0, 2));
       await(() -> follower.log().getNextIndex() == 3);
 
@@ -134,12 +134,12 @@ final class StockRatisTest {
         LeaderConnection oldLeader = follower.connect();
         LeaderConnection newLeader = follower.connect()) {
       // Block the log writer, so that both of the new leader's requests share the next sync.
-      disk.hold();
+      disk.stall();
       oldLeader.send(entries(OLD_TERM, 0, 0));
       disk.awaitSync();
       oldLeader.send(entries(OLD_TERM, 1, 9));
       await(() -> follower.log().getNextIndex() == 10);
-      newLeader.send(replacing(5, 7));
+      newLeader.send(overwriting(5, 7));
       newLeader.send(entries(NEW_TERM, 8, 9));
       await(() -> follower.log().contains(TermIndex.valueOf(NEW_TERM, 9)));
 
@@ -207,7 +207,7 @@ final class StockRatisTest {
   @Justifies("the match index update in ResendingAppender.onReply")
   void entries_rejected_as_already_committed_never_count_as_replicated() throws Exception {
     try (TestLeader leader = unstartedLeader(2, FREQUENT_HEARTBEATS, properties -> {})) {
-      leader.follower(1).refuseCommitted();
+      leader.follower(1).rejectAsCommitted();
       leader.start();
 
       leader.follower(1).awaitHeartbeats(10);

@@ -54,7 +54,7 @@ final class TestCluster implements AutoCloseable {
   private static final AtomicInteger NEXT_PORT =
       new AtomicInteger(ThreadLocalRandom.current().nextInt(10_000, 30_000));
 
-  private final Path home;
+  private final Path root;
   private final Map<String, Member> members = new TreeMap<>();
   private final Map<String, RatisLog> logs = new ConcurrentHashMap<>();
   private final Map<String, MemoryApplier> appliers = new ConcurrentHashMap<>();
@@ -62,15 +62,15 @@ final class TestCluster implements AutoCloseable {
   private final Map<String, Function<Proposal, Optional<Result>>> admissions =
       new ConcurrentHashMap<>();
   private volatile Duration clockOffset = Duration.ZERO;
-  private boolean isFounded;
-  private int folders;
+  private boolean isBootstrapped;
+  private int idCounter;
 
   /**
    * Defines nodes {@code n1}, {@code n2} and so on, without starting them. {@code n1} bootstraps
    * the cluster.
    */
-  TestCluster(Path home, int size) {
-    this.home = home;
+  TestCluster(Path root, int size) {
+    this.root = root;
     for (int n = 1; n <= size; n++) {
       add("n" + n);
     }
@@ -78,12 +78,12 @@ final class TestCluster implements AutoCloseable {
 
   /** Defines a node with a new member id, replacing any node with the same name. */
   void add(String name) {
-    String id = Member.id(new NodeName(name), ++folders);
+    String id = Member.id(new NodeName(name), ++idCounter);
     members.put(name, new Member(id, HOST + ":" + freePort(), "http-of-" + name));
   }
 
-  static TestCluster started(Path home, int size) {
-    TestCluster cluster = new TestCluster(home, size);
+  static TestCluster started(Path root, int size) {
+    TestCluster cluster = new TestCluster(root, size);
     cluster.members.keySet().forEach(cluster::start);
     cluster.members.keySet().forEach(cluster::join);
     return cluster;
@@ -102,7 +102,7 @@ final class TestCluster implements AutoCloseable {
 
   /** Retries joining until the node is a member. */
   void join(String name) {
-    awaitHere(() -> isMember(name));
+    awaitOrReportStatus(() -> isMember(name));
   }
 
   /**
@@ -120,7 +120,7 @@ final class TestCluster implements AutoCloseable {
   private boolean isMember(String name) {
     try {
       return leader().map(leader -> outcome(log(leader).join(member(name), false))).isPresent();
-    } catch (Fault later) {
+    } catch (Fault notYet) {
       return false;
     }
   }
@@ -150,8 +150,8 @@ final class TestCluster implements AutoCloseable {
   RatisSettings settings(String name, @Nullable SSLContext tls) {
     return new RatisSettings(
         member(name),
-        name.equals("n1") && !isFounded,
-        folder(name),
+        name.equals("n1") && !isBootstrapped,
+        directory(name),
         CLUSTER,
         SNAPSHOT_EVERY,
         Optional::empty,
@@ -173,8 +173,8 @@ final class TestCluster implements AutoCloseable {
     members.put(name, new Member(member(name).id(), member(name).address(), http));
   }
 
-  Path folder(String name) {
-    return home.resolve(name);
+  Path directory(String name) {
+    return root.resolve(name);
   }
 
   void start(String name) {
@@ -214,7 +214,7 @@ final class TestCluster implements AutoCloseable {
   void wipe(String name) throws IOException {
     appliers.remove(name);
     add(name);
-    MoreFiles.deleteRecursively(folder(name), RecursiveDeleteOption.ALLOW_INSECURE);
+    MoreFiles.deleteRecursively(directory(name), RecursiveDeleteOption.ALLOW_INSECURE);
   }
 
   RatisLog log(String name) {
@@ -232,7 +232,7 @@ final class TestCluster implements AutoCloseable {
   /** Waits for a leader that can serve reads, and returns its name. */
   String awaitLeader() {
     List<String> found = new ArrayList<>();
-    awaitHere(
+    awaitOrReportStatus(
         () -> {
           leader().ifPresent(found::add);
           return !found.isEmpty();
@@ -245,7 +245,7 @@ final class TestCluster implements AutoCloseable {
     String leader = awaitLeader();
     List<String> followers =
         logs.keySet().stream().filter(name -> !name.equals(leader)).sorted().toList();
-    awaitHere(() -> followers.stream().allMatch(name -> log(name).readBarrier().join()));
+    awaitOrReportStatus(() -> followers.stream().allMatch(name -> log(name).readBarrier().join()));
     return followers;
   }
 
@@ -256,21 +256,21 @@ final class TestCluster implements AutoCloseable {
             .filter(each -> each.getValue().readBarrier().join())
             .map(Map.Entry::getKey)
             .findFirst();
-    isFounded |= found.isPresent();
+    isBootstrapped |= found.isPresent();
     return found;
   }
 
   /** Proposes through the leader, retrying until the proposal succeeds. */
   void append(long number) {
-    awaitHere(
+    awaitOrReportStatus(
         () ->
             leader()
-                .map(leader -> log(leader).propose(request(number)).join())
+                .map(leader -> log(leader).propose(proposal(number)).join())
                 .filter(Result.Done.class::isInstance)
                 .isPresent());
   }
 
-  static Proposal request(long number) {
+  static Proposal proposal(long number) {
     return new Proposal(
         new RequestId(0, 0, number),
         new Command.Write(
@@ -281,20 +281,21 @@ final class TestCluster implements AutoCloseable {
 
   /** Waits until all running members have applied the same proposals. */
   void awaitSameState() {
-    awaitHere(
-        () -> logs.keySet().stream().map(name -> applier(name).requests()).distinct().count() == 1);
+    awaitOrReportStatus(
+        () ->
+            logs.keySet().stream().map(name -> applier(name).proposals()).distinct().count() == 1);
   }
 
   /** Like {@link #await}, but reports the status of each member on timeout. */
-  private void awaitHere(BooleanSupplier condition) {
+  private void awaitOrReportStatus(BooleanSupplier condition) {
     try {
       await(condition);
-    } catch (AssertionError late) {
+    } catch (AssertionError timeout) {
       String members =
           logs.entrySet().stream()
               .map(each -> each.getKey() + " " + each.getValue().status())
               .collect(Collectors.joining("\n"));
-      throw new AssertionError(members, late);
+      throw new AssertionError(members, timeout);
     }
   }
 

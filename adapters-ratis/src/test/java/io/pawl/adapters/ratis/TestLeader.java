@@ -36,7 +36,7 @@ import org.apache.ratis.util.function.CheckedSupplier;
 
 /** A real leader with fake followers. */
 final class TestLeader implements AutoCloseable {
-  private static final TimeDuration FIRST_ELECTION_MAX =
+  private static final TimeDuration MAX_FIRST_ELECTION_TIMEOUT =
       TimeDuration.valueOf(300, TimeUnit.MILLISECONDS);
 
   private final List<FakeFollower> followers = new ArrayList<>();
@@ -51,13 +51,13 @@ final class TestLeader implements AutoCloseable {
    * @param electionTimeout applies after the first election. The leader sends heartbeats at half
    *     this interval, and steps down after twice this time without replies
    */
-  TestLeader(Path folder, int count, Duration electionTimeout) throws IOException {
-    this(folder, count, electionTimeout, (properties, parameters) -> {});
+  TestLeader(Path directory, int followerCount, Duration electionTimeout) throws IOException {
+    this(directory, followerCount, electionTimeout, (properties, parameters) -> {});
   }
 
   TestLeader(
-      Path folder,
-      int count,
+      Path directory,
+      int followerCount,
       Duration electionTimeout,
       BiConsumer<RaftProperties, Parameters> overrides)
       throws IOException {
@@ -66,21 +66,22 @@ final class TestLeader implements AutoCloseable {
         new RatisSettings(
             leader,
             true,
-            folder,
+            directory,
             TestCluster.CLUSTER,
             1,
             Optional::empty,
             null,
             proposal -> Optional.empty());
     List<RaftPeer> members = new ArrayList<>(settings.group().getPeers());
-    for (int i = 0; i < count; i++) {
+    for (int i = 0; i < followerCount; i++) {
       members.add(register(new FakeFollower(TestCluster.HOST)));
     }
     RaftProperties properties = settings.properties();
-    TimeDuration shortest = TimeDuration.valueOf(electionTimeout.toMillis(), TimeUnit.MILLISECONDS);
-    RaftServerConfigKeys.Rpc.setTimeoutMin(properties, shortest);
-    RaftServerConfigKeys.Rpc.setTimeoutMax(properties, shortest.multiply(2));
-    RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, FIRST_ELECTION_MAX);
+    TimeDuration minTimeout =
+        TimeDuration.valueOf(electionTimeout.toMillis(), TimeUnit.MILLISECONDS);
+    RaftServerConfigKeys.Rpc.setTimeoutMin(properties, minTimeout);
+    RaftServerConfigKeys.Rpc.setTimeoutMax(properties, minTimeout.multiply(2));
+    RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, MAX_FIRST_ELECTION_TIMEOUT);
     Parameters parameters = parameters(confirmation);
     overrides.accept(properties, parameters);
     newServer =
@@ -90,8 +91,7 @@ final class TestLeader implements AutoCloseable {
                 .setProperties(properties)
                 .setParameters(parameters)
                 .setOption(RaftStorage.StartupOption.RECOVER)
-                .setStateMachine(
-                    new LogStateMachine(settings, new MemoryApplier(), ignoredAtTheEnd -> {}))
+                .setStateMachine(new LogStateMachine(settings, new MemoryApplier(), ignored -> {}))
                 .setGroup(RaftGroup.valueOf(settings.group().getGroupId(), members))
                 .build();
     server = newServer.get();
@@ -109,7 +109,7 @@ final class TestLeader implements AutoCloseable {
   }
 
   static Parameters parameters(ReadConfirmation confirmation) {
-    return new PatchedRpc.Parts(
+    return new PatchedRpc.Dependencies(
             confirmation, Optional::empty, null, InstantSource.system(), server -> {})
         .parameters();
   }
@@ -142,8 +142,8 @@ final class TestLeader implements AutoCloseable {
     return division.getInfo().isLeader();
   }
 
-  FakeFollower follower(int number) {
-    return followers.get(number);
+  FakeFollower follower(int index) {
+    return followers.get(index);
   }
 
   /** Appends an entry, and completes with its index once it is committed. */
@@ -184,8 +184,8 @@ final class TestLeader implements AutoCloseable {
   }
 
   /** Returns the leader's match index for a follower. */
-  long acknowledgedBy(int follower) {
-    return confirmation.acknowledgedBy(followerId(follower));
+  long matchIndex(int follower) {
+    return confirmation.matchIndex(followerId(follower));
   }
 
   /** Confirms leadership for a read on the leader. */

@@ -30,7 +30,7 @@ final class TlsTest {
   @TempDir static Path certificates;
   private static PinnedCertificates pinned;
 
-  @TempDir Path home;
+  @TempDir Path directory;
 
   @BeforeAll
   static void create() throws Exception {
@@ -39,7 +39,7 @@ final class TlsTest {
 
   @Test
   void only_a_node_with_a_trusted_certificate_becomes_a_member() throws Exception {
-    try (TestCluster cluster = new TestCluster(home, 2)) {
+    try (TestCluster cluster = new TestCluster(directory, 2)) {
       Map<Integer, String> names = cluster.ports();
       cluster.start("n1", pinned.context("n1", names));
       cluster.start("n2", pinned.context("stranger", names));
@@ -55,7 +55,7 @@ final class TlsTest {
       cluster.append(1);
       cluster.awaitSameState();
 
-      assertThat(cluster.applier("n2").requests()).containsExactly(1L);
+      assertThat(cluster.applier("n2").proposals()).containsExactly(1L);
     }
   }
 
@@ -64,7 +64,7 @@ final class TlsTest {
   @ValueSource(strings = {"n1", "n2"})
   void a_member_is_disconnected_when_its_certificate_expires_and_reconnects_after_renewal(
       String expiring) throws Exception {
-    try (TestCluster cluster = new TestCluster(home, 2)) {
+    try (TestCluster cluster = new TestCluster(directory, 2)) {
       Map<Integer, String> names = cluster.ports();
       RenewableContext tls = new RenewableContext(pinned.context(SHORT_LIVED, names));
       for (String name : List.of("n1", "n2")) {
@@ -72,17 +72,17 @@ final class TlsTest {
       }
       cluster.join("n2");
       RatisLog log = cluster.log(expiring);
-      await(() -> log.propose(TestCluster.request(1)).join() instanceof Result.Done);
+      await(() -> log.propose(TestCluster.proposal(1)).join() instanceof Result.Done);
 
       cluster.setClockAhead(Duration.ofDays(2));
 
-      assertThat(log.propose(TestCluster.request(2)).join()).isNotInstanceOf(Result.Done.class);
+      assertThat(log.propose(TestCluster.proposal(2)).join()).isNotInstanceOf(Result.Done.class);
       assertThat(log.readBarrier().join()).isFalse();
-      assertThat(cluster.applier("n1").requests()).doesNotContain(2L);
+      assertThat(cluster.applier("n1").proposals()).doesNotContain(2L);
 
       tls.renew(pinned.context(expiring, names));
 
-      await(() -> log.propose(TestCluster.request(3)).join() instanceof Result.Done);
+      await(() -> log.propose(TestCluster.proposal(3)).join() instanceof Result.Done);
       await(() -> log.readBarrier().join());
     }
   }
@@ -90,7 +90,7 @@ final class TlsTest {
   @Test
   @Tag("faults")
   void a_stalled_handshake_times_out() throws Exception {
-    try (TestCluster cluster = new TestCluster(home, 1)) {
+    try (TestCluster cluster = new TestCluster(directory, 1)) {
       SSLContext tls = pinned.context("n1", cluster.ports());
       cluster.start("n1", tls);
       Member member = cluster.log("n1").members().get(0);
@@ -102,9 +102,9 @@ final class TlsTest {
   /** Connects and reads without starting a handshake. */
   private static int firstByteFrom(Member member) throws IOException {
     HostAndPort address = HostAndPort.fromString(member.address());
-    try (Socket silent = new Socket(address.getHost(), address.getPort())) {
-      silent.setSoTimeout(30_000);
-      return silent.getInputStream().read();
+    try (Socket socket = new Socket(address.getHost(), address.getPort())) {
+      socket.setSoTimeout(30_000);
+      return socket.getInputStream().read();
     }
   }
 }

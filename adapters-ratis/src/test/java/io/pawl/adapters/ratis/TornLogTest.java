@@ -32,45 +32,45 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  */
 @Execution(ExecutionMode.CONCURRENT)
 final class TornLogTest {
-  private static final int REQUESTS = 6;
+  private static final int PROPOSALS = 6;
   private static final int HEADER_LENGTH = 8;
 
-  @TempDir Path home;
+  @TempDir Path directory;
   private TestCluster cluster;
   private MemoryApplier store;
 
   /** The content of the open segment, captured while the member was running. */
-  private byte[] whole;
+  private byte[] original;
 
   /** The end offset of each entry in the segment, by log index. */
   private List<Integer> ends;
 
   @BeforeEach
   void write() throws IOException {
-    cluster = TestCluster.started(home, 1);
-    for (int number = 1; number <= REQUESTS; number++) {
+    cluster = TestCluster.started(directory, 1);
+    for (int number = 1; number <= PROPOSALS; number++) {
       cluster.append(number);
     }
-    whole = Files.readAllBytes(segment("log_inprogress_"));
-    ends = ends(whole);
+    original = Files.readAllBytes(segment("log_inprogress_"));
+    ends = ends(original);
     store = cluster.applier("n1");
     cluster.stop("n1");
   }
 
   private static List<Integer> ends(byte[] segment) throws IOException {
     List<Integer> ends = new ArrayList<>();
-    int at = HEADER_LENGTH;
-    while (segment[at] != 0) {
-      CodedInputStream in = CodedInputStream.newInstance(segment, at, segment.length - at);
+    int offset = HEADER_LENGTH;
+    while (segment[offset] != 0) {
+      CodedInputStream in = CodedInputStream.newInstance(segment, offset, segment.length - offset);
       int length = in.readRawVarint32();
-      at += in.getTotalBytesRead() + length + Integer.BYTES;
-      ends.add(at);
+      offset += in.getTotalBytesRead() + length + Integer.BYTES;
+      ends.add(offset);
     }
     return ends;
   }
 
   private Path segment(String prefix) throws IOException {
-    try (Stream<Path> files = Files.list(log().folder().resolve(StoredLog.SEGMENTS))) {
+    try (Stream<Path> files = Files.list(log().directory().resolve(StoredLog.SEGMENT_DIRECTORY))) {
       return files
           .filter(file -> String.valueOf(file.getFileName()).startsWith(prefix))
           .findFirst()
@@ -79,7 +79,8 @@ final class TornLogTest {
   }
 
   private StoredLog log() {
-    return new StoredLog(LogStart.of(cluster.folder("n1"), TestCluster.CLUSTER).folder());
+    return new StoredLog(
+        RaftDirectory.of(cluster.directory("n1"), TestCluster.CLUSTER).directory());
   }
 
   /** Returns the end offset of an entry, counting back from the last. */
@@ -92,26 +93,26 @@ final class TornLogTest {
     Path segment = segment("log_inprogress_");
     long applied = ends.size() - 3L;
     for (int cut = end(2); cut < end(0); cut++) {
-      byte[] zeroes = Arrays.copyOf(Arrays.copyOf(whole, cut), whole.length);
+      byte[] zeroes = Arrays.copyOf(Arrays.copyOf(original, cut), original.length);
       byte[] garbage = zeroes.clone();
       Arrays.fill(garbage, cut, garbage.length, (byte) 0x5a);
-      for (byte[] torn : List.of(Arrays.copyOf(whole, cut), zeroes, garbage)) {
+      for (byte[] torn : List.of(Arrays.copyOf(original, cut), zeroes, garbage)) {
         Files.write(segment, torn);
 
-        log().removeTornEnd(0, applied);
+        log().truncateTornWrite(0, applied);
 
-        byte[] left = Files.readAllBytes(segment);
-        int sound = soundEnd(torn);
-        assertThat(ends(Arrays.copyOf(left, left.length + 1))).endsWith(sound);
-        assertThat(left).startsWith(Arrays.copyOf(whole, sound));
+        byte[] repaired = Files.readAllBytes(segment);
+        int intactLength = intactLength(torn);
+        assertThat(ends(Arrays.copyOf(repaired, repaired.length + 1))).endsWith(intactLength);
+        assertThat(repaired).startsWith(Arrays.copyOf(original, intactLength));
       }
     }
   }
 
   /** Returns the end offset of the last intact entry. */
-  private int soundEnd(byte[] torn) {
+  private int intactLength(byte[] torn) {
     return ends.stream()
-        .filter(end -> end <= torn.length && Arrays.equals(whole, 0, end, torn, 0, end))
+        .filter(end -> end <= torn.length && Arrays.equals(original, 0, end, torn, 0, end))
         .reduce((first, second) -> second)
         .orElseThrow();
   }
@@ -119,47 +120,47 @@ final class TornLogTest {
   @Test
   void the_log_is_truncated_at_a_lost_page_even_if_intact_entries_follow() throws IOException {
     Path segment = segment("log_inprogress_");
-    byte[] torn = whole.clone();
+    byte[] torn = original.clone();
     Arrays.fill(torn, end(2), end(1), (byte) 0);
     Files.write(segment, torn);
 
-    assertThatThrownBy(() -> log().removeTornEnd(0, ends.size() - 2L))
+    assertThatThrownBy(() -> log().truncateTornWrite(0, ends.size() - 2L))
         .isInstanceOfSatisfying(
             Fault.class, fault -> assertThat(fault.sentinel()).isEqualTo(Sentinel.LOG_DAMAGED));
     assertThat(segment).hasBinaryContent(torn);
 
-    log().removeTornEnd(0, ends.size() - 3L);
-    assertThat(segment).hasBinaryContent(Arrays.copyOf(whole, end(2)));
+    log().truncateTornWrite(0, ends.size() - 3L);
+    assertThat(segment).hasBinaryContent(Arrays.copyOf(original, end(2)));
   }
 
   /** Zeroed bytes are indistinguishable from the end of the log. */
   @Test
   void a_log_missing_applied_entries_is_corrupted_unless_a_snapshot_covers_them()
       throws IOException {
-    byte[] zeroed = whole.clone();
+    byte[] zeroed = original.clone();
     Arrays.fill(zeroed, end(1), end(0), (byte) 0);
     Files.write(segment("log_inprogress_"), zeroed);
 
-    assertDamageIsReported(store);
+    assertCorruptionIsReported(store);
     assertThat(segment("log_inprogress_")).hasBinaryContent(zeroed);
-    log().removeTornEnd(ends.size() - 1L, ends.size() - 1L);
+    log().truncateTornWrite(ends.size() - 1L, ends.size() - 1L);
 
     // Ratis resumes after the snapshot, so keeping this segment would leave a gap in it.
-    assertThat(log().folder().resolve(StoredLog.SEGMENTS))
+    assertThat(log().directory().resolve(StoredLog.SEGMENT_DIRECTORY))
         .isDirectoryNotContaining("glob:**log_inprogress_*");
   }
 
   @Test
   void a_member_starts_with_a_torn_entry_unless_it_was_applied() throws IOException {
-    byte[] torn = whole.clone();
+    byte[] torn = original.clone();
     Arrays.fill(torn, end(0) - 20, end(0), (byte) 0);
     Files.write(segment("log_inprogress_"), torn);
 
-    assertDamageIsReported(store);
+    assertCorruptionIsReported(store);
     cluster.start("n1", store.afterCrash());
-    cluster.append(REQUESTS + 1L);
+    cluster.append(PROPOSALS + 1L);
 
-    assertThat(cluster.applier("n1").requests()).containsExactly(1L, 2L, 3L, 4L, 5L, 7L);
+    assertThat(cluster.applier("n1").proposals()).containsExactly(1L, 2L, 3L, 4L, 5L, 7L);
     cluster.close();
   }
 
@@ -168,17 +169,17 @@ final class TornLogTest {
   void a_reader_visits_each_entry_once_even_if_the_segment_rolls_during_the_scan()
       throws IOException {
     Path open = segment("log_inprogress_");
-    Files.write(open, Arrays.copyOf(whole, end(2)));
+    Files.write(open, Arrays.copyOf(original, end(2)));
     Path closed = open.resolveSibling("log_0-" + (ends.size() - 1));
-    List<Long> requests = new ArrayList<>();
+    List<Long> proposals = new ArrayList<>();
 
     log()
         .read(
             new LogVisitor() {
               @Override
               public void plain(long index, Bytes data) {
-                requests.add(Proposal.decode(data).orElseThrow().get(0).id().low());
-                if (requests.size() == REQUESTS - 2) {
+                proposals.add(Proposal.decode(data).orElseThrow().get(0).id().low());
+                if (proposals.size() == PROPOSALS - 2) {
                   close(open, closed);
                 }
               }
@@ -194,14 +195,14 @@ final class TornLogTest {
               }
             });
 
-    assertThat(requests).containsExactly(1L, 2L, 3L, 4L, 5L, 6L);
+    assertThat(proposals).containsExactly(1L, 2L, 3L, 4L, 5L, 6L);
   }
 
   private void close(Path open, Path closed) {
     try {
       // The reader keeps its handle on the deleted file, which lacks the remaining entries.
       Files.delete(open);
-      Files.write(closed, whole);
+      Files.write(closed, original);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -213,25 +214,25 @@ final class TornLogTest {
     Files.move(open, open.resolveSibling("log_0-" + (ends.size() - 1)));
     Files.write(open.resolveSibling("log_inprogress_" + (ends.size() + 5)), new byte[0]);
 
-    assertThatThrownBy(() -> RatisLog.applyRest(cluster.folder("n1"), TestCluster.CLUSTER, store))
+    assertThatThrownBy(() -> RatisLog.replay(cluster.directory("n1"), TestCluster.CLUSTER, store))
         .hasMessageContaining("Entries " + ends.size() + " to");
   }
 
   @Test
   void a_corrupted_closed_segment_is_reported_and_left_unchanged() throws IOException {
     cluster.start("n1", store);
-    cluster.append(REQUESTS + 1L);
+    cluster.append(PROPOSALS + 1L);
     cluster.stop("n1");
     Path closed = segment("log_0-");
-    byte[] damaged = Files.readAllBytes(closed);
-    damaged[end(0) - 10]++;
-    Files.write(closed, damaged);
+    byte[] corrupted = Files.readAllBytes(closed);
+    corrupted[end(0) - 10]++;
+    Files.write(closed, corrupted);
 
-    assertDamageIsReported(new MemoryApplier());
-    assertThat(closed).hasBinaryContent(damaged);
+    assertCorruptionIsReported(new MemoryApplier());
+    assertThat(closed).hasBinaryContent(corrupted);
   }
 
-  private void assertDamageIsReported(MemoryApplier applier) {
+  private void assertCorruptionIsReported(MemoryApplier applier) {
     assertThatThrownBy(() -> cluster.start("n1", applier))
         .isInstanceOfSatisfying(
             Fault.class, fault -> assertThat(fault.sentinel()).isEqualTo(Sentinel.LOG_DAMAGED));

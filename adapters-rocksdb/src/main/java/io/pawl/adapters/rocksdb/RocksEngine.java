@@ -6,9 +6,9 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.GuardedStore;
 import io.pawl.ports.WriterRegistryStore;
-import io.pawl.ports.file.ClosedFiles;
-import io.pawl.ports.file.FolderLock;
+import io.pawl.ports.file.DirectoryLock;
 import io.pawl.ports.file.ResourceStack;
+import io.pawl.ports.file.ShutdownMarker;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -36,25 +36,25 @@ public final class RocksEngine implements WriterRegistryStore.Engine {
   }
 
   @Override
-  public WriterRegistryStore open(Path folder) {
+  public WriterRegistryStore open(Path directory) {
     loadLibrary();
-    ResourceStack opened = new ResourceStack();
+    ResourceStack resources = new ResourceStack();
     try {
-      opened.add(FolderLock.acquire(folder, LOCK));
-      ClosedFiles manifest = new ClosedFiles(folder, MANIFEST);
-      if (manifest.state() == ClosedFiles.State.CHANGED) {
+      resources.add(DirectoryLock.acquire(directory, LOCK));
+      ShutdownMarker marker = new ShutdownMarker(directory, MANIFEST);
+      if (marker.verify() == ShutdownMarker.Verdict.CHANGED) {
         throw new Fault(
-            Sentinel.STORE_CORRUPTED, "The store in " + folder + " failed its integrity check.");
+            Sentinel.STORE_CORRUPTED, "The store in " + directory + " failed its integrity check.");
       }
-      RocksOptions options = opened.add(new RocksOptions());
-      manifest.opened();
-      RocksDB rows = opened.add(openRows(options, folder));
-      return new GuardedStore(new RocksStore(rows, options, manifest, opened));
+      RocksOptions options = resources.add(new RocksOptions());
+      marker.markOpen();
+      RocksDB db = resources.add(openDatabase(options, directory));
+      return new GuardedStore(new RocksStore(db, options, marker, resources));
     } catch (IOException e) {
-      opened.closeAfter(e);
-      throw new Fault(Sentinel.STORE_UNAVAILABLE, "Cannot open " + folder + ".", e);
+      resources.closeAfter(e);
+      throw new Fault(Sentinel.STORE_UNAVAILABLE, "Cannot open " + directory + ".", e);
     } catch (RuntimeException e) {
-      opened.closeAfter(e);
+      resources.closeAfter(e);
       throw e;
     }
   }
@@ -69,15 +69,15 @@ public final class RocksEngine implements WriterRegistryStore.Engine {
     }
   }
 
-  private static RocksDB openRows(RocksOptions options, Path folder) throws IOException {
+  private static RocksDB openDatabase(RocksOptions options, Path directory) throws IOException {
     try {
-      return RocksDB.open(options.database(), folder.toString());
+      return RocksDB.open(options.database(), directory.toString());
     } catch (RocksDBException e) {
-      Fault failure = fault("open " + folder, e);
-      if (failure.sentinel() == Sentinel.STORE_CORRUPTED && isOfAnotherVersion(folder)) {
+      Fault failure = fault("open " + directory, e);
+      if (failure.sentinel() == Sentinel.STORE_CORRUPTED && wasWrittenByAnotherVersion(directory)) {
         throw new Fault(
             Sentinel.STORE_UNSUPPORTED,
-            folder + " was written by a different version of RocksDB.",
+            directory + " was written by a different version of RocksDB.",
             e);
       }
       throw failure;
@@ -88,9 +88,9 @@ public final class RocksEngine implements WriterRegistryStore.Engine {
    * RocksDB reports a newer file format as corruption. To tell the two apart, this checks the
    * version that each successful open records in a new OPTIONS file.
    */
-  private static boolean isOfAnotherVersion(Path folder) throws IOException {
-    try (DirectoryStream<Path> found = Files.newDirectoryStream(folder, "OPTIONS-*")) {
-      SortedSet<Path> files = Sets.newTreeSet(found);
+  private static boolean wasWrittenByAnotherVersion(Path directory) throws IOException {
+    try (DirectoryStream<Path> stream = Files.newDirectoryStream(directory, "OPTIONS-*")) {
+      SortedSet<Path> files = Sets.newTreeSet(stream);
       return !files.isEmpty()
           && !Files.readString(files.last()).contains("=" + RocksDB.rocksdbVersion() + "\n");
     }
@@ -101,12 +101,12 @@ public final class RocksEngine implements WriterRegistryStore.Engine {
    * corrupted; after any other, they may be intact. {@code action} completes the sentence "RocksDB
    * could not ...".
    */
-  static Fault fault(String doing, RocksDBException e) {
+  static Fault fault(String action, RocksDBException e) {
     @Nullable Status status = e.getStatus();
-    boolean damaged = status != null && status.getCode() == Status.Code.Corruption;
+    boolean corrupted = status != null && status.getCode() == Status.Code.Corruption;
     return new Fault(
-        damaged ? Sentinel.STORE_CORRUPTED : Sentinel.STORE_UNAVAILABLE,
-        "RocksDB could not %s: %s.".formatted(doing, e.getMessage()),
+        corrupted ? Sentinel.STORE_CORRUPTED : Sentinel.STORE_UNAVAILABLE,
+        "RocksDB could not %s: %s.".formatted(action, e.getMessage()),
         e);
   }
 }

@@ -21,20 +21,20 @@ import org.rocksdb.WriteOptions;
 final class RocksOptions implements AutoCloseable {
   private static final int KIB = 1 << 10;
   private static final int MIB = 1 << 20;
-  private static final int ANY_BLOCK_SIZE = 0;
+  private static final int AUTO_ENTRY_CHARGE = 0;
   private static final int DEFAULT_SHARDS = -1;
-  private static final boolean REFUSES_WHEN_FULL = false;
+  private static final boolean STRICT_CAPACITY_LIMIT = false;
 
-  private final Cache blocks =
-      new HyperClockCache(32 * MIB, ANY_BLOCK_SIZE, DEFAULT_SHARDS, REFUSES_WHEN_FULL);
+  private final Cache blockCache =
+      new HyperClockCache(32 * MIB, AUTO_ENTRY_CHARGE, DEFAULT_SHARDS, STRICT_CAPACITY_LIMIT);
   private final Filter bloom = new BloomFilter();
   private final Options database;
 
   /** A scan may read the entire database, and must not evict the blocks that lookups need. */
-  private final ReadOptions scanning = new ReadOptions().setFillCache(false);
+  private final ReadOptions scanOptions = new ReadOptions().setFillCache(false);
 
   /** The replicated log already serves as the write-ahead log. */
-  private final WriteOptions withoutJournal = new WriteOptions().setDisableWAL(true);
+  private final WriteOptions writeOptions = new WriteOptions().setDisableWAL(true);
 
   RocksOptions() {
     this.database =
@@ -58,7 +58,7 @@ final class RocksOptions implements AutoCloseable {
             // Most lookups are for rows that were just written or do not exist.
             .setMemtableWholeKeyFiltering(true)
             .setMemtablePrefixBloomSizeRatio(0.05)
-            .setTableFormatConfig(tables())
+            .setTableFormatConfig(tableConfig())
             // Statistics need a background thread, and nothing reads them.
             .setStatsDumpPeriodSec(0)
             .setStatsPersistPeriodSec(0)
@@ -68,9 +68,9 @@ final class RocksOptions implements AutoCloseable {
             .setKeepLogFileNum(3);
   }
 
-  private BlockBasedTableConfig tables() {
+  private BlockBasedTableConfig tableConfig() {
     return new BlockBasedTableConfig()
-        .setBlockCache(blocks)
+        .setBlockCache(blockCache)
         // Charge filters and indexes to the cache, or their memory would grow with the database.
         .setCacheIndexAndFilterBlocks(true)
         .setPinL0FilterAndIndexBlocksInCache(true)
@@ -85,21 +85,21 @@ final class RocksOptions implements AutoCloseable {
     return database;
   }
 
-  ReadOptions scanning() {
-    return scanning;
+  ReadOptions scanOptions() {
+    return scanOptions;
   }
 
-  WriteOptions withoutJournal() {
-    return withoutJournal;
+  WriteOptions writeOptions() {
+    return writeOptions;
   }
 
   /** Must be called after the database is closed. */
   @Override
   public void close() {
-    withoutJournal.close();
-    scanning.close();
+    writeOptions.close();
+    scanOptions.close();
     database.close();
     bloom.close();
-    blocks.close();
+    blockCache.close();
   }
 }

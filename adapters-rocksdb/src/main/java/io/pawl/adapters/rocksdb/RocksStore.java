@@ -5,8 +5,8 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;
-import io.pawl.ports.file.ClosedFiles;
 import io.pawl.ports.file.ResourceStack;
+import io.pawl.ports.file.ShutdownMarker;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -25,26 +25,26 @@ import org.rocksdb.WriteBatch;
  * its write-ahead log disabled, a crash therefore loses only the most recent commits.
  */
 final class RocksStore implements WriterRegistryStore {
-  private final RocksDB rows;
+  private final RocksDB db;
   private final RocksOptions options;
-  private final ClosedFiles manifest;
-  private final ResourceStack opened;
+  private final ShutdownMarker marker;
+  private final ResourceStack resources;
 
   /** Whether any operation has detected corruption. */
-  private volatile boolean damaged;
+  private volatile boolean corrupted;
 
   /** Takes ownership of {@code resources}, which must include the database and its options. */
-  RocksStore(RocksDB rows, RocksOptions options, ClosedFiles manifest, ResourceStack opened) {
-    this.rows = rows;
+  RocksStore(RocksDB db, RocksOptions options, ShutdownMarker marker, ResourceStack resources) {
+    this.db = db;
     this.options = options;
-    this.manifest = manifest;
-    this.opened = opened;
+    this.marker = marker;
+    this.resources = resources;
   }
 
   @Override
   public Optional<Bytes> get(Bytes key) {
     try {
-      return Optional.ofNullable(rows.get(key.toArray())).map(Bytes::owning);
+      return Optional.ofNullable(db.get(key.toArray())).map(Bytes::wrap);
     } catch (RocksDBException e) {
       throw failure("read", e);
     }
@@ -52,11 +52,11 @@ final class RocksStore implements WriterRegistryStore {
 
   @Override
   public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
-    try (RocksIterator iterator = rows.newIterator(options.scanning())) {
+    try (RocksIterator iterator = db.newIterator(options.scanOptions())) {
       iterator.seek(from.toArray());
       boolean more = true;
       while (more && iterator.isValid()) {
-        more = visitor.test(Bytes.owning(iterator.key()), Bytes.owning(iterator.value()));
+        more = visitor.test(Bytes.wrap(iterator.key()), Bytes.wrap(iterator.value()));
         iterator.next();
       }
       iterator.status();
@@ -77,7 +77,7 @@ final class RocksStore implements WriterRegistryStore {
           batch.delete(key);
         }
       }
-      rows.write(options.withoutJournal(), batch);
+      db.write(options.writeOptions(), batch);
     } catch (RocksDBException e) {
       throw failure("write", e);
     }
@@ -85,8 +85,8 @@ final class RocksStore implements WriterRegistryStore {
 
   @Override
   public void sync() {
-    try (FlushOptions waiting = new FlushOptions().setWaitForFlush(true)) {
-      rows.flush(waiting);
+    try (FlushOptions flushOptions = new FlushOptions().setWaitForFlush(true)) {
+      db.flush(flushOptions);
     } catch (RocksDBException e) {
       throw failure("sync", e);
     }
@@ -94,11 +94,11 @@ final class RocksStore implements WriterRegistryStore {
 
   @Override
   public void close() {
-    try (opened) {
+    try (resources) {
       sync();
-      rows.closeE();
-      if (!damaged) {
-        manifest.closed();
+      db.closeE();
+      if (!corrupted) {
+        marker.markClosed();
       }
     } catch (RocksDBException e) {
       throw failure("close", e);
@@ -111,14 +111,14 @@ final class RocksStore implements WriterRegistryStore {
    * Translates an exception. Corruption is also recorded on disk, so that the next open reports it
    * and the member rebuilds the store.
    */
-  private Fault failure(String doing, RocksDBException e) {
-    Fault failure = RocksEngine.fault(doing, e);
+  private Fault failure(String action, RocksDBException e) {
+    Fault failure = RocksEngine.fault(action, e);
     if (failure.sentinel() == Sentinel.STORE_CORRUPTED) {
-      damaged = true;
+      corrupted = true;
       try {
-        manifest.damaged();
-      } catch (IOException unwritten) {
-        failure.addSuppressed(unwritten);
+        marker.markCorrupted();
+      } catch (IOException markerFailure) {
+        failure.addSuppressed(markerFailure);
       }
     }
     return failure;

@@ -32,30 +32,30 @@ final class RocksEngineTest extends StoreContract {
 
   /** The distinction matters because a member deletes a store that is reported as corrupted. */
   @Test
-  void files_from_another_rocksdb_version_are_unsupported_rather_than_corrupted(@TempDir Path home)
-      throws IOException {
-    try (WriterRegistryStore store = engine().open(home)) {
+  void files_from_another_rocksdb_version_are_unsupported_rather_than_corrupted(
+      @TempDir Path directory) throws IOException {
+    try (WriterRegistryStore store = engine().open(directory)) {
       store.commit(Map.of(Bytes.ofHex("01"), Optional.of(Bytes.ofHex("02"))));
     }
-    Files.write(one(home, "*.sst"), new byte[100]);
-    Path options = one(home, "OPTIONS-*");
-    String written = Files.readString(options);
-    Files.writeString(options, written.replaceAll("rocksdb_version=.*", "rocksdb_version=99.0.0"));
-    assertOpeningFails(home, Sentinel.STORE_UNSUPPORTED);
+    Files.write(findFile(directory, "*.sst"), new byte[100]);
+    Path options = findFile(directory, "OPTIONS-*");
+    String original = Files.readString(options);
+    Files.writeString(options, original.replaceAll("rocksdb_version=.*", "rocksdb_version=99.0.0"));
+    assertOpeningFails(directory, Sentinel.STORE_UNSUPPORTED);
 
-    Files.writeString(options, written);
-    assertOpeningFails(home, Sentinel.STORE_CORRUPTED);
+    Files.writeString(options, original);
+    assertOpeningFails(directory, Sentinel.STORE_CORRUPTED);
   }
 
-  private static Path one(Path folder, String glob) throws IOException {
-    try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, glob)) {
+  private static Path findFile(Path directory, String glob) throws IOException {
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, glob)) {
       return files.iterator().next();
     }
   }
 
-  private void assertOpeningFails(Path home, Sentinel expected) {
+  private void assertOpeningFails(Path directory, Sentinel expected) {
     assertThatExceptionOfType(Fault.class)
-        .isThrownBy(() -> engine().open(home))
+        .isThrownBy(() -> engine().open(directory))
         .satisfies(fault -> assertThat(fault.sentinel()).isEqualTo(expected));
   }
 

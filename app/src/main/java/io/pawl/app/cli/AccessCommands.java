@@ -3,10 +3,10 @@ package io.pawl.app.cli;
 
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.PawlCommand;
-import io.pawl.app.cli.command.Table;
+import io.pawl.app.cli.command.TextTable;
 import io.pawl.app.client.Api;
 import io.pawl.app.client.PawlClient;
-import io.pawl.domain.access.Rule.Right;
+import io.pawl.domain.access.Rule.Level;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -25,11 +25,11 @@ final class AccessCommands {
   private AccessCommands() {}
 
   /** A command that operates on a single principal. */
-  abstract static class OfOneName extends ClusterCommand {
+  abstract static class PrincipalCommand extends ClusterCommand {
     @Parameters(
         paramLabel = "PRINCIPAL",
         description = "Name of the principal, as it appears in a client certificate or token.")
-    String name = "";
+    String principal = "";
   }
 
   @Command(
@@ -40,13 +40,13 @@ final class AccessCommands {
             + " `pawl deny`, specify only the principal."
       },
       footer = "pawl allow billing read app/shared/")
-  static final class Allow extends OfOneName {
+  static final class Allow extends PrincipalCommand {
     @Parameters(
         index = "1",
         arity = "0..1",
         paramLabel = "read|write",
         description = "Access to grant. Write access includes read access.")
-    private @Nullable Right right;
+    private @Nullable Level right;
 
     @Parameters(
         index = "2",
@@ -56,7 +56,7 @@ final class AccessCommands {
             "Prefix of the value names. Without a trailing slash, app also matches apple.")
     private @Nullable String prefix;
 
-    private record Allowed(String name, @Nullable Right right, @Nullable String prefix) {
+    private record Allowed(String name, @Nullable Level right, @Nullable String prefix) {
       @Override
       public String toString() {
         return right == null
@@ -68,13 +68,14 @@ final class AccessCommands {
     @Override
     protected Stream<Allowed> run(PawlClient pawl, Console console) {
       if (right == null) {
-        pawl.access().restore(name);
+        pawl.access().restore(principal);
       } else if (prefix == null) {
-        throw unusable("Missing PREFIX. Specify which values %s may %s.".formatted(name, right));
+        throw usageError(
+            "Missing PREFIX. Specify which values %s may %s.".formatted(principal, right));
       } else {
-        pawl.access().allow(name, right, prefix);
+        pawl.access().allow(principal, right, prefix);
       }
-      return Stream.of(new Allowed(name, right, prefix));
+      return Stream.of(new Allowed(principal, right, prefix));
     }
   }
 
@@ -85,7 +86,7 @@ final class AccessCommands {
             + " principal also loses access to the values under its own name."
       },
       footer = "pawl deny billing app/shared/")
-  static final class Deny extends OfOneName {
+  static final class Deny extends PrincipalCommand {
     @Parameters(
         index = "1",
         arity = "0..1",
@@ -105,11 +106,11 @@ final class AccessCommands {
     @Override
     protected Stream<Denied> run(PawlClient pawl, Console console) {
       if (prefix == null) {
-        pawl.access().deny(name);
+        pawl.access().deny(principal);
       } else {
-        pawl.access().remove(name, prefix);
+        pawl.access().removeRules(principal, prefix);
       }
-      return Stream.of(new Denied(name, prefix));
+      return Stream.of(new Denied(principal, prefix));
     }
   }
 
@@ -125,10 +126,10 @@ final class AccessCommands {
       @Override
       public String toString() {
         // A principal can write under its own name by default, unless the name contains a slash.
-        Stream<String> own =
+        Stream<String> defaultRule =
             name.contains("/") ? Stream.of() : Stream.of("%1$s  write  %1$s/".formatted(name));
         return Stream.concat(
-                denied ? Stream.of(name + "  denied") : own,
+                denied ? Stream.of(name + "  denied") : defaultRule,
                 rules.stream()
                     .map(rule -> "%s  %-5s  %s".formatted(name, rule.right(), rule.prefix())))
             .collect(Collectors.joining("\n"));
@@ -139,13 +140,13 @@ final class AccessCommands {
     protected Stream<Access> run(PawlClient pawl, Console console) {
       List<Access> all =
           pawl.access().rules().stream()
-              .map(each -> new Access(each.name(), each.denied(), each.rules()))
+              .map(entry -> new Access(entry.name(), entry.denied(), entry.rules()))
               .toList();
       return principal == null
           ? all.stream()
           : Stream.of(
               all.stream()
-                  .filter(each -> each.name().equals(principal))
+                  .filter(entry -> entry.name().equals(principal))
                   .findFirst()
                   .orElse(new Access(principal, false, List.of())));
     }
@@ -173,7 +174,7 @@ final class AccessCommands {
       name = "create",
       description = "Create a token and print it. The token cannot be retrieved later.",
       footer = "pawl token create billing --ttl 30d")
-  static final class Create extends OfOneName {
+  static final class Create extends PrincipalCommand {
     @Option(
         names = "--ttl",
         paramLabel = "DURATION",
@@ -185,10 +186,11 @@ final class AccessCommands {
 
     @Override
     protected Stream<CreatedToken> run(PawlClient pawl, Console console) {
-      Optional<Duration> life =
-          Optional.ofNullable(ttl).map(text -> argument(() -> TimeArguments.duration(text)));
-      Api.CreatedToken created = pawl.access().createToken(name, operator, life);
-      return Stream.of(new CreatedToken(created.token(), created.id(), name));
+      Optional<Duration> lifetime =
+          Optional.ofNullable(ttl)
+              .map(text -> parseArgument(() -> TimeArguments.parseDuration(text)));
+      Api.CreateTokenResponse created = pawl.access().createToken(principal, operator, lifetime);
+      return Stream.of(new CreatedToken(created.token(), created.id(), principal));
     }
   }
 
@@ -198,10 +200,10 @@ final class AccessCommands {
       footer = "pawl token list")
   static final class ListTokens extends ClusterCommand {
 
-    private record AllTokens(List<Api.Token> tokens) {
+    private record TokenList(List<Api.TokenInfo> tokens) {
       @Override
       public String toString() {
-        return Table.of(
+        return TextTable.format(
             "ID, PRINCIPAL, OPERATOR, CREATED, EXPIRES",
             tokens,
             token ->
@@ -219,8 +221,8 @@ final class AccessCommands {
     }
 
     @Override
-    protected Stream<AllTokens> run(PawlClient pawl, Console console) {
-      return Stream.of(new AllTokens(pawl.access().tokens()));
+    protected Stream<TokenList> run(PawlClient pawl, Console console) {
+      return Stream.of(new TokenList(pawl.access().tokens()));
     }
   }
 
@@ -241,7 +243,7 @@ final class AccessCommands {
 
     @Override
     protected Stream<Revoked> run(PawlClient pawl, Console console) {
-      pawl.access().revoke(id);
+      pawl.access().revokeToken(id);
       return Stream.of(new Revoked(id));
     }
   }

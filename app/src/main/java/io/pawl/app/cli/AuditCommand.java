@@ -60,9 +60,10 @@ final class AuditCommand extends PawlCommand {
         Optional.ofNullable(since)
             .map(
                 text ->
-                    argument(() -> TimeArguments.past(text, Instant.now(), ZoneId.systemDefault())))
+                    parseArgument(
+                        () -> TimeArguments.parseTime(text, Instant.now(), ZoneId.systemDefault())))
             .orElse(Instant.MIN);
-    List<AuditRecord> found = new ArrayList<>();
+    List<AuditRecord> entries = new ArrayList<>();
     for (Path file : files) {
       // Unlike Files.lines, this reader tolerates a truncated UTF-8 sequence.
       try (BufferedReader lines =
@@ -70,28 +71,28 @@ final class AuditCommand extends PawlCommand {
               new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8))) {
         lines
             .lines()
-            .flatMap(line -> read(file, line, console).stream())
+            .flatMap(line -> parse(file, line, console).stream())
             .filter(entry -> !entry.time().isBefore(from))
             .filter(entry -> caller == null || caller.equals(entry.principal()))
-            .filter(entry -> name.isEmpty() || concerns(entry))
-            .forEach(found::add);
+            .filter(entry -> name.isEmpty() || matchesName(entry))
+            .forEach(entries::add);
       }
     }
-    return found.stream().sorted(Comparator.comparing(AuditRecord::time));
+    return entries.stream().sorted(Comparator.comparing(AuditRecord::time));
   }
 
-  private boolean concerns(AuditRecord line) {
+  private boolean matchesName(AuditRecord entry) {
     // A request that was rejected before parsing has no resources, so match on its path.
-    return line.resources().isEmpty()
-        ? line.request().contains("/" + name)
-        : line.resources().stream().anyMatch(each -> each.startsWith(name));
+    return entry.resources().isEmpty()
+        ? entry.request().contains("/" + name)
+        : entry.resources().stream().anyMatch(resource -> resource.startsWith(name));
   }
 
   /** Parses a line, or skips it with a warning: a full disk can leave a line truncated. */
-  private static Optional<AuditRecord> read(Path file, String line, Console console) {
+  private static Optional<AuditRecord> parse(Path file, String line, Console console) {
     try {
       return Optional.of(Json.read(line, AuditRecord.class));
-    } catch (Fault torn) {
+    } catch (Fault malformed) {
       console.warn("%s: skipping a truncated or malformed line.".formatted(file));
       return Optional.empty();
     }

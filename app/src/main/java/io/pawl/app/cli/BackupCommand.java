@@ -44,10 +44,10 @@ final class BackupCommand extends ClusterCommand {
   @Override
   protected Stream<Written> run(PawlClient pawl, Console console) throws IOException {
     if (file == null) {
-      throw unusable("Missing FILE. Specify where to write the backup.");
+      throw usageError("Missing FILE. Specify where to write the backup.");
     }
     if (Files.exists(file)) {
-      throw unusable("%s already exists. Choose a different file name.".formatted(file));
+      throw usageError("%s already exists. Choose a different file name.".formatted(file));
     }
     return Stream.of(new Written(file.toString(), pawl.backup(file).length()));
   }
@@ -65,10 +65,10 @@ final class BackupCommand extends ClusterCommand {
     @Override
     protected Stream<BackupCheck> run(Console console) {
       if (!Files.isReadable(file)) {
-        throw unusable("%s does not exist or is not readable.".formatted(file));
+        throw usageError("%s does not exist or is not readable.".formatted(file));
       }
-      KekSource source = argument(options::source);
-      if (source instanceof KekSource.NotGiven) {
+      KekSource source = parseArgument(options::source);
+      if (source instanceof KekSource.Unconfigured) {
         return Stream.of(BackupCheck.of(file, null));
       }
       try (Kek kek = source.open()) {

@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 
 /** Base class for commands that connect to a cluster. */
 abstract class ClusterCommand extends PawlCommand {
-  private static final double MILLIS_A_SECOND = 1000;
+  private static final double MILLIS_PER_SECOND = 1000;
 
   @Option(
       names = "--addr",
@@ -30,7 +30,7 @@ abstract class ClusterCommand extends PawlCommand {
       names = "--timeout",
       paramLabel = "SECONDS",
       description = "Request timeout, including retries. Default: 10.")
-  private double seconds = 10;
+  private double timeoutSeconds = 10;
 
   @Mixin private final TlsOptions tls = new TlsOptions();
 
@@ -49,7 +49,7 @@ abstract class ClusterCommand extends PawlCommand {
 
   @Override
   protected final Stream<? extends Record> run(Console console) throws IOException {
-    PawlClient pawl = PawlClient.connect(argument(this::settings));
+    PawlClient pawl = PawlClient.connect(parseArgument(this::settings));
     try {
       return run(pawl, console).onClose(pawl::close);
     } catch (IOException | RuntimeException e) {
@@ -62,9 +62,10 @@ abstract class ClusterCommand extends PawlCommand {
     checkArgument(
         urls != null,
         "No cluster address. Pass --addr or set PAWL_ADDR, for example to http://127.0.0.1:8200.");
-    checkArgument(seconds > 0, "--timeout must be positive.");
+    checkArgument(timeoutSeconds > 0, "--timeout must be positive.");
     ClientSettings settings =
-        connection(urls).within(Duration.ofMillis(Math.round(seconds * MILLIS_A_SECOND)));
+        connection(urls)
+            .withTimeout(Duration.ofMillis(Math.round(timeoutSeconds * MILLIS_PER_SECOND)));
     // There is deliberately no --token option: other users can see a process's arguments.
     String token = Strings.nullToEmpty(System.getenv("PAWL_TOKEN"));
     return token.isEmpty() ? settings : settings.withToken(token);
@@ -79,9 +80,10 @@ abstract class ClusterCommand extends PawlCommand {
   }
 
   /** Fails with a usage error if JSON and a value's raw bytes would share standard output. */
-  final void requireFree(ValueOutput output) {
+  final void requireOutFileForJson(ValueOutput output) {
     if (isJson() && !output.isFile()) {
-      throw unusable("--json requires --out, because the value would also go to standard output.");
+      throw usageError(
+          "--json requires --out, because the value would also go to standard output.");
     }
   }
 }

@@ -27,9 +27,9 @@ import picocli.CommandLine.Parameters;
     footer = "pawl exec app/billing/ -- java -jar billing.jar")
 final class ExecCommand extends ClusterCommand {
   /** The exit code that shells use for "command not found". */
-  private static final int NOT_FOUND = 127;
+  private static final int COMMAND_NOT_FOUND = 127;
 
-  private static final CharMatcher OF_VARIABLES =
+  private static final CharMatcher VARIABLE_NAME_CHARS =
       CharMatcher.inRange('A', 'Z').or(CharMatcher.inRange('0', '9'));
 
   @Parameters(
@@ -48,49 +48,51 @@ final class ExecCommand extends ClusterCommand {
   /** Prints no result of its own, because standard output belongs to the child process. */
   @Override
   protected Stream<Exit> run(PawlClient pawl, Console console) {
-    ProcessBuilder program = new ProcessBuilder(command).inheritIO();
-    program.environment().remove("PAWL_TOKEN");
-    program.environment().putAll(variables(pawl));
-    Process running;
+    ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
+    builder.environment().remove("PAWL_TOKEN");
+    builder.environment().putAll(variables(pawl));
+    Process process;
     try {
-      running = program.start();
+      process = builder.start();
     } catch (IOException e) {
       console.warn("Cannot run '%s': not found or not executable.".formatted(command.get(0)));
-      return Stream.of(new Exit(NOT_FOUND));
+      return Stream.of(new Exit(COMMAND_NOT_FOUND));
     }
     // If this process is terminated, terminate the child too and wait for it to exit.
     Runtime.getRuntime()
         .addShutdownHook(
             new Thread(
                 () -> {
-                  running.destroy();
-                  running.onExit().join();
+                  process.destroy();
+                  process.onExit().join();
                 },
                 "pawl-exec-stop"));
-    return Stream.of(new Exit(running.onExit().join().exitValue()));
+    return Stream.of(new Exit(process.onExit().join().exitValue()));
   }
 
   private Map<String, String> variables(PawlClient pawl) {
-    Map<String, String> found = new HashMap<>();
-    int folder = prefix.lastIndexOf('/') + 1;
+    Map<String, String> result = new HashMap<>();
+    int nameStart = prefix.lastIndexOf('/') + 1;
     for (Api.Version value : pawl.list(prefix).toList()) {
       pawl.get(value.name())
           .map(current -> text(value.name(), current.bytes()))
           .ifPresent(
               text -> {
-                String name = value.name().substring(folder);
-                put(found, name, text);
-                fields(text).forEach((field, each) -> put(found, name + "/" + field, each));
+                String name = value.name().substring(nameStart);
+                addVariable(result, name, text);
+                fields(text)
+                    .forEach(
+                        (field, fieldValue) -> addVariable(result, name + "/" + field, fieldValue));
               });
     }
-    if (found.isEmpty()) {
+    if (result.isEmpty()) {
       throw new Fault(Sentinel.VALUE_UNKNOWN, "No values match prefix '%s'.".formatted(prefix));
     }
-    return found;
+    return result;
   }
 
-  private static void put(Map<String, String> variables, String name, String text) {
-    String variable = OF_VARIABLES.negate().replaceFrom(Ascii.toUpperCase(name), '_');
+  private static void addVariable(Map<String, String> variables, String name, String text) {
+    String variable = VARIABLE_NAME_CHARS.negate().replaceFrom(Ascii.toUpperCase(name), '_');
     if (variables.put(variable, text) != null) {
       throw new Fault(
           Sentinel.INPUT_MALFORMED,
@@ -103,24 +105,24 @@ final class ExecCommand extends ClusterCommand {
    * for any other content.
    */
   private static Map<String, String> fields(String text) {
-    Map<String, String> found = new HashMap<>();
+    Map<String, String> result = new HashMap<>();
     try {
       if (text.startsWith("{") && Json.read(text) instanceof Map<?, ?> secret) {
         secret.forEach(
             (name, field) ->
-                found.put(
+                result.put(
                     String.valueOf(name),
-                    field instanceof String plain ? plain : Json.write(field)));
+                    field instanceof String string ? string : Json.write(field)));
       }
-    } catch (Fault noJson) {
+    } catch (Fault notJson) {
       // Not JSON after all, so there are no fields to export.
     }
-    return found;
+    return result;
   }
 
   private static String text(String name, Bytes value) {
     return value
-        .text()
+        .decodeUtf8()
         .filter(text -> text.indexOf('\0') < 0)
         .orElseThrow(
             () ->

@@ -67,7 +67,7 @@ final class KekCommand extends PawlCommand {
 
     @Override
     protected Stream<Checked> run(Console console) {
-      KekSource source = argument(options::source);
+      KekSource source = parseArgument(options::source);
       try (Kek kek = source.open()) {
         return Stream.of(new Checked(kek.kind(), source.toString(), kek.id()));
       }
@@ -96,9 +96,12 @@ final class KekCommand extends PawlCommand {
 
     @Override
     protected Stream<Replaced> run(PawlClient pawl, Console console) {
-      Api.Rewrapped done = pawl.rewrap();
+      Api.RewrapResponse rewrapped = pawl.rewrapKeys();
       return Stream.of(
-          new Replaced(done.keys() == 0 ? "unchanged" : "accepted", done.revision(), done.keys()));
+          new Replaced(
+              rewrapped.keys() == 0 ? "unchanged" : "accepted",
+              rewrapped.revision(),
+              rewrapped.keys()));
     }
   }
 }

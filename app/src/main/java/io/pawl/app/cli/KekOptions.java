@@ -65,30 +65,30 @@ public final class KekOptions {
   public KekSource source() {
     KekSource current = source(file, label);
     KekSource old = source(oldFile, oldLabel);
-    if (old instanceof KekSource.NotGiven) {
+    if (old instanceof KekSource.Unconfigured) {
       return current;
     }
     checkArgument(
-        !(current instanceof KekSource.NotGiven),
+        !(current instanceof KekSource.Unconfigured),
         "An old KEK was given without a new one. Add --kek-file or --pkcs11-key.");
     return new KekSource.Replacing(current, old);
   }
 
-  private KekSource source(@Nullable Path inFile, @Nullable String inToken) {
+  private KekSource source(@Nullable Path kekFile, @Nullable String keyLabel) {
     checkArgument(
-        inFile == null || inToken == null,
+        kekFile == null || keyLabel == null,
         "A KEK cannot be both a file and a PKCS#11 key. Specify only one.");
-    if (inFile != null) {
-      return new KekSource.InFile(inFile);
+    if (kekFile != null) {
+      return new KekSource.InFile(kekFile);
     }
-    if (inToken == null) {
-      return new KekSource.NotGiven();
+    if (keyLabel == null) {
+      return new KekSource.Unconfigured();
     }
     if (library == null || slot == null) {
       throw new IllegalArgumentException(
           "A PKCS#11 key requires --pkcs11-library and --pkcs11-slot.");
     }
-    return new KekSource.InToken(library, slot, inToken, pin());
+    return new KekSource.InToken(library, slot, keyLabel, pin());
   }
 
   private Pin pin() {

@@ -2,7 +2,7 @@
 package io.pawl.app.cli;
 
 import io.pawl.app.cli.command.Console;
-import io.pawl.app.cli.command.Table;
+import io.pawl.app.cli.command.TextTable;
 import io.pawl.app.client.Api;
 import io.pawl.app.client.PawlClient;
 import io.pawl.domain.key.DekId;
@@ -52,14 +52,14 @@ final class KeyCommands {
       }
     }
 
-    private record Active(@Nullable Long storage, @Nullable Long raft) {}
+    private record ActiveKeys(@Nullable Long storage, @Nullable Long raft) {}
 
-    private record AllKeys(String clusterId, Active active, List<ListedKey> keys) {
-      private static AllKeys of(Api.Keys found) {
-        List<ListedKey> keys = found.keys().stream().map(ListedKey::of).toList();
-        return new AllKeys(
-            found.cluster(),
-            new Active(active(keys, Purpose.STORAGE), active(keys, Purpose.RAFT)),
+    private record KeyList(String clusterId, ActiveKeys active, List<ListedKey> keys) {
+      private static KeyList of(Api.KeyList response) {
+        List<ListedKey> keys = response.keys().stream().map(ListedKey::of).toList();
+        return new KeyList(
+            response.cluster(),
+            new ActiveKeys(active(keys, Purpose.STORAGE), active(keys, Purpose.RAFT)),
             keys);
       }
 
@@ -73,7 +73,7 @@ final class KeyCommands {
 
       @Override
       public String toString() {
-        return Table.of(
+        return TextTable.format(
             "KEY, PURPOSE, STATE, CREATED, CIPHERTEXTS, WRITERS, EPOCHS LEFT",
             keys,
             key ->
@@ -89,8 +89,8 @@ final class KeyCommands {
     }
 
     @Override
-    protected Stream<AllKeys> run(PawlClient pawl, Console console) {
-      return Stream.of(AllKeys.of(pawl.keys()));
+    protected Stream<KeyList> run(PawlClient pawl, Console console) {
+      return Stream.of(KeyList.of(pawl.keys()));
     }
   }
 
@@ -120,9 +120,9 @@ final class KeyCommands {
 
     @Override
     protected Stream<Rotated> run(PawlClient pawl, Console console) {
-      Api.Rotated made = pawl.rotate(purpose);
+      Api.RotateResponse rotated = pawl.rotateKey(purpose);
       return Stream.of(
-          new Rotated("accepted", made.revision(), List.of(new NewKey(made.key(), purpose))));
+          new Rotated("accepted", rotated.revision(), List.of(new NewKey(rotated.key(), purpose))));
     }
   }
 
@@ -146,7 +146,7 @@ final class KeyCommands {
 
     @Override
     protected Stream<Rewritten> run(PawlClient pawl, Console console) {
-      List<Api.Resealed> parts = pawl.reseal().toList();
+      List<Api.ReencryptResponse> batches = pawl.reencryptValues().toList();
       long left =
           pawl.keys().keys().stream()
               .filter(key -> key.state() == KeyState.OLD)
@@ -154,9 +154,9 @@ final class KeyCommands {
               .sum();
       return Stream.of(
           new Rewritten(
-              parts.stream().mapToLong(Api.Resealed::resealed).sum(),
+              batches.stream().mapToLong(Api.ReencryptResponse::resealed).sum(),
               left,
-              parts.stream().flatMap(part -> part.damaged().stream()).distinct().toList()));
+              batches.stream().flatMap(batch -> batch.damaged().stream()).distinct().toList()));
     }
   }
 
@@ -193,10 +193,10 @@ final class KeyCommands {
       }
     }
 
-    private record AllWriters(List<Writer> writers) {
+    private record WriterList(List<Writer> writers) {
       @Override
       public String toString() {
-        return Table.of(
+        return TextTable.format(
             "KEY, SLOT, NODE ID, FIRST EPOCH, LAST EPOCH, INCARNATION",
             writers,
             writer ->
@@ -211,14 +211,14 @@ final class KeyCommands {
     }
 
     @Override
-    protected Stream<AllWriters> run(PawlClient pawl, Console console) {
-      Long only = dek;
+    protected Stream<WriterList> run(PawlClient pawl, Console console) {
+      Long keyId = dek;
       List<DekId> keys =
-          only == null
+          keyId == null
               ? pawl.keys().keys().stream().map(key -> new DekId(key.id())).toList()
-              : List.of(argument(() -> new DekId(only)));
+              : List.of(parseArgument(() -> new DekId(keyId)));
       return Stream.of(
-          new AllWriters(
+          new WriterList(
               keys.stream().flatMap(key -> pawl.writers(key).stream()).map(Writer::of).toList()));
     }
   }

@@ -3,7 +3,7 @@ package io.pawl.app.cli;
 
 import com.google.common.collect.Iterables;
 import io.pawl.app.cli.command.Console;
-import io.pawl.app.cli.command.Table;
+import io.pawl.app.cli.command.TextTable;
 import io.pawl.app.client.Api;
 import io.pawl.app.client.PawlClient;
 import io.pawl.domain.LogPosition;
@@ -68,7 +68,7 @@ final class MemberCommands {
             member.committed().orElse(null),
             member.engine().orElse(null),
             member.version().orElse(null),
-            member.kek().map(Api.Kek::kind).orElse(null),
+            member.kek().map(Api.KekInfo::kind).orElse(null),
             member.kek().map(kek -> Iterables.getFirst(kek.ids(), null)).orElse(null),
             member
                 .certificateExpiry()
@@ -78,16 +78,16 @@ final class MemberCommands {
       }
     }
 
-    private record Cluster(@Nullable String leader, boolean quorum, List<Member> members)
+    private record ClusterStatus(@Nullable String leader, boolean quorum, List<Member> members)
         implements IExitCodeGenerator {
 
-      static Cluster of(List<Member> members) {
+      static ClusterStatus of(List<Member> members) {
         Optional<String> leader =
             members.stream()
                 .map(Member::leader)
                 .filter(name -> name != null && 2 * followers(members, name) > members.size())
                 .findFirst();
-        return new Cluster(leader.orElse(null), leader.isPresent(), members);
+        return new ClusterStatus(leader.orElse(null), leader.isPresent(), members);
       }
 
       private static long followers(List<Member> members, String leader) {
@@ -102,7 +102,7 @@ final class MemberCommands {
       @Override
       public String toString() {
         String table =
-            Table.of(
+            TextTable.format(
                 "MEMBER, ID, HTTP, LISTEN, ROLE, TERM, APPLIED, COMMITTED, ENGINE, VERSION, KEK",
                 members,
                 member ->
@@ -126,8 +126,8 @@ final class MemberCommands {
     }
 
     @Override
-    protected Stream<Cluster> run(PawlClient pawl, Console console) {
-      return Stream.of(Cluster.of(pawl.members().stream().map(Member::of).toList()));
+    protected Stream<ClusterStatus> run(PawlClient pawl, Console console) {
+      return Stream.of(ClusterStatus.of(pawl.members().stream().map(Member::of).toList()));
     }
   }
 
@@ -152,7 +152,7 @@ final class MemberCommands {
 
     @Override
     protected Stream<Removed> run(PawlClient pawl, Console console) {
-      pawl.remove(name);
+      pawl.removeMember(name);
       return Stream.of(new Removed(name));
     }
   }
@@ -161,7 +161,7 @@ final class MemberCommands {
       description = "Take a snapshot on the first reachable member in --addr, and compact its log.",
       footer = "pawl snapshot --addr http://127.0.0.1:8200")
   static final class Snapshot extends ClusterCommand {
-    private record Written(String member, long term, long index) {
+    private record SnapshotTaken(String member, long term, long index) {
       @Override
       public String toString() {
         return "%s: snapshot at term %s, index %s".formatted(member, term, index);
@@ -169,25 +169,26 @@ final class MemberCommands {
     }
 
     @Override
-    protected Stream<Written> run(PawlClient pawl, Console console) {
+    protected Stream<SnapshotTaken> run(PawlClient pawl, Console console) {
       String member = pawl.status().name();
-      LogPosition position = pawl.snapshot();
-      return Stream.of(new Written(member, position.term(), position.index()));
+      LogPosition position = pawl.takeSnapshot();
+      return Stream.of(new SnapshotTaken(member, position.term(), position.index()));
     }
   }
 
   /**
    * Creates a cluster's initial operator token, which can create further tokens even without TLS.
    */
-  static String operatorToken(PawlClient pawl) {
+  static String createOperatorToken(PawlClient pawl) {
     return pawl.access().createToken("operator", true, Optional.empty()).token();
   }
 
   /** A newly initialized cluster, printed with instructions for adding members. */
-  private record Founded(String cluster, String member, String address, String token) {
-    static Founded of(Api.Founded founded, PawlClient pawl) {
+  private record Initialized(String cluster, String member, String address, String token) {
+    static Initialized of(Api.InitResponse response, PawlClient pawl) {
       Api.Member first = pawl.status();
-      return new Founded(founded.cluster(), first.name(), first.address(), operatorToken(pawl));
+      return new Initialized(
+          response.cluster(), first.name(), first.address(), createOperatorToken(pawl));
     }
 
     @Override
@@ -217,8 +218,8 @@ final class MemberCommands {
     private @Nullable Path backup;
 
     @Override
-    protected Stream<Founded> run(PawlClient pawl, Console console) throws IOException {
-      return Stream.of(Founded.of(backup == null ? pawl.init() : pawl.init(backup), pawl));
+    protected Stream<Initialized> run(PawlClient pawl, Console console) throws IOException {
+      return Stream.of(Initialized.of(backup == null ? pawl.init() : pawl.init(backup), pawl));
     }
   }
 
@@ -235,7 +236,7 @@ final class MemberCommands {
         description = "Perform the recovery. Without --yes, only show the member's log position.")
     private boolean yes;
 
-    private record Plan(String member, long index, long revision, List<String> missing) {
+    private record RecoveryPlan(String member, long index, long revision, List<String> missing) {
       @Override
       public String toString() {
         return """
@@ -250,16 +251,16 @@ final class MemberCommands {
     @Override
     protected Stream<? extends Record> run(PawlClient pawl, Console console) {
       if (yes) {
-        return Stream.of(Founded.of(pawl.recover(), pawl));
+        return Stream.of(Initialized.of(pawl.recover(), pawl));
       }
       Api.Member member = pawl.status();
       return Stream.of(
-          new Plan(
+          new RecoveryPlan(
               member.name(),
               member.applied().orElse(0L),
               member.revision().orElse(0L),
               pawl.members().stream()
-                  .filter(each -> each.state().equals("down"))
+                  .filter(peer -> peer.state().equals("down"))
                   .map(Api.Member::name)
                   .toList()));
     }

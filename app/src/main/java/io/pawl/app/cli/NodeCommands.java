@@ -38,17 +38,17 @@ final class NodeCommands {
   private NodeCommands() {}
 
   /** Blocks until the process is terminated, then closes the node. */
-  private static void runUntilStopped(AutoCloseable node, Runnable whenOpened) {
-    ResourceStack opened = new ResourceStack();
-    opened.add(node);
-    Runtime.getRuntime().addShutdownHook(new Thread(opened::close, "pawl-stop"));
+  private static void runUntilStopped(AutoCloseable node, Runnable startup) {
+    ResourceStack resources = new ResourceStack();
+    resources.add(node);
+    Runtime.getRuntime().addShutdownHook(new Thread(resources::close, "pawl-stop"));
     try {
-      whenOpened.run();
+      startup.run();
       new CountDownLatch(1).await();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
-      opened.close();
+      resources.close();
     }
   }
 
@@ -136,7 +136,7 @@ final class NodeCommands {
         names = "--audit-log",
         paramLabel = "FILE",
         description = "Audit log to append to. It records the requests that this member serves.")
-    private @Nullable Path trail;
+    private @Nullable Path auditLog;
 
     @Option(
         names = "--insecure",
@@ -148,7 +148,7 @@ final class NodeCommands {
         names = "--snapshot-every",
         paramLabel = "ENTRIES",
         description = "Number of log entries between snapshots. Default: 200000.")
-    private long snapshotEvery = Limits.SNAPSHOT_EVERY;
+    private long snapshotEvery = Limits.DEFAULT_SNAPSHOT_EVERY;
 
     @Option(
         names = "--reserve",
@@ -158,7 +158,7 @@ final class NodeCommands {
                 + " the disk, but at least 512m and at most 4g.")
     private @Nullable String reserve;
 
-    private record Up(String node, String address, String http) {
+    private record Listening(String node, String address, String http) {
       @Override
       public String toString() {
         return "%s is listening on %s for clients and on %s for members"
@@ -167,13 +167,14 @@ final class NodeCommands {
     }
 
     @Override
-    protected Stream<Up> run(Console console) {
-      NodeSettings settings = argument(this::settings);
+    protected Stream<Listening> run(Console console) {
+      NodeSettings settings = parseArgument(this::settings);
       runUntilStopped(
-          Node.start(settings, halted -> halt(console, halted)),
+          Node.start(settings, fault -> halt(console, fault)),
           () ->
               print(
-                  console, new Up(node, settings.listen().toString(), settings.http().toString())));
+                  console,
+                  new Listening(node, settings.listen().toString(), settings.http().toString())));
       return Stream.empty();
     }
 
@@ -193,11 +194,12 @@ final class NodeCommands {
           join.stream().map(PawlCommand::address).toList(),
           kek.source(),
           new Security(files, membersCa, operators, insecure),
-          new Limits(snapshotEvery, reserve == null ? Limits.DEFAULT.reserve() : bytes(reserve)),
-          trail);
+          new Limits(
+              snapshotEvery, reserve == null ? Limits.DEFAULT.reserve() : parseSize(reserve)),
+          auditLog);
     }
 
-    private static long bytes(String size) {
+    private static long parseSize(String size) {
       checkArgument(
           size.matches("\\d{1,15}[kmgtKMGT]?"), "Invalid size '%s'. Examples: 500m, 2g.", size);
       int unit = 1 + "kmgt".indexOf(Ascii.toLowerCase(size.charAt(size.length() - 1)));
@@ -235,13 +237,13 @@ final class NodeCommands {
     @Override
     protected Stream<Ready> run(Console console) throws IOException {
       LocalCluster node =
-          new LocalCluster(Map.of("dev", "mvstore"), port, halted -> halt(console, halted));
+          new LocalCluster(Map.of("dev", "mvstore"), port, fault -> halt(console, fault));
       runUntilStopped(
           node,
           () -> {
             node.start();
             try (PawlClient pawl = PawlClient.connect(node.addresses())) {
-              String token = MemberCommands.operatorToken(pawl);
+              String token = MemberCommands.createOperatorToken(pawl);
               print(console, new Ready(node.addresses(), token));
             }
           });
@@ -252,7 +254,7 @@ final class NodeCommands {
   @Command(
       description = "Tour the writer registry, failover and an engine swap on a temporary cluster.",
       footer = "pawl demo")
-  static final class Play extends PawlCommand {
+  static final class RunDemo extends PawlCommand {
     @Override
     protected Stream<Demo.Step> run(Console console) throws IOException {
       Demo.play(NodeCommands::run, step -> print(console, step));

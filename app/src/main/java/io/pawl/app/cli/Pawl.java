@@ -71,7 +71,7 @@ public final class Pawl extends PawlCommand {
           .put("writers", KeyCommands.Writers.class)
           .put("seal", SealCommands.Seal.class)
           .put("open", SealCommands.Open.class)
-          .put("demo", NodeCommands.Play.class)
+          .put("demo", NodeCommands.RunDemo.class)
           .put("dev", NodeCommands.Dev.class)
           .put("serve", NodeCommands.Serve.class)
           .put("certs", CertsCommand.class)
@@ -79,13 +79,13 @@ public final class Pawl extends PawlCommand {
           .put("check-nonces", CheckNoncesCommand.class)
           .put("inspect", InspectCommand.class)
           .put("log", LogCommand.class)
-          .put("generate-completion", Completion.class)
+          .put("generate-completion", CompletionCommand.class)
           .buildOrThrow();
 
-  private static final Set<String> NODES = Set.of("serve", "dev", "demo");
+  private static final Set<String> NODE_COMMANDS = Set.of("serve", "dev", "demo");
 
   /** Options that default to an environment variable, such as PAWL_TLS_CERT for --tls-cert. */
-  private static final Set<String> FROM_ENVIRONMENT =
+  private static final Set<String> OPTIONS_FROM_ENVIRONMENT =
       Set.of("--addr", "--join", "--members-ca", "--tls-ca", "--tls-cert", "--tls-key");
 
   private static final int HELP_WIDTH = 120;
@@ -97,20 +97,20 @@ public final class Pawl extends PawlCommand {
   boolean showVersion;
 
   /** The JSON representation of an error. */
-  private record Failure(String sentinel, String meaning, String detail, String remedy) {}
+  private record JsonError(String sentinel, String meaning, String detail, String remedy) {}
 
   public static void main(String[] args) {
-    prepare(args.length == 0 ? "" : args[0]);
-    System.exit(run(Console.ofThisProcess(), args));
+    configureJvm(args.length == 0 ? "" : args[0]);
+    System.exit(run(Console.system(), args));
   }
 
   /** Configures JVM-wide settings that are read only once, so it must run first. */
-  private static void prepare(String command) {
-    if (NODES.contains(command)) {
+  private static void configureJvm(String command) {
+    if (NODE_COMMANDS.contains(command)) {
       System.setProperty(
           "jdk.serialFilter", System.getProperty("jdk.serialFilter", RatisLog.SERIAL_FILTER));
     }
-    if (NODES.contains(command) || System.getenv("PAWL_LOG") != null) {
+    if (NODE_COMMANDS.contains(command) || System.getenv("PAWL_LOG") != null) {
       // Not named logback.xml, which would clash with that of an application embedding Pawl.
       System.setProperty("logback.configurationFile", "pawl-logback.xml");
       SLF4JBridgeHandler.removeHandlersForRootLogger();
@@ -126,8 +126,10 @@ public final class Pawl extends PawlCommand {
   static int run(Console console, String... args) {
     try {
       return execute(console, args);
-    } catch (Fault lost) {
-      return isClosedPipe(lost) ? ExitClass.CLOSED_PIPE.code() : fail(console, lost, false);
+    } catch (Fault outputFailure) {
+      return isClosedPipe(outputFailure)
+          ? ExitClass.CLOSED_PIPE.code()
+          : fail(console, outputFailure, false);
     }
   }
 
@@ -135,17 +137,17 @@ public final class Pawl extends PawlCommand {
   private static int execute(Console console, String... args) {
     boolean json = false;
     try {
-      List<CommandLine> named = line(args).parseArgs(args).asCommandLineList();
-      CommandLine line = named.get(named.size() - 1);
-      if (line.isUsageHelpRequested()) {
-        console.print(help(line));
+      List<CommandLine> parsed = commandLine(args).parseArgs(args).asCommandLineList();
+      CommandLine commandLine = parsed.get(parsed.size() - 1);
+      if (commandLine.isUsageHelpRequested()) {
+        console.print(help(commandLine));
         return ExitClass.OK.code();
       }
-      if (line.isVersionHelpRequested()) {
+      if (commandLine.isVersionHelpRequested()) {
         console.print("pawl " + Node.version());
         return ExitClass.OK.code();
       }
-      PawlCommand command = line.getCommand();
+      PawlCommand command = commandLine.getCommand();
       json = command.isJson();
       return command.execute(console);
     } catch (ParameterException e) {
@@ -171,37 +173,39 @@ public final class Pawl extends PawlCommand {
    * selects none. Reflecting over every subcommand's options would take longer than running most
    * commands.
    */
-  static CommandLine line(String... args) {
-    CommandLine line = new CommandLine(new Pawl());
-    Class<?> named = COMMANDS.get(args.length == 0 ? "" : args[0]);
-    if (named == null) {
-      COMMANDS.forEach(line::addSubcommand);
+  static CommandLine commandLine(String... args) {
+    CommandLine commandLine = new CommandLine(new Pawl());
+    Class<?> selected = COMMANDS.get(args.length == 0 ? "" : args[0]);
+    if (selected == null) {
+      COMMANDS.forEach(commandLine::addSubcommand);
     } else {
-      line.addSubcommand(args[0], named);
+      commandLine.addSubcommand(args[0], selected);
     }
-    line.setDefaultValueProvider(Pawl::fromEnvironment);
-    return line.setCaseInsensitiveEnumValuesAllowed(true);
+    commandLine.setDefaultValueProvider(Pawl::environmentDefault);
+    return commandLine.setCaseInsensitiveEnumValuesAllowed(true);
   }
 
-  private static @Nullable String fromEnvironment(ArgSpec argument) {
-    return argument instanceof OptionSpec option && FROM_ENVIRONMENT.contains(option.longestName())
+  private static @Nullable String environmentDefault(ArgSpec argument) {
+    return argument instanceof OptionSpec option
+            && OPTIONS_FROM_ENVIRONMENT.contains(option.longestName())
         ? Strings.emptyToNull(
             System.getenv(
                 "PAWL" + Ascii.toUpperCase(option.longestName().substring(1)).replace('-', '_')))
         : null;
   }
 
-  private static String help(CommandLine line) {
-    line.setUsageHelpWidth(HELP_WIDTH);
-    line.getCommandSpec().usageMessage().footerHeading("%nExample:%n  ");
-    return line.getUsageMessage().stripTrailing();
+  private static String help(CommandLine commandLine) {
+    commandLine.setUsageHelpWidth(HELP_WIDTH);
+    commandLine.getCommandSpec().usageMessage().footerHeading("%nExample:%n  ");
+    return commandLine.getUsageMessage().stripTrailing();
   }
 
   private static int fail(Console console, Fault failure, boolean json) {
     Sentinel sentinel = failure.sentinel();
     if (json) {
-      Failure fields =
-          new Failure(sentinel.name(), sentinel.meaning(), failure.detail(), sentinel.remedy());
+      JsonError fields =
+          new JsonError(
+              sentinel.name(), sentinel.description(), failure.detail(), sentinel.remedy());
       console.print("pawl.error", fields);
     } else {
       console.warn(String.valueOf(failure.getMessage()));
@@ -210,8 +214,8 @@ public final class Pawl extends PawlCommand {
   }
 
   /** Returns whether the reader closed the pipe early, as in {@code pawl list | head -1}. */
-  private static boolean isClosedPipe(Fault lost) {
+  private static boolean isClosedPipe(Fault outputFailure) {
     // Java has no exception type for EPIPE, so match the C library's message.
-    return Ascii.toLowerCase(lost.detail()).contains("broken pipe");
+    return Ascii.toLowerCase(outputFailure.detail()).contains("broken pipe");
   }
 }

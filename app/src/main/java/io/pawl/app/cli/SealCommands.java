@@ -20,12 +20,12 @@ import picocli.CommandLine.Option;
 
 /** Commands that encrypt and decrypt files locally with the cluster's keys. */
 final class SealCommands {
-  private static final int TEXT_LENGTH_MAX = 64 << 20;
+  private static final int MAX_PLAINTEXT_LENGTH = 64 << 20;
 
   private SealCommands() {}
 
   /** A command that needs the KEK in this process. */
-  abstract static class VaultCommand extends ClusterCommand {
+  abstract static class LocalCryptoCommand extends ClusterCommand {
     @Mixin private final KekOptions kek = new KekOptions();
     @Mixin private final ValueInput input = new ValueInput();
     @Mixin private final ValueOutput output = new ValueOutput();
@@ -36,9 +36,9 @@ final class SealCommands {
         description = "Additional authenticated data. Decryption requires the same string.")
     private String context = "";
 
-    final byte[] read(Console console, int lengthMax) {
-      requireFree(output);
-      return input.read(console, lengthMax, Sentinel.INPUT_TOO_LARGE);
+    final byte[] read(Console console, int maxLength) {
+      requireOutFileForJson(output);
+      return input.read(console, maxLength, Sentinel.INPUT_TOO_LARGE);
     }
 
     final byte[] context() {
@@ -46,8 +46,8 @@ final class SealCommands {
     }
 
     final byte[] use(PawlClient pawl, String writer, Function<Vault, byte[]> task) {
-      try (Kek opened = argument(kek::source).open();
-          Vault vault = argument(() -> Vault.open(pawl, writer, opened))) {
+      try (Kek opened = parseArgument(kek::source).open();
+          Vault vault = parseArgument(() -> Vault.open(pawl, writer, opened))) {
         return task.apply(vault);
       }
     }
@@ -66,7 +66,7 @@ final class SealCommands {
             + " library for bulk encryption: it encrypts any number of files in one epoch."
       },
       footer = "pawl seal --kek-file kek --context report --in report --out report.sealed")
-  static final class Seal extends VaultCommand {
+  static final class Seal extends LocalCryptoCommand {
     @Option(
         names = "--node",
         paramLabel = "NAME",
@@ -95,20 +95,20 @@ final class SealCommands {
 
     @Override
     protected Stream<Record> run(PawlClient pawl, Console console) {
-      byte[] text = read(console, TEXT_LENGTH_MAX);
-      String writer = node == null ? thisMachine() : node;
-      byte[] envelope = use(pawl, writer, vault -> vault.seal(text, context()));
+      byte[] plaintext = read(console, MAX_PLAINTEXT_LENGTH);
+      String writer = node == null ? hostname() : node;
+      byte[] envelope = use(pawl, writer, vault -> vault.seal(plaintext, context()));
       return write(
           console,
           envelope,
-          Sealed.of(writer, Envelope.decode(Bytes.owning(envelope)).orElseThrow()));
+          Sealed.of(writer, Envelope.decode(Bytes.wrap(envelope)).orElseThrow()));
     }
 
-    private String thisMachine() {
+    private String hostname() {
       try {
         return InetAddress.getLocalHost().getHostName();
       } catch (UnknownHostException e) {
-        throw unusable("Cannot determine the hostname. Specify the writer name with --node.");
+        throw usageError("Cannot determine the hostname. Specify the writer name with --node.");
       }
     }
   }
@@ -116,7 +116,7 @@ final class SealCommands {
   @Command(
       description = "Decrypt a file written by `pawl seal`. Runs locally and requires the KEK.",
       footer = "pawl open --kek-file kek --context report --in report.sealed --out report")
-  static final class Open extends VaultCommand {
+  static final class Open extends LocalCryptoCommand {
     private record Opened(int bytes) {
       @Override
       public String toString() {
@@ -126,10 +126,10 @@ final class SealCommands {
 
     @Override
     protected Stream<Record> run(PawlClient pawl, Console console) {
-      byte[] envelope = read(console, Envelope.lengthOf(TEXT_LENGTH_MAX));
+      byte[] envelope = read(console, Envelope.lengthOf(MAX_PLAINTEXT_LENGTH));
       // Decrypting registers no writer, so the name is irrelevant.
-      byte[] text = use(pawl, "reader", vault -> vault.open(envelope, context()));
-      return write(console, text, new Opened(text.length));
+      byte[] plaintext = use(pawl, "reader", vault -> vault.open(envelope, context()));
+      return write(console, plaintext, new Opened(plaintext.length));
     }
   }
 }

@@ -14,7 +14,7 @@ final class TimeArguments {
   private TimeArguments() {}
 
   /** Parses a duration such as {@code 15m}, {@code 12h} or {@code 30d}. */
-  static Duration duration(String text) {
+  static Duration parseDuration(String text) {
     checkArgument(
         text.matches("[1-9]\\d{0,5}[smhd]"),
         "Invalid duration '%s'. Examples: 15m, 12h, 30d.",
@@ -26,7 +26,7 @@ final class TimeArguments {
    * Parses {@code today}, {@code yesterday}, an age such as {@code 2h}, or an ISO 8601 date or
    * timestamp. Days start at midnight in {@code zone}.
    */
-  static Instant past(String text, Instant now, ZoneId zone) {
+  static Instant parseTime(String text, Instant now, ZoneId zone) {
     LocalDate today = LocalDate.ofInstant(now, zone);
     try {
       return switch (text) {
@@ -37,7 +37,7 @@ final class TimeArguments {
                 ? Instant.parse(text)
                 : text.contains("-")
                     ? LocalDate.parse(text).atStartOfDay(zone).toInstant()
-                    : now.minus(duration(text));
+                    : now.minus(parseDuration(text));
       };
     } catch (DateTimeParseException | IllegalArgumentException e) {
       throw new IllegalArgumentException(

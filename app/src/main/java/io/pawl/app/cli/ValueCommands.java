@@ -28,7 +28,7 @@ final class ValueCommands {
   private ValueCommands() {}
 
   /** A command that operates on a single value. */
-  abstract static class OfOneValue extends ClusterCommand {
+  abstract static class SingleValueCommand extends ClusterCommand {
     @Parameters(paramLabel = "NAME", description = "Name of the value, such as app/db/password.")
     String name = "";
 
@@ -38,7 +38,7 @@ final class ValueCommands {
   }
 
   /** A command that operates on all values under a prefix. */
-  abstract static class OfManyValues extends ClusterCommand {
+  abstract static class PrefixCommand extends ClusterCommand {
     @Parameters(
         arity = "0..1",
         paramLabel = "PREFIX",
@@ -47,7 +47,7 @@ final class ValueCommands {
   }
 
   /** A command that modifies a single value, optionally with a compare-and-swap. */
-  abstract static class Change extends OfOneValue {
+  abstract static class WriteCommand extends SingleValueCommand {
     @Option(
         names = "--if-version",
         paramLabel = "VERSION",
@@ -87,10 +87,10 @@ final class ValueCommands {
       return current
           .filter(newest -> newest.version() == expected)
           .map(newest -> new Condition(Long.parseLong(newest.etag())))
-          .orElseThrow(() -> mismatch(current, expected));
+          .orElseThrow(() -> versionMismatch(current, expected));
     }
 
-    private Fault mismatch(Optional<Api.Version> current, long expected) {
+    private Fault versionMismatch(Optional<Api.Version> current, long expected) {
       String detail =
           current
               .map(
@@ -104,7 +104,7 @@ final class ValueCommands {
   @Command(
       description = "Store a value of up to 1 MiB. The cluster encrypts it.",
       footer = "pawl put app/db/password --in password")
-  static final class Put extends Change {
+  static final class Put extends WriteCommand {
     @Mixin private final ValueInput input = new ValueInput();
 
     @Option(
@@ -115,7 +115,7 @@ final class ValueCommands {
 
     @Override
     Result change(PawlClient pawl, Condition condition, Console console) {
-      byte[] bytes = input.read(console, ValueChange.Put.LENGTH_MAX, Sentinel.VALUE_TOO_LARGE);
+      byte[] bytes = input.read(console, ValueChange.Put.MAX_LENGTH, Sentinel.VALUE_TOO_LARGE);
       return pawl.put(name, bytes, type, condition);
     }
   }
@@ -123,7 +123,7 @@ final class ValueCommands {
   @Command(
       description = "Delete a value. `pawl undo` can restore it.",
       footer = "pawl delete app/db/password --if-version 3")
-  static final class Delete extends Change {
+  static final class Delete extends WriteCommand {
     @Option(names = "--history", description = "Permanently delete all of its versions.")
     private boolean history;
 
@@ -136,7 +136,7 @@ final class ValueCommands {
   @Command(
       description = "Restore a value's previous version, or undelete it. Creates a new version.",
       footer = "pawl undo app/db/password")
-  static final class Undo extends Change {
+  static final class Undo extends WriteCommand {
     @Override
     Result change(PawlClient pawl, Condition condition, Console console) {
       return pawl.undo(name, condition);
@@ -146,7 +146,7 @@ final class ValueCommands {
   @Command(
       description = "Print a value exactly as it was stored, without adding a newline.",
       footer = "pawl get app/db/password --out password")
-  static final class Get extends OfOneValue {
+  static final class Get extends SingleValueCommand {
     @Mixin private final ValueOutput output = new ValueOutput();
 
     @Option(
@@ -164,7 +164,7 @@ final class ValueCommands {
 
     @Override
     protected Stream<Written> run(PawlClient pawl, Console console) {
-      requireFree(output);
+      requireOutFileForJson(output);
       PawlClient.Value value =
           version == null
               ? pawl.get(name).orElseThrow(this::notFound)
@@ -191,15 +191,15 @@ final class ValueCommands {
       boolean deleted,
       long keyId) {
 
-    static Version of(Api.Version found) {
+    static Version of(Api.Version metadata) {
       return new Version(
-          found.name(),
-          found.version(),
-          found.length(),
-          found.type(),
-          found.stored().truncatedTo(ChronoUnit.SECONDS),
-          found.deleted(),
-          found.key());
+          metadata.name(),
+          metadata.version(),
+          metadata.length(),
+          metadata.type(),
+          metadata.stored().truncatedTo(ChronoUnit.SECONDS),
+          metadata.deleted(),
+          metadata.key());
     }
 
     /** The name comes last because it may contain spaces. */
@@ -212,7 +212,7 @@ final class ValueCommands {
   @Command(
       description = "List values, showing version, size in bytes, modification time and name.",
       footer = "pawl list app/")
-  static final class ListValues extends OfManyValues {
+  static final class ListValues extends PrefixCommand {
     @Override
     protected Stream<Version> run(PawlClient pawl, Console console) {
       return pawl.list(prefix).map(Version::of);
@@ -222,7 +222,7 @@ final class ValueCommands {
   @Command(
       description = "List a value's versions, oldest first. The last ten are retained.",
       footer = "pawl history app/db/password")
-  static final class History extends OfOneValue {
+  static final class History extends SingleValueCommand {
     @Override
     protected Stream<Version> run(PawlClient pawl, Console console) {
       List<Api.Version> versions = pawl.history(name);
@@ -242,7 +242,7 @@ final class ValueCommands {
       },
       footer = "pawl apply changes.json")
   static final class Apply extends ClusterCommand {
-    private static final int LENGTH_MAX = 2 << 20;
+    private static final int MAX_INPUT_LENGTH = 2 << 20;
 
     @Parameters(
         arity = "0..1",
@@ -259,7 +259,7 @@ final class ValueCommands {
 
     @Override
     protected Stream<Applied> run(PawlClient pawl, Console console) {
-      byte[] json = ValueInput.read(file, console, LENGTH_MAX, Sentinel.INPUT_TOO_LARGE);
+      byte[] json = ValueInput.read(file, console, MAX_INPUT_LENGTH, Sentinel.INPUT_TOO_LARGE);
       List<Api.Change> changes = Json.read(json, Api.Transaction.class).changes();
       return Stream.of(new Applied(pawl.apply(changes).orThrow().revision(), changes.size()));
     }
@@ -272,7 +272,7 @@ final class ValueCommands {
             + " name."
       },
       footer = "pawl watch app/ --from 17")
-  static final class Watch extends OfManyValues {
+  static final class Watch extends PrefixCommand {
     @Option(
         names = "--from",
         paramLabel = "REVISION",

@@ -21,16 +21,16 @@ final class ValueInput {
    *
    * @param tooLarge the sentinel to fail with if the input exceeds the limit
    */
-  byte[] read(Console console, int most, Sentinel tooLarge) {
-    return read(file, console, most, tooLarge);
+  byte[] read(Console console, int maxLength, Sentinel tooLarge) {
+    return read(file, console, maxLength, tooLarge);
   }
 
   /** Reads {@code file}, or standard input if it is null. */
-  static byte[] read(@Nullable Path file, Console console, int most, Sentinel tooLarge) {
+  static byte[] read(@Nullable Path file, Console console, int maxLength, Sentinel tooLarge) {
     try (InputStream source = file == null ? console.in() : new FileInputStream(file.toFile())) {
-      byte[] bytes = source.readNBytes(most);
+      byte[] bytes = source.readNBytes(maxLength);
       if (source.read() >= 0) {
-        throw new Fault(tooLarge, "The input exceeds %s bytes.".formatted(most));
+        throw new Fault(tooLarge, "The input exceeds %s bytes.".formatted(maxLength));
       }
       return bytes;
     } catch (IOException e) {

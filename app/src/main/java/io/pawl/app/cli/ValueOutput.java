@@ -41,7 +41,7 @@ final class ValueOutput {
         Files.write(file, bytes, StandardOpenOption.APPEND);
       } else {
         Path target = Files.exists(file) ? file.toRealPath() : file;
-        DurableFile.replacePrivately(target, Bytes.owning(bytes));
+        DurableFile.replacePrivately(target, Bytes.wrap(bytes));
       }
     } catch (IOException e) {
       throw failure(e);

@@ -109,7 +109,7 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   private boolean hasConverged(List<Api.Member> members) {
-    return members.stream().filter(Api.Member::takesPart).count() == nodes.size()
+    return members.stream().filter(Api.Member::isLeaderOrFollower).count() == nodes.size()
         && members.stream().map(Api.Member::applied).distinct().count() == 1;
   }
 
@@ -132,7 +132,7 @@ public final class LocalCluster implements AutoCloseable {
             old.kek(),
             old.security(),
             old.limits(),
-            old.trail()));
+            old.auditLog()));
     start(name);
   }
 

@@ -60,9 +60,10 @@ final class RegistryTour {
     transcript.add(
         "POST /v1/writers/%s (slot %s, epoch %s, incarnation %s)"
             .formatted(writer.value(), node.slot(), epoch, incarnation));
-    return client.register(
+    return client.registerWriter(
         writer,
-        new Registration(key, node, new LocalEpoch(epoch), new Incarnation.Drawn(0, incarnation)));
+        new Registration(
+            key, node, new LocalEpoch(epoch), new Incarnation.Present(0, incarnation)));
   }
 
   private void expect(Result result, Class<? extends Accepted> expected) {
@@ -70,7 +71,7 @@ final class RegistryTour {
     checkState(expected.isInstance(outcome), "Expected %s, but got %s.", expected, outcome);
     transcript.add(
         "%s: the latest epoch is %s"
-            .formatted(Api.Registered.nameOf(outcome), outcome.row().lastSeen()));
+            .formatted(Api.RegisterResponse.nameOf(outcome), outcome.row().lastSeen()));
   }
 
   private void expect(Result result, Sentinel expected) {

@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 public final class Call {
   private static final String VAULT_TOKEN = "X-Vault-Token";
   private static final String BEARER = "Bearer ";
-  private static final int PARAMETERS_MAX = 32;
+  private static final int MAX_PARAMETERS = 32;
 
   private final String method;
   private final QueryStringDecoder target;
@@ -55,7 +55,7 @@ public final class Call {
 
   private static QueryStringDecoder decoder(String uri) {
     return new QueryStringDecoder(
-        uri, UTF_8, /* hasPath= */ true, PARAMETERS_MAX, /* semicolonIsNormalChar= */ true);
+        uri, UTF_8, /* hasPath= */ true, MAX_PARAMETERS, /* semicolonIsNormalChar= */ true);
   }
 
   /** curl sends non-ASCII names as raw bytes, which Netty reads as one character each. */
@@ -105,9 +105,9 @@ public final class Call {
   }
 
   public static ValueName valueName(String text) {
-    Optional<String> flaw = ValueName.flawOf(text);
-    if (flaw.isPresent()) {
-      throw new Fault(Sentinel.NAME_MALFORMED, flaw.get());
+    Optional<String> error = ValueName.validate(text);
+    if (error.isPresent()) {
+      throw new Fault(Sentinel.NAME_MALFORMED, error.get());
     }
     return new ValueName(text);
   }

@@ -43,11 +43,11 @@ import org.jspecify.annotations.Nullable;
 /** A non-blocking HTTP/1.1 server. */
 public final class HttpServer implements AutoCloseable {
   /** The socket's send buffer. By default, a client that stops reading would pin megabytes. */
-  private static final int UNREAD_MAX = 1 << 18;
+  private static final int SEND_BUFFER_BYTES = 1 << 18;
 
-  private static final int BODY_MAX = 2 << 20;
-  private static final int LINE_MAX = 8 << 10;
-  private static final int HEADERS_MAX = 16 << 10;
+  private static final int MAX_BODY_BYTES = 2 << 20;
+  private static final int MAX_LINE_BYTES = 8 << 10;
+  private static final int MAX_HEADER_BYTES = 16 << 10;
 
   private final EventLoopGroup threads;
 
@@ -63,13 +63,13 @@ public final class HttpServer implements AutoCloseable {
    */
   public record Tls(SSLContext context, Credentials members) {
     private Optional<Caller.Certificate> peer(SSLSession session) {
-      return Credentials.nameOfPeer(session)
+      return Credentials.peerName(session)
           .map(
               name ->
                   new Caller.Certificate(
                       name.value(),
-                      members.accepts(session),
-                      Credentials.expiryOfPeer(session).orElseThrow().toEpochMilli()));
+                      members.trustsPeer(session),
+                      Credentials.peerExpiry(session).orElseThrow().toEpochMilli()));
     }
   }
 
@@ -92,16 +92,16 @@ public final class HttpServer implements AutoCloseable {
     ExecutorService handshakes =
         Executors.newFixedThreadPool(loops, task -> new Thread(task, "pawl-handshake"));
     threads.terminationFuture().addListener(terminated -> handshakes.shutdownNow());
-    Connections connections = new Connections();
+    ConnectionLimiter connections = new ConnectionLimiter();
     threads.scheduleWithFixedDelay(
-        () -> connections.closeSlow(System.nanoTime()), 1, 1, TimeUnit.SECONDS);
+        () -> connections.closeTimedOut(System.nanoTime()), 1, 1, TimeUnit.SECONDS);
     ServerBootstrap server =
         new ServerBootstrap()
             .group(threads)
             .channel(epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class)
             .option(ChannelOption.SO_BACKLOG, 1024)
             .childOption(ChannelOption.TCP_NODELAY, true)
-            .childOption(ChannelOption.SO_SNDBUF, UNREAD_MAX)
+            .childOption(ChannelOption.SO_SNDBUF, SEND_BUFFER_BYTES)
             .childOption(
                 ChannelOption.WRITE_BUFFER_WATER_MARK, new WriteBufferWaterMark(1 << 15, 1 << 16))
             .childHandler(pipeline(tls, handshakes, connections, router));
@@ -119,12 +119,15 @@ public final class HttpServer implements AutoCloseable {
   }
 
   private static ChannelHandler pipeline(
-      @Nullable Tls tls, Executor handshakes, Connections connections, Supplier<Router> router) {
+      @Nullable Tls tls,
+      Executor handshakes,
+      ConnectionLimiter connections,
+      Supplier<Router> router) {
     return new ChannelInitializer<SocketChannel>() {
       @Override
       protected void initChannel(SocketChannel channel) {
-        Connections.Watched watched = connections.watch(channel);
-        channel.pipeline().addLast(watched);
+        ConnectionLimiter.Tracked tracked = connections.track(channel);
+        channel.pipeline().addLast(tracked);
         Supplier<Optional<Caller.Certificate>> certificate = Optional::empty;
         if (tls != null) {
           SSLEngine engine = tls.context().createSSLEngine();
@@ -133,15 +136,15 @@ public final class HttpServer implements AutoCloseable {
           channel.pipeline().addLast(new SslHandler(engine, handshakes));
           certificate = () -> tls.peer(engine.getSession());
         }
-        String address = InetAddresses.toAddrString(watched.host());
+        String address = InetAddresses.toAddrString(tracked.host());
         channel
             .pipeline()
             .addLast(
-                new HttpServerCodec(LINE_MAX, HEADERS_MAX, 8 << 10),
+                new HttpServerCodec(MAX_LINE_BYTES, MAX_HEADER_BYTES, 8 << 10),
                 new HttpServerKeepAliveHandler(),
                 new TooLarge(),
-                new HttpObjectAggregator(BODY_MAX),
-                new Connection(watched, router, address, certificate));
+                new HttpObjectAggregator(MAX_BODY_BYTES),
+                new HttpConnection(tracked, router, address, certificate));
       }
     };
   }
@@ -156,7 +159,7 @@ public final class HttpServer implements AutoCloseable {
               && !response.content().isReadable();
       context.write(
           isEmpty
-              ? Connection.message(
+              ? HttpConnection.message(
                   Response.problem(
                       new Fault(Sentinel.VALUE_TOO_LARGE, "The request body exceeds 2 MiB.")))
               : message,

@@ -17,7 +17,7 @@ import java.util.Optional;
 public record OriginCheck(Optional<String> localName) {
 
   /** Why the request must be refused, if it must. */
-  Optional<String> objection(Call call) {
+  Optional<String> violation(Call call) {
     List<String> hosts = call.headers("Host");
     if (localName.isPresent() && !hosts.stream().allMatch(this::cannotBeRebound)) {
       return Optional.of("The Host header does not name this node.");

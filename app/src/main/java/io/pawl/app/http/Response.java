@@ -54,7 +54,7 @@ public record Response(
     int status = statusOf(sentinel);
     Api.Problem document =
         new Api.Problem(
-            sentinel.meaning(), status, fault.detail(), sentinel.name(), sentinel.remedy());
+            sentinel.description(), status, fault.detail(), sentinel.name(), sentinel.remedy());
     Response problem = json(status, document).with("content-type", "application/problem+json");
     return status == 503 || status == 429 ? problem.with("retry-after", 1) : problem;
   }

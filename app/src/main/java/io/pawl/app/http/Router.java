@@ -48,8 +48,8 @@ public record Router(
 
   private Operation<Response> operation(Routes api, Call call) {
     return origins
-        .objection(call)
-        .map(objection -> Routes.refuse(Sentinel.ORIGIN_REFUSED, objection))
+        .violation(call)
+        .map(violation -> Routes.refuse(Sentinel.ORIGIN_REFUSED, violation))
         .orElseGet(() -> api.operation(call));
   }
 

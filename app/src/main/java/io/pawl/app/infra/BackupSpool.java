@@ -18,7 +18,7 @@ import java.util.UUID;
 
 /** Keeps a member's latest backup in a file until a client has downloaded it, part by part. */
 public final class BackupSpool implements BackupService.Spool {
-  private static final int PART_MAX = 1 << 20;
+  private static final int MAX_PART_BYTES = 1 << 20;
 
   private final Path file;
   private final Applier applier;
@@ -57,14 +57,15 @@ public final class BackupSpool implements BackupService.Spool {
           "This backup has already been downloaded, or was replaced by a newer one.");
     }
     try (RandomAccessFile backup = new RandomAccessFile(file.toFile(), "r")) {
-      byte[] part = new byte[(int) Longs.constrainToRange(backup.length() - offset, 0, PART_MAX)];
+      byte[] part =
+          new byte[(int) Longs.constrainToRange(backup.length() - offset, 0, MAX_PART_BYTES)];
       backup.seek(offset);
       backup.readFully(part);
       if (offset + part.length == backup.length()) {
         Files.delete(file);
         current = Optional.empty();
       }
-      return Bytes.owning(part);
+      return Bytes.wrap(part);
     } catch (IOException e) {
       throw failure(e);
     }

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FileAuditLog implements AuditLog, AutoCloseable {
   /** Longer than any valid name. */
-  private static final int FIELD_LENGTH_MAX = 600;
+  private static final int MAX_FIELD_LENGTH = 600;
 
   private static final long ROTATION_CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
   private static final String TOKEN_PREFIX = "pawl_";
@@ -50,9 +50,9 @@ public final class FileAuditLog implements AuditLog, AutoCloseable {
   private @Nullable FileChannel channel;
   private Optional<Object> fileKey = Optional.empty();
   private long checkedNanos;
-  private @Nullable Batch pending;
+  private @Nullable PendingLines pending;
 
-  private record Batch(StringBuilder lines, CompletableFuture<Void> written) {}
+  private record PendingLines(StringBuilder lines, CompletableFuture<Void> written) {}
 
   /**
    * Opens the file, creating it if necessary.
@@ -71,11 +71,14 @@ public final class FileAuditLog implements AuditLog, AutoCloseable {
   @Override
   public CompletableFuture<Void> append(AuditRecord record, Executor executor) {
     String line = Json.write(sanitize(record));
-    Batch batch;
+    PendingLines batch;
     boolean isFirst;
     synchronized (this) {
       isFirst = pending == null;
-      batch = pending == null ? new Batch(new StringBuilder(), new CompletableFuture<>()) : pending;
+      batch =
+          pending == null
+              ? new PendingLines(new StringBuilder(), new CompletableFuture<>())
+              : pending;
       batch.lines().append(line).append('\n');
       pending = batch;
     }
@@ -105,12 +108,12 @@ public final class FileAuditLog implements AuditLog, AutoCloseable {
   private static String sanitize(String field) {
     String masked =
         field.contains(TOKEN_PREFIX) ? TOKEN.matcher(field).replaceAll("pawl_...") : field;
-    return masked.codePointCount(0, masked.length()) <= FIELD_LENGTH_MAX
+    return masked.codePointCount(0, masked.length()) <= MAX_FIELD_LENGTH
         ? masked
-        : masked.substring(0, masked.offsetByCodePoints(0, FIELD_LENGTH_MAX));
+        : masked.substring(0, masked.offsetByCodePoints(0, MAX_FIELD_LENGTH));
   }
 
-  private void flush(Batch batch) {
+  private void flush(PendingLines batch) {
     try {
       write(batch);
       batch.written().complete(null);
@@ -119,7 +122,7 @@ public final class FileAuditLog implements AuditLog, AutoCloseable {
     }
   }
 
-  private synchronized void write(Batch batch) throws IOException {
+  private synchronized void write(PendingLines batch) throws IOException {
     pending = null;
     try {
       writeFully(channel(), batch.lines().toString());

@@ -59,18 +59,18 @@ public final class HttpPeers implements Peers {
         .thenApply(Api.Digest::digest);
   }
 
-  public CompletableFuture<Api.Members> members(String address) {
-    return send(to(address, "/v1/members", CLUSTER_TIMEOUT), Api.Members.class);
+  public CompletableFuture<Api.MemberList> members(String address) {
+    return send(to(address, "/v1/members", CLUSTER_TIMEOUT), Api.MemberList.class);
   }
 
-  public CompletableFuture<Api.Keys> keys(String address) {
-    return send(to(address, "/v1/keys", CLUSTER_TIMEOUT), Api.Keys.class);
+  public CompletableFuture<Api.KeyList> keys(String address) {
+    return send(to(address, "/v1/keys", CLUSTER_TIMEOUT), Api.KeyList.class);
   }
 
-  public CompletableFuture<Api.Joined> join(String address, Api.Joining node) {
+  public CompletableFuture<Api.JoinResponse> join(String address, Api.JoinRequest node) {
     return send(
         to(address, "/v1/members", CLUSTER_TIMEOUT).POST(BodyPublishers.ofString(Json.write(node))),
-        Api.Joined.class);
+        Api.JoinResponse.class);
   }
 
   /** Where clients reach a member. */
@@ -88,9 +88,9 @@ public final class HttpPeers implements Peers {
         .thenApply(
             response -> {
               if (response.statusCode() != 200) {
-                throw Failures.in(response);
+                throw Failures.fromResponse(response);
               }
-              return Json.readAnswer(response.body(), type);
+              return Json.readResponse(response.body(), type);
             });
   }
 }

@@ -7,7 +7,7 @@ import io.pawl.app.client.Api;
 import io.pawl.app.http.Router;
 import io.pawl.app.http.v1.NativeApi;
 import io.pawl.app.http.vault.VaultApi;
-import io.pawl.app.node.DataFolder.Identity;
+import io.pawl.app.node.DataDirectory.MemberIdentity;
 import io.pawl.app.pipeline.Pipeline;
 import io.pawl.app.service.cluster.ClusterView;
 import io.pawl.app.service.cluster.InitService;
@@ -44,17 +44,17 @@ import org.slf4j.LoggerFactory;
  */
 final class Membership implements InitService.Initializer, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
-  private static final Duration PAUSE = Duration.ofMillis(200);
-  private static final Duration PAUSE_AS_MEMBER = Duration.ofSeconds(2);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+  private static final Duration SETTLED_POLL_INTERVAL = Duration.ofSeconds(2);
 
   /** How many times to retry a name conflict. The other member may be shutting down. */
-  private static final int NAME_ATTEMPTS_MAX = 25;
+  private static final int MAX_NAME_ATTEMPTS = 25;
 
   /** How many times to ask whether this member was removed, after Ratis has closed its log. */
-  private static final int REASON_ATTEMPTS_MAX = 25;
+  private static final int MAX_REMOVAL_CHECKS = 25;
 
   /** Failures that are specific to the node asked, so that another one is worth trying. */
-  private static final Set<Sentinel> ELSEWHERE =
+  private static final Set<Sentinel> TRY_NEXT_NODE =
       Set.of(
           Sentinel.NO_LEADER,
           Sentinel.OUTCOME_UNKNOWN,
@@ -62,7 +62,7 @@ final class Membership implements InitService.Initializer, AutoCloseable {
           Sentinel.STATE_MISMATCH);
 
   /** Polls before logging that the node has not joined yet. A normal join takes fewer. */
-  private static final int SILENT_ROUNDS = 15;
+  private static final int QUIET_POLLS = 15;
 
   private final NodeResources node;
   private final Consumer<Fault> halt;
@@ -73,9 +73,9 @@ final class Membership implements InitService.Initializer, AutoCloseable {
   private volatile Router router;
   private @Nullable Replica replica;
   private int nameAttempts;
-  private int rounds;
-  private String told = "";
-  private volatile String waiting = "";
+  private int pollsWithoutMembership;
+  private String lastLogged = "";
+  private volatile String joinProgress = "";
   private volatile boolean closed;
 
   Membership(NodeResources node, Consumer<Fault> halt) {
@@ -85,8 +85,8 @@ final class Membership implements InitService.Initializer, AutoCloseable {
         new Router(
             new Pipeline(node.environment()),
             List.of(
-                VaultApi.ofUninitialized(this::waiting),
-                NativeApi.ofUninitialized(init, this::waiting)),
+                VaultApi.ofUninitialized(this::joinProgress),
+                NativeApi.ofUninitialized(init, this::joinProgress)),
             node.settings().originCheck(),
             response -> {});
     this.router = uninitialized;
@@ -99,26 +99,29 @@ final class Membership implements InitService.Initializer, AutoCloseable {
   }
 
   /** Returns why this node is not a member yet. */
-  String waiting() {
-    return waiting;
+  String joinProgress() {
+    return joinProgress;
   }
 
   /** Starts the member stored in the data directory, unless the directory is empty or a copy. */
   synchronized void open() {
-    node.folder().identity().filter(any -> !node.folder().isCopy()).ifPresent(this::enter);
+    node.directory()
+        .identity()
+        .filter(any -> !node.directory().isCopy())
+        .ifPresent(this::startReplica);
   }
 
   void start() {
     thread.start();
   }
 
-  private void enter(Identity self) {
-    Replica opened = Replica.open(self, node, this::waiting, this::closedByRatis);
+  private void startReplica(MemberIdentity self) {
+    Replica opened = Replica.open(self, node, this::joinProgress, this::onLogClosed);
     replica = opened;
     router = opened.router(init);
   }
 
-  private void leave() {
+  private void stopReplica() {
     router = uninitialized;
     if (replica != null) {
       replica.close();
@@ -138,10 +141,11 @@ final class Membership implements InitService.Initializer, AutoCloseable {
         if (current == null) {
           findCluster();
         } else {
-          isSettled = stay(current);
+          isSettled = confirmMembership(current);
         }
-        tell(isSettled || node.folder().identity().filter(Identity::accepted).isPresent());
-        Thread.sleep(isSettled ? PAUSE_AS_MEMBER.toMillis() : PAUSE.toMillis());
+        logProgress(
+            isSettled || node.directory().identity().filter(MemberIdentity::accepted).isPresent());
+        Thread.sleep(isSettled ? SETTLED_POLL_INTERVAL.toMillis() : POLL_INTERVAL.toMillis());
       } catch (InterruptedException e) {
         return;
       } catch (RuntimeException e) {
@@ -157,11 +161,11 @@ final class Membership implements InitService.Initializer, AutoCloseable {
   }
 
   /** Logs why this node is not a member yet, if joining takes unusually long. */
-  private void tell(boolean isMember) {
-    rounds = isMember ? 0 : rounds + 1;
-    if (rounds >= SILENT_ROUNDS && !waiting.equals(told)) {
-      told = waiting;
-      LOG.info("This node is not a member yet. {}", waiting);
+  private void logProgress(boolean isMember) {
+    pollsWithoutMembership = isMember ? 0 : pollsWithoutMembership + 1;
+    if (pollsWithoutMembership >= QUIET_POLLS && !joinProgress.equals(lastLogged)) {
+      lastLogged = joinProgress;
+      LOG.info("This node is not a member yet. {}", joinProgress);
     }
   }
 
@@ -174,29 +178,29 @@ final class Membership implements InitService.Initializer, AutoCloseable {
 
   /** Joins the cluster of the first suitable {@code --join} node, if there is one. */
   private void findCluster() {
-    Optional<Identity> before = node.folder().identity();
-    waiting =
-        before.isPresent()
+    Optional<MemberIdentity> previous = node.directory().identity();
+    joinProgress =
+        previous.isPresent()
             ? "The data directory was copied, or --listen has changed. The node will rejoin once"
                 + " its cluster has a leader. If other nodes have moved too, start one with its old"
                 + " --listen. If the quorum is permanently lost, see `pawl recover`."
-            : node.settings().others().isEmpty()
+            : node.settings().otherNodes().isEmpty()
                 ? "Started without --join. To initialize a new cluster, run `pawl init`."
                 : "None of the --join nodes is in a cluster with a leader. Check that --join"
                     + " lists the --http addresses of members.";
-    for (String address : node.settings().others()) {
+    for (String address : node.settings().otherNodes()) {
       try {
-        MemberStatus found = node.peers().status(address).join();
-        ClusterId cluster = found.cluster();
+        MemberStatus status = node.peers().status(address).join();
+        ClusterId cluster = status.cluster();
         // Require a leader, because a copy must keep its data while that may be all that is left.
         // A leaderless cluster may be lost for good, and later recovered under a new id.
-        if (found.leader().isPresent()
-            && (before.isEmpty() || before.get().clusterId().equals(cluster))) {
+        if (status.leader().isPresent()
+            && (previous.isEmpty() || previous.get().clusterId().equals(cluster))) {
           requireKek(address);
           join(cluster);
           return;
         }
-      } catch (CompletionException silent) {
+      } catch (CompletionException unreachable) {
         // That node is down, or has not joined a cluster either.
       }
     }
@@ -206,18 +210,18 @@ final class Membership implements InitService.Initializer, AutoCloseable {
    * Checks that this node can unwrap the cluster's keys. Otherwise it would be a useless member.
    */
   private void requireKek(String address) {
-    Api.Keys found = node.peers().keys(address).join();
-    try (Keys keys = new Keys(node.kek(), new Keystore(found.clusterId()))) {
-      found.ring().ifPresent(keys::load);
+    Api.KeyList response = node.peers().keys(address).join();
+    try (Keys keys = new Keys(node.kek(), new Keystore(response.clusterId()))) {
+      response.ring().ifPresent(keys::load);
     }
   }
 
   private synchronized void join(ClusterId cluster) {
     if (replica == null && !closed) {
-      Identity next = node.folder().next(cluster, false);
-      node.folder().adopt(next);
-      waiting = "Joining cluster %s.".formatted(cluster);
-      enter(next);
+      MemberIdentity next = node.directory().allocateMember(cluster, false);
+      node.directory().adopt(next);
+      joinProgress = "Joining cluster %s.".formatted(cluster);
+      startReplica(next);
     }
   }
 
@@ -225,45 +229,45 @@ final class Membership implements InitService.Initializer, AutoCloseable {
    * Advances the join, or confirms that this node is still a member. Returns whether its membership
    * is settled, so that it can poll less often.
    */
-  private boolean stay(Replica current) {
-    Identity self = node.folder().identity().orElseThrow();
+  private boolean confirmMembership(Replica current) {
+    MemberIdentity self = node.directory().identity().orElseThrow();
     try {
-      long acknowledged = ask(current, self);
-      node.folder().joined(self);
-      waiting = "";
+      long acknowledged = requestJoin(current, self);
+      node.directory().markAccepted(self);
+      joinProgress = "";
       nameAttempts = 0;
       if (current.log().status().last() < acknowledged) {
         throw new Fault(
             Sentinel.MEMBER_LOST_DATA,
             "The log ends before acknowledged entry %s.".formatted(acknowledged));
       }
-      current.checkState().ifPresent(this::halt);
+      current.checkDivergence().ifPresent(this::halt);
       return true;
     } catch (Fault refusal) {
       switch (refusal.sentinel()) {
         case MEMBER_REMOVED, MEMBER_LOST_DATA, SLOT_TAKEN, NOT_PERMITTED -> throw refusal;
         case NAME_IN_USE -> {
-          if (++nameAttempts > NAME_ATTEMPTS_MAX) {
+          if (++nameAttempts > MAX_NAME_ATTEMPTS) {
             throw refusal;
           }
         }
         case STATE_MISMATCH -> {
           if (!self.accepted()) {
             // The cluster was lost before this node had joined, and was recovered under a new id.
-            forget();
+            abandonJoin();
           }
         }
         default -> {}
       }
-      waiting = String.valueOf(refusal.getMessage());
+      joinProgress = String.valueOf(refusal.getMessage());
       // During a membership change, the leader is waiting to hear from the others. Poll again soon.
       return self.accepted() && refusal.sentinel() != Sentinel.MEMBERS_CHANGING;
     }
   }
 
-  private synchronized void forget() {
-    leave();
-    node.folder().forget();
+  private synchronized void abandonJoin() {
+    stopReplica();
+    node.directory().clearIdentity();
   }
 
   /**
@@ -272,17 +276,25 @@ final class Membership implements InitService.Initializer, AutoCloseable {
    *
    * @return the index of the last log entry that this member has acknowledged
    */
-  private long ask(Replica current, Identity self) {
-    Member own = current.self();
+  private long requestJoin(Replica current, MemberIdentity self) {
+    Member localMember = current.self();
     ReplicatedLog log = current.log();
-    Api.Joining request =
-        new Api.Joining(self.cluster(), own.id(), own.http(), own.address(), self.accepted());
+    Api.JoinRequest request =
+        new Api.JoinRequest(
+            self.cluster(),
+            localMember.id(),
+            localMember.http(),
+            localMember.address(),
+            self.accepted());
     Set<String> addresses = new LinkedHashSet<>();
     // The others may not know a leader's new address yet.
     log.leader()
-        .ifPresent(leader -> addresses.add((leader.id().equals(own.id()) ? own : leader).http()));
+        .ifPresent(
+            leader ->
+                addresses.add(
+                    (leader.id().equals(localMember.id()) ? localMember : leader).http()));
     log.members().forEach(member -> addresses.add(member.http()));
-    addresses.addAll(node.settings().others());
+    addresses.addAll(node.settings().otherNodes());
     Fault last =
         new Fault(Sentinel.NO_LEADER, "No leader is reachable through %s.".formatted(addresses));
     for (String address : addresses) {
@@ -291,7 +303,7 @@ final class Membership implements InitService.Initializer, AutoCloseable {
       } catch (CompletionException e) {
         if (Throwables.getRootCause(e) instanceof Fault refusal) {
           last = last.sentinel() == Sentinel.STATE_MISMATCH ? last : refusal;
-          if (!ELSEWHERE.contains(refusal.sentinel())) {
+          if (!TRY_NEXT_NODE.contains(refusal.sentinel())) {
             break;
           }
         }
@@ -304,23 +316,23 @@ final class Membership implements InitService.Initializer, AutoCloseable {
    * Ratis closes the log of a removed member without saying why, so ask the cluster before
    * reporting a log failure.
    */
-  private void closedByRatis(Fault reason) {
+  private void onLogClosed(Fault reason) {
     Replica current = replica();
     for (int i = 0;
-        i < REASON_ATTEMPTS_MAX
+        i < MAX_REMOVAL_CHECKS
             && !closed
             && current != null
             && reason.sentinel() == Sentinel.LOG_FAILED;
         i++) {
       try {
-        var unused = ask(current, node.folder().identity().orElseThrow());
+        var unused = requestJoin(current, node.directory().identity().orElseThrow());
         break;
       } catch (Fault refusal) {
         if (refusal.sentinel() == Sentinel.MEMBER_REMOVED) {
           halt(refusal);
           return;
         }
-        Uninterruptibles.sleepUninterruptibly(PAUSE);
+        Uninterruptibles.sleepUninterruptibly(POLL_INTERVAL);
       }
     }
     halt(reason);
@@ -328,64 +340,64 @@ final class Membership implements InitService.Initializer, AutoCloseable {
 
   @Override
   public synchronized ClusterId initialize() {
-    new Founding(node).requireNoCluster();
-    return start(newCluster());
+    new ClusterSetup(node).requireNoCluster();
+    return start(allocateFirstMember());
   }
 
   @Override
-  public synchronized void receiveBackup(long offset, Bytes part) {
-    new Founding(node).receiveBackup(offset, part);
+  public synchronized void receiveBackup(long offset, Bytes chunk) {
+    new ClusterSetup(node).receiveBackup(offset, chunk);
   }
 
   @Override
   public synchronized ClusterId restore() {
-    new Founding(node).requireNoCluster();
+    new ClusterSetup(node).requireNoCluster();
     return startFromBackup();
   }
 
   @Override
   public synchronized ClusterId recover(Consumer<State> authorization) {
-    Identity before =
-        node.folder()
+    MemberIdentity previous =
+        node.directory()
             .identity()
             .orElseThrow(() -> new Fault(Sentinel.NOT_INITIALIZED, "This node has no data."));
-    Founding founding = new Founding(node);
+    ClusterSetup setup = new ClusterSetup(node);
     boolean wasRunning = replica != null;
     if (replica == null) {
-      founding.requireMajorityLost(before);
+      setup.requireMajorityLost(previous);
     } else if (replica.log().readBarrier().join()) {
       // Knowing of a leader is not enough: a member remembers a dead one for about a second.
       throw new Fault(Sentinel.RECOVERY_REFUSED, "A quorum has just confirmed the leader.");
     } else {
-      Founding.requireMajorityLost(
+      ClusterSetup.requireMajorityLost(
           replica.cluster().survey().join().stream().map(ClusterView.Report::status).toList());
     }
     try {
-      leave();
-      founding.writeBackup(before, authorization);
+      stopReplica();
+      setup.writeBackup(previous, authorization);
       return startFromBackup();
     } catch (RuntimeException e) {
       if (wasRunning && replica == null) {
-        enter(before);
+        startReplica(previous);
       }
       throw e;
     }
   }
 
-  private Identity newCluster() {
-    ByteBuffer random = node.environment().entropy().draw(2 * Long.BYTES);
-    return node.folder().next(new ClusterId(random.getLong(), random.getLong()), true);
+  private MemberIdentity allocateFirstMember() {
+    ByteBuffer random = node.environment().entropy().nextBytes(2 * Long.BYTES);
+    return node.directory().allocateMember(new ClusterId(random.getLong(), random.getLong()), true);
   }
 
   private ClusterId startFromBackup() {
-    Identity first = newCluster();
-    new Founding(node).readBackup(first);
+    MemberIdentity first = allocateFirstMember();
+    new ClusterSetup(node).restoreBackup(first);
     return start(first);
   }
 
-  private ClusterId start(Identity first) {
-    node.folder().adopt(first);
-    enter(first);
+  private ClusterId start(MemberIdentity first) {
+    node.directory().adopt(first);
+    startReplica(first);
     return first.clusterId();
   }
 
@@ -394,7 +406,7 @@ final class Membership implements InitService.Initializer, AutoCloseable {
     closed = true;
     thread.interrupt();
     synchronized (this) {
-      leave();
+      stopReplica();
     }
   }
 }

@@ -10,7 +10,7 @@ import io.pawl.app.pipeline.Authenticator;
 import io.pawl.app.pipeline.Environment;
 import io.pawl.app.tls.Credentials;
 import io.pawl.app.tls.TlsFiles;
-import io.pawl.app.vault.SystemRandom;
+import io.pawl.app.vault.SystemEntropy;
 import io.pawl.domain.OrderedBytes;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
@@ -27,7 +27,7 @@ import java.util.function.Consumer;
 public final class Node implements AutoCloseable {
 
   private final NodeSettings settings;
-  private final ResourceStack parts = new ResourceStack();
+  private final ResourceStack closeables = new ResourceStack();
 
   private Node(NodeSettings settings) {
     this.settings = settings;
@@ -46,59 +46,62 @@ public final class Node implements AutoCloseable {
       node.open(halt);
       return node;
     } catch (RuntimeException | Error e) {
-      node.parts.closeAfter(e);
+      node.closeables.closeAfter(e);
       throw e;
     }
   }
 
   private void open(Consumer<Fault> halt) {
-    var engine = DataFolder.engine(settings.engine());
+    var engine = DataDirectory.engine(settings.engine());
     TlsFiles files = settings.security().tls();
-    Path ca = settings.security().members();
-    Credentials members = files == null || ca == null ? null : credentials(files, ca);
-    if (members == null && !settings.isLocal() && !settings.security().insecure()) {
+    Path ca = settings.security().membersCa();
+    Credentials memberCredentials = files == null || ca == null ? null : credentials(files, ca);
+    if (memberCredentials == null
+        && !settings.isLoopbackOnly()
+        && !settings.security().insecure()) {
       throw new Fault(
           Sentinel.TLS_REQUIRED,
           "%s would listen on a non-loopback address without TLS."
               .formatted(settings.name().value()));
     }
-    var kek = parts.add(settings.kek().open());
-    DataFolder folder = parts.add(DataFolder.open(settings));
-    SystemScheduler scheduler = parts.add(new SystemScheduler());
-    Path auditFile = settings.trail();
+    var kek = closeables.add(settings.kek().open());
+    DataDirectory directory = closeables.add(DataDirectory.open(settings));
+    SystemScheduler scheduler = closeables.add(new SystemScheduler());
+    Path auditFile = settings.auditLog();
     Environment environment =
         new Environment(
             Optional.empty(),
             OrderedBytes.EMPTY,
-            new Authenticator(members != null, settings.security().operators()),
-            auditFile == null ? AuditLog.DISABLED : parts.add(new FileAuditLog(auditFile)),
+            new Authenticator(memberCredentials != null, settings.security().operators()),
+            auditFile == null ? AuditLog.DISABLED : closeables.add(new FileAuditLog(auditFile)),
             new PrometheusMetrics(),
             scheduler,
-            new SystemRandom());
-    HttpPeers peers = new HttpPeers(members == null ? null : members.context());
+            new SystemEntropy());
+    HttpPeers peers = new HttpPeers(memberCredentials == null ? null : memberCredentials.context());
     NodeResources resources =
-        new NodeResources(settings, folder, engine, kek, members, peers, scheduler, environment);
-    Membership membership = parts.add(new Membership(resources, halt));
+        new NodeResources(
+            settings, directory, engine, kek, memberCredentials, peers, scheduler, environment);
+    Membership membership = closeables.add(new Membership(resources, halt));
     membership.open();
     HttpServer.Tls tls = null;
-    if (files != null && ca != null && members != null) {
-      TlsFiles trustingBoth = files.accepting(files.authorities().get(0), ca);
-      tls = new HttpServer.Tls(Credentials.of(trustingBoth).context(), members);
+    if (files != null && ca != null && memberCredentials != null) {
+      TlsFiles serverFiles = files.withAuthorities(files.authorities().get(0), ca);
+      tls = new HttpServer.Tls(Credentials.of(serverFiles).context(), memberCredentials);
     }
-    parts.add(HttpServer.start(settings.httpAddress(), tls, membership::router));
+    closeables.add(HttpServer.start(settings.httpAddress(), tls, membership::router));
     membership.start();
   }
 
   /** Loads and validates the credentials for traffic between members, which trust only their CA. */
-  private Credentials credentials(TlsFiles files, Path members) {
-    Credentials credentials = Credentials.of(files.accepting(members));
+  private Credentials credentials(TlsFiles files, Path membersCa) {
+    Credentials credentials = Credentials.of(files.withAuthorities(membersCa));
     if (!credentials.name().equals(settings.name())) {
       throw new Fault(
           Sentinel.CERTIFICATE_UNUSABLE,
           "The certificate was issued to %s, but this node is %s."
               .formatted(credentials.name().value(), settings.name().value()));
     }
-    if (credentials.shareAuthority(Credentials.of(files))) {
+    if (credentials.sharesCaWith(Credentials.of(files))) {
       throw new Fault(
           Sentinel.CERTIFICATE_UNUSABLE,
           "--members-ca and --tls-ca share a CA, so any client could join the cluster and read"
@@ -116,6 +119,6 @@ public final class Node implements AutoCloseable {
   /** Stops the node. If it was the leader, the remaining members elect a new one. */
   @Override
   public void close() {
-    parts.close();
+    closeables.close();
   }
 }

@@ -14,15 +14,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * The resources that a node holds whether or not it belongs to a cluster.
  *
- * @param members this node's certificate, trusting only the members' CA; null without TLS
+ * @param memberCredentials this node's certificate, trusting only the members' CA; null without TLS
  * @param environment the pipeline's environment, with no log and an empty state
  */
 record NodeResources(
     NodeSettings settings,
-    DataFolder folder,
+    DataDirectory directory,
     Engine engine,
     Kek kek,
-    @Nullable Credentials members,
+    @Nullable Credentials memberCredentials,
     HttpPeers peers,
     SystemScheduler scheduler,
     Environment environment) {

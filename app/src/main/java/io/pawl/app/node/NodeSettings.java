@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param listen the address for Raft traffic from other members
  * @param http the address of the client API
  * @param join the client API addresses of the members to join. May include this node's own
- * @param trail the audit log file; null to disable auditing
+ * @param auditLog the audit log file; null to disable auditing
  */
 public record NodeSettings(
     NodeName name,
@@ -36,25 +36,25 @@ public record NodeSettings(
     KekSource kek,
     Security security,
     Limits limits,
-    @Nullable Path trail) {
+    @Nullable Path auditLog) {
 
   /**
    * TLS and authentication settings.
    *
    * @param tls the node's certificate and key, and the CA for client certificates; null to run
    *     without TLS
-   * @param members the CA for member certificates; null without TLS
+   * @param membersCa the CA for member certificates; null without TLS
    * @param operators the principals that may administer the cluster
    * @param insecure whether the node may listen on a non-loopback address without TLS
    */
   public record Security(
-      @Nullable TlsFiles tls, @Nullable Path members, Set<String> operators, boolean insecure) {
+      @Nullable TlsFiles tls, @Nullable Path membersCa, Set<String> operators, boolean insecure) {
     /** No TLS, and loopback addresses only. */
     public static final Security LOCAL = new Security(null, null, Set.of(), false);
 
     public Security {
       checkArgument(
-          (tls == null) == (members == null),
+          (tls == null) == (membersCa == null),
           "TLS requires both --members-ca and a certificate issued by that CA. To run without"
               + " TLS, unset PAWL_TLS_*.");
       operators = Set.copyOf(operators);
@@ -69,8 +69,8 @@ public record NodeSettings(
    *     for the default
    */
   public record Limits(long snapshotEvery, long reserve) {
-    public static final long SNAPSHOT_EVERY = 200_000;
-    public static final Limits DEFAULT = new Limits(SNAPSHOT_EVERY, -1);
+    public static final long DEFAULT_SNAPSHOT_EVERY = 200_000;
+    public static final Limits DEFAULT = new Limits(DEFAULT_SNAPSHOT_EVERY, -1);
   }
 
   public NodeSettings {
@@ -86,27 +86,31 @@ public record NodeSettings(
    * --listen} host.
    */
   Member self(String id) {
-    boolean isAny = address(http).getAddress().isAnyLocalAddress();
+    boolean isWildcard = address(http).getAddress().isAnyLocalAddress();
     return new Member(
         id,
         listen.toString(),
-        HostAndPort.fromParts(isAny ? listen.getHost() : http.getHost(), http.getPort())
+        HostAndPort.fromParts(isWildcard ? listen.getHost() : http.getHost(), http.getPort())
             .toString());
   }
 
   /** Returns the {@code --join} addresses, except this node's own. */
-  List<String> others() {
-    return join.stream().filter(each -> !each.equals(http)).map(HostAndPort::toString).toList();
+  List<String> otherNodes() {
+    return join.stream()
+        .filter(address -> !address.equals(http))
+        .map(HostAndPort::toString)
+        .toList();
   }
 
   InetSocketAddress httpAddress() {
     return address(http);
   }
 
-  private static InetSocketAddress address(HostAndPort text) {
-    InetSocketAddress found = new InetSocketAddress(text.getHost(), text.getPort());
-    checkArgument(!found.isUnresolved(), "Cannot resolve host '%s'.", text.getHost());
-    return found;
+  private static InetSocketAddress address(HostAndPort hostAndPort) {
+    InetSocketAddress resolved =
+        new InetSocketAddress(hostAndPort.getHost(), hostAndPort.getPort());
+    checkArgument(!resolved.isUnresolved(), "Cannot resolve host '%s'.", hostAndPort.getHost());
+    return resolved;
   }
 
   /**
@@ -114,12 +118,13 @@ public record NodeSettings(
    * already binds the node to its hostnames.
    */
   OriginCheck originCheck() {
-    boolean isExposed = security.tls() == null && address(http).getAddress().isLoopbackAddress();
-    return new OriginCheck(isExposed ? Optional.of(http.getHost()) : Optional.empty());
+    boolean isPlainLoopback =
+        security.tls() == null && address(http).getAddress().isLoopbackAddress();
+    return new OriginCheck(isPlainLoopback ? Optional.of(http.getHost()) : Optional.empty());
   }
 
   /** Returns whether the node listens on loopback addresses only. */
-  boolean isLocal() {
+  boolean isLoopbackOnly() {
     return address(http).getAddress().isLoopbackAddress()
         && address(listen).getAddress().isLoopbackAddress();
   }

@@ -10,7 +10,7 @@ import io.pawl.app.http.Router;
 import io.pawl.app.http.v1.NativeApi;
 import io.pawl.app.http.vault.VaultApi;
 import io.pawl.app.infra.BackupSpool;
-import io.pawl.app.node.DataFolder.Identity;
+import io.pawl.app.node.DataDirectory.MemberIdentity;
 import io.pawl.app.pipeline.Environment;
 import io.pawl.app.pipeline.Pipeline;
 import io.pawl.app.replica.CachedStore;
@@ -33,7 +33,7 @@ import io.pawl.app.service.values.ValueCipher;
 import io.pawl.app.service.values.ValueReads;
 import io.pawl.app.service.values.ValueWrites;
 import io.pawl.app.tls.Credentials;
-import io.pawl.app.vault.Sessions;
+import io.pawl.app.vault.WriterSessions;
 import io.pawl.domain.State;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.KeyRing;
@@ -61,7 +61,7 @@ final class Replica implements AutoCloseable {
 
   private final NodeResources node;
   private final Supplier<String> joinProgress;
-  private final ResourceStack parts;
+  private final ResourceStack closeables;
   private final Member self;
   private final WriterRegistryStore store;
   private final Keys keys;
@@ -80,29 +80,32 @@ final class Replica implements AutoCloseable {
    * @throws Fault if the member cannot start
    */
   static Replica open(
-      Identity identity, NodeResources node, Supplier<String> joinProgress, Consumer<Fault> halt) {
-    ResourceStack parts = new ResourceStack();
+      MemberIdentity identity,
+      NodeResources node,
+      Supplier<String> joinProgress,
+      Consumer<Fault> halt) {
+    ResourceStack closeables = new ResourceStack();
     try {
-      return new Replica(identity, node, joinProgress, halt, parts);
+      return new Replica(identity, node, joinProgress, halt, closeables);
     } catch (RuntimeException | Error e) {
-      parts.closeAfter(e);
+      closeables.closeAfter(e);
       throw e;
     }
   }
 
   private Replica(
-      Identity identity,
+      MemberIdentity identity,
       NodeResources node,
       Supplier<String> joinProgress,
       Consumer<Fault> halt,
-      ResourceStack parts) {
+      ResourceStack closeables) {
     this.node = node;
     this.joinProgress = joinProgress;
-    this.parts = parts;
+    this.closeables = closeables;
     NodeSettings settings = node.settings();
     self = settings.self(identity.id());
-    store = parts.add(new CachedStore(node.folder().openStore(identity, node.engine())));
-    keys = parts.add(new Keys(node.kek(), new Keystore(identity.clusterId())));
+    store = closeables.add(new CachedStore(node.directory().openStore(identity, node.engine())));
+    keys = closeables.add(new Keys(node.kek(), new Keystore(identity.clusterId())));
     new State(store).keys().ring().ifPresent(keys::load);
     disk = diskReserve(settings);
     applier = new StoreApplier(identity.clusterId(), store, disk.bytes() / 2);
@@ -110,17 +113,17 @@ final class Replica implements AutoCloseable {
         new RatisSettings(
             self,
             identity.founder(),
-            node.folder().log(identity),
+            node.directory().log(identity),
             identity.clusterId(),
             settings.limits().snapshotEvery(),
             () -> keys.problem().map(Fault::getMessage),
-            node.members() == null ? null : node.members().context(),
+            node.memberCredentials() == null ? null : node.memberCredentials().context(),
             proposal -> disk.admit(proposal, store));
-    log = parts.add(RatisLog.start(ratis, applier, halt));
-    node.folder().deleteOtherStores(identity, node.engine());
+    log = closeables.add(RatisLog.start(ratis, applier, halt));
+    node.directory().deleteOtherStores(identity, node.engine());
     registry = new MemberRegistry(log, applier.readableState(), node.environment().entropy());
     cluster = new ClusterView(log, node.peers(), this::status, applier::digestAt);
-    parts.add(node.scheduler().repeat(this::maintainKeys, KEY_CHECK_INTERVAL));
+    closeables.add(node.scheduler().repeat(this::maintainKeys, KEY_CHECK_INTERVAL));
   }
 
   private static DiskReserve diskReserve(NodeSettings settings) {
@@ -148,7 +151,8 @@ final class Replica implements AutoCloseable {
 
   private Services services() {
     Environment environment = node.environment();
-    Sessions sessions = new Sessions(self.name(), keys.keystore(), registry, environment.entropy());
+    WriterSessions sessions =
+        new WriterSessions(self.name(), keys.keystore(), registry, environment.entropy());
     ValueCipher cipher = new ValueCipher(keys, sessions);
     ValueReads reads = new ValueReads(cipher, applier::nextCommit);
     return new Services(
@@ -163,7 +167,7 @@ final class Replica implements AutoCloseable {
         new StatusService(
             cluster, store, () -> keys.problem().isEmpty(), disk, environment.metrics()),
         new MembershipService(keys.keystore().cluster(), log),
-        new BackupService(log, new BackupSpool(node.folder().backup(), applier)));
+        new BackupService(log, new BackupSpool(node.directory().backup(), applier)));
   }
 
   private String addresses() {
@@ -188,7 +192,7 @@ final class Replica implements AutoCloseable {
         keys.kekKind(),
         keys.kekIds(),
         keys.problem().map(Fault::getMessage).or(() -> joining),
-        Optional.ofNullable(node.members()).map(Credentials::expiry));
+        Optional.ofNullable(node.memberCredentials()).map(Credentials::expiry));
   }
 
   /** Unwraps newly added keys. In a new cluster, the leader generates the initial keys. */
@@ -218,12 +222,12 @@ final class Replica implements AutoCloseable {
   }
 
   /** Returns a fault if this member's state has diverged from that of the others. */
-  Optional<Fault> checkState() {
+  Optional<Fault> checkDivergence() {
     return cluster.compareDigests(applier.applied().index()).join();
   }
 
   @Override
   public void close() {
-    parts.close();
+    closeables.close();
   }
 }

@@ -23,7 +23,7 @@ public record Authenticator(boolean hasTls, Set<String> operators) {
     return state
         .access()
         .token(digest)
-        .filter(known -> !known.isExpiredAt(now))
+        .filter(token -> !token.isExpiredAt(now))
         .orElseThrow(() -> new Fault(Sentinel.TOKEN_UNKNOWN, ""));
   }
 

@@ -3,10 +3,10 @@ package io.pawl.app.pipeline;
 
 import io.pawl.domain.Guard;
 import io.pawl.domain.State;
+import io.pawl.domain.access.Grants;
 import io.pawl.domain.access.Permission;
 import io.pawl.domain.access.Policy;
 import io.pawl.domain.access.Principal;
-import io.pawl.domain.access.Rights;
 import io.pawl.domain.access.Token;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
@@ -60,13 +60,13 @@ final class Authorization {
     token = caller.token().map(digest -> authenticator.byToken(digest, state, now));
     principal =
         token
-            .map(known -> Principal.client(known.name(), known.operator()))
+            .map(valid -> Principal.client(valid.name(), valid.operator()))
             .orElseGet(() -> authenticator.byConnection(caller, now));
   }
 
   private Guard authorize(State state, long now) {
     if (!principal.isClient()) {
-      requirePermissions(Rights.NONE);
+      requirePermissions(Grants.NONE);
       return Guard.NONE;
     }
     // Read before the rules: if they change in between, the guard is stale rather than wrong.
@@ -77,10 +77,11 @@ final class Authorization {
         : new Guard.ByCertificate(rulesVersion);
   }
 
-  private void requirePermissions(Rights rules) {
+  private void requirePermissions(Grants grants) {
     for (Permission permission : required) {
-      if (!Policy.permits(principal, rules, permission)) {
-        throw new Fault(Sentinel.NOT_PERMITTED, Policy.explainDenial(principal, rules, permission));
+      if (!Policy.permits(principal, grants, permission)) {
+        throw new Fault(
+            Sentinel.NOT_PERMITTED, Policy.explainDenial(principal, grants, permission));
       }
     }
   }

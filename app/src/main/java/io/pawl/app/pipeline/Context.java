@@ -232,7 +232,7 @@ public final class Context {
 
   private String generatedKey() {
     if (generatedKey == null) {
-      byte[] random = environment.entropy().draw(KEY_RANDOM_BYTES).array();
+      byte[] random = environment.entropy().nextBytes(KEY_RANDOM_BYTES).array();
       generatedKey = state().revision() + "-" + HexFormat.of().formatHex(random);
     }
     return generatedKey;

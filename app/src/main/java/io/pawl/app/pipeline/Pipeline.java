@@ -37,7 +37,7 @@ public final class Pipeline {
   private static final Duration RETRY_DELAY = Duration.ofMillis(50);
 
   /** A longer body is only parsed for a caller that is known to have a valid credential. */
-  private static final int UNAUTHENTICATED_BODY_MAX = 4 << 10;
+  private static final int MAX_UNAUTHENTICATED_BODY_BYTES = 4 << 10;
 
   private static final Operation<Void> AUTHENTICATION =
       Operation.of(
@@ -60,7 +60,7 @@ public final class Pipeline {
    */
   public <T> CompletableFuture<Outcome<T>> run(Request request, Supplier<Operation<T>> parser) {
     long start = environment.scheduler().nanos();
-    if (request.length() <= UNAUTHENTICATED_BODY_MAX
+    if (request.length() <= MAX_UNAUTHENTICATED_BODY_BYTES
         || request.caller().certificate().isPresent()) {
       return run(request, parse(parser), start);
     }

@@ -23,15 +23,15 @@ import java.util.function.BiPredicate;
  * and nothing enters the cache during a commit, so they switch over atomically in the engine.
  */
 public final class CachedStore implements WriterRegistryStore {
-  private static final long BYTES_MAX = 16 << 20;
-  private static final int ROW_BYTES_MAX = 64 << 10;
+  private static final long MAX_BYTES = 16 << 20;
+  private static final int MAX_ROW_BYTES = 64 << 10;
   private static final int ENTRY_OVERHEAD = 160;
 
   private final WriterRegistryStore store;
   private final StampedLock commits = new StampedLock();
 
   private final Cache<Bytes, Optional<Bytes>> rows =
-      CacheBuilder.newBuilder().maximumWeight(BYTES_MAX).weigher(CachedStore::weight).build();
+      CacheBuilder.newBuilder().maximumWeight(MAX_BYTES).weigher(CachedStore::weight).build();
 
   public CachedStore(WriterRegistryStore store) {
     this.store = store;
@@ -78,7 +78,7 @@ public final class CachedStore implements WriterRegistryStore {
   }
 
   private void cache(Bytes key, Optional<Bytes> row) {
-    if (weight(key, row) <= ROW_BYTES_MAX) {
+    if (weight(key, row) <= MAX_ROW_BYTES) {
       rows.put(key, row);
     }
   }

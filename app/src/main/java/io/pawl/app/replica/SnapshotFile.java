@@ -44,28 +44,28 @@ public final class SnapshotFile {
   public static final Bytes MAGIC = Bytes.copyOf("PAWLSNP1".getBytes(StandardCharsets.US_ASCII));
 
   private static final int VERSION = 1;
-  private static final int BUFFER = 1 << 16;
+  private static final int BUFFER_BYTES = 1 << 16;
 
   /** Larger than any valid row, so that a corrupt length cannot exhaust memory. */
-  private static final int ROW_MAX = 64 << 20;
+  private static final int MAX_ROW_BYTES = 64 << 20;
 
   private SnapshotFile() {}
 
   /** An output stream that fails rather than use up the reserved disk space. */
-  private static final class WithinSpace extends FilterOutputStream {
+  private static final class SpaceLimitedStream extends FilterOutputStream {
     private final File file;
-    private final long spared;
+    private final long reservedBytes;
 
-    WithinSpace(File file, long spared) throws IOException {
+    SpaceLimitedStream(File file, long reservedBytes) throws IOException {
       super(new FileOutputStream(file));
       this.file = file;
-      this.spared = spared;
+      this.reservedBytes = reservedBytes;
     }
 
     /** Called once per buffer, so checking the free space is cheap. */
     @Override
     public void write(byte[] bytes, int from, int length) throws IOException {
-      if (file.getUsableSpace() < spared) {
+      if (file.getUsableSpace() < reservedBytes) {
         throw new IOException("The disk is nearly full.");
       }
       out.write(bytes, from, length);
@@ -75,16 +75,16 @@ public final class SnapshotFile {
   /**
    * Writes a consistent view of the rows to a new file, and syncs it.
    *
-   * @param spared the disk space that must remain free, in bytes
+   * @param reservedBytes the disk space that must remain free, in bytes
    * @return the position of the last entry that the snapshot includes
    */
-  static LogPosition write(Path file, ClusterId cluster, OrderedBytes rows, long spared) {
+  static LogPosition write(Path file, ClusterId cluster, OrderedBytes rows, long reservedBytes) {
     CRC32C crc = new CRC32C();
-    AtomicReference<LogPosition> at = new AtomicReference<>();
-    try (WithinSpace stream = new WithinSpace(file.toFile(), spared);
+    AtomicReference<LogPosition> appliedPosition = new AtomicReference<>();
+    try (SpaceLimitedStream stream = new SpaceLimitedStream(file.toFile(), reservedBytes);
         DataOutputStream out =
             new DataOutputStream(
-                new BufferedOutputStream(new CheckedOutputStream(stream, crc), BUFFER))) {
+                new BufferedOutputStream(new CheckedOutputStream(stream, crc), BUFFER_BYTES))) {
       out.write(MAGIC.toArray());
       out.writeByte(VERSION);
       out.writeLong(cluster.high());
@@ -93,7 +93,7 @@ public final class SnapshotFile {
           Bytes.EMPTY,
           (key, row) -> {
             if (key.equals(State.APPLIED)) {
-              at.set(State.readApplied(row));
+              appliedPosition.set(State.readApplied(row));
             }
             write(out, key);
             write(out, row);
@@ -107,7 +107,7 @@ public final class SnapshotFile {
     } catch (IOException | UncheckedIOException e) {
       throw failure(file, "written", e);
     }
-    LogPosition position = at.get();
+    LogPosition position = appliedPosition.get();
     if (position == null) {
       throw new Fault(Sentinel.SNAPSHOT_EMPTY, "The store is empty.");
     }
@@ -135,7 +135,7 @@ public final class SnapshotFile {
     try (DataInputStream in =
         new DataInputStream(
             new CheckedInputStream(
-                new BufferedInputStream(Files.newInputStream(file), BUFFER), crc))) {
+                new BufferedInputStream(Files.newInputStream(file), BUFFER_BYTES), crc))) {
       ClusterId cluster = readHeader(file, in);
       Bytes last = Bytes.EMPTY;
       for (Bytes key = read(file, in); !key.isEmpty(); key = read(file, in)) {
@@ -156,7 +156,7 @@ public final class SnapshotFile {
   }
 
   private static ClusterId readHeader(Path file, DataInputStream in) throws IOException {
-    Bytes magic = Bytes.owning(in.readNBytes(MAGIC.length()));
+    Bytes magic = Bytes.wrap(in.readNBytes(MAGIC.length()));
     require(magic.equals(MAGIC), file, "Not a Pawl snapshot (bad magic number).");
     int version = in.readUnsignedByte();
     if (version != VERSION) {
@@ -169,20 +169,20 @@ public final class SnapshotFile {
 
   private static Bytes read(Path file, DataInputStream in) throws IOException {
     int length = in.readInt();
-    require(length >= 0 && length <= ROW_MAX, file, "Invalid row length.");
+    require(length >= 0 && length <= MAX_ROW_BYTES, file, "Invalid row length.");
     byte[] bytes = in.readNBytes(length);
     require(bytes.length == length, file, "The file is truncated.");
-    return Bytes.owning(bytes);
+    return Bytes.wrap(bytes);
   }
 
-  private static void require(boolean holds, Path file, String otherwise) {
-    if (!holds) {
-      throw new Fault(Sentinel.SNAPSHOT_MALFORMED, "%s: %s".formatted(file, otherwise));
+  private static void require(boolean condition, Path file, String problem) {
+    if (!condition) {
+      throw new Fault(Sentinel.SNAPSHOT_MALFORMED, "%s: %s".formatted(file, problem));
     }
   }
 
-  private static Fault failure(Path file, String done, Exception cause) {
+  private static Fault failure(Path file, String action, Exception cause) {
     return new Fault(
-        Sentinel.STORE_UNAVAILABLE, "%s could not be %s.".formatted(file, done), cause);
+        Sentinel.STORE_UNAVAILABLE, "%s could not be %s.".formatted(file, action), cause);
   }
 }

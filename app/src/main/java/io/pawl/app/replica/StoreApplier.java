@@ -38,8 +38,8 @@ public final class StoreApplier implements Applier {
 
   private final ClusterId cluster;
   private final WriterRegistryStore store;
-  private final long spared;
-  private final OrderedBytes readableState = new WholeState();
+  private final long reservedBytes;
+  private final OrderedBytes readableState = new ConsistentView();
 
   /** Incremented before and after a snapshot is installed, so it is odd during an installation. */
   private final AtomicLong installations = new AtomicLong();
@@ -60,12 +60,12 @@ public final class StoreApplier implements Applier {
   /**
    * Creates an applier whose snapshots leave disk space for the log.
    *
-   * @param spared the disk space that must remain free, in bytes
+   * @param reservedBytes the disk space that must remain free, in bytes
    */
-  public StoreApplier(ClusterId cluster, WriterRegistryStore store, long spared) {
+  public StoreApplier(ClusterId cluster, WriterRegistryStore store, long reservedBytes) {
     this.cluster = cluster;
     this.store = store;
-    this.spared = spared;
+    this.reservedBytes = reservedBytes;
     publish(new State(store));
   }
 
@@ -97,7 +97,7 @@ public final class StoreApplier implements Applier {
   /** The state digest after an entry, or empty if it is not among the recent ones. */
   public Optional<Long> digestAt(long index) {
     return Optional.ofNullable(digests.get(Math.floorMod(index, DIGESTS)))
-        .filter(found -> found.index() == index)
+        .filter(digest -> digest.index() == index)
         .map(Digest::value);
   }
 
@@ -107,12 +107,12 @@ public final class StoreApplier implements Applier {
   }
 
   @Override
-  public List<Result> apply(LogPosition at, List<Proposal> requests) {
+  public List<Result> apply(LogPosition position, List<Proposal> proposals) {
     State state = new State(store);
-    if (!at.isAfter(state.applied())) {
+    if (!position.isAfter(state.applied())) {
       return List.of();
     }
-    List<Result> results = StateMachine.apply(state, at, requests);
+    List<Result> results = StateMachine.apply(state, position, proposals);
     store.commit(state.pendingWrites());
     publish(state);
     return results;
@@ -120,18 +120,18 @@ public final class StoreApplier implements Applier {
 
   @Override
   public LogPosition writeSnapshot(Path file) {
-    LogPosition at = SnapshotFile.write(file, cluster, store, spared);
+    LogPosition position = SnapshotFile.write(file, cluster, store, reservedBytes);
     store.sync();
-    return at;
+    return position;
   }
 
   @Override
   public void readSnapshot(Path file) {
-    ClusterId found = SnapshotFile.read(file, (key, row) -> {});
-    if (!found.equals(cluster)) {
+    ClusterId owner = SnapshotFile.read(file, (key, row) -> {});
+    if (!owner.equals(cluster)) {
       throw new Fault(
           Sentinel.SNAPSHOT_FOREIGN,
-          "%s belongs to cluster %s, not %s.".formatted(file, found, cluster));
+          "%s belongs to cluster %s, not %s.".formatted(file, owner, cluster));
     }
     install(file);
   }
@@ -141,11 +141,11 @@ public final class StoreApplier implements Applier {
    *
    * @param keys generates the new active keys, whose ids must differ from those in the backup
    */
-  public void found(Path backup, Supplier<Command.Bootstrap> keys) {
-    ClusterId before = SnapshotFile.read(backup, (key, row) -> {});
+  public void restore(Path backup, Supplier<Command.Bootstrap> keys) {
+    ClusterId origin = SnapshotFile.read(backup, (key, row) -> {});
     install(backup);
     State state = new State(store);
-    StateMachine.restore(state, keys.get(), before);
+    StateMachine.restore(state, keys.get(), origin);
     store.commit(state.pendingWrites());
     store.sync();
   }
@@ -157,7 +157,7 @@ public final class StoreApplier implements Applier {
   private void install(Path file) {
     // It is odd already if the previous installation failed.
     installations.updateAndGet(count -> count | 1);
-    Install install = new Install();
+    BatchWriter install = new BatchWriter();
     store.scan(
         Bytes.EMPTY,
         (key, row) -> {
@@ -182,7 +182,7 @@ public final class StoreApplier implements Applier {
     publish(new State(store));
   }
 
-  private final class WholeState implements OrderedBytes {
+  private final class ConsistentView implements OrderedBytes {
     @Override
     public Optional<Bytes> get(Bytes key) {
       long before = installations.get();
@@ -206,7 +206,7 @@ public final class StoreApplier implements Applier {
   }
 
   /** Buffers rows and commits them in batches of bounded size. */
-  private final class Install {
+  private final class BatchWriter {
     private final Map<Bytes, Optional<Bytes>> rows = new HashMap<>();
     private int bytes;
 

@@ -16,50 +16,50 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class AuditCommandTest {
-  @TempDir Path folder;
+  @TempDir Path directory;
 
-  private Path trail(String name, String... lines) throws IOException {
-    return Files.write(folder.resolve(name), List.of(lines));
+  private Path auditLog(String name, String... lines) throws IOException {
+    return Files.write(directory.resolve(name), List.of(lines));
   }
 
-  private static String line(Instant time, String caller, String name, String outcome) {
+  private static String line(Instant time, String principal, String name, String outcome) {
     return """
     {"time":"%s","principal":"%s","address":"10.0.0.7","operation":"value.get","request":"GET /v1/values/%s","resources":["%s"]%s}\
     """
-        .formatted(time, caller, name, name, outcome);
+        .formatted(time, principal, name, name, outcome);
   }
 
   @Test
   void audit_logs_are_filtered_and_merged_in_chronological_order() throws IOException {
     Instant now = Instant.parse("2026-12-24T08:00:00.123Z");
-    Path one =
-        trail(
+    Path first =
+        auditLog(
             "one",
             line(now, "billing", "app/db", ",\"outcome\":\"ok\",\"version\":3"),
             line(now, "billing", "other", ",\"outcome\":\"ok\""),
             "{\"time\":\"2026-12-2");
-    Path other =
-        trail(
+    Path second =
+        auditLog(
             "other",
             line(now.minusSeconds(60), "alice", "app/db", ",\"outcome\":\"NOT_PERMITTED\""));
 
-    Output found = Output.of("audit", one.toString(), other.toString(), "--name", "app/");
+    Output output = Output.of("audit", first.toString(), second.toString(), "--name", "app/");
 
-    assertThat(found.out())
+    assertThat(output.out())
         .isEqualTo(
             """
             2026-12-24T07:59:00Z  NOT_PERMITTED  alice  10.0.0.7  value.get  app/db
             2026-12-24T08:00:00Z  ok  billing  10.0.0.7  value.get  app/db  version 3
             """);
-    assertThat(found.err()).contains("skipping a truncated or malformed line");
-    assertThat(Output.of("audit", one.toString(), "--caller", "alice").out()).isEmpty();
-    assertThat(Output.of("audit", one.toString(), "--since", "2026-12-25").out()).isEmpty();
+    assertThat(output.err()).contains("skipping a truncated or malformed line");
+    assertThat(Output.of("audit", first.toString(), "--caller", "alice").out()).isEmpty();
+    assertThat(Output.of("audit", first.toString(), "--since", "2026-12-25").out()).isEmpty();
   }
 
   @Test
   void a_request_denied_before_parsing_is_matched_by_its_path() throws IOException {
     String record = line(Instant.EPOCH, "", "app/db", ",\"outcome\":\"TOKEN_UNKNOWN\"");
-    String file = trail("one", record.replace("[\"app/db\"]", "[]")).toString();
+    String file = auditLog("one", record.replace("[\"app/db\"]", "[]")).toString();
 
     assertThat(Output.of("audit", file, "--name", "app/").out()).contains("GET /v1/values/app/db");
     assertThat(Output.of("audit", file, "--name", "other/").out()).isEmpty();
@@ -76,12 +76,12 @@ final class AuditCommandTest {
   void relative_and_absolute_times_are_parsed(String text, Instant expected) {
     Instant now = Instant.parse("2026-12-24T08:00:00Z");
 
-    assertThat(TimeArguments.past(text, now, ZoneId.of("Europe/Berlin"))).isEqualTo(expected);
+    assertThat(TimeArguments.parseTime(text, now, ZoneId.of("Europe/Berlin"))).isEqualTo(expected);
   }
 
   @Test
   void a_malformed_time_is_rejected_with_examples() {
-    assertThat(TimeArguments.duration("30d")).isEqualTo(Duration.ofDays(30));
+    assertThat(TimeArguments.parseDuration("30d")).isEqualTo(Duration.ofDays(30));
     assertThat(Output.of("audit", "file", "--since", "soon").err()).contains("Examples: yesterday");
     assertThat(Output.of("audit", "file", "--since", "2026-13-01").err()).contains("yesterday");
   }

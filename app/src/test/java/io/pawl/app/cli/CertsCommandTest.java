@@ -4,7 +4,7 @@ package io.pawl.app.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Iterables;
-import io.pawl.app.serve.Http;
+import io.pawl.app.serve.TestHttpClient;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -22,8 +22,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Generates certificates and starts a cluster with the commands that {@code pawl certs} prints. */
 final class CertsCommandTest {
-  private static final String SERVER = "1.3.6.1.5.5.7.3.1";
-  private static final String CLIENT = "1.3.6.1.5.5.7.3.2";
+  private static final String SERVER_AUTH = "1.3.6.1.5.5.7.3.1";
+  private static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
 
   @TempDir private Path home;
 
@@ -31,16 +31,16 @@ final class CertsCommandTest {
   @Test
   void the_printed_commands_start_a_working_cluster()
       throws IOException, GeneralSecurityException, InterruptedException {
-    Path folder = home.resolve("my certs");
-    Output made =
+    Path directory = home.resolve("my certs");
+    Output output =
         Output.of(
             "certs",
-            folder.toString(),
-            "--members=n1=127.0.0.1:" + Http.freePort(),
+            directory.toString(),
+            "--members=n1=127.0.0.1:" + TestHttpClient.freePort(),
             "--operator=admin",
             "--writer=billing");
-    assertThat(made.err()).isEmpty();
-    String commands = made.out().substring(made.out().indexOf("\n\n"));
+    assertThat(output.err()).isEmpty();
+    String commands = output.out().substring(output.out().indexOf("\n\n"));
 
     String script =
         """
@@ -52,8 +52,8 @@ final class CertsCommandTest {
             .formatted(commands);
 
     assertThat(new Shell(home).run(script)).endsWith("s3cret\n");
-    assertHosts(folder);
-    assertThat(Output.of("certs", folder.toString(), "--members=n1").out())
+    assertKeyUsageAndPermissions(directory);
+    assertThat(Output.of("certs", directory.toString(), "--members=n1").out())
         .contains("existing")
         .doesNotContain("created");
   }
@@ -62,28 +62,30 @@ final class CertsCommandTest {
   void a_private_key_without_a_certificate_is_not_overwritten() throws IOException {
     Path key = Files.writeString(home.resolve("ca.p12"), "existing key");
 
-    Output refused = Output.of("certs", home.toString(), "--members=n1");
+    Output output = Output.of("certs", home.toString(), "--members=n1");
 
-    assertThat(refused.err()).contains("ca.p12 exists");
+    assertThat(output.err()).contains("ca.p12 exists");
     assertThat(key).hasContent("existing key");
   }
 
-  private static void assertHosts(Path folder) throws IOException, GeneralSecurityException {
-    assertThat(certificate(folder, "n1").getExtendedKeyUsage()).containsExactly(SERVER, CLIENT);
-    for (String caller : List.of("admin", "billing")) {
-      X509Certificate certificate = certificate(folder, caller);
-      assertThat(certificate.getExtendedKeyUsage()).containsExactly(CLIENT);
+  private static void assertKeyUsageAndPermissions(Path directory)
+      throws IOException, GeneralSecurityException {
+    assertThat(certificate(directory, "n1").getExtendedKeyUsage())
+        .containsExactly(SERVER_AUTH, CLIENT_AUTH);
+    for (String client : List.of("admin", "billing")) {
+      X509Certificate certificate = certificate(directory, client);
+      assertThat(certificate.getExtendedKeyUsage()).containsExactly(CLIENT_AUTH);
       assertThat(certificate.getSubjectAlternativeNames()).isNull();
     }
     for (String secret : List.of("ca.p12", "n1.key", "admin.key", "billing.key")) {
-      assertThat(Files.getPosixFilePermissions(folder.resolve(secret)))
+      assertThat(Files.getPosixFilePermissions(directory.resolve(secret)))
           .isEqualTo(PosixFilePermissions.fromString("rw-------"));
     }
   }
 
-  private static X509Certificate certificate(Path folder, String name)
+  private static X509Certificate certificate(Path directory, String name)
       throws IOException, GeneralSecurityException {
-    try (InputStream in = Files.newInputStream(folder.resolve(name + ".pem"))) {
+    try (InputStream in = Files.newInputStream(directory.resolve(name + ".pem"))) {
       return (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(in);
     }
   }
@@ -104,10 +106,10 @@ final class CertsCommandTest {
             Iterables.concat(List.of("certs", home + "/certs"), List.of(options.split(" ", -1))),
             String.class);
 
-    Output refused = Output.of(command);
+    Output output = Output.of(command);
 
-    assertThat(refused.code()).isEqualTo(2);
-    assertThat(refused.err()).hasLineCount(1).endsWith("See pawl certs --help.\n");
+    assertThat(output.code()).isEqualTo(2);
+    assertThat(output.err()).hasLineCount(1).endsWith("See pawl certs --help.\n");
     assertThat(home.resolve("certs")).doesNotExist();
   }
 }

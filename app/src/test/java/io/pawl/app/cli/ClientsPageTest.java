@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Runs the examples in docs/clients.md against a node. */
 final class ClientsPageTest {
   private static LocalCluster cluster;
-  private static String settings;
+  private static String exports;
 
   @TempDir Path home;
 
@@ -31,14 +31,14 @@ final class ClientsPageTest {
         new LocalCluster(
             Map.of("n1", "mvstore"),
             0,
-            halted -> {
-              throw halted;
+            fault -> {
+              throw fault;
             });
     cluster.start();
     try (PawlClient pawl = PawlClient.connect(cluster.addresses())) {
-      settings =
+      exports =
           "export VAULT_ADDR=%s VAULT_TOKEN=%s\n"
-              .formatted(cluster.addresses(), MemberCommands.operatorToken(pawl));
+              .formatted(cluster.addresses(), MemberCommands.createOperatorToken(pawl));
     }
   }
 
@@ -54,17 +54,17 @@ final class ClientsPageTest {
     "Node.js, node --version, s3cret",
     "Environment variables, true, The password has 6 characters.",
   })
-  void the_documented_example_works(String section, String needed, String printed)
+  void the_documented_example_works(String section, String versionCommand, String expectedOutput)
       throws Exception {
     Shell shell = new Shell(home);
     assumeTrue(
-        shell.run(needed + " > program 2>&1 && echo found || true").equals("found\n"),
-        () -> "Required tool is not installed: " + needed);
+        shell.run(versionCommand + " > program 2>&1 && echo found || true").equals("found\n"),
+        () -> "Required tool is not installed: " + versionCommand);
     Matcher block =
         Pattern.compile("(?s)\n## " + section + "(?=\n).*?\n```\n(.*?\n)```\n")
             .matcher(Files.readString(Path.of("..", "docs", "clients.md")));
     assertThat(block.find()).isTrue();
 
-    assertThat(shell.run("set -e\n" + settings + block.group(1))).contains(printed);
+    assertThat(shell.run("set -e\n" + exports + block.group(1))).contains(expectedOutput);
   }
 }

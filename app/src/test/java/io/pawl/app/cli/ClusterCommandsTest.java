@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.demo.LocalCluster;
-import io.pawl.app.serve.Http;
+import io.pawl.app.serve.TestHttpClient;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -24,20 +24,20 @@ import org.junit.jupiter.api.io.TempDir;
 final class ClusterCommandsTest {
   private static LocalCluster cluster;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @BeforeAll
   static void startNode() throws IOException {
-    cluster = start(Map.of("n1", "mvstore"));
+    cluster = newCluster(Map.of("n1", "mvstore"));
     cluster.start();
   }
 
-  private static LocalCluster start(Map<String, String> engines) throws IOException {
+  private static LocalCluster newCluster(Map<String, String> engines) throws IOException {
     return new LocalCluster(
         engines,
         0,
-        halted -> {
-          throw halted;
+        fault -> {
+          throw fault;
         });
   }
 
@@ -55,10 +55,10 @@ final class ClusterCommandsTest {
     return Output.of(onCluster(command));
   }
 
-  private static Output put(String name, String text, String... options) {
+  private static Output put(String name, String plaintext, String... options) {
     String[] command =
         Stream.concat(Stream.of("put", name), Stream.of(options)).toArray(String[]::new);
-    return Output.withInput(text, onCluster(command));
+    return Output.withInput(plaintext, onCluster(command));
   }
 
   @Test
@@ -69,9 +69,9 @@ final class ClusterCommandsTest {
     assertThat(put("app/a", "two", "--if-version", "1", "--json").out())
         .isEqualTo(
             "{\"schema\":\"pawl.put/1\",\"outcome\":\"stored\",\"name\":\"app/a\",\"version\":2}\n");
-    Output late = pawl("delete", "app/a", "--if-version", "1");
-    assertThat(late.code()).isEqualTo(11);
-    assertThat(late.err()).contains("app/a is at version 2, not 1.");
+    Output stale = pawl("delete", "app/a", "--if-version", "1");
+    assertThat(stale.code()).isEqualTo(11);
+    assertThat(stale.err()).contains("app/a is at version 2, not 1.");
 
     assertThat(pawl("get", "app/a")).isEqualTo(new Output(0, "two", ""));
     assertThat(pawl("get", "app/a", "--version", "1").out()).isEqualTo("one");
@@ -177,8 +177,8 @@ final class ClusterCommandsTest {
   @Test
   void get_replaces_the_output_file_with_one_that_only_the_owner_can_read() throws IOException {
     put("app/file", "s3cret");
-    Path file = Files.writeString(folder.resolve("file"), "a longer text");
-    Path link = Files.createSymbolicLink(folder.resolve("link"), file);
+    Path file = Files.writeString(directory.resolve("file"), "a longer text");
+    Path link = Files.createSymbolicLink(directory.resolve("link"), file);
 
     assertThat(pawl("get", "app/file", "--out", link.toString()).out())
         .isEqualTo("app/file, version 1: 6 bytes\n");
@@ -192,7 +192,7 @@ final class ClusterCommandsTest {
   @Test
   void get_does_not_truncate_a_file_that_the_shell_opened_for_appending() throws Exception {
     put("app/log", "s3cret");
-    Path log = Files.writeString(folder.resolve("log"), "earlier\n");
+    Path log = Files.writeString(directory.resolve("log"), "earlier\n");
     ProcessBuilder pawl =
         new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -223,9 +223,9 @@ final class ClusterCommandsTest {
 
   @Test
   void an_encrypted_file_decrypts_only_with_the_same_context() throws IOException {
-    Path text = Files.writeString(folder.resolve("text"), "report");
+    Path plaintext = Files.writeString(directory.resolve("text"), "report");
     String kek = cluster.kek().toString();
-    String sealed = folder.resolve("sealed").toString();
+    String sealed = directory.resolve("sealed").toString();
 
     assertThat(
             pawl(
@@ -237,7 +237,7 @@ final class ClusterCommandsTest {
                     "--context",
                     "c",
                     "--in",
-                    text.toString(),
+                    plaintext.toString(),
                     "--out",
                     sealed)
                 .out())
@@ -253,11 +253,12 @@ final class ClusterCommandsTest {
     assertThat(pawl("members"))
         .matches(status -> status.code() == 0 && status.out().contains("leader"));
 
-    try (LocalCluster two = start(Map.of("n2", "mvstore", "n3", "mvstore"))) {
+    try (LocalCluster two = newCluster(Map.of("n2", "mvstore", "n3", "mvstore"))) {
       two.start();
       two.stop("n3");
       String[] members = {"members", "--addr", two.addresses()};
-      Http.await(() -> "the cluster loses its quorum", () -> Output.of(members).code() == 10);
+      TestHttpClient.await(
+          () -> "the cluster loses its quorum", () -> Output.of(members).code() == 10);
       assertThat(Output.of(members).out()).contains("n3: Unreachable.");
     }
   }

@@ -14,11 +14,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests generating, checking and replacing a KEK. */
 final class KekCommandTest {
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   void a_generated_kek_is_usable_and_is_never_overwritten() {
-    String kek = folder.resolve("kek").toString();
+    String kek = directory.resolve("kek").toString();
 
     assertThat(Output.of("kek", "generate", kek).out()).startsWith("Wrote a new KEK to " + kek);
     assertThat(Output.of("kek", "check", "--kek-file", kek).out())
@@ -31,11 +31,11 @@ final class KekCommandTest {
 
   @Test
   void replacing_the_kek_rewraps_all_keys_and_is_idempotent() {
-    TestNode old = new TestNode(folder).start();
+    TestNode old = new TestNode(directory).start();
     old.stop();
     KekSource both =
         new KekSource.Replacing(
-            new KekSource.InFile(TestNode.newKek(folder.resolve("next"))),
+            new KekSource.InFile(TestNode.newKek(directory.resolve("next"))),
             new KekSource.InFile(old.kek));
     NodeSettings settings =
         new NodeSettings(
@@ -43,14 +43,14 @@ final class KekCommandTest {
             old.data,
             old.engine,
             old.listen,
-            old.callers(),
+            old.httpAddress(),
             old.join,
             both,
             old.security,
             old.limits,
             null);
 
-    Node node = Node.start(settings, halted -> {});
+    Node node = Node.start(settings, fault -> {});
     try {
       String[] replace = {"kek", "replace", "--addr", old.http().url()};
       assertThat(Output.of(replace).out()).startsWith("rewrapped: 2 keys, revision ");

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.replica.SnapshotFile;
-import io.pawl.app.serve.Folders;
+import io.pawl.app.serve.TestDirectories;
 import io.pawl.app.serve.TestNode;
 import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
@@ -29,7 +29,7 @@ final class OfflineCommandsTest {
   private static Path log;
   private static Output whileRunning;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   /** Leaves three ciphertexts in a snapshot, and the same three plus a fourth in the log. */
   @BeforeAll
@@ -37,11 +37,11 @@ final class OfflineCommandsTest {
     try (TestNode node = new TestNode(home).start();
         PawlClient pawl = PawlClient.connect(node.http().url())) {
       data = node.data;
-      log = node.member().resolve("log");
+      log = node.memberDirectory().resolve("log");
       pawl.put("app/a", SECRET).orThrow();
       pawl.put("app/a", SECRET + 2).orThrow();
       pawl.put("app/b", SECRET).orThrow();
-      assertThat(pawl.snapshot().index()).isPositive();
+      assertThat(pawl.takeSnapshot().index()).isPositive();
       pawl.put("app/c", SECRET).orThrow();
       whileRunning = Output.of("check-nonces", data.toString());
     }
@@ -51,24 +51,24 @@ final class OfflineCommandsTest {
   void the_nonce_check_counts_each_ciphertext_once_and_modifies_no_files() throws IOException {
     Map<Path, String> before = contents();
 
-    Output audit = Output.of("check-nonces", data.toString(), "--json");
+    Output check = Output.of("check-nonces", data.toString(), "--json");
 
-    assertThat(audit.out()).startsWith("{\"schema\":\"pawl.check-nonces/1\",\"envelopes\":4,");
-    assertThat(audit.out()).endsWith("\"repeated\":0,\"repetitions\":[],\"problems\":[]}\n");
-    assertThat(audit.code()).isZero();
+    assertThat(check.out()).startsWith("{\"schema\":\"pawl.check-nonces/1\",\"envelopes\":4,");
+    assertThat(check.out()).endsWith("\"repeated\":0,\"repetitions\":[],\"problems\":[]}\n");
+    assertThat(check.code()).isZero();
     assertThat(Output.of("check-nonces", snapshot().toString()).out()).matches("(?s).*\\d+ +3\n");
     assertThat(contents()).isEqualTo(before);
   }
 
   @Test
   void the_nonce_check_detects_a_reused_nonce() throws IOException {
-    Path copy = folder.resolve("copy");
-    byte[] other = HexFormat.of().parseHex(envelope());
-    other[other.length - 1] ^= 1;
-    Files.write(folder.resolve("envelope"), other);
-    Folders.copy(snapshot().resolveSibling(""), copy);
+    Path copy = directory.resolve("copy");
+    byte[] tampered = HexFormat.of().parseHex(envelope());
+    tampered[tampered.length - 1] ^= 1;
+    Files.write(directory.resolve("envelope"), tampered);
+    TestDirectories.copy(snapshot().resolveSibling(""), copy);
 
-    Output repeated = Output.of("check-nonces", folder.toString());
+    Output repeated = Output.of("check-nonces", directory.toString());
 
     assertThat(repeated.code()).isEqualTo(14);
     assertThat(repeated.out())
@@ -84,13 +84,13 @@ final class OfflineCommandsTest {
 
   @Test
   void the_nonce_check_reports_a_corrupt_file_and_scans_the_rest() throws IOException {
-    Folders.copy(data, folder.resolve("copy"));
-    Folders.damage(folder.resolve("copy").resolve(data.relativize(snapshot())));
+    TestDirectories.copy(data, directory.resolve("copy"));
+    TestDirectories.corrupt(directory.resolve("copy").resolve(data.relativize(snapshot())));
 
-    Output audit = Output.of("check-nonces", folder.toString());
+    Output check = Output.of("check-nonces", directory.toString());
 
-    assertThat(audit.code()).isEqualTo(14);
-    assertThat(audit.out()).contains(" 4\n", "SNAPSHOT_MALFORMED: ");
+    assertThat(check.code()).isEqualTo(14);
+    assertThat(check.out()).contains(" 4\n", "SNAPSHOT_MALFORMED: ");
   }
 
   @Test
@@ -117,7 +117,7 @@ final class OfflineCommandsTest {
 
   @Test
   void inspect_decodes_a_standalone_envelope() throws IOException {
-    Path sealed = folder.resolve("sealed");
+    Path sealed = directory.resolve("sealed");
     Files.write(sealed, HexFormat.of().parseHex(envelope()));
 
     assertThat(Output.of("inspect", sealed.toString()).out()).startsWith("file: ").contains("dek=");
@@ -129,7 +129,7 @@ final class OfflineCommandsTest {
   void inspect_decodes_the_last_evicted_result() throws IOException {
     String id = "0123456789abcdef".repeat(3);
     Bytes rows =
-        SnapshotFile.MAGIC.and(
+        SnapshotFile.MAGIC.concat(
             Bytes.ofHex(
                 "01%s%08x%s%08x%s%08x%s%08x%s%08x"
                     .formatted(
@@ -143,8 +143,8 @@ final class OfflineCommandsTest {
                         32,
                         hex("!result|") + id,
                         0)));
-    Path snapshot = folder.resolve("snapshot");
-    Files.write(snapshot, rows.and(Bytes.ofHex("%08x".formatted(rows.crc32c()))).toArray());
+    Path snapshot = directory.resolve("snapshot");
+    Files.write(snapshot, rows.concat(Bytes.ofHex("%08x".formatted(rows.crc32c()))).toArray());
 
     assertThat(Output.of("inspect", snapshot.toString()).out())
         .endsWith("!forgotten: last evicted result " + id + "\n");
@@ -159,7 +159,7 @@ final class OfflineCommandsTest {
     assertThat(scan.out()).startsWith("GROUP").contains("PLAINTEXT INDEXES");
     assertThat(strict.code()).isEqualTo(11);
     assertThat(strict.out()).contains("LOG_NOT_SEALED: ");
-    assertThat(Output.of("log", "scan", folder.toString()).code()).isEqualTo(2);
+    assertThat(Output.of("log", "scan", directory.toString()).code()).isEqualTo(2);
   }
 
   private static String hex(String ascii) {
@@ -185,7 +185,7 @@ final class OfflineCommandsTest {
   }
 
   private static Path find(String name) throws IOException {
-    return Folders.tree(data).stream()
+    return TestDirectories.listRecursively(data).stream()
         .filter(file -> file.getFileName().toString().matches(name))
         .findFirst()
         .orElseThrow();
@@ -193,7 +193,7 @@ final class OfflineCommandsTest {
 
   private static Map<Path, String> contents() throws IOException {
     Map<Path, String> contents = new TreeMap<>();
-    for (Path file : Folders.tree(data)) {
+    for (Path file : TestDirectories.listRecursively(data)) {
       if (Files.isRegularFile(file)) {
         int hash = Arrays.hashCode(Files.readAllBytes(file));
         contents.put(file, Files.getLastModifiedTime(file) + " " + hash);

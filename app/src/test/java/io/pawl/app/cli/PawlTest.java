@@ -24,27 +24,29 @@ import picocli.CommandLine;
 
 /** Tests behavior shared by all commands: help, error reporting and output failures. */
 final class PawlTest {
-  private static final Pattern NAMED_COMMAND = Pattern.compile("`pawl ([a-z]+)");
+  private static final Pattern COMMAND_REFERENCE = Pattern.compile("`pawl ([a-z]+)");
 
-  private static Stream<CommandLine> withSubcommands(CommandLine line) {
+  private static Stream<CommandLine> withSubcommands(CommandLine commandLine) {
     return Stream.concat(
-        Stream.of(line),
-        line.getSubcommands().values().stream().distinct().flatMap(PawlTest::withSubcommands));
+        Stream.of(commandLine),
+        commandLine.getSubcommands().values().stream()
+            .distinct()
+            .flatMap(PawlTest::withSubcommands));
   }
 
-  private static String example(CommandLine line) {
-    return String.join(" ", line.getCommandSpec().usageMessage().footer());
+  private static String example(CommandLine commandLine) {
+    return String.join(" ", commandLine.getCommandSpec().usageMessage().footer());
   }
 
   @Test
   void every_help_example_parses() {
-    assertThat(withSubcommands(Pawl.line()))
+    assertThat(withSubcommands(Pawl.commandLine()))
         .allSatisfy(
-            line -> {
-              String example = example(line).replaceAll(".*\\((.*)\\)", "$1");
+            commandLine -> {
+              String example = example(commandLine).replaceAll(".*\\((.*)\\)", "$1");
               List<String> words = Splitter.on(' ').splitToList(example);
               String[] arguments = words.stream().skip(1).toArray(String[]::new);
-              assertThat(Pawl.line(arguments).parseArgs(arguments).errors()).isEmpty();
+              assertThat(Pawl.commandLine(arguments).parseArgs(arguments).errors()).isEmpty();
               assertThat(words).startsWith("pawl");
             });
   }
@@ -52,7 +54,9 @@ final class PawlTest {
   /** picocli's default label is the field name, so renaming a field would change the help. */
   @Test
   void every_argument_has_an_explicit_label() {
-    assertThat(withSubcommands(Pawl.line()).flatMap(line -> line.getCommandSpec().args().stream()))
+    assertThat(
+            withSubcommands(Pawl.commandLine())
+                .flatMap(commandLine -> commandLine.getCommandSpec().args().stream()))
         .filteredOn(argument -> argument.arity().max() > 0)
         .isNotEmpty()
         .noneMatch(argument -> argument.paramLabel().startsWith("<"));
@@ -67,17 +71,19 @@ final class PawlTest {
             .findFirst()
             .orElseThrow();
     String rows =
-        withSubcommands(Pawl.line())
+        withSubcommands(Pawl.commandLine())
             .skip(1)
             // Skip groups that cannot be run on their own.
             .filter(
-                line ->
-                    line.getSubcommands().isEmpty() || line.getCommand() instanceof ClusterCommand)
+                commandLine ->
+                    commandLine.getSubcommands().isEmpty()
+                        || commandLine.getCommand() instanceof ClusterCommand)
             .map(
-                line ->
+                commandLine ->
                     "| `%s` | %s |\n"
                         .formatted(
-                            example(line), line.getCommandSpec().usageMessage().description()[0]))
+                            example(commandLine),
+                            commandLine.getCommandSpec().usageMessage().description()[0]))
             .collect(Collectors.joining());
 
     assertThat(Files.readString(page)).contains(rows);
@@ -87,7 +93,7 @@ final class PawlTest {
   void error_messages_mention_only_commands_that_exist() {
     assertThat(
             Arrays.stream(Sentinel.values())
-                .flatMap(error -> NAMED_COMMAND.matcher(error.remedy()).results())
+                .flatMap(error -> COMMAND_REFERENCE.matcher(error.remedy()).results())
                 .map(command -> command.group(1)))
         .isNotEmpty()
         .isSubsetOf(Pawl.COMMANDS.keySet());
@@ -133,19 +139,19 @@ final class PawlTest {
   void a_failed_write_to_standard_output_aborts_the_command() {
     ByteArrayOutputStream err = new ByteArrayOutputStream();
 
-    assertThat(Pawl.run(withOutput("No space left on device", err), "--help"))
+    assertThat(Pawl.run(withFailingOutput("No space left on device", err), "--help"))
         .isEqualTo(ExitClass.UNKNOWN_OUTCOME.code());
     assertThat(err.toString(StandardCharsets.UTF_8))
         .startsWith("OUTPUT_FAILED: ")
         .contains("No space left on device");
 
     err.reset();
-    assertThat(Pawl.run(withOutput("Broken pipe", err), "--help"))
+    assertThat(Pawl.run(withFailingOutput("Broken pipe", err), "--help"))
         .isEqualTo(ExitClass.CLOSED_PIPE.code());
     assertThat(err.size()).isZero();
   }
 
-  private static Console withOutput(String failure, OutputStream err) {
+  private static Console withFailingOutput(String failure, OutputStream err) {
     OutputStream failing =
         new OutputStream() {
           @Override

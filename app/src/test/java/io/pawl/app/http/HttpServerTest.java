@@ -11,7 +11,7 @@ import io.pawl.app.client.PawlClient;
 import io.pawl.app.json.Json;
 import io.pawl.app.pipeline.Operation;
 import io.pawl.app.replica.SnapshotFile;
-import io.pawl.app.serve.Http;
+import io.pawl.app.serve.TestHttpClient;
 import io.pawl.app.serve.TestNode;
 import io.pawl.domain.access.Permission;
 import io.pawl.domain.fault.Fault;
@@ -36,13 +36,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class HttpServerTest {
-  @TempDir static Path folder;
+  @TempDir static Path directory;
   private static TestNode node;
-  private static Http http;
+  private static TestHttpClient http;
 
   @BeforeAll
   static void start() {
-    node = new TestNode(folder).start();
+    node = new TestNode(directory).start();
     http = node.http();
   }
 
@@ -61,10 +61,10 @@ final class HttpServerTest {
   void a_request_with_malformed_framing_has_no_effect(String request) throws IOException {
     assertThat(http.put("a", "old").statusCode()).isEqualTo(204);
 
-    String answer =
-        http.raw("PUT /v1/values/a HTTP/1.1\r\n" + request.formatted("x".repeat(20_000)));
+    String response =
+        http.sendRaw("PUT /v1/values/a HTTP/1.1\r\n" + request.formatted("x".repeat(20_000)));
 
-    assertThat(answer).startsWith("HTTP/1.1 400 ").contains("INPUT_MALFORMED");
+    assertThat(response).startsWith("HTTP/1.1 400 ").contains("INPUT_MALFORMED");
     assertThat(http.get("/v1/values/a").body()).isEqualTo("old");
   }
 
@@ -80,10 +80,10 @@ final class HttpServerTest {
         "{\"changes\": [{\"put\": \"a\", \"text\": \"s3cret\", \"if\": \"99999\"}]}",
       })
   void an_error_response_never_echoes_plaintext(String body) {
-    HttpResponse<String> answer = http.send("POST", "/v1/transactions", body);
+    HttpResponse<String> response = http.send("POST", "/v1/transactions", body);
 
-    assertThat(answer.statusCode()).isBetween(400, 499);
-    assertThat(answer.body()).contains("sentinel").doesNotContain("s3cret");
+    assertThat(response.statusCode()).isBetween(400, 499);
+    assertThat(response.body()).contains("sentinel").doesNotContain("s3cret");
   }
 
   @Test
@@ -113,12 +113,12 @@ final class HttpServerTest {
       })
   void an_oversized_request_gets_a_problem_document(String request) throws IOException {
     try (Socket socket = http.connect()) {
-      String whole = "PUT /v1/values/a HTTP/1.1\r\n" + request.formatted("x".repeat(3 << 20));
-      socket.getOutputStream().write(whole.getBytes(StandardCharsets.US_ASCII));
+      String fullRequest = "PUT /v1/values/a HTTP/1.1\r\n" + request.formatted("x".repeat(3 << 20));
+      socket.getOutputStream().write(fullRequest.getBytes(StandardCharsets.US_ASCII));
 
-      Scanner answer = new Scanner(socket.getInputStream(), StandardCharsets.UTF_8);
-      assertThat(answer.nextLine()).startsWith("HTTP/1.1 413 ");
-      assertThat(answer.findWithinHorizon("VALUE_TOO_LARGE", 0)).isNotNull();
+      Scanner response = new Scanner(socket.getInputStream(), StandardCharsets.UTF_8);
+      assertThat(response.nextLine()).startsWith("HTTP/1.1 413 ");
+      assertThat(response.findWithinHorizon("VALUE_TOO_LARGE", 0)).isNotNull();
     }
   }
 
@@ -160,7 +160,8 @@ final class HttpServerTest {
     String headers = "Host: " + host + (origin == null ? "" : "\r\nOrigin: " + origin);
 
     assertThat(
-            http.raw("GET /v1/keys HTTP/1.1\r\n%s\r\nConnection: close\r\n\r\n".formatted(headers)))
+            http.sendRaw(
+                "GET /v1/keys HTTP/1.1\r\n%s\r\nConnection: close\r\n\r\n".formatted(headers)))
         .startsWith("HTTP/1.1 " + status);
   }
 
@@ -200,7 +201,7 @@ final class HttpServerTest {
         "%s %s HTTP/1.1\r\nConnection: close\r\nContent-Length: %s\r\n\r\n%s"
             .formatted(method, target, body.length(), body);
 
-    assertThat(http.raw(request)).startsWith("HTTP/1.1 400").doesNotContain("s3cret");
+    assertThat(http.sendRaw(request)).startsWith("HTTP/1.1 400").doesNotContain("s3cret");
   }
 
   @Test
@@ -213,7 +214,8 @@ final class HttpServerTest {
   @Test
   void concurrent_backups_are_either_complete_or_refused() throws IOException {
     http.put("large", "x".repeat(1 << 20));
-    assertThat(IntStream.range(0, 4).parallel().map(HttpServerTest::backups).sum()).isPositive();
+    assertThat(IntStream.range(0, 4).parallel().map(HttpServerTest::downloadBackups).sum())
+        .isPositive();
 
     Api.Backup first = backup();
     Api.Backup second = backup();
@@ -225,11 +227,11 @@ final class HttpServerTest {
   }
 
   /** Downloads ten backups, verifies each one that is not refused, and returns their count. */
-  private static int backups(int client) {
-    int whole = 0;
+  private static int downloadBackups(int client) {
+    int complete = 0;
     try (PawlClient pawl = PawlClient.connect(http.url())) {
       for (int i = 0; i < 10; i++) {
-        Path file = folder.resolve("backup-%s-%s".formatted(client, i));
+        Path file = directory.resolve("backup-%s-%s".formatted(client, i));
         try {
           var unused = pawl.backup(file);
         } catch (Fault refusal) {
@@ -237,16 +239,16 @@ final class HttpServerTest {
           continue;
         }
         SnapshotFile.read(file, (key, row) -> {});
-        whole++;
+        complete++;
       }
-      return whole;
+      return complete;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
   private static Api.Backup backup() {
-    return Json.readAnswer(
+    return Json.readResponse(
         http.send("POST", "/v1/backup", "").body().getBytes(StandardCharsets.UTF_8),
         Api.Backup.class);
   }
@@ -271,8 +273,8 @@ final class HttpServerTest {
 
   @Test
   void unknown_methods_and_paths_do_not_become_metric_labels() throws IOException {
-    http.raw("XYZZY /v1/values/a HTTP/1.1\r\nConnection: close\r\n\r\n");
-    http.raw("GET /v1/xyzzy HTTP/1.1\r\nConnection: close\r\n\r\n");
+    http.sendRaw("XYZZY /v1/values/a HTTP/1.1\r\nConnection: close\r\n\r\n");
+    http.sendRaw("GET /v1/xyzzy HTTP/1.1\r\nConnection: close\r\n\r\n");
 
     assertThat(http.get("/metrics").body())
         .contains("pawl_request", "pawl_raft_term", "jvm_gc_collection_seconds")

@@ -15,8 +15,8 @@ import io.pawl.app.client.PawlClient;
 import io.pawl.app.http.v1.NativeApi;
 import io.pawl.app.http.vault.VaultApi;
 import io.pawl.app.json.Json;
-import io.pawl.app.serve.Cluster;
-import io.pawl.app.serve.Http;
+import io.pawl.app.serve.TestCluster;
+import io.pawl.app.serve.TestHttpClient;
 import io.pawl.app.service.Services;
 import io.pawl.app.service.cluster.InitService;
 import io.pawl.app.tls.Credentials;
@@ -51,11 +51,11 @@ import org.junit.jupiter.api.io.TempDir;
  */
 final class RouteAccessTest {
   @TempDir static Path directory;
-  private static Cluster cluster;
+  private static TestCluster cluster;
   private static PawlClient operator;
   private static String revokedToken;
   private static final Map<Sender, String> TOKENS = new HashMap<>();
-  private static final Map<String, Http> CONNECTIONS = new HashMap<>();
+  private static final Map<String, TestHttpClient> CONNECTIONS = new HashMap<>();
 
   /** A kind of caller: the principal it is audited as, and whether it presents a certificate. */
   private enum Sender {
@@ -122,11 +122,11 @@ final class RouteAccessTest {
 
   @BeforeAll
   static void start() throws IOException {
-    cluster = new Cluster(directory, Cluster.Kind.AUDITED, "mvstore", "mvstore");
+    cluster = new TestCluster(directory, TestCluster.Kind.AUDITED, "mvstore", "mvstore");
     operator = cluster.client(0);
-    Api.CreatedToken revoked = operator.access().createToken("ops", true, Optional.empty());
+    Api.CreateTokenResponse revoked = operator.access().createToken("ops", true, Optional.empty());
     revokedToken = revoked.token();
-    operator.access().revoke(revoked.id());
+    operator.access().revokeToken(revoked.id());
     operator.access().deny("oscar");
   }
 
@@ -177,15 +177,16 @@ final class RouteAccessTest {
   }
 
   private static void check(Expectation expected, int member, Sender sender) throws IOException {
-    boolean isAdmitted = sender.name().matches(requireNonNull(AUDIENCES.get(expected.audience())));
+    boolean isAuthorized =
+        sender.name().matches(requireNonNull(AUDIENCES.get(expected.audience())));
     boolean ignoresTokens = expected.audience().endsWith("-cert");
-    if (isAdmitted && expected.audience().equals("owner")) {
+    if (isAuthorized && expected.audience().equals("owner")) {
       operator.put("app/a", "1").orThrow();
       operator.put("app/a", "2").orThrow();
     }
     String[] headers = headers(sender, expected);
-    Path auditLog = requireNonNull(cluster.node(member).trail);
-    boolean mustChangeNothing = !isAdmitted && expected.audit().equals("write");
+    Path auditLog = requireNonNull(cluster.node(member).auditLog);
+    boolean mustChangeNothing = !isAuthorized && expected.audit().equals("write");
     long revisionBefore = mustChangeNothing ? revision() : 0;
     long auditedBefore = Files.size(auditLog);
 
@@ -195,12 +196,12 @@ final class RouteAccessTest {
 
     String principal = ignoresTokens && !sender.hasCertificate ? "" : sender.principal;
     List<String> result =
-        isAdmitted ? result(expected, member, sender) : denial(expected, sender, principal);
+        isAuthorized ? result(expected, member, sender) : denial(expected, sender, principal);
     List<String> outcomes = new ArrayList<>();
-    if (isAdmitted && expected.audit().equals("write")) {
+    if (isAuthorized && expected.audit().equals("write")) {
       outcomes.add("started");
     }
-    if (!isAdmitted || !expected.audit().equals("denials")) {
+    if (!isAuthorized || !expected.audit().equals("denials")) {
       outcomes.add(result.get(1));
     }
     String description = "%s as %s on member %s".formatted(expected.route(), sender, member);
@@ -226,7 +227,7 @@ final class RouteAccessTest {
   }
 
   private static long revision() {
-    return Json.read(cluster.node(0).http().get("/v1/revision").body(), Api.Changed.class)
+    return Json.read(cluster.node(0).http().get("/v1/revision").body(), Api.WriteResponse.class)
         .revision();
   }
 
@@ -272,18 +273,18 @@ final class RouteAccessTest {
     return operator.access().createToken(sender.principal, isOperator, Optional.empty()).token();
   }
 
-  private static Http connection(int member, Sender sender) {
+  private static TestHttpClient connection(int member, Sender sender) {
     return CONNECTIONS.computeIfAbsent(
         member + " " + (sender.hasCertificate ? sender : "no certificate"),
-        any -> new Http(cluster.node(member).port(), tls(sender)));
+        any -> new TestHttpClient(cluster.node(member).port(), tls(sender)));
   }
 
   private static SSLContext tls(Sender sender) {
     if (!sender.hasCertificate) {
-      return Credentials.trusting(cluster.membersCa().file());
+      return Credentials.trusting(cluster.memberCa().file());
     }
-    TestCa ca = sender == Sender.MEMBER ? cluster.membersCa() : cluster.clientsCa();
-    return Credentials.of(ca.issue(sender.principal).accepting(cluster.membersCa().file()))
+    TestCa ca = sender == Sender.MEMBER ? cluster.memberCa() : cluster.clientCa();
+    return Credentials.of(ca.issue(sender.principal).withAuthorities(cluster.memberCa().file()))
         .context();
   }
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.pawl.app.node.NodeSettings.Security;
-import io.pawl.app.serve.Http;
+import io.pawl.app.serve.TestHttpClient;
 import io.pawl.app.serve.TestNode;
 import io.pawl.app.tls.Credentials;
 import io.pawl.app.tls.TestCa;
@@ -26,14 +26,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The {@code vault} CLI prints the same output against Pawl as against a real Vault server. */
 final class VaultClientTest {
-  @TempDir static Path folder;
+  @TempDir static Path directory;
   private static TestNode pawl;
   private static Process vault;
 
   /** The CLI's environment variables for each server. */
-  private static Map<String, String> forPawl;
+  private static Map<String, String> pawlEnv;
 
-  private static Map<String, String> forVault;
+  private static Map<String, String> vaultEnv;
 
   @BeforeAll
   static void start() throws IOException {
@@ -41,40 +41,42 @@ final class VaultClientTest {
         Stream.of(System.getenv("PATH").split(File.pathSeparator))
             .anyMatch(path -> Files.isExecutable(Path.of(path, "vault")));
     assumeTrue(isInstalled, "The vault CLI is not installed. It is available from conda-forge.");
-    TestCa callers = new TestCa(folder, "ca");
-    TestCa members = new TestCa(folder, "members-ca");
+    TestCa callers = new TestCa(directory, "ca");
+    TestCa members = new TestCa(directory, "members-ca");
     TlsFiles operator = callers.issue("ops");
-    pawl = new TestNode(folder, Credentials.of(operator.accepting(members.file())).context());
+    pawl =
+        new TestNode(directory, Credentials.of(operator.withAuthorities(members.file())).context());
     pawl.security =
         new Security(
-            members.issueForServer("n1").accepting(callers.file()),
+            members.issueForServer("n1").withAuthorities(callers.file()),
             members.file(),
             Set.of("ops"),
             false);
     pawl.start();
-    forPawl =
+    pawlEnv =
         Map.of(
             "VAULT_ADDR", pawl.http().url(),
             "VAULT_CACERT", members.file().toString(),
             "VAULT_CLIENT_CERT", operator.certificate().toString(),
             "VAULT_CLIENT_KEY", operator.key().toString());
-    int port = Http.freePort();
-    forVault =
+    int port = TestHttpClient.freePort();
+    vaultEnv =
         Map.of(
             "VAULT_ADDR", "https://127.0.0.1:" + port,
-            "VAULT_CACERT", folder.resolve("vault-ca.pem").toString(),
+            "VAULT_CACERT", directory.resolve("vault-ca.pem").toString(),
             "VAULT_CLIENT_CERT", operator.certificate().toString(),
             "VAULT_CLIENT_KEY", operator.key().toString());
     vault =
         command(
                 "exec vault server -dev -dev-tls -dev-tls-cert-dir=%s -dev-root-token-id=root"
-                        .formatted(folder)
+                        .formatted(directory)
                     + " -dev-no-store-token -dev-listen-address=127.0.0.1:"
                     + port,
                 Map.of())
-            .redirectOutput(folder.resolve("vault.log").toFile())
+            .redirectOutput(directory.resolve("vault.log").toFile())
             .start();
-    Http.await(() -> "vault is up", () -> run("vault status", forVault).endsWith("exit 0"));
+    TestHttpClient.await(
+        () -> "vault is up", () -> run("vault status", vaultEnv).endsWith("exit 0"));
     String setUp =
         """
         export VAULT_TOKEN=root
@@ -84,14 +86,14 @@ final class VaultClientTest {
         vault write auth/cert/certs/ops policies=all certificate=@%s
         """
             .formatted(callers.file());
-    assertThat(run(setUp, forVault)).endsWith("exit 0");
-    login(forPawl);
-    login(forVault);
+    assertThat(run(setUp, vaultEnv)).endsWith("exit 0");
+    login(pawlEnv);
+    login(vaultEnv);
   }
 
   /** Logs in as an interactive user would, which saves the token to a file. */
-  private static void login(Map<String, String> server) {
-    assertThat(run("vault login -method=cert", server))
+  private static void login(Map<String, String> environment) {
+    assertThat(run("vault login -method=cert", environment))
         .contains("Success! You are now authenticated.")
         .endsWith("exit 0");
   }
@@ -112,15 +114,15 @@ final class VaultClientTest {
     shell.environment().keySet().removeIf(name -> name.startsWith("VAULT_"));
     shell.environment().putAll(environment);
     // The CLI saves its token in the home directory, so each server needs its own.
-    Path home = folder.resolve("home-" + environment.hashCode());
+    Path home = directory.resolve("home-" + environment.hashCode());
     home.toFile().mkdirs();
     shell.environment().put("HOME", home.toString());
     return shell;
   }
 
-  private static String run(String script, Map<String, String> server) {
+  private static String run(String script, Map<String, String> environment) {
     try {
-      Process running = command(script, server).start();
+      Process running = command(script, environment).start();
       String output = new String(running.getInputStream().readAllBytes(), UTF_8);
       return output + "exit " + running.waitFor();
     } catch (IOException | InterruptedException e) {
@@ -129,7 +131,7 @@ final class VaultClientTest {
   }
 
   /** Masks timestamps, addresses and request IDs. */
-  private static String normal(String output) {
+  private static String normalize(String output) {
     return output
         // Vault's metadata records who changed a secret. Pawl records that in the audit log.
         .replaceAll("(?m)^(created|deleted|last_updated)_by .*\n", "")
@@ -178,27 +180,27 @@ final class VaultClientTest {
             "kv metadata delete secret/app/db",
             "kv get secret/app/db",
             "kv put secret/app/db new=1")) {
-      assertThat(normal(run("vault " + command, forPawl)))
+      assertThat(normalize(run("vault " + command, pawlEnv)))
           .as(command)
-          .isEqualTo(normal(run("vault " + command, forVault)));
+          .isEqualTo(normalize(run("vault " + command, vaultEnv)));
     }
   }
 
   @Test
   void a_kv_secret_is_the_native_value_with_the_same_name() {
-    run("vault kv put secret/same/a user=sa", forPawl);
+    run("vault kv put secret/same/a user=sa", pawlEnv);
     assertThat(pawl.http().get("/v1/values/same/a").body()).isEqualTo("{\"user\":\"sa\"}");
 
     pawl.http().put("same/b", "text");
-    assertThat(run("vault kv get -field=value secret/same/b", forPawl)).isEqualTo("textexit 0");
+    assertThat(run("vault kv get -field=value secret/same/b", pawlEnv)).isEqualTo("textexit 0");
   }
 
   @Test
   void the_owner_of_a_token_can_revoke_it() {
     String login = "export VAULT_TOKEN=$(vault login -method=cert -no-store -field=token)\n";
 
-    assertThat(run(login + "vault kv put secret/a b=c", forPawl)).endsWith("exit 0");
-    assertThat(run(login + "vault token revoke -self && vault kv get secret/a", forPawl))
+    assertThat(run(login + "vault kv put secret/a b=c", pawlEnv)).endsWith("exit 0");
+    assertThat(run(login + "vault token revoke -self && vault kv get secret/a", pawlEnv))
         .contains("Success!", "Code: 403")
         .endsWith("exit 2");
   }
@@ -211,29 +213,29 @@ final class VaultClientTest {
         HOME=$(mktemp -d); vault login $token && vault kv put secret/b c=d
         """;
 
-    assertThat(run(script, forPawl)).contains("Success! You are now").endsWith("exit 0");
+    assertThat(run(script, pawlEnv)).contains("Success! You are now").endsWith("exit 0");
   }
 
   @Test
   void concurrent_patches_lose_no_update_and_respect_check_and_set() {
-    run("vault kv put secret/many a=1", forPawl);
+    run("vault kv put secret/many a=1", pawlEnv);
     String patches =
         "for i in 1 2 3 4 5 6; do vault kv patch secret/many f$i=1 & done; wait;"
             + " vault kv get -format=json secret/many | grep -c '\"f.\"'";
-    assertThat(run(patches, forPawl)).endsWith("6\nexit 0");
+    assertThat(run(patches, pawlEnv)).endsWith("6\nexit 0");
 
     String conditions =
         "for i in 1 2 3 4 5 6; do vault kv patch -cas=7 secret/many g=$i & done; wait;"
             + " vault kv get -format=json secret/many | grep version";
-    assertThat(run(conditions, forPawl)).contains("\"version\": 8");
+    assertThat(run(conditions, pawlEnv)).contains("\"version\": 8");
   }
 
   @Test
   void an_unsupported_endpoint_and_an_invalid_token_get_clear_errors() {
-    assertThat(run("vault secrets list", forPawl))
+    assertThat(run("vault secrets list", pawlEnv))
         .contains("Pawl has the engine kv, version 2, at secret/")
         .endsWith("exit 2");
-    assertThat(run("VAULT_TOKEN=wrong vault kv get secret/a", forPawl))
+    assertThat(run("VAULT_TOKEN=wrong vault kv get secret/a", pawlEnv))
         .contains("Code: 403", "There is no such token")
         .endsWith("exit 2");
   }

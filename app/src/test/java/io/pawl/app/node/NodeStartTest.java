@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
 import com.google.common.io.MoreFiles;
-import io.pawl.app.serve.Folders;
+import io.pawl.app.serve.TestDirectories;
 import io.pawl.app.serve.TestNode;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
@@ -29,12 +29,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Execution(ExecutionMode.CONCURRENT)
 final class NodeStartTest {
-  @TempDir Path folder;
+  @TempDir Path directory;
   private TestNode node;
 
   @BeforeEach
-  void prepare() {
-    node = new TestNode(folder);
+  void setUp() {
+    node = new TestNode(directory);
   }
 
   @AfterEach
@@ -46,22 +46,22 @@ final class NodeStartTest {
     assertThat(node.http().put(name, name + "'s content").statusCode()).isEqualTo(204);
   }
 
-  private void requireValue(String name) {
+  private void assertValue(String name) {
     assertThat(node.http().get("/v1/values/" + name).body()).isEqualTo(name + "'s content");
   }
 
-  private Fault refusal() {
-    return catchThrowableOfType(Fault.class, node::begin);
+  private Fault startFailure() {
+    return catchThrowableOfType(Fault.class, node::launch);
   }
 
-  private Map<Path, HashCode> files(Path in) throws IOException {
-    Map<Path, HashCode> found = new TreeMap<>();
-    for (Path file : Folders.tree(in)) {
+  private Map<Path, HashCode> files(Path root) throws IOException {
+    Map<Path, HashCode> hashes = new TreeMap<>();
+    for (Path file : TestDirectories.listRecursively(root)) {
       if (Files.isRegularFile(file)) {
-        found.put(file, MoreFiles.asByteSource(file).hash(Hashing.sha256()));
+        hashes.put(file, MoreFiles.asByteSource(file).hash(Hashing.sha256()));
       }
     }
-    return found;
+    return hashes;
   }
 
   @Test
@@ -69,13 +69,13 @@ final class NodeStartTest {
     node.engine = "mvstore";
     node.start();
     put("a");
-    Folders.copy(node.member(), folder.resolve("crashed"));
+    TestDirectories.copy(node.memberDirectory(), directory.resolve("crashed"));
     node.stop();
-    Folders.copy(folder.resolve("crashed"), node.member());
+    TestDirectories.copy(directory.resolve("crashed"), node.memberDirectory());
 
     node.start();
 
-    requireValue("a");
+    assertValue("a");
   }
 
   @ParameterizedTest
@@ -86,20 +86,20 @@ final class NodeStartTest {
     node.start();
     put("a");
     node.stop();
-    Path store = node.member().resolve("store-" + engine);
+    Path store = node.memberDirectory().resolve("store-" + engine);
     try (var files = Files.newDirectoryStream(store, damaged)) {
-      Folders.damage(files.iterator().next());
+      TestDirectories.corrupt(files.iterator().next());
     }
-    Folders.copy(node.member(), folder.resolve("damaged"));
+    TestDirectories.copy(node.memberDirectory(), directory.resolve("damaged"));
 
     node.start();
-    requireValue("a");
+    assertValue("a");
     node.stop();
 
-    Folders.copy(folder.resolve("damaged"), node.member());
-    Folders.delete(node.member().resolve("log"));
+    TestDirectories.copy(directory.resolve("damaged"), node.memberDirectory());
+    TestDirectories.delete(node.memberDirectory().resolve("log"));
     Map<Path, HashCode> before = files(store);
-    assertThat(refusal().sentinel()).isEqualTo(Sentinel.STORE_CORRUPTED);
+    assertThat(startFailure().sentinel()).isEqualTo(Sentinel.STORE_CORRUPTED);
     assertThat(files(store)).isEqualTo(before);
   }
 
@@ -110,16 +110,16 @@ final class NodeStartTest {
     put("a");
     assertThat(node.http().send("POST", "/v1/snapshot", "").statusCode()).isEqualTo(200);
     node.stop();
-    Path store = node.member().resolve("store-mvstore");
-    Folders.damage(store.resolve("rows.mv"));
-    for (Path file : Folders.tree(node.member().resolve("log"))) {
+    Path store = node.memberDirectory().resolve("store-mvstore");
+    TestDirectories.corrupt(store.resolve("rows.mv"));
+    for (Path file : TestDirectories.listRecursively(node.memberDirectory().resolve("log"))) {
       if (file.getFileName().toString().matches("snapshot\\.[0-9]+_[0-9]+")) {
-        Folders.damage(file);
+        TestDirectories.corrupt(file);
       }
     }
     Map<Path, HashCode> before = files(store);
 
-    assertThat(refusal().sentinel()).isEqualTo(Sentinel.STORE_CORRUPTED);
+    assertThat(startFailure().sentinel()).isEqualTo(Sentinel.STORE_CORRUPTED);
 
     assertThat(files(store)).isEqualTo(before);
   }
@@ -131,16 +131,16 @@ final class NodeStartTest {
     node.stop();
     node.engine = "mvstore";
     node.start();
-    requireValue("a");
+    assertValue("a");
     // The old store would retain deleted values forever.
-    assertThat(node.member().resolve("store-rocksdb")).doesNotExist();
+    assertThat(node.memberDirectory().resolve("store-rocksdb")).doesNotExist();
     put("b");
     node.stop();
     node.engine = "rocksdb";
     node.start();
 
-    requireValue("a");
-    requireValue("b");
+    assertValue("a");
+    assertValue("b");
   }
 
   @Test
@@ -149,28 +149,28 @@ final class NodeStartTest {
     put("a");
     String key = node.http().get("/v1/keys").body().replaceAll("(?s).*?\"id\":(\\d+).*", "$1");
     node.stop();
-    Map<Path, HashCode> before = files(node.member().resolve("log"));
-    Path known = node.kek;
+    Map<Path, HashCode> before = files(node.memberDirectory().resolve("log"));
+    Path originalKek = node.kek;
 
-    node.kek = TestNode.newKek(folder.resolve("other"));
-    Fault refusal = refusal();
-    node.kek = known;
+    node.kek = TestNode.newKek(directory.resolve("other"));
+    Fault startFailure = startFailure();
+    node.kek = originalKek;
 
-    assertThat(refusal.sentinel()).isEqualTo(Sentinel.KEK_MISMATCH);
-    assertThat(refusal.detail()).contains(key);
-    assertThat(files(node.member().resolve("log"))).isEqualTo(before);
+    assertThat(startFailure.sentinel()).isEqualTo(Sentinel.KEK_MISMATCH);
+    assertThat(startFailure.detail()).contains(key);
+    assertThat(files(node.memberDirectory().resolve("log"))).isEqualTo(before);
     node.start();
-    requireValue("a");
+    assertValue("a");
   }
 
   /** Such a member could never lead, but would still count toward the quorum. */
   @Test
   void a_node_with_the_wrong_kek_does_not_join() throws IOException {
     node.start();
-    try (TestNode second = new TestNode(Files.createDirectories(folder.resolve("second")))) {
+    try (TestNode second = new TestNode(Files.createDirectories(directory.resolve("second")))) {
       second.name = "n2";
-      second.join = List.of(node.callers());
-      second.begin();
+      second.join = List.of(node.httpAddress());
+      second.launch();
 
       assertThat(second.awaitHalt().sentinel()).isEqualTo(Sentinel.KEK_MISMATCH);
     }
@@ -180,21 +180,21 @@ final class NodeStartTest {
   @ParameterizedTest
   @ValueSource(strings = {"data", "./data", "link/data", "link/../data"})
   void a_snapshot_is_transferred_between_relative_data_directories(String path) throws IOException {
-    node.data = relative(folder, path);
+    node.data = relative(directory, path);
     node.start();
     put("a");
     assertThat(node.http().send("POST", "/v1/snapshot", "").statusCode()).isEqualTo(200);
 
-    Path home = Files.createDirectories(folder.resolve("second"));
+    Path home = Files.createDirectories(directory.resolve("second"));
     try (TestNode second = new TestNode(home)) {
       second.name = "n2";
       second.kek = node.kek;
       second.data = relative(home, path);
-      second.join = List.of(node.callers());
-      second.begin();
+      second.join = List.of(node.httpAddress());
+      second.launch();
       second.http().awaitReady();
 
-      assertThat(Folders.tree(second.member()))
+      assertThat(TestDirectories.listRecursively(second.memberDirectory()))
           .anyMatch(file -> file.getFileName().toString().matches("snapshot\\.[0-9]+_[0-9]+"));
     }
   }
@@ -208,14 +208,14 @@ final class NodeStartTest {
   @Test
   void a_data_directory_cannot_be_used_by_a_second_node_or_under_another_name() throws IOException {
     node.start();
-    try (TestNode second = new TestNode(Files.createDirectories(folder.resolve("second")))) {
+    try (TestNode second = new TestNode(Files.createDirectories(directory.resolve("second")))) {
       second.data = node.data;
-      assertThat(catchThrowableOfType(Fault.class, second::begin).sentinel())
+      assertThat(catchThrowableOfType(Fault.class, second::launch).sentinel())
           .isEqualTo(Sentinel.STORE_LOCKED);
     }
     node.stop();
     node.name = "n2";
-    assertThat(refusal().sentinel()).isEqualTo(Sentinel.STATE_MISMATCH);
+    assertThat(startFailure().sentinel()).isEqualTo(Sentinel.STATE_MISMATCH);
   }
 
   @Test
@@ -236,6 +236,6 @@ final class NodeStartTest {
     assertThat(node.http().send("POST", "/v1/values/a?undo=true", "").statusCode()).isEqualTo(507);
     assertThat(node.http().send("DELETE", "/v1/values/a?history=true", "").statusCode())
         .isEqualTo(204);
-    requireValue("b");
+    assertValue("b");
   }
 }

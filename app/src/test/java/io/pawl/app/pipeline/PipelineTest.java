@@ -159,7 +159,7 @@ final class PipelineTest {
 
     loseNextResponse(() -> {});
     follower.succeed(
-        member.writes.update(NAME, Optional.empty(), "", old -> old.and(Bytes.utf8("!"))));
+        member.writes.update(NAME, Optional.empty(), "", old -> old.concat(Bytes.utf8("!"))));
     assertThat(read()).isEqualTo("third!");
   }
 
@@ -238,7 +238,7 @@ final class PipelineTest {
                 new NodeName("n1"),
                 key,
                 new LocalEpoch(LocalEpoch.MAX),
-                new Incarnation.Drawn(1, 1));
+                new Incarnation.Present(1, 1));
 
     assertFails(follower.run(certificate("n1"), last), Sentinel.NAME_IN_USE);
   }
@@ -326,17 +326,18 @@ final class PipelineTest {
     return follower
         .succeed(member.reads.get(NAME, 0))
         .plaintext()
-        .flatMap(Bytes::text)
+        .flatMap(Bytes::decodeUtf8)
         .orElseThrow();
   }
 
   private void createToken(String secret) {
     Token token = new Token(Token.digestOf(secret), "app", false, 0, 0);
-    follower.commitElsewhere(new ChangeAccess(new AccessChange.Create(token, List.of())));
+    follower.commitElsewhere(new ChangeAccess(new AccessChange.CreateToken(token, List.of())));
   }
 
   private void revoke() {
-    follower.commitElsewhere(new ChangeAccess(new AccessChange.Revoke(APP.token().orElseThrow())));
+    follower.commitElsewhere(
+        new ChangeAccess(new AccessChange.RevokeToken(APP.token().orElseThrow())));
   }
 
   private void loseNextResponse(Runnable afterCommit) {

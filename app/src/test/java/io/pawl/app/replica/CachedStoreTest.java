@@ -103,7 +103,7 @@ final class CachedStoreTest {
 
   @Test
   void the_cache_is_bounded_in_bytes() {
-    Optional<Bytes> row = Optional.of(Bytes.owning(new byte[32 << 10]));
+    Optional<Bytes> row = Optional.of(Bytes.wrap(new byte[32 << 10]));
     List<Bytes> keys = IntStream.range(0, 1024).mapToObj(i -> Bytes.utf8("key" + i)).toList();
     keys.forEach(key -> cache.commit(Map.of(key, row)));
     keys.forEach(cache::get);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.pawl.app.serve.Folders;
+import io.pawl.app.serve.TestDirectories;
 import io.pawl.domain.Command.Write;
 import io.pawl.domain.LogPosition;
 import io.pawl.domain.Proposal;
@@ -34,14 +34,14 @@ import org.junit.jupiter.api.io.TempDir;
 final class StoreApplierTest {
   private static final ClusterId CLUSTER = new ClusterId(1, 2);
 
-  @TempDir Path folder;
-  private final BreakingStore store = new BreakingStore();
+  @TempDir Path directory;
+  private final CrashingStore store = new CrashingStore();
   private final StoreApplier applier = applier(store);
-  private final InMemoryStore complete = new InMemoryStore();
+  private final InMemoryStore source = new InMemoryStore();
   private Path snapshot;
 
   /** Drops all writes after a given number of commits, as if the process had been killed. */
-  private static final class BreakingStore implements WriterRegistryStore {
+  private static final class CrashingStore implements WriterRegistryStore {
     private final InMemoryStore rows = new InMemoryStore();
     private int commitsLeft = Integer.MAX_VALUE;
     private Runnable afterCommit = () -> {};
@@ -76,9 +76,9 @@ final class StoreApplierTest {
   }
 
   private static Map<Bytes, Bytes> rows(WriterRegistryStore store) {
-    Map<Bytes, Bytes> found = new TreeMap<>();
-    store.scan(Bytes.EMPTY, (key, row) -> found.put(key, row) == null);
-    return found;
+    Map<Bytes, Bytes> rows = new TreeMap<>();
+    store.scan(Bytes.EMPTY, (key, row) -> rows.put(key, row) == null);
+    return rows;
   }
 
   private static void apply(StoreApplier applier, long index) {
@@ -90,14 +90,14 @@ final class StoreApplierTest {
   /** Writes a snapshot large enough that installing it takes several commits. */
   @BeforeEach
   void writeSnapshot() {
-    Optional<Bytes> large = Optional.of(Bytes.owning(new byte[3 << 20]));
+    Optional<Bytes> large = Optional.of(Bytes.wrap(new byte[3 << 20]));
     for (String key : List.of("f1", "f2", "f3")) {
-      complete.commit(Map.of(Bytes.ofHex(key), large));
+      source.commit(Map.of(Bytes.ofHex(key), large));
     }
-    StoreApplier other = applier(complete);
+    StoreApplier other = applier(source);
     apply(other, 1);
     apply(other, 2);
-    snapshot = folder.resolve("snapshot");
+    snapshot = directory.resolve("snapshot");
     assertThat(other.writeSnapshot(snapshot)).isEqualTo(new LogPosition(1, 2));
     apply(applier, 1);
   }
@@ -110,8 +110,8 @@ final class StoreApplierTest {
     applier.readSnapshot(snapshot);
 
     assertThat(applier.applied()).isEqualTo(new LogPosition(1, 2));
-    applier.writeSnapshot(folder.resolve("again"));
-    assertThat(folder.resolve("again")).hasSameBinaryContentAs(snapshot);
+    applier.writeSnapshot(directory.resolve("again"));
+    assertThat(directory.resolve("again")).hasSameBinaryContentAs(snapshot);
   }
 
   @Test
@@ -131,16 +131,16 @@ final class StoreApplierTest {
 
   @Test
   void a_snapshot_does_not_use_the_disk_space_reserved_for_the_log() {
-    StoreApplier sparing = new StoreApplier(CLUSTER, complete, Long.MAX_VALUE);
+    StoreApplier reserving = new StoreApplier(CLUSTER, source, Long.MAX_VALUE);
 
-    assertThatThrownBy(() -> sparing.writeSnapshot(folder.resolve("again")))
+    assertThatThrownBy(() -> reserving.writeSnapshot(directory.resolve("again")))
         .hasRootCauseMessage("The disk is nearly full.");
   }
 
   @Test
   void a_corrupt_snapshot_leaves_the_store_unchanged() throws IOException {
     Map<Bytes, Bytes> before = rows(store);
-    Folders.damage(snapshot);
+    TestDirectories.corrupt(snapshot);
 
     assertThatThrownBy(() -> applier.readSnapshot(snapshot)).isInstanceOf(Fault.class);
 
@@ -154,7 +154,7 @@ final class StoreApplierTest {
       applier.readSnapshot(snapshot);
       assertThat(applier.applied().index()).as("after %s commits", commits).isIn(0L, 2L);
     }
-    assertThat(rows(store)).isEqualTo(rows(complete));
+    assertThat(rows(store)).isEqualTo(rows(source));
   }
 
   /** Otherwise, a deny rule that is not restored yet would grant access. */

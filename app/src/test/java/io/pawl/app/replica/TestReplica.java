@@ -81,7 +81,7 @@ final class TestReplica implements SystemUnderTest {
     ClusterId origin = cluster;
     cluster = new ClusterId(origin.high(), origin.low() + 1);
     applier = new StoreApplier(cluster, new CachedStore(store));
-    applier.found(snapshot.orElseThrow(), () -> keys);
+    applier.restore(snapshot.orElseThrow(), () -> keys);
     lastIndex = 1;
     takeSnapshot();
     return origin;

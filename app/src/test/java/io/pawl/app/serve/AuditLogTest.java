@@ -30,17 +30,17 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 final class AuditLogTest {
   private static final String SECRET = "s3cret-7Yq";
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
-  private TestNode start() throws IOException {
-    TestNode node = new TestNode(Files.createDirectories(folder.resolve("node")));
-    node.trail = folder.resolve("audit.log");
+  private TestNode newNode() throws IOException {
+    TestNode node = new TestNode(Files.createDirectories(directory.resolve("node")));
+    node.auditLog = directory.resolve("audit.log");
     return node;
   }
 
-  private List<AuditRecord> lines() throws IOException {
+  private List<AuditRecord> records() throws IOException {
     List<AuditRecord> found = new ArrayList<>();
-    try (Stream<Path> files = Files.list(folder)) {
+    try (Stream<Path> files = Files.list(directory)) {
       for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
         for (String line : Files.readAllLines(file)) {
           found.add(Json.read(line, AuditRecord.class));
@@ -52,8 +52,8 @@ final class AuditLogTest {
 
   @Test
   void every_request_is_audited_with_its_address_and_outcome_but_no_secrets() throws IOException {
-    try (TestNode node = start().start()) {
-      Http http = node.http();
+    try (TestNode node = newNode().start()) {
+      TestHttpClient http = node.http();
       http.put("app/a", SECRET);
       http.get("/v1/values/app/a");
       http.get("/v1/values/app/none");
@@ -64,7 +64,7 @@ final class AuditLogTest {
           "{\"changes\":[{\"put\":\"app/b\",\"text\":\"" + SECRET + "\"}]}");
       http.get("/v1/changes?after=-1000000");
 
-      assertThat(lines().stream().map(AuditLogTest::summary))
+      assertThat(records().stream().map(AuditLogTest::summary))
           .containsSubsequence(
               "PUT /v1/values/app/a [app/a] started",
               "PUT /v1/values/app/a [app/a] ok 1",
@@ -74,19 +74,19 @@ final class AuditLogTest {
               "POST /v1/transactions [app/b] started",
               "POST /v1/transactions [app/b] ok 1",
               "GET /v1/changes [] CHANGES_FORGOTTEN");
-      assertThat(lines()).allSatisfy(line -> assertThat(line.address()).isEqualTo("127.0.0.1"));
-      assertThat(Files.readString(folder.resolve("audit.log"))).doesNotContain(SECRET);
+      assertThat(records()).allSatisfy(line -> assertThat(line.address()).isEqualTo("127.0.0.1"));
+      assertThat(Files.readString(directory.resolve("audit.log"))).doesNotContain(SECRET);
     }
   }
 
   @Test
   void a_record_torn_by_a_crash_does_not_corrupt_the_next_record() throws IOException {
-    Path trail = Files.writeString(folder.resolve("audit.log"), "{\"time\":\"2026-12-2");
-    try (TestNode node = start().start()) {
+    Path auditLog = Files.writeString(directory.resolve("audit.log"), "{\"time\":\"2026-12-2");
+    try (TestNode node = newNode().start()) {
       node.http().get("/v1/values/app/a");
     }
 
-    List<String> found = Files.readAllLines(trail);
+    List<String> found = Files.readAllLines(auditLog);
     assertThat(found.get(0)).isEqualTo("{\"time\":\"2026-12-2");
     assertThat(found.subList(1, found.size()))
         .map(line -> Json.read(line, AuditRecord.class).request())
@@ -95,13 +95,13 @@ final class AuditLogTest {
 
   @Test
   void a_request_cannot_inject_a_token_or_a_forged_record_into_the_audit_log() throws IOException {
-    try (TestNode node = start().start()) {
+    try (TestNode node = newNode().start()) {
       node.http().send("DELETE", "/v1/tokens/pawl_" + Strings.padEnd(SECRET, 32, 'x'), "");
       node.http().get("/v1/values?prefix=x%0a2026-12-24T01:00:00Z%20%20200%20%20admin");
     }
 
-    assertThat(Files.readString(folder.resolve("audit.log"))).doesNotContain(SECRET);
-    assertThat(lines())
+    assertThat(Files.readString(directory.resolve("audit.log"))).doesNotContain(SECRET);
+    assertThat(records())
         .anyMatch(line -> line.request().startsWith("DELETE /v1/tokens"))
         .anyMatch(line -> line.request().startsWith("GET /v1/values"))
         .allSatisfy(line -> assertThat(line.toString()).doesNotContain("\n"));
@@ -118,13 +118,13 @@ final class AuditLogTest {
 
   @Test
   void reads_and_writes_are_refused_while_the_audit_log_disk_is_full() throws IOException {
-    try (TestNode node = start().start()) {
+    try (TestNode node = newNode().start()) {
       node.http().put("a", "one");
-      Path trail = folder.resolve("audit.log");
-      Files.delete(trail);
-      Files.createSymbolicLink(trail, Path.of("/dev/full"));
+      Path auditLog = directory.resolve("audit.log");
+      Files.delete(auditLog);
+      Files.createSymbolicLink(auditLog, Path.of("/dev/full"));
 
-      Http.await(
+      TestHttpClient.await(
           () -> "the node reopens the audit log",
           () -> node.http().get("/v1/values/a").statusCode() != 200);
       HttpResponse<String> read = node.http().get("/v1/values/a");
@@ -132,47 +132,48 @@ final class AuditLogTest {
       assertThat(read.body()).contains("TRAIL_FAILED").doesNotContain("one");
       assertThat(node.http().put("a", "two").statusCode()).isEqualTo(507);
 
-      Files.delete(trail);
+      Files.delete(auditLog);
       assertThat(node.http().get("/v1/values/a").body()).isEqualTo("one");
     }
   }
 
   @Test
   void no_audit_record_is_lost_when_the_log_is_rotated_or_the_node_is_killed() throws IOException {
-    Queue<String> answered = new ConcurrentLinkedQueue<>();
+    Queue<String> served = new ConcurrentLinkedQueue<>();
     AtomicInteger next = new AtomicInteger();
-    try (TestNode node = start()) {
-      node.jvm = List.of();
+    try (TestNode node = newNode()) {
+      node.jvmOptions = List.of();
       node.start();
       List<CompletableFuture<Void>> readers =
-          Stream.generate(() -> CompletableFuture.runAsync(() -> read(node, next, answered)))
+          Stream.generate(() -> CompletableFuture.runAsync(() -> read(node, next, served)))
               .limit(3)
               .toList();
       for (int i = 1; i <= 3; i++) {
-        int enough = 100 * i;
-        Http.await(() -> "more reads complete", () -> answered.size() > enough);
-        Files.move(folder.resolve("audit.log"), folder.resolve("audit.log." + i));
-        Http.await(() -> "the log is recreated", () -> Files.exists(folder.resolve("audit.log")));
+        int threshold = 100 * i;
+        TestHttpClient.await(() -> "more reads complete", () -> served.size() > threshold);
+        Files.move(directory.resolve("audit.log"), directory.resolve("audit.log." + i));
+        TestHttpClient.await(
+            () -> "the log is recreated", () -> Files.exists(directory.resolve("audit.log")));
       }
-      Http.await(() -> "more reads complete", () -> answered.size() > 400);
+      TestHttpClient.await(() -> "more reads complete", () -> served.size() > 400);
       node.kill();
       readers.forEach(CompletableFuture::join);
     }
 
     Set<String> recorded =
-        lines().stream().flatMap(line -> line.resources().stream()).collect(Collectors.toSet());
-    assertThat(recorded).containsAll(answered);
+        records().stream().flatMap(line -> line.resources().stream()).collect(Collectors.toSet());
+    assertThat(recorded).containsAll(served);
   }
 
   /** Reads distinct names until the node is killed, and collects those that got a response. */
-  private static void read(TestNode node, AtomicInteger next, Queue<String> answered) {
+  private static void read(TestNode node, AtomicInteger next, Queue<String> served) {
     try {
       while (true) {
         String name = "a/" + next.incrementAndGet();
         assertThat(node.http().get("/v1/values/" + name).statusCode()).isEqualTo(404);
-        answered.add(name);
+        served.add(name);
       }
-    } catch (UncheckedIOException gone) {
+    } catch (UncheckedIOException killed) {
       // Expected: the test has killed the node.
     }
   }

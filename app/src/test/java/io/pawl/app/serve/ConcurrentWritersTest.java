@@ -29,14 +29,14 @@ final class ConcurrentWritersTest {
   @Test
   void three_members_write_through_restarts_and_rotations_without_repeating_a_nonce()
       throws IOException {
-    try (Cluster cluster =
-        new Cluster(directory, Cluster.Kind.IN_THIS_PROCESS, "rocksdb", "mvstore", "rocksdb")) {
+    try (TestCluster cluster =
+        new TestCluster(directory, TestCluster.Kind.IN_PROCESS, "rocksdb", "mvstore", "rocksdb")) {
       PawlClient operator = cluster.client(0);
       for (int restarted = 0; restarted < cluster.size(); restarted++) {
         writeOnAllMembers(
             cluster,
             "during-" + restarted,
-            () -> assertThat(operator.rotate(Purpose.STORAGE).key()).isPositive());
+            () -> assertThat(operator.rotateKey(Purpose.STORAGE).key()).isPositive());
         writeOnAllMembers(cluster, "before-" + restarted, () -> {});
         cluster.stop(restarted);
         cluster.start(restarted);
@@ -47,9 +47,9 @@ final class ConcurrentWritersTest {
           IntStream.range(0, cluster.size()).mapToObj(i -> cluster.node(i).data).toList();
       cluster.stopAll();
 
-      NonceReport check = NonceReport.of(data);
-      assertThat(check.repeated()).isZero();
-      assertThat(check.envelopes()).isGreaterThanOrEqualTo(9L * cluster.size() * WRITES_PER_PHASE);
+      NonceReport report = NonceReport.of(data);
+      assertThat(report.repeated()).isZero();
+      assertThat(report.envelopes()).isGreaterThanOrEqualTo(9L * cluster.size() * WRITES_PER_PHASE);
       assertNoncesAreUniqueWithoutSalts(cluster.node(0));
     }
   }
@@ -58,7 +58,7 @@ final class ConcurrentWritersTest {
   private static void assertNoncesAreUniqueWithoutSalts(TestNode node) throws IOException {
     List<Envelope> envelopes = new ArrayList<>();
     try (WriterRegistryStore store =
-        new RocksEngine().open(node.member().resolve("store-rocksdb"))) {
+        new RocksEngine().open(node.memberDirectory().resolve("store-rocksdb"))) {
       State tables = new State(store);
       for (ValueTable.Listed value : tables.values().list("", "", Integer.MAX_VALUE)) {
         envelopes.add(
@@ -73,20 +73,22 @@ final class ConcurrentWritersTest {
     assertThat(envelopes.stream().map(envelope -> envelope.nonce().slot()).distinct()).hasSize(3);
   }
 
-  private static void writeOnAllMembers(Cluster cluster, String phase, Runnable meanwhile) {
+  private static void writeOnAllMembers(
+      TestCluster cluster, String phase, Runnable concurrentAction) {
     List<CompletableFuture<Void>> writers = new ArrayList<>();
     for (int i = 0; i < cluster.size(); i++) {
-      Http member = cluster.member(i);
+      TestHttpClient member = cluster.member(i);
       String prefix = phase + "/" + i + "/";
       Runnable writer =
           () -> {
             for (int n = 0; n < WRITES_PER_PHASE; n++) {
-              assertThat(member.put(prefix + n, Cluster.SECRET + n).statusCode()).isEqualTo(204);
+              assertThat(member.put(prefix + n, TestCluster.SECRET + n).statusCode())
+                  .isEqualTo(204);
             }
           };
       writers.add(CompletableFuture.runAsync(writer, task -> new Thread(task, "writer").start()));
     }
-    meanwhile.run();
+    concurrentAction.run();
     writers.forEach(CompletableFuture::join);
   }
 }

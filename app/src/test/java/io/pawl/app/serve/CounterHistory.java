@@ -18,72 +18,76 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  * its start and its end.
  */
 final class CounterHistory {
-  private final Queue<Seen> all = new ConcurrentLinkedQueue<>();
+  private final Queue<Operation> operations = new ConcurrentLinkedQueue<>();
 
   /** The outcome of an operation. */
-  enum Shown {
+  enum Outcome {
     /** A read returned the value. */
     READ,
     /** A compare-and-set wrote the value. */
     WRITTEN,
     /** A compare-and-set that expected the value failed. */
-    REFUSED
+    CAS_FAILED
   }
 
   /**
    * A completed operation.
    *
-   * @param from when it started, from {@link System#nanoTime}
-   * @param to when it ended
+   * @param start when it started, from {@link System#nanoTime}
+   * @param end when it ended
    */
-  record Seen(Shown shown, long number, long from, long to) {}
+  record Operation(Outcome outcome, long value, long start, long end) {}
 
-  void add(Shown shown, long number, long from, long to) {
-    all.add(new Seen(shown, number, from, to));
+  void add(Outcome outcome, long value, long start, long end) {
+    operations.add(new Operation(outcome, value, start, end));
   }
 
-  long newest() {
-    return all.stream().mapToLong(Seen::number).max().orElse(0);
+  long highest() {
+    return operations.stream().mapToLong(Operation::value).max().orElse(0);
   }
 
   /**
    * Returns why the history is not linearizable, or empty if it is.
    *
-   * @param last the final value of the counter
+   * @param finalValue the final value of the counter
    */
-  Optional<String> flaw(long last) {
-    Map<Long, Long> begins = new HashMap<>(Map.of(0L, Long.MIN_VALUE));
-    for (Seen seen : all) {
-      if (seen.shown == Shown.WRITTEN && begins.putIfAbsent(seen.number, seen.from) != null) {
-        return Optional.of("%s wrote a value that was already written.".formatted(seen));
+  Optional<String> findViolation(long finalValue) {
+    Map<Long, Long> writeStarts = new HashMap<>(Map.of(0L, Long.MIN_VALUE));
+    for (Operation operation : operations) {
+      if (operation.outcome == Outcome.WRITTEN
+          && writeStarts.putIfAbsent(operation.value, operation.start) != null) {
+        return Optional.of("%s wrote a value that was already written.".formatted(operation));
       }
     }
-    if (begins.size() != last + 1) {
+    if (writeStarts.size() != finalValue + 1) {
       return Optional.of(
-          "%s writes succeeded, but the final value is %s.".formatted(begins.size() - 1, last));
+          "%s writes succeeded, but the final value is %s."
+              .formatted(writeStarts.size() - 1, finalValue));
     }
-    List<Seen> byBegin = all.stream().sorted(Comparator.comparing(Seen::from)).toList();
-    List<Seen> byEnd = all.stream().sorted(Comparator.comparing(Seen::to)).toList();
-    long newest = 0;
+    List<Operation> byStart =
+        operations.stream().sorted(Comparator.comparing(Operation::start)).toList();
+    List<Operation> byEnd =
+        operations.stream().sorted(Comparator.comparing(Operation::end)).toList();
+    long highest = 0;
     int ended = 0;
-    for (Seen seen : byBegin) {
-      for (; byEnd.get(ended).to < seen.from; ended++) {
-        newest = Math.max(newest, leastAfter(byEnd.get(ended)));
+    for (Operation operation : byStart) {
+      for (; byEnd.get(ended).end < operation.start; ended++) {
+        highest = Math.max(highest, lowerBoundAfter(byEnd.get(ended)));
       }
-      if ((seen.number < newest && seen.shown != Shown.REFUSED)
-          || (seen.number == newest && seen.shown == Shown.WRITTEN)) {
+      if ((operation.value < highest && operation.outcome != Outcome.CAS_FAILED)
+          || (operation.value == highest && operation.outcome == Outcome.WRITTEN)) {
         return Optional.of(
-            "%s is stale: %s was observed before it started.".formatted(seen, newest));
+            "%s is stale: %s was observed before it started.".formatted(operation, highest));
       }
-      if (begins.getOrDefault(leastAfter(seen), Long.MAX_VALUE) > seen.to) {
-        return Optional.of("%s observed a write that had not started.".formatted(seen));
+      if (writeStarts.getOrDefault(lowerBoundAfter(operation), Long.MAX_VALUE) > operation.end) {
+        return Optional.of("%s observed a write that had not started.".formatted(operation));
       }
     }
     return Optional.empty();
   }
 
   /** Returns a lower bound on the counter once the operation has ended. */
-  private static long leastAfter(Seen seen) {
-    return seen.shown == Shown.REFUSED ? seen.number + 1 : seen.number;
+  private static long lowerBoundAfter(Operation operation) {
+    return operation.outcome == Outcome.CAS_FAILED ? operation.value + 1 : operation.value;
   }
 }

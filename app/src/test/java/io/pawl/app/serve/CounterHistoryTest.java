@@ -3,70 +3,72 @@ package io.pawl.app.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.serve.CounterHistory.Shown;
+import io.pawl.app.serve.CounterHistory.Outcome;
 import org.junit.jupiter.api.Test;
 
 final class CounterHistoryTest {
   private final CounterHistory history = new CounterHistory();
 
   CounterHistoryTest() {
-    history.add(Shown.WRITTEN, 1, 10, 20);
-    history.add(Shown.WRITTEN, 2, 30, 40);
+    history.add(Outcome.WRITTEN, 1, 10, 20);
+    history.add(Outcome.WRITTEN, 2, 30, 40);
   }
 
   @Test
   void concurrent_operations_may_take_effect_in_any_order() {
-    history.add(Shown.READ, 1, 35, 50);
-    history.add(Shown.READ, 2, 30, 35);
-    history.add(Shown.REFUSED, 1, 25, 36);
-    history.add(Shown.REFUSED, 0, 70, 80);
+    history.add(Outcome.READ, 1, 35, 50);
+    history.add(Outcome.READ, 2, 30, 35);
+    history.add(Outcome.CAS_FAILED, 1, 25, 36);
+    history.add(Outcome.CAS_FAILED, 0, 70, 80);
 
-    assertThat(history.flaw(2)).isEmpty();
+    assertThat(history.findViolation(2)).isEmpty();
   }
 
   @Test
   void detects_a_stale_read() {
-    history.add(Shown.READ, 1, 41, 50);
+    history.add(Outcome.READ, 1, 41, 50);
 
-    assertThat(history.flaw(2).orElseThrow()).contains("number=1", "stale: 2 was observed");
+    assertThat(history.findViolation(2).orElseThrow())
+        .contains("number=1", "stale: 2 was observed");
   }
 
   @Test
   void detects_a_stale_read_when_only_another_read_has_seen_the_new_value() {
-    history.add(Shown.READ, 2, 30, 32);
-    history.add(Shown.READ, 1, 33, 39);
+    history.add(Outcome.READ, 2, 30, 32);
+    history.add(Outcome.READ, 1, 33, 39);
 
-    assertThat(history.flaw(2).orElseThrow()).contains("number=1", "stale: 2 was observed");
+    assertThat(history.findViolation(2).orElseThrow())
+        .contains("number=1", "stale: 2 was observed");
   }
 
   @Test
   void detects_a_lost_write() {
-    assertThat(history.flaw(1).orElseThrow()).contains("2 writes", "final value is 1");
+    assertThat(history.findViolation(1).orElseThrow()).contains("2 writes", "final value is 1");
   }
 
   @Test
   void detects_an_unacknowledged_write() {
-    assertThat(history.flaw(3).orElseThrow()).contains("2 writes", "final value is 3");
+    assertThat(history.findViolation(3).orElseThrow()).contains("2 writes", "final value is 3");
   }
 
   @Test
   void detects_two_writes_of_the_same_value() {
-    history.add(Shown.WRITTEN, 2, 50, 60);
+    history.add(Outcome.WRITTEN, 2, 50, 60);
 
-    assertThat(history.flaw(2).orElseThrow()).contains("already written");
+    assertThat(history.findViolation(2).orElseThrow()).contains("already written");
   }
 
   @Test
   void detects_a_read_from_the_future() {
-    history.add(Shown.READ, 2, 21, 29);
+    history.add(Outcome.READ, 2, 21, 29);
 
-    assertThat(history.flaw(2).orElseThrow()).contains("had not started");
+    assertThat(history.findViolation(2).orElseThrow()).contains("had not started");
   }
 
   @Test
   void detects_a_spurious_compare_and_set_failure() {
-    history.add(Shown.REFUSED, 1, 21, 29);
+    history.add(Outcome.CAS_FAILED, 1, 21, 29);
 
-    assertThat(history.flaw(2).orElseThrow()).contains("had not started");
+    assertThat(history.findViolation(2).orElseThrow()).contains("had not started");
   }
 }

@@ -23,23 +23,24 @@ final class LaggingFollowerTest {
 
   @Test
   void a_lagging_follower_uses_neither_stale_values_nor_stale_tokens() throws IOException {
-    try (Cluster cluster =
-        new Cluster(directory, Cluster.Kind.NETWORK, "mvstore", "mvstore", "mvstore")) {
+    try (TestCluster cluster =
+        new TestCluster(directory, TestCluster.Kind.NETWORK, "mvstore", "mvstore", "mvstore")) {
       int leader = cluster.leader();
       int lagging = (leader + 1) % 3;
-      Http follower = cluster.member(lagging);
+      TestHttpClient follower = cluster.member(lagging);
       PawlClient operator = cluster.client(leader);
-      Api.CreatedToken revoked = operator.access().createToken("app", false, Optional.empty());
+      Api.CreateTokenResponse revoked =
+          operator.access().createToken("app", false, Optional.empty());
       assertThat(
               follower
-                  .put("app/a", Cluster.SECRET + "old", "X-Vault-Token", revoked.token())
+                  .put("app/a", TestCluster.SECRET + "old", "X-Vault-Token", revoked.token())
                   .statusCode())
           .isEqualTo(204);
       assertThat(follower.get("/v1/values/app/a").body()).endsWith("old");
 
-      cluster.network().hold(flow -> flow.initiator() != lagging && flow.receiver() == lagging);
-      operator.put("app/a", Cluster.SECRET + "new").orThrow();
-      operator.access().revoke(revoked.id());
+      cluster.network().stall(flow -> flow.initiator() != lagging && flow.receiver() == lagging);
+      operator.put("app/a", TestCluster.SECRET + "new").orThrow();
+      operator.access().revokeToken(revoked.id());
       String fresh = operator.access().createToken("app", false, Optional.empty()).token();
       var read = async(() -> follower.get("/v1/values/app/a"));
       var freshRead =
@@ -50,10 +51,10 @@ final class LaggingFollowerTest {
               () -> follower.send("GET", "/v1/values/app/a", "", "X-Vault-Token", revoked.token()));
       var revokedWrite =
           async(() -> follower.put("app/evil", "x", "X-Vault-Token", revoked.token()));
-      Http.await(
+      TestHttpClient.await(
           () -> "the follower has authorized the write against its stale state",
           () -> audited(cluster.node(lagging), "app/evil"));
-      Http.await(
+      TestHttpClient.await(
           () -> "the follower has lost the leader",
           () -> follower.status().leader().orElse("").isEmpty());
       assertThat(follower.status().revision().orElseThrow())
@@ -77,7 +78,7 @@ final class LaggingFollowerTest {
 
   private static boolean audited(TestNode node, String name) {
     try {
-      return Files.readString(requireNonNull(node.trail)).contains(name);
+      return Files.readString(requireNonNull(node.auditLog)).contains(name);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

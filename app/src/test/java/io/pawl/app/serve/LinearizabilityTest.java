@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.serve;
 
-import static io.pawl.app.serve.Cluster.SECRET;
+import static io.pawl.app.serve.TestCluster.SECRET;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.client.PawlClient.Value;
-import io.pawl.app.serve.Cluster.Kind;
-import io.pawl.app.serve.CounterHistory.Shown;
+import io.pawl.app.serve.CounterHistory.Outcome;
+import io.pawl.app.serve.TestCluster.Kind;
 import io.pawl.domain.Result;
 import io.pawl.domain.Result.Refused;
 import io.pawl.domain.fault.Sentinel;
@@ -39,18 +39,18 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("faults")
 final class LinearizabilityTest {
 
-  private static final int OLD_READS = 20;
+  private static final int STALE_READ_ATTEMPTS = 20;
 
   /** The number of increments that a test waits for before and during each failure. */
-  private static final int PROGRESS = 20;
+  private static final int MIN_INCREMENTS = 20;
 
   private static final String COUNTER = "counter";
   private static final Executor THREADS = task -> new Thread(task, "client").start();
 
-  @TempDir Path folder;
+  @TempDir Path directory;
   private final CounterHistory history = new CounterHistory();
   private final List<CompletableFuture<Void>> clients = new ArrayList<>();
-  private volatile boolean isOver;
+  private volatile boolean stopped;
   private final AtomicInteger phase = new AtomicInteger();
 
   private enum Failure {
@@ -58,19 +58,19 @@ final class LinearizabilityTest {
     KILLED,
     SUSPENDED,
     /** One-way partition: the member's outbound traffic stalls. */
-    MUTE,
+    OUTBOUND_BLOCKED,
     /** One-way partition: the member's inbound traffic stalls. */
-    DEAF,
+    INBOUND_BLOCKED,
     STOPPED,
     /** All members are killed at once. */
     ALL_KILLED;
 
     boolean needsNetwork() {
-      return this == PARTITIONED || this == MUTE || this == DEAF;
+      return this == PARTITIONED || this == OUTBOUND_BLOCKED || this == INBOUND_BLOCKED;
     }
   }
 
-  private record Step(Failure failure, boolean hitsLeader) {}
+  private record Step(Failure failure, boolean targetsLeader) {}
 
   @ParameterizedTest
   @EnumSource(names = {"NETWORK", "TLS"})
@@ -80,35 +80,36 @@ final class LinearizabilityTest {
             .filter(failure -> kind == Kind.NETWORK || !failure.needsNetwork())
             .flatMap(failure -> Stream.of(new Step(failure, true), new Step(failure, false)))
             .toList();
-    try (Cluster cluster = new Cluster(folder, kind, "rocksdb", "mvstore", "rocksdb")) {
+    try (TestCluster cluster = new TestCluster(directory, kind, "rocksdb", "mvstore", "rocksdb")) {
       PawlClient reader = cluster.client(0);
       var unused = reader.put(COUNTER, SECRET + 0).orThrow();
       for (int i = 0; i < cluster.size(); i++) {
         int member = i;
-        clients.add(CompletableFuture.runAsync(() -> work(cluster, member), THREADS));
+        clients.add(CompletableFuture.runAsync(() -> runClient(cluster, member), THREADS));
         clients.add(CompletableFuture.runAsync(() -> keepReading(cluster.member(member)), THREADS));
       }
       for (Step step : steps) {
-        fail(cluster, kind, step);
-        assertThat(reader.rotate(Purpose.STORAGE).key()).isPositive();
-        assertThat(reader.reseal()).isNotEmpty();
+        inject(cluster, kind, step);
+        assertThat(reader.rotateKey(Purpose.STORAGE).key()).isPositive();
+        assertThat(reader.reencryptValues()).isNotEmpty();
       }
-      isOver = true;
+      stopped = true;
       clients.forEach(CompletableFuture::join);
-      assertThat(history.flaw(numberIn(reader.get(COUNTER).orElseThrow().text()))).isEmpty();
+      assertThat(history.findViolation(parseCounter(reader.get(COUNTER).orElseThrow().text())))
+          .isEmpty();
     } finally {
-      isOver = true;
+      stopped = true;
     }
   }
 
   /** Reads from one member without failing over. */
-  private void keepReading(Http member) {
-    while (!isOver) {
+  private void keepReading(TestHttpClient member) {
+    while (!stopped) {
       long from = System.nanoTime();
       try {
         String body = member.get("/v1/values/" + COUNTER).body();
         if (body.startsWith(SECRET)) {
-          history.add(Shown.READ, numberIn(body), from, System.nanoTime());
+          history.add(Outcome.READ, parseCounter(body), from, System.nanoTime());
         }
       } catch (UncheckedIOException down) {
         // Expected while the member is down.
@@ -118,11 +119,11 @@ final class LinearizabilityTest {
   }
 
   /** Clients fail over and stay there, so each phase uses a new one to return to the member. */
-  private void work(Cluster cluster, int member) {
-    String own = "own/" + member;
+  private void runClient(TestCluster cluster, int member) {
+    String ownName = "own/" + member;
     PawlClient client = cluster.client(member);
     int clientPhase = phase.get();
-    for (long version = 1; !isOver; version++) {
+    for (long version = 1; !stopped; version++) {
       if (clientPhase != phase.get()) {
         clientPhase = phase.get();
         client.close();
@@ -130,43 +131,43 @@ final class LinearizabilityTest {
       }
       increment(client);
       // A write that is applied twice would skip a version.
-      assertThat(client.put(own, SECRET + version).orThrow().version()).isEqualTo(version);
-      assertThat(client.get(own).orElseThrow().text()).isEqualTo(SECRET + version);
+      assertThat(client.put(ownName, SECRET + version).orThrow().version()).isEqualTo(version);
+      assertThat(client.get(ownName).orElseThrow().text()).isEqualTo(SECRET + version);
     }
   }
 
   private void increment(PawlClient client) {
-    long asked = System.nanoTime();
+    long readStart = System.nanoTime();
     Value current = client.get(COUNTER).orElseThrow();
-    long number = numberIn(current.text());
+    long number = parseCounter(current.text());
     long from = System.nanoTime();
-    history.add(Shown.READ, number, asked, from);
+    history.add(Outcome.READ, number, readStart, from);
     byte[] next = (SECRET + (number + 1)).getBytes(StandardCharsets.UTF_8);
     Result result = client.put(COUNTER, next, "text/plain", new Condition(current.revision()));
     if (result instanceof Refused refused && refused.sentinel() == Sentinel.VERSION_MISMATCH) {
-      history.add(Shown.REFUSED, number, from, System.nanoTime());
+      history.add(Outcome.CAS_FAILED, number, from, System.nanoTime());
     } else {
       var unused = result.orThrow();
-      history.add(Shown.WRITTEN, number + 1, from, System.nanoTime());
+      history.add(Outcome.WRITTEN, number + 1, from, System.nanoTime());
     }
   }
 
-  private static long numberIn(String text) {
-    return Long.parseLong(text.substring(text.indexOf(SECRET) + SECRET.length()));
+  private static long parseCounter(String content) {
+    return Long.parseLong(content.substring(content.indexOf(SECRET) + SECRET.length()));
   }
 
   /** Injects a failure, waits until clients make progress despite it, and then heals it. */
-  private void fail(Cluster cluster, Kind kind, Step step) throws IOException {
+  private void inject(TestCluster cluster, Kind kind, Step step) throws IOException {
     cluster.awaitReady();
     phase.incrementAndGet();
     awaitProgress("with all members");
-    int victim = (cluster.leader() + (step.hitsLeader() ? 0 : 1)) % cluster.size();
+    int victim = (cluster.leader() + (step.targetsLeader() ? 0 : 1)) % cluster.size();
     Failure failure = step.failure();
     switch (failure) {
       case PARTITIONED ->
-          cluster.network().hold(flow -> flow.sender() == victim || flow.receiver() == victim);
-      case MUTE -> cluster.network().hold(flow -> flow.sender() == victim);
-      case DEAF -> cluster.network().hold(flow -> flow.receiver() == victim);
+          cluster.network().stall(flow -> flow.sender() == victim || flow.receiver() == victim);
+      case OUTBOUND_BLOCKED -> cluster.network().stall(flow -> flow.sender() == victim);
+      case INBOUND_BLOCKED -> cluster.network().stall(flow -> flow.receiver() == victim);
       case KILLED -> cluster.kill(victim);
       case SUSPENDED -> cluster.node(victim).signal("STOP");
       case STOPPED -> cluster.stop(victim);
@@ -189,29 +190,29 @@ final class LinearizabilityTest {
     cluster.node(victim).signal("CONT");
     for (Socket read : reads) {
       try (read) {
-        String answer = new String(read.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (answer.contains(SECRET)) {
-          history.add(Shown.READ, numberIn(answer), from, System.nanoTime());
+        String response = new String(read.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        if (response.contains(SECRET)) {
+          history.add(Outcome.READ, parseCounter(response), from, System.nanoTime());
         }
       }
     }
   }
 
   private void awaitProgress(String when) {
-    long before = history.newest();
-    Http.await(() -> "clients make progress " + when, () -> hasProgressed(before));
+    long before = history.highest();
+    TestHttpClient.await(() -> "clients make progress " + when, () -> hasProgressed(before));
   }
 
   private boolean hasProgressed(long before) {
     clients.stream().filter(CompletableFuture::isDone).forEach(CompletableFuture::join);
-    return history.newest() >= before + PROGRESS;
+    return history.highest() >= before + MIN_INCREMENTS;
   }
 
   /** Sends reads that reach the member before it can learn that it is behind. */
-  private static List<Socket> read(Http member) throws IOException {
+  private static List<Socket> read(TestHttpClient member) throws IOException {
     String request = "GET /v1/values/%s HTTP/1.1\r\nConnection: close\r\n\r\n".formatted(COUNTER);
     List<Socket> sent = new ArrayList<>();
-    for (int i = 0; i < OLD_READS; i++) {
+    for (int i = 0; i < STALE_READ_ATTEMPTS; i++) {
       Socket socket = member.connect();
       socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
       sent.add(socket);

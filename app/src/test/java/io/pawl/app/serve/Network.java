@@ -24,9 +24,9 @@ import java.util.function.Predicate;
  */
 final class Network implements AutoCloseable {
 
-  private final List<Socket> open = new ArrayList<>();
+  private final List<Socket> sockets = new ArrayList<>();
   private final List<ServerSocket> proxies = new ArrayList<>();
-  private Predicate<Flow> isHeld = flow -> false;
+  private Predicate<Flow> isStalled = flow -> false;
 
   /**
    * One direction of a connection between two members.
@@ -36,12 +36,12 @@ final class Network implements AutoCloseable {
   record Flow(int initiator, int sender, int receiver) {}
 
   /** Starts the proxies, and gives each node its hosts file. */
-  Network(Path folder, List<TestNode> nodes) throws IOException {
+  Network(Path directory, List<TestNode> nodes) throws IOException {
     nodes.forEach(node -> node.setHost(node.name));
     nodes.forEach(
         node ->
             node.join =
-                nodes.subList(0, nodes.indexOf(node)).stream().map(TestNode::callers).toList());
+                nodes.subList(0, nodes.indexOf(node)).stream().map(TestNode::httpAddress).toList());
     for (int from = 0; from < nodes.size(); from++) {
       StringBuilder hosts = new StringBuilder();
       for (int to = 0; to < nodes.size(); to++) {
@@ -52,8 +52,9 @@ final class Network implements AutoCloseable {
           listen(host, nodes.get(to).port(), from, to);
         }
       }
-      Path file = Files.writeString(folder.resolve("hosts" + from), hosts);
-      nodes.get(from).jvm = List.of("-Djava.io.tmpdir=" + folder, "-Djdk.net.hosts.file=" + file);
+      Path file = Files.writeString(directory.resolve("hosts" + from), hosts);
+      nodes.get(from).jvmOptions =
+          List.of("-Djava.io.tmpdir=" + directory, "-Djdk.net.hosts.file=" + file);
     }
   }
 
@@ -64,18 +65,18 @@ final class Network implements AutoCloseable {
   }
 
   /** Stalls the matching flows until {@link #release}. No bytes are dropped. */
-  synchronized void hold(Predicate<Flow> flows) {
-    isHeld = flows;
+  synchronized void stall(Predicate<Flow> flows) {
+    isStalled = flows;
   }
 
   synchronized void release() {
-    isHeld = flow -> false;
+    isStalled = flow -> false;
     notifyAll();
   }
 
-  private synchronized void awaitOpen(Flow flow) throws IOException {
+  private synchronized void awaitReleased(Flow flow) throws IOException {
     try {
-      while (isHeld.test(flow)) {
+      while (isStalled.test(flow)) {
         wait();
       }
     } catch (InterruptedException e) {
@@ -85,19 +86,19 @@ final class Network implements AutoCloseable {
 
   private void accept(ServerSocket proxy, int from, int to) throws IOException {
     while (true) {
-      Socket caller = proxy.accept();
-      Socket called = new Socket();
+      Socket inbound = proxy.accept();
+      Socket outbound = new Socket();
       synchronized (this) {
-        open.addAll(List.of(caller, called));
+        sockets.addAll(List.of(inbound, outbound));
       }
       start(
           () -> {
-            try (caller) {
-              awaitOpen(new Flow(from, from, to));
-              called.connect(
+            try (inbound) {
+              awaitReleased(new Flow(from, from, to));
+              outbound.connect(
                   new InetSocketAddress(InetAddress.getLoopbackAddress(), proxy.getLocalPort()));
-              start(() -> forward(called, caller, new Flow(from, to, from)));
-              forward(caller, called, new Flow(from, from, to));
+              start(() -> forward(outbound, inbound, new Flow(from, to, from)));
+              forward(inbound, outbound, new Flow(from, from, to));
             }
           });
     }
@@ -110,22 +111,22 @@ final class Network implements AutoCloseable {
       InputStream in = source.getInputStream();
       OutputStream out = target.getOutputStream();
       for (int length = in.read(buffer); length >= 0; length = in.read(buffer)) {
-        awaitOpen(flow);
+        awaitReleased(flow);
         out.write(buffer, 0, length);
       }
     }
   }
 
-  private interface Work {
+  private interface IoTask {
     void run() throws IOException;
   }
 
-  private static void start(Work work) {
+  private static void start(IoTask task) {
     Thread thread =
         new Thread(
             () -> {
               try {
-                work.run();
+                task.run();
               } catch (IOException closed) {
                 // One side closed its socket, which also closes the other side.
               }
@@ -141,7 +142,7 @@ final class Network implements AutoCloseable {
     for (ServerSocket proxy : proxies) {
       proxy.close();
     }
-    for (Socket socket : open) {
+    for (Socket socket : sockets) {
       socket.close();
     }
   }

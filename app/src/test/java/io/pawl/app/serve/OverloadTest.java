@@ -19,11 +19,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** Denial-of-service attacks against a node with a 256 MB heap. */
 final class OverloadTest {
   private static final int MEGABYTE = 1 << 20;
-  private static final long ATTACKED_NANOS = TimeUnit.SECONDS.toNanos(3);
+  private static final long ATTACK_DURATION_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-  @TempDir Path folder;
-  private final List<Socket> open = new ArrayList<>();
-  private volatile boolean isOver;
+  @TempDir Path directory;
+  private final List<Socket> sockets = new ArrayList<>();
+  private volatile boolean stopped;
 
   private interface Attack {
     void run(OutputStream out) throws IOException;
@@ -31,10 +31,10 @@ final class OverloadTest {
 
   @Test
   void a_legitimate_client_is_served_during_simultaneous_attacks() throws IOException {
-    try (TestNode node = new TestNode(folder)) {
+    try (TestNode node = new TestNode(directory)) {
       // Encryption is too slow without the C2 compiler.
-      node.jvm = List.of("-XX:TieredStopAtLevel=4");
-      Http http = node.start().http();
+      node.jvmOptions = List.of("-XX:TieredStopAtLevel=4");
+      TestHttpClient http = node.start().http();
       assertThat(http.put("large", "x".repeat(MEGABYTE)).statusCode()).isEqualTo(204);
       byte[] megabyte = new byte[MEGABYTE];
       String chunked = "PUT /v1/values/a HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n";
@@ -47,27 +47,27 @@ final class OverloadTest {
       attack(http, 30, out -> send(out, large.repeat(99)));
       attack(http, 10, out -> sendForever(out, chunked, megabyte));
       attack(http, 30, out -> sendForever(out, stream + chunked, megabyte));
-      long end = System.nanoTime() + ATTACKED_NANOS;
+      long end = System.nanoTime() + ATTACK_DURATION_NANOS;
       try (PawlClient client = PawlClient.connect(http.url())) {
         for (int i = 1; System.nanoTime() < end; i++) {
           assertThat(client.put("served", "text" + i).orThrow().version()).isEqualTo(i);
           assertThat(client.get("served").orElseThrow().text()).isEqualTo("text" + i);
         }
       } finally {
-        isOver = true;
-        for (Socket socket : open) {
+        stopped = true;
+        for (Socket socket : sockets) {
           socket.close();
         }
       }
-      assertThat(folder.resolve("output")).content().doesNotContain("OutOfMemory", "WARN");
+      assertThat(directory.resolve("output")).content().doesNotContain("OutOfMemory", "WARN");
     }
   }
 
   /** Runs an attack on the given number of concurrent connections. */
-  private void attack(Http http, int connections, Attack attack) throws IOException {
+  private void attack(TestHttpClient http, int connections, Attack attack) throws IOException {
     for (int i = 0; i < connections; i++) {
       Socket socket = http.connect();
-      open.add(socket);
+      sockets.add(socket);
       Thread thread =
           new Thread(
               () -> {
@@ -84,7 +84,7 @@ final class OverloadTest {
 
   private void sendSlowly(OutputStream out, String head) throws IOException {
     send(out, head);
-    while (!isOver) {
+    while (!stopped) {
       LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
       send(out, "1\r\nx\r\n");
     }
@@ -92,7 +92,7 @@ final class OverloadTest {
 
   private void sendForever(OutputStream out, String head, byte[] megabyte) throws IOException {
     send(out, head);
-    while (!isOver) {
+    while (!stopped) {
       send(out, "100000\r\n");
       out.write(megabyte);
       send(out, "\r\n");

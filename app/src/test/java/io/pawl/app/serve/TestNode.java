@@ -30,43 +30,43 @@ import org.jspecify.annotations.Nullable;
  * killed. Tests configure it by setting its fields before each start.
  */
 public final class TestNode implements AutoCloseable {
-  private static final int TERMINATED = 128 + 15;
+  private static final int SIGTERM_EXIT_CODE = 128 + 15;
 
   public Path data;
   public Path kek;
   public String engine = "rocksdb";
   public Security security = Security.LOCAL;
   public Limits limits = Limits.DEFAULT;
-  public @Nullable Path trail;
+  public @Nullable Path auditLog;
 
   public String name = "n1";
-  public HostAndPort listen = HostAndPort.fromParts("127.0.0.1", Http.freePort());
+  public HostAndPort listen = HostAndPort.fromParts("127.0.0.1", TestHttpClient.freePort());
 
   /** The value of {@code --join}; empty if this node bootstraps the cluster. */
   public List<HostAndPort> join = List.of();
 
   /** JVM options for the child process; null to run in this JVM. */
-  @Nullable List<String> jvm;
+  @Nullable List<String> jvmOptions;
 
   private final Path output;
-  private HostAndPort callers = HostAndPort.fromParts("127.0.0.1", Http.freePort());
-  private final Http http;
+  private HostAndPort httpAddress = HostAndPort.fromParts("127.0.0.1", TestHttpClient.freePort());
+  private final TestHttpClient http;
   private final Queue<Fault> halts = new ConcurrentLinkedQueue<>();
   private @Nullable Node running;
   private @Nullable Process process;
 
-  public TestNode(Path folder) {
-    this(folder, null);
+  public TestNode(Path directory) {
+    this(directory, null);
   }
 
   /**
    * @param tls the client context for requests to the node; null for plain HTTP
    */
-  public TestNode(Path folder, @Nullable SSLContext tls) {
-    data = folder.resolve("data");
-    output = folder.resolve("output");
-    kek = newKek(folder.resolve("kek"));
-    http = new Http(callers.getPort(), tls);
+  public TestNode(Path directory, @Nullable SSLContext tls) {
+    data = directory.resolve("data");
+    output = directory.resolve("output");
+    kek = newKek(directory.resolve("kek"));
+    http = new TestHttpClient(httpAddress.getPort(), tls);
   }
 
   public static Path newKek(Path file) {
@@ -76,33 +76,33 @@ public final class TestNode implements AutoCloseable {
 
   /** Starts the node, initializes a cluster if necessary, and waits until the node is ready. */
   public TestNode start() {
-    begin();
-    found();
+    launch();
+    initializeIfNeeded();
     awaitReady();
     return this;
   }
 
   /** Initializes a new cluster unless the node already belongs to one. */
-  void found() {
-    Http.await(() -> data + " is up: " + http.missing(), http::isUp);
+  void initializeIfNeeded() {
+    TestHttpClient.await(() -> data + " is up: " + http.notReadyReason(), http::isUp);
     if (http.get("/v1/status").statusCode() == 503) {
       assertThat(http.send("POST", "/v1/cluster?from=new", "").statusCode()).isEqualTo(200);
     }
   }
 
   void awaitReady() {
-    Http.await(
-        () -> "%s is ready: %s".formatted(data, http.missing()),
+    TestHttpClient.await(
+        () -> "%s is ready: %s".formatted(data, http.notReadyReason()),
         () -> {
           assertThat(process == null || process.isAlive()).as(this::output).isTrue();
-          return http.missing().isEmpty();
+          return http.notReadyReason().isEmpty();
         });
   }
 
   /** Starts the node without waiting for it to become ready. */
-  public void begin() {
-    if (jvm != null) {
-      process = startProcess(jvm);
+  public void launch() {
+    if (jvmOptions != null) {
+      process = startProcess(jvmOptions);
       return;
     }
     running =
@@ -112,12 +112,12 @@ public final class TestNode implements AutoCloseable {
                 data,
                 engine,
                 listen,
-                callers,
+                httpAddress,
                 join,
                 new KekSource.InFile(kek),
                 security,
                 limits,
-                trail),
+                auditLog),
             halts::add);
   }
 
@@ -131,14 +131,14 @@ public final class TestNode implements AutoCloseable {
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), Pawl.class.getName()));
     command.addAll(List.of("serve", "--node", name, "--listen", listen.toString()));
     command.addAll(List.of("--data", data.toString(), "--store", engine));
-    command.addAll(List.of("--http", callers.toString()));
+    command.addAll(List.of("--http", httpAddress.toString()));
     if (!join.isEmpty()) {
       command.add("--join");
       command.add(join.stream().map(HostAndPort::toString).collect(joining(",")));
     }
     command.addAll(List.of("--kek-file", kek.toString(), "--snapshot-every", "500"));
-    if (trail != null) {
-      command.addAll(List.of("--audit-log", trail.toString()));
+    if (auditLog != null) {
+      command.addAll(List.of("--audit-log", auditLog.toString()));
     }
     TlsFiles tls = security.tls();
     if (tls != null) {
@@ -146,7 +146,7 @@ public final class TestNode implements AutoCloseable {
       command.addAll(List.of("--tls-cert", tls.certificate().toString()));
       command.addAll(List.of("--tls-key", tls.key().toString()));
       command.addAll(List.of("--tls-ca", tls.authorities().get(0).toString()));
-      command.addAll(List.of("--members-ca", String.valueOf(security.members())));
+      command.addAll(List.of("--members-ca", String.valueOf(security.membersCa())));
     }
     try {
       return new ProcessBuilder(command)
@@ -166,30 +166,30 @@ public final class TestNode implements AutoCloseable {
     }
   }
 
-  public Http http() {
+  public TestHttpClient http() {
     return http;
   }
 
   public int port() {
-    return callers.getPort();
+    return httpAddress.getPort();
   }
 
   /** The member's subdirectory. Restoring only this is not detected as a copied data directory. */
-  public Path member() throws IOException {
-    try (var found = Files.newDirectoryStream(data, name + "-*")) {
-      return found.iterator().next();
+  public Path memberDirectory() throws IOException {
+    try (var entries = Files.newDirectoryStream(data, name + "-*")) {
+      return entries.iterator().next();
     }
   }
 
   /** The address of the client API. */
-  public HostAndPort callers() {
-    return callers;
+  public HostAndPort httpAddress() {
+    return httpAddress;
   }
 
   /** Sets the advertised host name. Takes effect at the next start. */
   void setHost(String host) {
     listen = HostAndPort.fromParts(host, listen.getPort());
-    callers = HostAndPort.fromParts(host, callers.getPort());
+    httpAddress = HostAndPort.fromParts(host, httpAddress.getPort());
   }
 
   /** Stops the node gracefully, as {@code SIGTERM} does, and asserts that it had not halted. */
@@ -199,7 +199,7 @@ public final class TestNode implements AutoCloseable {
       running = null;
     } else if (process != null) {
       process.destroy();
-      assertThat(process.onExit().join().exitValue()).as(this::output).isEqualTo(TERMINATED);
+      assertThat(process.onExit().join().exitValue()).as(this::output).isEqualTo(SIGTERM_EXIT_CODE);
       process = null;
     }
     assertThat(halts).isEmpty();
@@ -207,7 +207,7 @@ public final class TestNode implements AutoCloseable {
 
   /** Waits until the node halts, stops it, and returns the cause. */
   public Fault awaitHalt() {
-    Http.await(() -> data + " halts", () -> !halts.isEmpty());
+    TestHttpClient.await(() -> data + " halts", () -> !halts.isEmpty());
     Fault reason = halts.remove();
     stop();
     return reason;

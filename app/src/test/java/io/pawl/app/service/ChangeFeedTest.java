@@ -13,7 +13,7 @@ import io.pawl.domain.RequestId;
 import io.pawl.domain.StateMachine;
 import io.pawl.domain.access.AccessChange;
 import io.pawl.domain.access.Rule;
-import io.pawl.domain.access.Rule.Right;
+import io.pawl.domain.access.Rule.Level;
 import io.pawl.domain.value.ValueChange.Condition;
 import io.pawl.domain.value.ValueChange.Delete;
 import io.pawl.domain.value.ValueName;
@@ -30,7 +30,7 @@ final class ChangeFeedTest {
 
   ChangeFeedTest() {
     follower.commitElsewhere(
-        new ChangeAccess(new AccessChange.Allow("bob", new Rule(Right.READ, "app/"))));
+        new ChangeAccess(new AccessChange.Allow("bob", new Rule(Level.READ, "app/"))));
     feed =
         InMemoryMember.resultOf(
             follower.run(
@@ -43,7 +43,7 @@ final class ChangeFeedTest {
     put("other/a");
 
     assertThat(nextBatch().events())
-        .extracting(event -> event.value().name().text())
+        .extracting(event -> event.value().name().value())
         .containsExactly("app/a");
     assertThat(nextBatch().events()).isEmpty();
   }

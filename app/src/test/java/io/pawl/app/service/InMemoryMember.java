@@ -21,7 +21,7 @@ import io.pawl.app.service.values.Reencryption;
 import io.pawl.app.service.values.ValueCipher;
 import io.pawl.app.service.values.ValueReads;
 import io.pawl.app.service.values.ValueWrites;
-import io.pawl.app.vault.Sessions;
+import io.pawl.app.vault.WriterSessions;
 import io.pawl.domain.Result;
 import io.pawl.domain.access.Token;
 import io.pawl.domain.key.ClusterId;
@@ -63,7 +63,8 @@ public final class InMemoryMember {
     Keys unwrapped = new Keys(new InMemoryKek(1), new Keystore(CLUSTER));
     generator = new KeyGenerator(self.name(), unwrapped, entropy, scheduler);
     registry = new MemberRegistry(log, applier.readableState(), entropy);
-    Sessions sessions = new Sessions(self.name(), unwrapped.keystore(), registry, entropy);
+    WriterSessions sessions =
+        new WriterSessions(self.name(), unwrapped.keystore(), registry, entropy);
     ValueCipher cipher = new ValueCipher(unwrapped, sessions);
     reads = new ValueReads(cipher, applier::nextCommit);
     writes = new ValueWrites(cipher, reads);

@@ -69,7 +69,7 @@ final class ReencryptionTest {
   }
 
   private void put(String name, int length) {
-    Bytes plaintext = Bytes.owning(new byte[length]);
+    Bytes plaintext = Bytes.wrap(new byte[length]);
     follower.succeed(
         member.writes.put(new Edit.Store(new ValueName(name), Condition.NONE, "", plaintext)));
   }
@@ -77,7 +77,7 @@ final class ReencryptionTest {
   /** Stores an envelope that was encrypted for another name, so that it fails authentication. */
   private void putCorrupt(String name, int length) {
     ValueName source = new ValueName("source");
-    put(source.text(), length);
+    put(source.value(), length);
     State state = new State(follower.leaderStore);
     Bytes envelope =
         state

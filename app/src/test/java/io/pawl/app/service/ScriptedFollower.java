@@ -9,7 +9,7 @@ import io.pawl.app.pipeline.Operation;
 import io.pawl.app.pipeline.Outcome;
 import io.pawl.app.pipeline.Request;
 import io.pawl.app.replica.StoreApplier;
-import io.pawl.app.vault.SystemRandom;
+import io.pawl.app.vault.SystemEntropy;
 import io.pawl.domain.Command;
 import io.pawl.domain.LogPosition;
 import io.pawl.domain.Proposal;
@@ -54,7 +54,7 @@ public final class ScriptedFollower implements ReplicatedLog {
   private final List<List<Proposal>> log = new ArrayList<>();
 
   public ScriptedFollower() {
-    member = new InMemoryMember(SELF, this, applier, time, new SystemRandom());
+    member = new InMemoryMember(SELF, this, applier, time, new SystemEntropy());
     await(member.bootstrap()).orThrow();
   }
 

@@ -28,7 +28,7 @@ record History(List<Call> calls, List<Stored> stored) {
   record Stored(Version version, String plaintext) {
     static Stored of(ValueReads.Value value) {
       ValueVersion version = value.version();
-      String plaintext = value.plaintext().flatMap(Bytes::text).orElseThrow();
+      String plaintext = value.plaintext().flatMap(Bytes::decodeUtf8).orElseThrow();
       String tag = plaintext.substring(plaintext.lastIndexOf(' ') + 1);
       return new Stored(new Version(version.number(), version.revision(), tag), plaintext);
     }

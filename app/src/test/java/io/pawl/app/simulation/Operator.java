@@ -74,7 +74,7 @@ final class Operator {
   private CompletableFuture<Void> allowAndDenyPrincipal() {
     String name = "guest" + issued.size();
     return client
-        .callAsOperator(member -> member.access.allow(name, new Rule(Rule.Right.WRITE, PREFIX)))
+        .callAsOperator(member -> member.access.allow(name, new Rule(Rule.Level.WRITE, PREFIX)))
         .thenCompose(
             allowed ->
                 lend(

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 final class Workload {
   private static final int VALUES = 15;
   private static final int CLIENTS = 8;
-  private static final int WRITES_PER_VALUE = ValueHistory.KEPT;
+  private static final int WRITES_PER_VALUE = ValueHistory.MAX_VERSIONS;
   private static final Duration MAX_THINK_TIME = Duration.ofMillis(100);
   private static final List<Kind> MIX =
       List.of(Kind.GET, Kind.GET, Kind.PUT, Kind.PUT, Kind.COMPARE_AND_SET, Kind.APPEND);
@@ -104,7 +104,7 @@ final class Workload {
       case COMPARE_AND_SET ->
           member.writes.putIfVersion(name, call.expectedVersion(), "", word).map(written);
       case APPEND ->
-          member.writes.update(name, Optional.empty(), "", old -> old.and(word)).map(written);
+          member.writes.update(name, Optional.empty(), "", old -> old.concat(word)).map(written);
     };
   }
 

@@ -39,7 +39,7 @@ public record Permission(String path, Capability capability) {
   }
 
   public static Permission writeValue(ValueName name) {
-    return new Permission(VALUES + name.text(), Capability.WRITE);
+    return new Permission(VALUES + name.value(), Capability.WRITE);
   }
 
   /** Read the registry row in a writer's slot. */

@@ -2,7 +2,7 @@
 package io.pawl.domain.access;
 
 import io.pawl.domain.access.Permission.Capability;
-import io.pawl.domain.access.Rule.Right;
+import io.pawl.domain.access.Rule.Level;
 import io.pawl.domain.writer.NodeId;
 import io.pawl.domain.writer.NodeName;
 import java.util.Optional;
@@ -14,16 +14,16 @@ public final class Policy {
   /**
    * Whether the principal has the permission.
    *
-   * @param rules the access rules for the principal's name
+   * @param grants the access rules for the principal's name
    */
-  public static boolean permits(Principal principal, Rights rules, Permission permission) {
+  public static boolean permits(Principal principal, Grants grants, Permission permission) {
     return permission.equals(Permission.PUBLIC)
         || switch (principal.kind()) {
           case ANONYMOUS -> false;
-          case CLIENT -> permitsClient(principal.name(), rules, permission);
+          case CLIENT -> permitsClient(principal.name(), grants, permission);
           case OPERATOR ->
-              rules.denied()
-                  ? permitsClient(principal.name(), rules, permission)
+              grants.denied()
+                  ? permitsClient(principal.name(), grants, permission)
                   : !isForMembers(permission);
           case MEMBER -> permitsMember(principal.name(), permission);
           case UNRESTRICTED -> true;
@@ -31,13 +31,13 @@ public final class Policy {
   }
 
   /** Tells a principal what it lacks for a permission that it was denied. */
-  public static String explainDenial(Principal principal, Rights rules, Permission permission) {
+  public static String explainDenial(Principal principal, Grants grants, Permission permission) {
     String name = principal.name();
     if (principal.kind() == Principal.Kind.MEMBER) {
       return "%s presented a member certificate, which only permits cluster traffic."
           .formatted(name);
     }
-    if (rules.equals(Rights.DENIED)) {
+    if (grants.equals(Grants.DENIED)) {
       return "All permissions of %s were revoked with `pawl deny`.".formatted(name);
     }
     if (isForMembers(permission)) {
@@ -49,24 +49,24 @@ public final class Policy {
     }
     String directory = values.get().substring(0, values.get().lastIndexOf('/') + 1);
     return directory.isEmpty()
-        ? "%s has no %s access outside its own directories.".formatted(name, right(permission))
+        ? "%s has no %s access outside its own directories.".formatted(name, level(permission))
         : "%1$s has no %2$s access. It needs `pawl allow %1$s %2$s %3$s`."
-            .formatted(name, right(permission), directory);
+            .formatted(name, level(permission), directory);
   }
 
-  private static boolean permitsClient(String name, Rights rules, Permission permission) {
-    if (rules.equals(Rights.DENIED)) {
+  private static boolean permitsClient(String name, Grants grants, Permission permission) {
+    if (grants.equals(Grants.DENIED)) {
       return false;
     }
     Optional<String> values = permission.values();
     if (values.isPresent()) {
-      return rules.permit(name, right(permission), values.get());
+      return grants.permits(name, level(permission), values.get());
     }
     Optional<NodeId> writer =
         permission.below(Permission.WRITERS).map(NodeName::new).map(NodeId::of);
     if (writer.isPresent()) {
       return permission.capability() == Capability.READ
-          || (!rules.denied() && new NodeName(name).owns(writer.get()));
+          || (!grants.denied() && new NodeName(name).owns(writer.get()));
     }
     return permission.equals(Permission.CLUSTER_STATUS)
         || permission.equals(Permission.SELF_SERVICE);
@@ -83,7 +83,7 @@ public final class Policy {
         || permission.path().startsWith(Permission.MEMBERS);
   }
 
-  private static Right right(Permission permission) {
-    return permission.capability() == Capability.READ ? Right.READ : Right.WRITE;
+  private static Level level(Permission permission) {
+    return permission.capability() == Capability.READ ? Level.READ : Level.WRITE;
   }
 }

@@ -10,12 +10,12 @@ import io.pawl.domain.value.ValueName;
 /**
  * Grants access to every value whose name starts with the prefix.
  *
- * @param right {@link Right#WRITE} implies read access
+ * @param level {@link Level#WRITE} implies read access
  */
-public record Rule(Right right, String prefix) {
+public record Rule(Level level, String prefix) {
 
   /** The level of access. */
-  public enum Right {
+  public enum Level {
     READ,
     WRITE;
 
@@ -26,7 +26,7 @@ public record Rule(Right right, String prefix) {
   }
 
   public Rule {
-    requireText(prefix);
+    checkLength(prefix);
   }
 
   /**
@@ -34,14 +34,14 @@ public record Rule(Right right, String prefix) {
    *
    * @throws IllegalArgumentException if it is too long, or not well-formed Unicode
    */
-  static void requireText(String text) {
+  static void checkLength(String value) {
     checkArgument(
-        Utf8.encodedLength(text) <= ValueName.LENGTH_MAX,
+        Utf8.encodedLength(value) <= ValueName.MAX_LENGTH,
         "A principal or prefix must not exceed %s bytes.",
-        ValueName.LENGTH_MAX);
+        ValueName.MAX_LENGTH);
   }
 
-  boolean permits(Right wanted, String name) {
-    return (right == Right.WRITE || wanted == Right.READ) && name.startsWith(prefix);
+  boolean permits(Level requested, String name) {
+    return (level == Level.WRITE || requested == Level.READ) && name.startsWith(prefix);
   }
 }

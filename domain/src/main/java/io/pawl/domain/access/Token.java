@@ -20,23 +20,23 @@ import java.util.Optional;
  */
 public record Token(Bytes digest, String name, boolean operator, long createdAt, long expiresAt) {
   public static final int DIGEST_LENGTH = 32;
-  public static final int NAME_LENGTH_MAX = 100;
+  public static final int MAX_NAME_LENGTH = 100;
 
   /** The number of digest bytes in the public id. */
   private static final int ID_LENGTH = 5;
 
   public Token {
     requireDigest(digest);
-    Rule.requireText(name);
+    Rule.checkLength(name);
     checkArgument(
-        !name.isEmpty() && name.length() <= NAME_LENGTH_MAX,
+        !name.isEmpty() && name.length() <= MAX_NAME_LENGTH,
         "A token's name must have 1 to %s characters.",
-        NAME_LENGTH_MAX);
+        MAX_NAME_LENGTH);
   }
 
   /** Hashes a token's secret for storage and lookup. */
   public static Bytes digestOf(String secret) {
-    return Bytes.owning(Hashing.sha256().hashString(secret, StandardCharsets.UTF_8).asBytes());
+    return Bytes.wrap(Hashing.sha256().hashString(secret, StandardCharsets.UTF_8).asBytes());
   }
 
   static void requireDigest(Bytes digest) {
@@ -50,7 +50,7 @@ public record Token(Bytes digest, String name, boolean operator, long createdAt,
   }
 
   /** The TTL in milliseconds, or {@link Long#MAX_VALUE} if the token never expires. */
-  public long life() {
+  public long ttlMillis() {
     return expiresAt == 0 ? Long.MAX_VALUE : expiresAt - createdAt;
   }
 

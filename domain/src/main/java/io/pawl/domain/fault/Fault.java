@@ -12,13 +12,13 @@ public final class Fault extends RuntimeException {
   private final String detail;
 
   public Fault(Sentinel sentinel, String detail) {
-    super(text(sentinel, detail));
+    super(message(sentinel, detail));
     this.sentinel = sentinel;
     this.detail = detail;
   }
 
   public Fault(Sentinel sentinel, String detail, Throwable cause) {
-    super(text(sentinel, detail), cause);
+    super(message(sentinel, detail), cause);
     this.sentinel = sentinel;
     this.detail = detail;
   }
@@ -29,17 +29,17 @@ public final class Fault extends RuntimeException {
 
   /**
    * What failed, in complete sentences, or empty if there is nothing more specific to say than the
-   * sentinel's {@linkplain Sentinel#meaning meaning}. The message consists of the sentinel's name,
-   * this detail and the remedy.
+   * sentinel's {@linkplain Sentinel#description meaning}. The message consists of the sentinel's
+   * name, this detail and the remedy.
    */
   public String detail() {
     return detail;
   }
 
-  private static String text(Sentinel sentinel, String detail) {
+  private static String message(Sentinel sentinel, String detail) {
     return sentinel
         + ": "
-        + (detail.isEmpty() ? sentinel.meaning() : detail)
+        + (detail.isEmpty() ? sentinel.description() : detail)
         + " "
         + sentinel.remedy();
   }

@@ -106,9 +106,9 @@ public enum RefusalCode {
    * @throws IllegalArgumentException the code is unknown
    */
   public static RefusalCode of(int code) {
-    RefusalCode found = BY_CODE.get(code);
-    checkArgument(found != null, "Unknown refusal code %s.", code);
-    return found;
+    RefusalCode refusal = BY_CODE.get(code);
+    checkArgument(refusal != null, "Unknown refusal code %s.", code);
+    return refusal;
   }
 
   public int code() {

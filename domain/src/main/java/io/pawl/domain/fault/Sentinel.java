@@ -432,12 +432,12 @@ public enum Sentinel {
       Maps.uniqueIndex(Arrays.asList(values()), Sentinel::name);
 
   private final ExitClass exitClass;
-  private final String meaning;
+  private final String description;
   private final String remedy;
 
-  Sentinel(ExitClass exitClass, String meaning, String remedy) {
+  Sentinel(ExitClass exitClass, String description, String remedy) {
     this.exitClass = exitClass;
-    this.meaning = meaning;
+    this.description = description;
     this.remedy = remedy;
   }
 
@@ -450,8 +450,8 @@ public enum Sentinel {
     return exitClass;
   }
 
-  public String meaning() {
-    return meaning;
+  public String description() {
+    return description;
   }
 
   public String remedy() {

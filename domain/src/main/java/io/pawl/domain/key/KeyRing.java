@@ -22,35 +22,36 @@ import java.util.Set;
  * @param keys in id order
  */
 public record KeyRing(DekId activeStorage, DekId activeRaft, List<RingKey> keys) {
-  public static final int KEYS_MAX = 4096;
+  public static final int MAX_KEYS = 4096;
 
   public KeyRing {
     keys = List.copyOf(keys);
     checkArgument(
-        keys.size() <= KEYS_MAX,
+        keys.size() <= MAX_KEYS,
         "A key ring is limited to %s keys, not %s.",
-        KEYS_MAX,
+        MAX_KEYS,
         keys.size());
-    checkArgument(areInOrder(keys), "The keys are not sorted by id.");
-    checkArgument(!shareBytes(keys), "Two wrapped keys are identical.");
+    checkArgument(isSorted(keys), "The keys are not sorted by id.");
+    checkArgument(!hasDuplicateBytes(keys), "Two wrapped keys are identical.");
     checkArgument(
-        isOf(Purpose.STORAGE, activeStorage, keys) && isOf(Purpose.RAFT, activeRaft, keys),
+        hasPurpose(Purpose.STORAGE, activeStorage, keys)
+            && hasPurpose(Purpose.RAFT, activeRaft, keys),
         "An active key is missing or has the wrong purpose.");
   }
 
   /** The ring that a bootstrap creates. */
-  public static KeyRing ofFirst(RingKey storage, RingKey raft) {
-    return new KeyRing(storage.id(), raft.id(), inOrder(List.of(storage, raft)));
+  public static KeyRing initial(RingKey storage, RingKey raft) {
+    return new KeyRing(storage.id(), raft.id(), sorted(List.of(storage, raft)));
   }
 
-  private static List<RingKey> inOrder(List<RingKey> keys) {
+  private static List<RingKey> sorted(List<RingKey> keys) {
     return keys.stream().sorted(Comparator.comparing(RingKey::id)).toList();
   }
 
   /** This ring as restored from a backup of the given cluster. */
-  public KeyRing from(ClusterId cluster) {
+  public KeyRing restoredFrom(ClusterId cluster) {
     return new KeyRing(
-        activeStorage, activeRaft, keys.stream().map(key -> key.from(cluster)).toList());
+        activeStorage, activeRaft, keys.stream().map(key -> key.restoredFrom(cluster)).toList());
   }
 
   public Optional<RingKey> find(DekId id) {
@@ -67,7 +68,7 @@ public record KeyRing(DekId activeStorage, DekId activeRaft, List<RingKey> keys)
   }
 
   public boolean isFull() {
-    return keys.size() == KEYS_MAX;
+    return keys.size() == MAX_KEYS;
   }
 
   /** Finds a key with the same id or the same wrapped bytes as the proposed one. */
@@ -77,13 +78,13 @@ public record KeyRing(DekId activeStorage, DekId activeRaft, List<RingKey> keys)
 
   /** Returns this ring with the key added and active for its purpose. */
   public KeyRing rotatedTo(RingKey added) {
-    List<RingKey> more = new ArrayList<>(keys);
-    more.add(added);
+    List<RingKey> extended = new ArrayList<>(keys);
+    extended.add(added);
     boolean forStorage = added.purpose() == Purpose.STORAGE;
     return new KeyRing(
         forStorage ? added.id() : activeStorage,
         forStorage ? activeRaft : added.id(),
-        inOrder(more));
+        sorted(extended));
   }
 
   /**
@@ -100,7 +101,7 @@ public record KeyRing(DekId activeStorage, DekId activeRaft, List<RingKey> keys)
     return new KeyRing(
         activeStorage,
         activeRaft,
-        Streams.zip(keys.stream(), wrapped.stream(), RingKey::wrappedAs).toList());
+        Streams.zip(keys.stream(), wrapped.stream(), RingKey::rewrapped).toList());
   }
 
   private DekId activeId(Purpose purpose) {
@@ -110,23 +111,23 @@ public record KeyRing(DekId activeStorage, DekId activeRaft, List<RingKey> keys)
     };
   }
 
-  private static boolean areInOrder(List<RingKey> keys) {
+  private static boolean isSorted(List<RingKey> keys) {
     return Comparators.isInStrictOrder(
         Lists.transform(keys, RingKey::id), Comparator.naturalOrder());
   }
 
-  private static boolean shareBytes(List<RingKey> keys) {
+  private static boolean hasDuplicateBytes(List<RingKey> keys) {
     Set<WrappedDek> seen = new HashSet<>();
     return !keys.stream().map(RingKey::wrapped).allMatch(seen::add);
   }
 
-  private static boolean isOf(Purpose purpose, DekId id, List<RingKey> keys) {
+  private static boolean hasPurpose(Purpose purpose, DekId id, List<RingKey> keys) {
     return find(id, keys).filter(key -> key.purpose() == purpose).isPresent();
   }
 
   private static Optional<RingKey> find(DekId id, List<RingKey> keys) {
-    int at = Collections.binarySearch(Lists.transform(keys, RingKey::id), id);
-    return at < 0 ? Optional.empty() : Optional.of(keys.get(at));
+    int index = Collections.binarySearch(Lists.transform(keys, RingKey::id), id);
+    return index < 0 ? Optional.empty() : Optional.of(keys.get(index));
   }
 
   /** Summarizes the ring, which may hold thousands of keys. */

@@ -2,8 +2,8 @@
 package io.pawl.domain.key;
 
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.wire.ByteCursor;
-import io.pawl.domain.wire.ByteTape;
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 import java.util.Optional;
@@ -29,27 +29,27 @@ public final class KeyRingCodec {
   private KeyRingCodec() {}
 
   public static Bytes encode(KeyRing ring) {
-    ByteTape tape =
-        new ByteTape()
+    ByteWriter out =
+        new ByteWriter()
             .u8(VERSION)
             .u32(ring.activeStorage().value())
             .u32(ring.activeRaft().value())
             .u32(ring.keys().size());
-    ring.keys().forEach(key -> write(tape, key));
-    return tape.bytes();
+    ring.keys().forEach(key -> write(out, key));
+    return out.toBytes();
   }
 
-  private static void write(ByteTape tape, RingKey key) {
-    tape.u32(key.id().value()).u8(key.purpose().code());
+  private static void write(ByteWriter out, RingKey key) {
+    out.u32(key.id().value()).u8(key.purpose().code());
     if (key.createdAt() instanceof CreatedAt.Recorded recorded) {
-      tape.flag(true).u64(recorded.unixMillis());
+      out.flag(true).u64(recorded.unixMillis());
     } else {
-      tape.flag(false);
+      out.flag(false);
     }
-    tape.u64(key.revision()).flag(key.origin().isPresent());
-    key.origin().ifPresent(cluster -> tape.u64(cluster.high()).u64(cluster.low()));
+    out.u64(key.revision()).flag(key.origin().isPresent());
+    key.origin().ifPresent(cluster -> out.u64(cluster.high()).u64(cluster.low()));
     Bytes wrapped = key.wrapped().bytes();
-    tape.u32(wrapped.length()).run(wrapped);
+    out.u32(wrapped.length()).bytes(wrapped);
   }
 
   public static Decoded<KeyRing> decode(Bytes value) {
@@ -61,36 +61,36 @@ public final class KeyRingCodec {
     return Decoded.parse(
             value.prefix(5),
             Sentinel.KEY_RING_MALFORMED,
-            cursor -> {
-              cursor.take(1, "version");
-              return new DekId(cursor.u32("active_storage"));
+            in -> {
+              in.bytes(1, "version");
+              return new DekId(in.u32("active_storage"));
             })
         .orElseThrow();
   }
 
-  private static KeyRing read(ByteCursor cursor) {
-    int version = cursor.u8("version");
-    cursor.require(
+  private static KeyRing read(ByteReader in) {
+    int version = in.u8("version");
+    in.require(
         version == VERSION, Sentinel.KEY_RING_VERSION_UNKNOWN, "Unknown version %02x.", version);
     return new KeyRing(
-        new DekId(cursor.u32("active_storage")),
-        new DekId(cursor.u32("active_raft")),
-        cursor.list(cursor.u32("count"), KeyRingCodec::readKey));
+        new DekId(in.u32("active_storage")),
+        new DekId(in.u32("active_raft")),
+        in.list(in.u32("count"), KeyRingCodec::readKey));
   }
 
-  private static RingKey readKey(ByteCursor cursor) {
-    DekId id = new DekId(cursor.u32("id"));
-    Purpose purpose = Purpose.ofCode(cursor.u8("purpose"));
+  private static RingKey readKey(ByteReader in) {
+    DekId id = new DekId(in.u32("id"));
+    Purpose purpose = Purpose.ofCode(in.u8("purpose"));
     CreatedAt createdAt =
-        cursor.flag("recorded")
-            ? new CreatedAt.Recorded(cursor.u64("created_at_ms"))
+        in.flag("recorded")
+            ? new CreatedAt.Recorded(in.u64("created_at_ms"))
             : CreatedAt.UNRECORDED;
-    long revision = cursor.u64("revision");
+    long revision = in.u64("revision");
     Optional<ClusterId> origin =
-        cursor.flag("has_origin")
-            ? Optional.of(new ClusterId(cursor.u64("cluster_id"), cursor.u64("cluster_id")))
+        in.flag("has_origin")
+            ? Optional.of(new ClusterId(in.u64("cluster_id"), in.u64("cluster_id")))
             : Optional.empty();
-    WrappedDek wrapped = new WrappedDek(cursor.take(cursor.u32("wrapped_len"), "wrapped"));
+    WrappedDek wrapped = new WrappedDek(in.bytes(in.u32("wrapped_len"), "wrapped"));
     return new RingKey(id, purpose, wrapped, createdAt, revision, origin);
   }
 }

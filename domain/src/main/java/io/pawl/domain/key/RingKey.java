@@ -26,7 +26,7 @@ public record RingKey(
   }
 
   public RingKey {
-    checkArgument(!wrapped.isNone(), "Key %s is empty.", id);
+    checkArgument(!wrapped.isEmpty(), "Key %s is empty.", id);
     checkArgument(revision >= 0, "Negative revision %s.", revision);
   }
 
@@ -36,12 +36,12 @@ public record RingKey(
   }
 
   /** This key, wrapped with a new KEK. */
-  RingKey wrappedAs(WrappedDek other) {
+  RingKey rewrapped(WrappedDek other) {
     return new RingKey(id, purpose, other, createdAt, revision, origin);
   }
 
   /** This key as restored from a backup of the given cluster. */
-  RingKey from(ClusterId cluster) {
+  RingKey restoredFrom(ClusterId cluster) {
     return new RingKey(
         id, purpose, wrapped, createdAt, revision, origin.or(() -> Optional.of(cluster)));
   }

@@ -10,18 +10,18 @@ import io.pawl.domain.wire.Bytes;
  * refers to a key only by its id.
  */
 public record WrappedDek(Bytes bytes) {
-  public static final int LENGTH_MAX = 4096;
-  public static final WrappedDek NONE = new WrappedDek(Bytes.EMPTY);
+  public static final int MAX_LENGTH = 4096;
+  public static final WrappedDek EMPTY = new WrappedDek(Bytes.EMPTY);
 
   public WrappedDek {
     checkArgument(
-        bytes.length() <= LENGTH_MAX,
+        bytes.length() <= MAX_LENGTH,
         "A wrapped key is limited to %s bytes, not %s.",
-        LENGTH_MAX,
+        MAX_LENGTH,
         bytes.length());
   }
 
-  public boolean isNone() {
+  public boolean isEmpty() {
     return bytes.isEmpty();
   }
 }

@@ -3,8 +3,8 @@ package io.pawl.domain.seal;
 
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
-import io.pawl.domain.wire.ByteCursor;
-import io.pawl.domain.wire.ByteTape;
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 import java.nio.ByteBuffer;
@@ -19,32 +19,32 @@ import java.nio.ByteBuffer;
  * From the salt onward, this is a standard XAES-256-GCM message. The associated data is {@code 02 |
  * flag | key_id | purpose u8 | cluster_id 16 | context}, where the caller supplies the context.
  */
-public record Envelope(DekId dek, Salt salt, Nonce nonce, Bytes sealed) {
+public record Envelope(DekId dek, Salt salt, Nonce nonce, Bytes ciphertext) {
   private static final int VERSION = 2;
   private static final int NO_FLAG = 0;
-  private static final int KEY_LENGTH = 6;
+  private static final int PREFIX_LENGTH = 6;
 
-  static final int HEADER_LENGTH = KEY_LENGTH + Salt.LENGTH + Nonce.LENGTH;
+  static final int HEADER_LENGTH = PREFIX_LENGTH + Salt.LENGTH + Nonce.LENGTH;
 
   /** The number of bytes that an envelope adds to its plaintext. */
   public static final int OVERHEAD = HEADER_LENGTH + XaesGcm.TAG_LENGTH;
 
   /** The length of the envelope for a plaintext of this length. */
-  public static int lengthOf(int textLength) {
-    return Math.addExact(textLength, OVERHEAD);
+  public static int lengthOf(int plaintextLength) {
+    return Math.addExact(plaintextLength, OVERHEAD);
   }
 
   /** The part before the salt. */
   static byte[] header(DekId dek) {
-    return ByteBuffer.allocate(KEY_LENGTH)
+    return ByteBuffer.allocate(PREFIX_LENGTH)
         .put((byte) VERSION)
         .put((byte) NO_FLAG)
         .putInt((int) dek.value())
         .array();
   }
 
-  static byte[] additional(KeyBinding key, byte[] context) {
-    return ByteBuffer.allocate(KEY_LENGTH + 1 + 16 + context.length)
+  static byte[] associatedData(KeyBinding key, byte[] context) {
+    return ByteBuffer.allocate(PREFIX_LENGTH + 1 + 16 + context.length)
         .put(header(key.id()))
         .put((byte) key.purpose().code())
         .putLong(key.cluster().high())
@@ -57,9 +57,9 @@ public record Envelope(DekId dek, Salt salt, Nonce nonce, Bytes sealed) {
   public static Decoded<DekId> key(Bytes envelope) {
     int length = envelope.length();
     return Decoded.parse(
-        envelope.prefix(Math.min(length, KEY_LENGTH)),
+        envelope.prefix(Math.min(length, PREFIX_LENGTH)),
         Sentinel.ENVELOPE_SHORT,
-        cursor -> readKey(cursor, length));
+        in -> readKey(in, length));
   }
 
   /** Parses an envelope without authenticating it. */
@@ -67,32 +67,32 @@ public record Envelope(DekId dek, Salt salt, Nonce nonce, Bytes sealed) {
     return Decoded.parse(
         envelope,
         Sentinel.ENVELOPE_SHORT,
-        cursor ->
+        in ->
             new Envelope(
-                readKey(cursor, envelope.length()),
-                Salt.read(cursor),
-                Nonce.read(cursor),
-                cursor.take(cursor.remaining(), "ciphertext")));
+                readKey(in, envelope.length()),
+                Salt.read(in),
+                Nonce.read(in),
+                in.bytes(in.remaining(), "ciphertext")));
   }
 
-  private static DekId readKey(ByteCursor cursor, int length) {
-    cursor.require(length >= OVERHEAD, "Got %s bytes, expected at least %s.", length, OVERHEAD);
-    int version = cursor.u8("version");
-    cursor.require(
+  private static DekId readKey(ByteReader in, int length) {
+    in.require(length >= OVERHEAD, "Got %s bytes, expected at least %s.", length, OVERHEAD);
+    int version = in.u8("version");
+    in.require(
         version == VERSION, Sentinel.ENVELOPE_VERSION_UNKNOWN, "Unknown version %s.", version);
-    int flag = cursor.u8("flag");
-    cursor.require(flag == NO_FLAG, Sentinel.ENVELOPE_FLAG_UNKNOWN, "Unknown flag %s.", flag);
-    long id = cursor.u32("key_id");
-    cursor.require(!DekId.isReserved(id), Sentinel.KEY_UNKNOWN, "Key id 0 is reserved.");
+    int flag = in.u8("flag");
+    in.require(flag == NO_FLAG, Sentinel.ENVELOPE_FLAG_UNKNOWN, "Unknown flag %s.", flag);
+    long id = in.u32("key_id");
+    in.require(!DekId.isReserved(id), Sentinel.KEY_UNKNOWN, "Key id 0 is reserved.");
     return new DekId(id);
   }
 
   public Bytes bytes() {
-    return new ByteTape()
-        .run(Bytes.owning(header(dek)))
-        .run(salt.bytes())
-        .run(nonce.bytes())
-        .run(sealed)
-        .bytes();
+    return new ByteWriter()
+        .bytes(Bytes.wrap(header(dek)))
+        .bytes(salt.bytes())
+        .bytes(nonce.bytes())
+        .bytes(ciphertext)
+        .toBytes();
   }
 }

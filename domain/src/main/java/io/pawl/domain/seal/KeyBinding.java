@@ -4,7 +4,7 @@ package io.pawl.domain.seal;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
-import io.pawl.domain.wire.ByteTape;
+import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.nio.charset.StandardCharsets;
 
@@ -20,13 +20,13 @@ public record KeyBinding(ClusterId cluster, DekId id, Purpose purpose) {
       Bytes.copyOf("pawl.kek.v1".getBytes(StandardCharsets.US_ASCII));
 
   /** The associated data for wrapping the key. */
-  public Bytes additionalBytes() {
-    return new ByteTape()
-        .run(LABEL)
+  public Bytes associatedData() {
+    return new ByteWriter()
+        .bytes(LABEL)
         .u64(cluster.high())
         .u64(cluster.low())
         .u32(id.value())
         .u8(purpose.code())
-        .bytes();
+        .toBytes();
   }
 }

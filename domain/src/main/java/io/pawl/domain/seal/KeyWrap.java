@@ -5,7 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import static com.google.common.base.Preconditions.checkState;
 
 import io.pawl.domain.key.WrappedDek;
-import io.pawl.domain.wire.ByteTape;
+import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -42,7 +42,7 @@ public final class KeyWrap {
   public static String id(SecretBytes kek) {
     byte[] key = kek.toArray(SecretAccess.granted());
     try {
-      return id(XaesGcm.findAes(), new SecretKeySpec(key, "AES"));
+      return id(XaesGcm.newAes(), new SecretKeySpec(key, "AES"));
     } catch (GeneralSecurityException failure) {
       throw XaesGcm.bug(failure);
     } finally {
@@ -63,14 +63,15 @@ public final class KeyWrap {
         "A nonce must be %s bytes long, not %s.",
         NONCE_LENGTH,
         nonce.length());
-    byte[] text = dek.toArray(SecretAccess.granted());
+    byte[] plaintext = dek.toArray(SecretAccess.granted());
     try {
-      Bytes sealed = Bytes.copyOf(cipher(Cipher.ENCRYPT_MODE, kek, binding, nonce).doFinal(text));
-      return new WrappedDek(new ByteTape().run(nonce).run(sealed).bytes());
+      Bytes sealed =
+          Bytes.copyOf(cipher(Cipher.ENCRYPT_MODE, kek, binding, nonce).doFinal(plaintext));
+      return new WrappedDek(new ByteWriter().bytes(nonce).bytes(sealed).toBytes());
     } catch (GeneralSecurityException failure) {
       throw XaesGcm.bug(failure);
     } finally {
-      Arrays.fill(text, (byte) 0);
+      Arrays.fill(plaintext, (byte) 0);
     }
   }
 
@@ -89,7 +90,7 @@ public final class KeyWrap {
     Bytes nonce = wrapped.bytes().prefix(NONCE_LENGTH);
     try {
       Cipher cipher = cipher(Cipher.DECRYPT_MODE, kek, binding, nonce);
-      return Optional.of(taken(cipher.doFinal(array, NONCE_LENGTH, LENGTH - NONCE_LENGTH)));
+      return Optional.of(copyAndZero(cipher.doFinal(array, NONCE_LENGTH, LENGTH - NONCE_LENGTH)));
     } catch (AEADBadTagException mismatch) {
       return Optional.empty();
     } catch (GeneralSecurityException failure) {
@@ -101,18 +102,18 @@ public final class KeyWrap {
       throws GeneralSecurityException {
     byte[] key = kek.toArray(SecretAccess.granted());
     try {
-      return XaesGcm.begin(
-          XaesGcm.findGcm(),
+      return XaesGcm.init(
+          XaesGcm.newGcm(),
           mode,
           new SecretKeySpec(key, "AES"),
           nonce.toArray(),
-          binding.additionalBytes().toArray());
+          binding.associatedData().toArray());
     } finally {
       Arrays.fill(key, (byte) 0);
     }
   }
 
-  private static SecretBytes taken(byte[] dek) {
+  private static SecretBytes copyAndZero(byte[] dek) {
     try {
       return SecretBytes.copyOf(dek, SecretAccess.granted());
     } finally {

@@ -27,7 +27,7 @@ public final class Keystore implements AutoCloseable {
     return cluster;
   }
 
-  public boolean holds(DekId id) {
+  public boolean contains(DekId id) {
     return keys.containsKey(id);
   }
 
@@ -53,15 +53,15 @@ public final class Keystore implements AutoCloseable {
    */
   public synchronized void add(KeyBinding binding, SecretBytes dek) {
     checkState(!closed, "The keystore is closed.");
-    for (Dek held : keys.values()) {
-      boolean isSameKey = held.secret().isSameAs(dek);
-      if (isSameKey && held.binding().equals(binding)) {
+    for (Dek existing : keys.values()) {
+      boolean isSameKey = existing.secret().isSameAs(dek);
+      if (isSameKey && existing.binding().equals(binding)) {
         return;
       }
-      if (isSameKey || held.binding().id().equals(binding.id())) {
+      if (isSameKey || existing.binding().id().equals(binding.id())) {
         throw new Fault(
             Sentinel.KEY_CONFLICT,
-            "Key %s conflicts with key %s.".formatted(binding.id(), held.binding().id()));
+            "Key %s conflicts with key %s.".formatted(binding.id(), existing.binding().id()));
       }
     }
     keys.put(binding.id(), new Dek(binding, dek.copy()));

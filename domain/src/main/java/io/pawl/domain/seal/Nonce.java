@@ -2,8 +2,8 @@
 package io.pawl.domain.seal;
 
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.wire.ByteCursor;
-import io.pawl.domain.wire.ByteTape;
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 import io.pawl.domain.writer.LocalEpoch;
@@ -26,15 +26,13 @@ public record Nonce(NodeSlot slot, LocalEpoch epoch, long writeCount) {
     return Decoded.parse(bytes, Sentinel.NONCE_SIZE, Nonce::read);
   }
 
-  static Nonce read(ByteCursor cursor) {
+  static Nonce read(ByteReader in) {
     return new Nonce(
-        new NodeSlot(cursor.u16("slot")),
-        new LocalEpoch(cursor.u16("epoch")),
-        cursor.u64("write_count"));
+        new NodeSlot(in.u16("slot")), new LocalEpoch(in.u16("epoch")), in.u64("write_count"));
   }
 
   public Bytes bytes() {
-    return new ByteTape().u16(slot.value()).u16(epoch.value()).u64(writeCount).bytes();
+    return new ByteWriter().u16(slot.value()).u16(epoch.value()).u64(writeCount).toBytes();
   }
 
   @Override

@@ -34,7 +34,7 @@ public final class Opener {
               Cipher.DECRYPT_MODE,
               XaesGcm.derive(secret, parts.salt()),
               parts.nonce().bytes().toArray(),
-              Envelope.additional(dek.binding(), context))
+              Envelope.associatedData(dek.binding(), context))
           .doFinal(envelope, Envelope.HEADER_LENGTH, envelope.length - Envelope.HEADER_LENGTH);
     } catch (AEADBadTagException altered) {
       throw new Fault(

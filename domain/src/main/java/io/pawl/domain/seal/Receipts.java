@@ -33,7 +33,7 @@ public final class Receipts {
   public synchronized NonceSequence redeem(Registration registration, long revision) {
     checkArgument(revision > 0, "Invalid revision %s for a registration.", revision);
     checkArgument(
-        registration.incarnation() instanceof Incarnation.Drawn,
+        registration.incarnation() instanceof Incarnation.Present,
         "The registration has no incarnation: %s.",
         registration);
     LocalEpoch latest = last.get(registration.key());

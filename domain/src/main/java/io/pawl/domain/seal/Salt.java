@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.seal;
 
-import io.pawl.domain.wire.ByteCursor;
-import io.pawl.domain.wire.ByteTape;
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.nio.ByteBuffer;
 
@@ -19,12 +19,12 @@ public record Salt(long high, int low) {
     return new Salt(bytes.getLong() ^ nanos, bytes.getInt());
   }
 
-  static Salt read(ByteCursor cursor) {
-    return new Salt(cursor.u64("salt"), (int) cursor.u32("salt"));
+  static Salt read(ByteReader in) {
+    return new Salt(in.u64("salt"), (int) in.u32("salt"));
   }
 
   public Bytes bytes() {
-    return new ByteTape().u64(high).u32(Integer.toUnsignedLong(low)).bytes();
+    return new ByteWriter().u64(high).u32(Integer.toUnsignedLong(low)).toBytes();
   }
 
   @Override

@@ -22,20 +22,20 @@ import org.jspecify.annotations.Nullable;
  * salt, which is replaced after one second or 1,024 nonces.
  */
 public final class Sealer {
-  static final long SALT_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
-  static final int SALT_NONCES_MAX = 1024;
+  static final long MAX_SALT_AGE_NANOS = TimeUnit.SECONDS.toNanos(1);
+  static final int MAX_NONCES_PER_SALT = 1024;
 
   private final Keystore keys;
   private final NonceSequence nonces;
   private final SaltSource salts;
-  private volatile @Nullable Salted last;
+  private volatile @Nullable DerivedKey last;
 
   /** A derived key with its salt, and the point at which it was first used. */
-  private record Salted(Salt salt, SecretKey key, long firstCount, long drawnNanos) {
-    boolean isFor(long count, long nanos) {
-      return count - firstCount < SALT_NONCES_MAX
-          && nanos >= drawnNanos
-          && nanos - drawnNanos < SALT_NANOS_MAX;
+  private record DerivedKey(Salt salt, SecretKey key, long firstCount, long createdNanos) {
+    boolean isValidFor(long count, long nanos) {
+      return count - firstCount < MAX_NONCES_PER_SALT
+          && nanos >= createdNanos
+          && nanos - createdNanos < MAX_SALT_AGE_NANOS;
     }
   }
 
@@ -58,24 +58,24 @@ public final class Sealer {
    * @throws Fault {@code WRITE_COUNT_EXHAUSTED} if the epoch has no nonce left
    * @throws IllegalStateException if the keystore is closed
    */
-  public byte[] seal(byte[] text, byte[] context) {
+  public byte[] seal(byte[] plaintext, byte[] context) {
     Dek dek = keys.get(nonces.dek());
     Nonce nonce = nonces.next();
-    Salted salted = salted(dek, nonce.writeCount());
-    byte[] unique = nonce.bytes().toArray();
+    DerivedKey derivedKey = derivedKey(dek, nonce.writeCount());
+    byte[] nonceBytes = nonce.bytes().toArray();
     byte[] envelope =
-        ByteBuffer.allocate(Envelope.lengthOf(text.length))
+        ByteBuffer.allocate(Envelope.lengthOf(plaintext.length))
             .put(Envelope.header(nonces.dek()))
-            .put(salted.salt().bytes().toArray())
-            .put(unique)
+            .put(derivedKey.salt().bytes().toArray())
+            .put(nonceBytes)
             .array();
     try {
       XaesGcm.gcm(
               Cipher.ENCRYPT_MODE,
-              salted.key(),
-              unique,
-              Envelope.additional(dek.binding(), context))
-          .doFinal(text, 0, text.length, envelope, Envelope.HEADER_LENGTH);
+              derivedKey.key(),
+              nonceBytes,
+              Envelope.associatedData(dek.binding(), context))
+          .doFinal(plaintext, 0, plaintext.length, envelope, Envelope.HEADER_LENGTH);
       return envelope;
     } catch (GeneralSecurityException e) {
       throw XaesGcm.bug(e);
@@ -83,17 +83,17 @@ public final class Sealer {
   }
 
   /** Returns the current derived key, or a new one if its salt has expired. */
-  private Salted salted(Dek dek, long count) {
+  private DerivedKey derivedKey(Dek dek, long count) {
     long now = salts.nanos();
-    Salted known = last;
-    if (known != null && known.isFor(count, now)) {
-      return known;
+    DerivedKey current = last;
+    if (current != null && current.isValidFor(count, now)) {
+      return current;
     }
     byte[] random = new byte[Salt.LENGTH];
     salts.fill(random);
     Salt salt = Salt.mixed(random, now);
     byte[] secret = dek.secret().toArray(SecretAccess.granted());
-    Salted fresh = new Salted(salt, XaesGcm.derive(secret, salt), count, now);
+    DerivedKey fresh = new DerivedKey(salt, XaesGcm.derive(secret, salt), count, now);
     Arrays.fill(secret, (byte) 0);
     last = fresh;
     return fresh;

@@ -31,12 +31,12 @@ public final class SecretBytes implements AutoCloseable {
 
   /** Generates a secret. The source must fill the array with random bytes and not retain it. */
   public static SecretBytes filledBy(Consumer<byte[]> source) {
-    byte[] drawn = new byte[LENGTH];
+    byte[] random = new byte[LENGTH];
     try {
-      source.accept(drawn);
-      return new SecretBytes(drawn);
+      source.accept(random);
+      return new SecretBytes(random);
     } finally {
-      Arrays.fill(drawn, (byte) 0);
+      Arrays.fill(random, (byte) 0);
     }
   }
 

@@ -19,13 +19,13 @@ final class XaesGcm {
   private static final int BLOCK = 16;
 
   /** Looking up a cipher takes longer than encrypting a short message. */
-  private static final ThreadLocal<Cipher> AES = ThreadLocal.withInitial(XaesGcm::findAes);
+  private static final ThreadLocal<Cipher> AES = ThreadLocal.withInitial(XaesGcm::newAes);
 
-  private static final ThreadLocal<Cipher> GCM = ThreadLocal.withInitial(XaesGcm::findGcm);
+  private static final ThreadLocal<Cipher> GCM = ThreadLocal.withInitial(XaesGcm::newGcm);
 
   private XaesGcm() {}
 
-  private static Cipher find(String transformation) {
+  private static Cipher newCipher(String transformation) {
     try {
       return Cipher.getInstance(transformation);
     } catch (GeneralSecurityException e) {
@@ -33,12 +33,12 @@ final class XaesGcm {
     }
   }
 
-  static Cipher findAes() {
-    return find("AES/ECB/NoPadding");
+  static Cipher newAes() {
+    return newCipher("AES/ECB/NoPadding");
   }
 
-  static Cipher findGcm() {
-    return find("AES/GCM/NoPadding");
+  static Cipher newGcm() {
+    return newCipher("AES/GCM/NoPadding");
   }
 
   /** Two blocks of CMAC-AES-256 over a counter, the letter X and the salt. */
@@ -82,15 +82,15 @@ final class XaesGcm {
   }
 
   /** Returns this thread's cipher, initialized for one message. */
-  static Cipher gcm(int mode, SecretKey key, byte[] nonce, byte[] additional)
+  static Cipher gcm(int mode, SecretKey key, byte[] nonce, byte[] associatedData)
       throws GeneralSecurityException {
-    return begin(GCM.get(), mode, key, nonce, additional);
+    return init(GCM.get(), mode, key, nonce, associatedData);
   }
 
-  static Cipher begin(Cipher gcm, int mode, SecretKey key, byte[] nonce, byte[] additional)
+  static Cipher init(Cipher gcm, int mode, SecretKey key, byte[] nonce, byte[] associatedData)
       throws GeneralSecurityException {
     gcm.init(mode, key, new GCMParameterSpec(8 * TAG_LENGTH, nonce));
-    gcm.updateAAD(additional);
+    gcm.updateAAD(associatedData);
     return gcm;
   }
 

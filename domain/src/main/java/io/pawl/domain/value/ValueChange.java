@@ -24,21 +24,21 @@ public sealed interface ValueChange {
   record Put(ValueName name, Condition condition, String type, Bytes envelope)
       implements ValueChange {
     /** The maximum plaintext length, in bytes. */
-    public static final int LENGTH_MAX = 1 << 20;
+    public static final int MAX_LENGTH = 1 << 20;
 
     /** The maximum length of a media type. */
-    public static final int TYPE_LENGTH_MAX = 100;
+    public static final int MAX_TYPE_LENGTH = 100;
 
     public Put {
       checkArgument(
-          isType(type),
+          isValidType(type),
           "A media type must be printable ASCII of at most %s characters.",
-          TYPE_LENGTH_MAX);
+          MAX_TYPE_LENGTH);
       checkArgument(isEnvelope(envelope), "The envelope of %s is malformed.", name);
     }
 
-    static boolean isType(String type) {
-      return type.length() <= TYPE_LENGTH_MAX && CharMatcher.inRange(' ', '~').matchesAllOf(type);
+    static boolean isValidType(String type) {
+      return type.length() <= MAX_TYPE_LENGTH && CharMatcher.inRange(' ', '~').matchesAllOf(type);
     }
   }
 
@@ -91,9 +91,9 @@ public sealed interface ValueChange {
     public Mark {
       versions = List.copyOf(versions);
       checkArgument(
-          versions.size() <= ValueHistory.KEPT,
+          versions.size() <= ValueHistory.MAX_VERSIONS,
           "At most %s versions can be changed at once.",
-          ValueHistory.KEPT);
+          ValueHistory.MAX_VERSIONS);
     }
   }
 
@@ -104,9 +104,9 @@ public sealed interface ValueChange {
    * @param revision the revision that stored the version. If that version no longer exists, nothing
    *     changes
    */
-  record Reseal(ValueName name, long version, long revision, Bytes envelope)
+  record Reencrypt(ValueName name, long version, long revision, Bytes envelope)
       implements ValueChange {
-    public Reseal {
+    public Reencrypt {
       checkArgument(isEnvelope(envelope), "The envelope of %s is malformed.", name);
     }
   }
@@ -128,7 +128,7 @@ public sealed interface ValueChange {
 
   /** Whether the bytes have a valid size and header. They are not authenticated. */
   static boolean isEnvelope(Bytes bytes) {
-    return bytes.length() <= Put.LENGTH_MAX + Envelope.OVERHEAD
+    return bytes.length() <= Put.MAX_LENGTH + Envelope.OVERHEAD
         && Envelope.key(bytes) instanceof Decoded.Value;
   }
 }

@@ -12,14 +12,14 @@ import java.util.Optional;
 /** The retained versions of a value, oldest first. The newest is current unless it is deleted. */
 public record ValueHistory(List<ValueVersion> versions) {
   /** The number of versions retained per value. */
-  public static final int KEPT = 10;
+  public static final int MAX_VERSIONS = 10;
 
   public ValueHistory {
     versions = List.copyOf(versions);
     checkArgument(
-        !versions.isEmpty() && versions.size() <= KEPT,
+        !versions.isEmpty() && versions.size() <= MAX_VERSIONS,
         "A history must have 1 to %s versions.",
-        KEPT);
+        MAX_VERSIONS);
   }
 
   public ValueVersion newest() {
@@ -37,9 +37,10 @@ public record ValueHistory(List<ValueVersion> versions) {
 
   /** Adds a version, evicting the oldest one if the history is full. */
   public ValueHistory with(ValueVersion added) {
-    List<ValueVersion> more = new ArrayList<>(versions);
-    more.add(added);
-    return new ValueHistory(more.subList(Math.max(0, more.size() - KEPT), more.size()));
+    List<ValueVersion> extended = new ArrayList<>(versions);
+    extended.add(added);
+    return new ValueHistory(
+        extended.subList(Math.max(0, extended.size() - MAX_VERSIONS), extended.size()));
   }
 
   /** Deletes, restores or destroys the given versions, ignoring unknown ones. */
@@ -51,8 +52,8 @@ public record ValueHistory(List<ValueVersion> versions) {
   }
 
   /** Records that a version has been re-encrypted under another key. */
-  public ValueHistory sealedUnder(DekId key, ValueVersion version) {
-    return replaced(version, version.sealedUnder(key));
+  public ValueHistory encryptedUnder(DekId key, ValueVersion version) {
+    return replaced(version, version.encryptedUnder(key));
   }
 
   private ValueHistory replaced(ValueVersion before, ValueVersion after) {

@@ -10,51 +10,51 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /** The name of a value, such as {@code app/db/password}. Names are stored unencrypted. */
-public record ValueName(String text) {
+public record ValueName(String value) {
   /** The maximum length, in UTF-8 bytes. */
-  public static final int LENGTH_MAX = 512;
+  public static final int MAX_LENGTH = 512;
 
   private static final CharMatcher PRINTABLE = CharMatcher.inRange(' ', '~');
 
   public ValueName {
-    Optional<String> flaw = flawOf(text);
-    checkArgument(flaw.isEmpty(), "%s", flaw.orElse(""));
+    Optional<String> error = validate(value);
+    checkArgument(error.isEmpty(), "%s", error.orElse(""));
   }
 
   /**
    * Explains why a string is not a valid name, or returns empty if it is valid. Control characters
    * are excluded because the CLI prints one name per line.
    */
-  public static Optional<String> flawOf(String text) {
-    if (isPlain(text)) {
+  public static Optional<String> validate(String value) {
+    if (isShortAscii(value)) {
       return Optional.empty();
     }
-    if (text.isEmpty()) {
+    if (value.isEmpty()) {
       return Optional.of("The name is empty.");
     }
-    if (!StandardCharsets.UTF_8.newEncoder().canEncode(CharBuffer.wrap(text))) {
+    if (!StandardCharsets.UTF_8.newEncoder().canEncode(CharBuffer.wrap(value))) {
       return Optional.of("The name is not well-formed Unicode.");
     }
-    if (CharMatcher.javaIsoControl().matchesAnyOf(text)) {
+    if (CharMatcher.javaIsoControl().matchesAnyOf(value)) {
       return Optional.of("The name contains a line break or another control character.");
     }
-    int length = text.getBytes(StandardCharsets.UTF_8).length;
-    return length > LENGTH_MAX
-        ? Optional.of("The name is %s bytes long. The limit is %s.".formatted(length, LENGTH_MAX))
+    int length = value.getBytes(StandardCharsets.UTF_8).length;
+    return length > MAX_LENGTH
+        ? Optional.of("The name is %s bytes long. The limit is %s.".formatted(length, MAX_LENGTH))
         : Optional.empty();
   }
 
   /** A fast path for ASCII names, because full validation costs more than reading a value. */
-  private static boolean isPlain(String text) {
-    return !text.isEmpty() && text.length() <= LENGTH_MAX && PRINTABLE.matchesAllOf(text);
+  private static boolean isShortAscii(String value) {
+    return !value.isEmpty() && value.length() <= MAX_LENGTH && PRINTABLE.matchesAllOf(value);
   }
 
   public Bytes utf8() {
-    return Bytes.utf8(text);
+    return Bytes.utf8(value);
   }
 
   @Override
   public String toString() {
-    return text;
+    return value;
   }
 }

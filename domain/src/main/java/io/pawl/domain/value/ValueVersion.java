@@ -43,7 +43,7 @@ public record ValueVersion(
     };
   }
 
-  ValueVersion sealedUnder(DekId other) {
+  ValueVersion encryptedUnder(DekId other) {
     return new ValueVersion(number, revision, storedAt, deletedAt, destroyed, other, length, type);
   }
 }

@@ -30,8 +30,8 @@ public final class Bytes implements Comparable<Bytes> {
     return new Bytes(array.clone());
   }
 
-  public static Bytes utf8(String text) {
-    return new Bytes(text.getBytes(StandardCharsets.UTF_8));
+  public static Bytes utf8(String string) {
+    return new Bytes(string.getBytes(StandardCharsets.UTF_8));
   }
 
   public static Bytes ofHex(String hex) {
@@ -39,7 +39,7 @@ public final class Bytes implements Comparable<Bytes> {
   }
 
   /** Takes ownership of the array without copying it. The caller must not modify it afterwards. */
-  public static Bytes owning(byte[] array) {
+  public static Bytes wrap(byte[] array) {
     return new Bytes(array);
   }
 
@@ -60,7 +60,7 @@ public final class Bytes implements Comparable<Bytes> {
   }
 
   /** Decodes these bytes as UTF-8, or returns empty if they are malformed. */
-  public Optional<String> text() {
+  public Optional<String> decodeUtf8() {
     try {
       return Optional.of(
           StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(array)).toString());
@@ -80,7 +80,7 @@ public final class Bytes implements Comparable<Bytes> {
   }
 
   /** Returns these bytes followed by the others. */
-  public Bytes and(Bytes others) {
+  public Bytes concat(Bytes others) {
     return new Bytes(com.google.common.primitives.Bytes.concat(array, others.array));
   }
 
@@ -123,12 +123,12 @@ public final class Bytes implements Comparable<Bytes> {
 
   @Override
   public int hashCode() {
-    int known = hash;
-    if (known == 0) {
-      known = Arrays.hashCode(array);
-      hash = known;
+    int cached = hash;
+    if (cached == 0) {
+      cached = Arrays.hashCode(array);
+      hash = cached;
     }
-    return known;
+    return cached;
   }
 
   @Override

@@ -18,16 +18,16 @@ public sealed interface Decoded<T> {
    * Runs a parser and checks that it consumed the whole input. An {@link IllegalArgumentException}
    * from a constructor also marks the input as malformed.
    */
-  static <T> Decoded<T> parse(Bytes bytes, Sentinel malformed, Function<ByteCursor, T> parser) {
-    ByteCursor cursor = new ByteCursor(bytes, malformed);
+  static <T> Decoded<T> parse(Bytes bytes, Sentinel malformed, Function<ByteReader, T> parser) {
+    ByteReader in = new ByteReader(bytes, malformed);
     try {
-      T value = parser.apply(cursor);
-      cursor.expectEnd();
+      T value = parser.apply(in);
+      in.expectEnd();
       return new Value<>(value);
-    } catch (Fault stop) {
-      return new Malformed<>(stop.sentinel(), stop.detail());
-    } catch (IllegalArgumentException refused) {
-      return new Malformed<>(malformed, String.valueOf(refused.getMessage()));
+    } catch (Fault fault) {
+      return new Malformed<>(fault.sentinel(), fault.detail());
+    } catch (IllegalArgumentException invalid) {
+      return new Malformed<>(malformed, String.valueOf(invalid.getMessage()));
     }
   }
 

@@ -13,15 +13,15 @@ import java.util.HexFormat;
 public sealed interface Incarnation {
 
   /** Sixteen random bytes, big-endian in two halves. */
-  record Drawn(long high, long low) implements Incarnation {
+  record Present(long high, long low) implements Incarnation {
     /**
      * Parses the output of {@link #toString}.
      *
      * @throws IllegalArgumentException if the input is not 32 hex digits
      */
-    public static Drawn parse(String hex) {
+    public static Present parse(String hex) {
       checkArgument(hex.length() == 32, "An incarnation must be 32 hex digits.");
-      return new Drawn(
+      return new Present(
           HexFormat.fromHexDigitsToLong(hex, 0, 16), HexFormat.fromHexDigitsToLong(hex, 16, 32));
     }
 

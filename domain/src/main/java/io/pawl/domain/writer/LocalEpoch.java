@@ -20,7 +20,7 @@ public record LocalEpoch(int value) {
   }
 
   /** The number of epochs after this one. */
-  public int left() {
+  public int remaining() {
     return MAX - value;
   }
 

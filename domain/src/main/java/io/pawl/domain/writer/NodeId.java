@@ -7,8 +7,8 @@ import java.nio.ByteBuffer;
 
 /**
  * A nonzero 64-bit hash of a node's name. Its low 16 bits are the node's slot. If two names share a
- * slot, the registry refuses the second, whose writer falls back to {@linkplain NodeName#nameAfter
- * another name}.
+ * slot, the registry refuses the second, whose writer falls back to {@linkplain
+ * NodeName#afterCollisions another name}.
  */
 public record NodeId(long bits) {
   private static final long FNV_OFFSET_BASIS = 0xcbf29ce484222325L;

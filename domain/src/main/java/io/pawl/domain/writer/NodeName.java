@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
  */
 public record NodeName(String value) {
   /** The number of names per writer, including its fallback names. */
-  public static final int NAMES_MAX = 32;
+  public static final int MAX_NAMES = 32;
 
   public NodeName {
     checkArgument(!value.isEmpty(), "A node name must not be empty.");
@@ -31,11 +31,11 @@ public record NodeName(String value) {
    */
   public NodeName forWriter() {
     checkArgument(
-        !isNumbered(), "Names that end with # and a number are reserved as fallback names.");
+        !isFallbackName(), "Names that end with # and a number are reserved as fallback names.");
     return this;
   }
 
-  private boolean isNumbered() {
+  private boolean isFallbackName() {
     int mark = value.lastIndexOf('#');
     String number = value.substring(mark + 1);
     return mark > 0
@@ -50,13 +50,13 @@ public record NodeName(String value) {
    * <p>The suffix doubles because FNV preserves patterns: if {@code alpha#1} collides with {@code
    * pod-1}, then {@code alpha#2} to {@code alpha#99} collide with {@code pod-2} to {@code pod-99}.
    */
-  public NodeName nameAfter(int taken) {
+  public NodeName afterCollisions(int collisions) {
     checkArgument(
-        taken >= 0 && taken < NAMES_MAX,
+        collisions >= 0 && collisions < MAX_NAMES,
         "A writer has %s names, so there is no fallback name %s.",
-        NAMES_MAX,
-        taken);
-    return taken == 0 ? this : new NodeName(value + "#" + (1 << (taken - 1)));
+        MAX_NAMES,
+        collisions);
+    return collisions == 0 ? this : new NodeName(value + "#" + (1 << (collisions - 1)));
   }
 
   /** Whether the id belongs to this name or one of its fallback names. */
@@ -66,8 +66,8 @@ public record NodeName(String value) {
 
   /** Finds the name or fallback name that has this id. */
   public Optional<NodeName> nameOf(NodeId node) {
-    return IntStream.range(0, NAMES_MAX)
-        .mapToObj(this::nameAfter)
+    return IntStream.range(0, MAX_NAMES)
+        .mapToObj(this::afterCollisions)
         .filter(name -> NodeId.of(name).equals(node))
         .findFirst();
   }

@@ -3,8 +3,8 @@ package io.pawl.domain.writer;
 
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
-import io.pawl.domain.wire.ByteCursor;
-import io.pawl.domain.wire.ByteTape;
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 
@@ -29,37 +29,37 @@ public final class StoredRowCodec {
   private StoredRowCodec() {}
 
   public static Bytes encodeKey(WriterKey key) {
-    return dekPrefix(key.dek()).and(new ByteTape().u16(key.slot().value()).bytes());
+    return dekPrefix(key.dek()).concat(new ByteWriter().u16(key.slot().value()).toBytes());
   }
 
   /** The key prefix of the rows under one DEK. */
   public static Bytes dekPrefix(DekId dek) {
-    return new ByteTape().run(NAMESPACE).u32(dek.value()).u8(SEPARATOR).bytes();
+    return new ByteWriter().bytes(NAMESPACE).u32(dek.value()).u8(SEPARATOR).toBytes();
   }
 
   public static Decoded<WriterKey> decodeKey(Bytes key) {
     return Decoded.parse(key, Sentinel.REGISTRY_KEY_MALFORMED, StoredRowCodec::readKey);
   }
 
-  private static WriterKey readKey(ByteCursor cursor) {
-    cursor.require(
-        cursor.take(NAMESPACE.length(), "namespace").equals(NAMESPACE),
+  private static WriterKey readKey(ByteReader in) {
+    in.require(
+        in.bytes(NAMESPACE.length(), "namespace").equals(NAMESPACE),
         "The key is not in the writers' namespace.");
-    DekId dek = new DekId(cursor.u32("dek_id"));
-    cursor.require(cursor.u8("separator") == SEPARATOR, "The separator is missing.");
-    return new WriterKey(dek, new NodeSlot(cursor.u16("slot")));
+    DekId dek = new DekId(in.u32("dek_id"));
+    in.require(in.u8("separator") == SEPARATOR, "The separator is missing.");
+    return new WriterKey(dek, new NodeSlot(in.u16("slot")));
   }
 
   public static Bytes encodeValue(WriterRow row) {
-    ByteTape tape =
-        new ByteTape()
+    ByteWriter out =
+        new ByteWriter()
             .u64(row.owner().bits())
             .u16(row.firstSeen().value())
             .u16(row.lastSeen().value());
-    if (row.incarnation() instanceof Incarnation.Drawn drawn) {
-      tape.u64(drawn.high()).u64(drawn.low());
+    if (row.incarnation() instanceof Incarnation.Present incarnation) {
+      out.u64(incarnation.high()).u64(incarnation.low());
     }
-    return tape.bytes();
+    return out.toBytes();
   }
 
   /** Decodes both, and checks that the owner's slot is the one in the key. */
@@ -67,17 +67,17 @@ public final class StoredRowCodec {
     return Decoded.parse(
         value,
         Sentinel.REGISTRY_ROW_MALFORMED,
-        cursor -> new StoredRow(decodeKey(key).orElseThrow(), readValue(cursor)));
+        in -> new StoredRow(decodeKey(key).orElseThrow(), readValue(in)));
   }
 
   /** Reads a row, which must be the last field because its length varies. */
-  public static WriterRow readValue(ByteCursor cursor) {
+  public static WriterRow readValue(ByteReader in) {
     return new WriterRow(
-        new NodeId(cursor.u64("node_id")),
-        new LocalEpoch(cursor.u16("first_seen")),
-        new LocalEpoch(cursor.u16("last_seen")),
-        cursor.remaining() == 0
+        new NodeId(in.u64("node_id")),
+        new LocalEpoch(in.u16("first_seen")),
+        new LocalEpoch(in.u16("last_seen")),
+        in.remaining() == 0
             ? Incarnation.ABSENT
-            : new Incarnation.Drawn(cursor.u64("incarnation"), cursor.u64("incarnation")));
+            : new Incarnation.Present(in.u64("incarnation"), in.u64("incarnation")));
   }
 }

@@ -4,7 +4,7 @@ package io.pawl.domain.access;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
-import io.pawl.domain.access.Rule.Right;
+import io.pawl.domain.access.Rule.Level;
 import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
@@ -16,10 +16,10 @@ class AccessChangeTest {
     String longest = "é".repeat(256);
     List<Function<String, AccessChange>> constructors =
         List.of(
-            name -> new AccessChange.Allow(name, new Rule(Right.READ, "")),
-            prefix -> new AccessChange.Allow("a", new Rule(Right.READ, prefix)),
-            name -> new AccessChange.Remove(name, ""),
-            prefix -> new AccessChange.Remove("a", prefix),
+            name -> new AccessChange.Allow(name, new Rule(Level.READ, "")),
+            prefix -> new AccessChange.Allow("a", new Rule(Level.READ, prefix)),
+            name -> new AccessChange.RemoveRules(name, ""),
+            prefix -> new AccessChange.RemoveRules("a", prefix),
             AccessChange.Deny::new,
             AccessChange.Restore::new);
 

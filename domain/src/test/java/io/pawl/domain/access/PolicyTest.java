@@ -3,7 +3,7 @@ package io.pawl.domain.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.domain.access.Rule.Right;
+import io.pawl.domain.access.Rule.Level;
 import io.pawl.domain.value.ValueName;
 import io.pawl.domain.writer.NodeName;
 import java.util.EnumSet;
@@ -20,9 +20,9 @@ class PolicyTest {
   private static final Principal MEMBER = new Principal("billing", Principal.Kind.MEMBER);
 
   private static final List<Rule> RULES =
-      List.of(new Rule(Right.READ, "shared/"), new Rule(Right.WRITE, "mail/"));
-  private static final Rights WITH_RULES = new Rights(false, RULES);
-  private static final Rights DENIED_WITH_RULES = new Rights(true, RULES);
+      List.of(new Rule(Level.READ, "shared/"), new Rule(Level.WRITE, "mail/"));
+  private static final Grants WITH_RULES = new Grants(false, RULES);
+  private static final Grants DENIED_WITH_RULES = new Grants(true, RULES);
 
   /** A sample of every kind of permission, named from the point of view of {@code billing}. */
   @SuppressWarnings("ImmutableEnumChecker") // Permission is an immutable record.
@@ -53,7 +53,7 @@ class PolicyTest {
     }
   }
 
-  private static List<Sample> granted(Principal principal, Rights rules) {
+  private static List<Sample> granted(Principal principal, Grants rules) {
     return Stream.of(Sample.values())
         .filter(sample -> Policy.permits(principal, rules, sample.permission))
         .toList();
@@ -66,7 +66,7 @@ class PolicyTest {
 
   @Test
   void an_unrestricted_request_has_every_permission() {
-    assertThat(granted(Principal.UNRESTRICTED, Rights.DENIED)).containsExactly(Sample.values());
+    assertThat(granted(Principal.UNRESTRICTED, Grants.DENIED)).containsExactly(Sample.values());
   }
 
   @Test
@@ -77,7 +77,7 @@ class PolicyTest {
 
   @Test
   void an_operator_has_every_permission_except_those_of_members() {
-    assertThat(granted(OPERATOR, Rights.NONE))
+    assertThat(granted(OPERATOR, Grants.NONE))
         .containsExactlyElementsOf(
             EnumSet.complementOf(
                 EnumSet.of(Sample.DIGEST, Sample.JOIN_AS_SELF, Sample.JOIN_AS_OTHER)));
@@ -102,8 +102,8 @@ class PolicyTest {
 
   @Test
   void a_denied_principal_has_only_public_access_even_if_it_is_an_operator() {
-    assertThat(granted(BILLING, Rights.DENIED)).containsExactly(Sample.PUBLIC);
-    assertThat(granted(OPERATOR, Rights.DENIED)).containsExactly(Sample.PUBLIC);
+    assertThat(granted(BILLING, Grants.DENIED)).containsExactly(Sample.PUBLIC);
+    assertThat(granted(OPERATOR, Grants.DENIED)).containsExactly(Sample.PUBLIC);
   }
 
   @Test
@@ -131,7 +131,7 @@ class PolicyTest {
   void a_principal_with_a_slash_in_its_name_has_no_directory() {
     Principal worker = Principal.client("billing/worker", false);
 
-    assertThat(Policy.permits(worker, Rights.NONE, Permission.readValues("billing/worker/db")))
+    assertThat(Policy.permits(worker, Grants.NONE, Permission.readValues("billing/worker/db")))
         .isFalse();
   }
 
@@ -151,14 +151,14 @@ class PolicyTest {
     "WRITE_SHARED, `pawl allow billing write shared/`",
   })
   void a_denial_says_what_the_client_lacks(Sample sample, String explanation) {
-    assertThat(Policy.explainDenial(BILLING, Rights.NONE, sample.permission)).contains(explanation);
+    assertThat(Policy.explainDenial(BILLING, Grants.NONE, sample.permission)).contains(explanation);
   }
 
   @Test
   void a_denial_mentions_a_member_certificate_or_a_revocation() {
-    assertThat(Policy.explainDenial(MEMBER, Rights.NONE, Permission.OPERATOR))
+    assertThat(Policy.explainDenial(MEMBER, Grants.NONE, Permission.OPERATOR))
         .contains("member certificate");
-    assertThat(Policy.explainDenial(BILLING, Rights.DENIED, Permission.OPERATOR))
+    assertThat(Policy.explainDenial(BILLING, Grants.DENIED, Permission.OPERATOR))
         .contains("`pawl deny`");
   }
 }

@@ -25,7 +25,7 @@ class TokenTest {
   void a_token_is_expired_from_its_expiry_time_on() {
     Token token = token("alice", 30);
 
-    assertThat(token.life()).isEqualTo(20);
+    assertThat(token.ttlMillis()).isEqualTo(20);
     assertThat(token.expiry()).contains(30L);
     assertThat(token.isExpiredAt(29)).isFalse();
     assertThat(token.isExpiredAt(30)).isTrue();
@@ -35,7 +35,7 @@ class TokenTest {
   void a_token_without_an_expiry_time_never_expires() {
     Token token = token("alice", 0);
 
-    assertThat(token.life()).isEqualTo(Long.MAX_VALUE);
+    assertThat(token.ttlMillis()).isEqualTo(Long.MAX_VALUE);
     assertThat(token.expiry()).isEmpty();
     assertThat(token.isExpiredAt(Long.MAX_VALUE)).isFalse();
   }
@@ -57,9 +57,9 @@ class TokenTest {
     Bytes truncated = DIGEST.prefix(31);
 
     assertThatIllegalArgumentException().isThrownBy(() -> new Token(truncated, "a", false, 0, 0));
-    assertThatIllegalArgumentException().isThrownBy(() -> new AccessChange.Revoke(truncated));
+    assertThatIllegalArgumentException().isThrownBy(() -> new AccessChange.RevokeToken(truncated));
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> new AccessChange.Create(token("a", 0), List.of(truncated)));
+        .isThrownBy(() -> new AccessChange.CreateToken(token("a", 0), List.of(truncated)));
     assertThatIllegalArgumentException().isThrownBy(() -> new Guard.ByToken(0, truncated, 0));
   }
 
@@ -67,8 +67,8 @@ class TokenTest {
   void a_new_token_replaces_at_most_1000_others() {
     Token token = token("a", 0);
 
-    assertThat(new AccessChange.Create(token, nCopies(1000, DIGEST)).replaced()).hasSize(1000);
+    assertThat(new AccessChange.CreateToken(token, nCopies(1000, DIGEST)).evicted()).hasSize(1000);
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> new AccessChange.Create(token, nCopies(1001, DIGEST)));
+        .isThrownBy(() -> new AccessChange.CreateToken(token, nCopies(1001, DIGEST)));
   }
 }

@@ -20,8 +20,9 @@ import java.util.Map;
  * The constants and properties in a TLC configuration file. The Java checker reads the same file as
  * TLC, so that both explore the same model.
  */
-record Configuration(List<String> processes, Map<String, Integer> constants, List<String> claims) {
-  static final Path FOLDER = Path.of("..", "docs", "tla");
+record Configuration(
+    List<String> processes, Map<String, Integer> constants, List<String> properties) {
+  static final Path DIRECTORY = Path.of("..", "docs", "tla");
 
   /** Two nodes that share a slot. */
   private static final List<NodeId> NODES =
@@ -30,8 +31,8 @@ record Configuration(List<String> processes, Map<String, Integer> constants, Lis
   static Configuration named(String name) {
     List<String> processes = new ArrayList<>();
     Map<String, Integer> constants = new HashMap<>();
-    List<String> claims = new ArrayList<>();
-    for (String line : lines(FOLDER.resolve(name + ".cfg"))) {
+    List<String> properties = new ArrayList<>();
+    for (String line : lines(DIRECTORY.resolve(name + ".cfg"))) {
       List<String> words = Splitter.on(' ').omitEmptyStrings().limit(3).splitToList(line);
       if (words.get(0).equals("Processes")) {
         String names = CharMatcher.anyOf("{ }").removeFrom(words.get(2));
@@ -39,10 +40,10 @@ record Configuration(List<String> processes, Map<String, Integer> constants, Lis
       } else if (words.contains("=")) {
         constants.put(words.get(0), parse(words.get(2)));
       } else if (words.get(0).equals("INVARIANT") || words.get(0).equals("PROPERTY")) {
-        claims.add(words.get(1));
+        properties.add(words.get(1));
       }
     }
-    return new Configuration(processes, constants, claims);
+    return new Configuration(processes, constants, properties);
   }
 
   private static int parse(String value) {
@@ -57,20 +58,20 @@ record Configuration(List<String> processes, Map<String, Integer> constants, Lis
     }
   }
 
-  Configuration only(String claim) {
-    return new Configuration(processes, constants, List.of(claim));
+  Configuration only(String property) {
+    return new Configuration(processes, constants, List.of(property));
   }
 
   int number(String constant) {
     return requireNonNull(constants.get(constant), constant);
   }
 
-  boolean has(String constant) {
+  boolean isEnabled(String constant) {
     return number(constant) == 1;
   }
 
   /** The node that a process runs as. Either all are clones of one node, or their slots collide. */
   NodeId node(int process) {
-    return NODES.get(has("OneNode") ? 0 : process);
+    return NODES.get(isEnabled("OneNode") ? 0 : process);
   }
 }

@@ -26,12 +26,12 @@ import java.util.stream.Stream;
  */
 final class Exploration {
   /** An invariant or an action property, which is checked on every transition. */
-  private interface Claim {
+  private interface Property {
     boolean holds(Configuration configuration, World before, World after);
   }
 
   /** The properties that {@code WriterRegistry.tla} defines and documents, by name. */
-  private static final Map<String, Claim> CLAIMS =
+  private static final Map<String, Property> PROPERTIES =
       ImmutableMap.of(
           "NoNonceReuse",
           (configuration, before, after) -> !after.reused(),
@@ -49,10 +49,10 @@ final class Exploration {
               before.row().isEmpty() || advances(before.row().get(), after.row()));
 
   /** A violated property, and a shortest trace that violates it. */
-  record Violation(String claim, List<Step> steps) {
+  record Violation(String property, List<Step> steps) {
     @Override
     public String toString() {
-      return steps.stream().map(step -> step.sentence().get()).collect(Collectors.joining("\n"));
+      return steps.stream().map(step -> step.description().get()).collect(Collectors.joining("\n"));
     }
   }
 
@@ -64,14 +64,14 @@ final class Exploration {
    * @param depth the number of states on the shortest path to the most distant state
    * @param steps the names of the actions that were taken
    */
-  record Findings(
+  record Report(
       long distinct, long generated, int depth, Set<String> steps, Optional<Violation> violation) {}
 
-  private record Arrival(World from, Step step) {}
+  private record Edge(World from, Step step) {}
 
   private final Configuration configuration;
   private final Protocol protocol;
-  private final Map<World, Arrival> arrivals = new HashMap<>();
+  private final Map<World, Edge> incomingEdges = new HashMap<>();
   private final Set<String> steps = new TreeSet<>();
   private long generated = 1;
 
@@ -80,49 +80,50 @@ final class Exploration {
     this.protocol = new Protocol(configuration, decision);
   }
 
-  static Findings of(Configuration configuration, Decision decision) {
+  static Report of(Configuration configuration, Decision decision) {
     return new Exploration(configuration, decision).run();
   }
 
-  private Findings run() {
-    World first = World.first(configuration);
-    arrivals.put(first, new Arrival(first, new Step("Init", () -> "", first)));
+  private Report run() {
+    World first = World.initial(configuration);
+    incomingEdges.put(first, new Edge(first, new Step("Init", () -> "", first)));
     int depth = 0;
     Optional<Violation> violation = Optional.empty();
-    List<World> level = List.of(first);
-    while (!level.isEmpty() && violation.isEmpty()) {
+    List<World> frontier = List.of(first);
+    while (!frontier.isEmpty() && violation.isEmpty()) {
       depth++;
-      List<World> deeper = new ArrayList<>();
-      for (World world : level) {
-        violation = violation.or(() -> expand(world, deeper));
+      List<World> nextFrontier = new ArrayList<>();
+      for (World world : frontier) {
+        violation = violation.or(() -> expand(world, nextFrontier));
       }
-      level = deeper;
+      frontier = nextFrontier;
     }
-    return new Findings(arrivals.size(), generated, depth, steps, violation);
+    return new Report(incomingEdges.size(), generated, depth, steps, violation);
   }
 
-  private Optional<Violation> expand(World world, List<World> deeper) {
+  private Optional<Violation> expand(World world, List<World> nextFrontier) {
     for (Step step : protocol.next(world)) {
       generated++;
       steps.add(step.name());
-      if (arrivals.putIfAbsent(step.after(), new Arrival(world, step)) == null) {
-        deeper.add(step.after());
+      if (incomingEdges.putIfAbsent(step.after(), new Edge(world, step)) == null) {
+        nextFrontier.add(step.after());
       }
-      for (String claim : configuration.claims()) {
-        if (!requireNonNull(CLAIMS.get(claim), claim).holds(configuration, world, step.after())) {
-          return Optional.of(new Violation(claim, pathThrough(world, step)));
+      for (String property : configuration.properties()) {
+        if (!requireNonNull(PROPERTIES.get(property), property)
+            .holds(configuration, world, step.after())) {
+          return Optional.of(new Violation(property, traceThrough(world, step)));
         }
       }
     }
     return Optional.empty();
   }
 
-  private List<Step> pathThrough(World world, Step last) {
+  private List<Step> traceThrough(World world, Step last) {
     List<Step> path = new ArrayList<>(List.of(last));
-    Arrival arrival = requireNonNull(arrivals.get(world));
-    while (!arrival.step().name().equals("Init")) {
-      path.add(arrival.step());
-      arrival = requireNonNull(arrivals.get(arrival.from()));
+    Edge edge = requireNonNull(incomingEdges.get(world));
+    while (!edge.step().name().equals("Init")) {
+      path.add(edge.step());
+      edge = requireNonNull(incomingEdges.get(edge.from()));
     }
     Collections.reverse(path);
     return path;

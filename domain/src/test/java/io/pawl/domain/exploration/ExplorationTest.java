@@ -3,7 +3,7 @@ package io.pawl.domain.exploration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.domain.exploration.Exploration.Findings;
+import io.pawl.domain.exploration.Exploration.Report;
 import io.pawl.domain.exploration.Exploration.Violation;
 import io.pawl.domain.exploration.Protocol.Decision;
 import io.pawl.domain.writer.Registration;
@@ -23,23 +23,23 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ExplorationTest {
   /** Several tests examine the same search, so its result is cached by configuration. */
-  private static final Map<String, Findings> RESULTS = new ConcurrentHashMap<>();
+  private static final Map<String, Report> RESULTS = new ConcurrentHashMap<>();
 
   @ParameterizedTest
   @ValueSource(strings = {"safe", "safe_collision", "safe_forgetting"})
   void no_interleaving_reuses_a_nonce(String configuration) throws IOException {
-    Findings findings = explore(configuration);
+    Report report = explore(configuration);
 
-    assertThat(findings.violation()).isEmpty();
-    assertThat(page())
+    assertThat(report.violation()).isEmpty();
+    assertThat(readme())
         .containsPattern(
             String.format(
                 Locale.ROOT,
                 "`%s`.* \\| %,d \\| %,d \\| %d \\|",
                 configuration,
-                findings.distinct(),
-                findings.generated(),
-                findings.depth()));
+                report.distinct(),
+                report.generated(),
+                report.depth()));
   }
 
   /** Also checks that the README quotes the counterexample exactly. */
@@ -48,8 +48,8 @@ class ExplorationTest {
   void removing_any_safeguard_leads_to_nonce_reuse(String configuration) throws IOException {
     Violation violation = explore(configuration).violation().orElseThrow();
 
-    assertThat(violation.claim()).isEqualTo("NoNonceReuse");
-    assertThat(page())
+    assertThat(violation.property()).isEqualTo("NoNonceReuse");
+    assertThat(readme())
         .contains("[%1$s](%1$s.cfg)\n```text\n%2$s\n```".formatted(configuration, violation));
   }
 
@@ -77,44 +77,49 @@ class ExplorationTest {
 
   @Test
   void every_bug_planted_in_the_dispatch_is_caught() {
-    assertFound("safe", "NoNonceReuse", "Cloned", (held, next) -> held);
-    assertFound("safe", "NoNonceReuse", "EpochRollback", (held, next) -> held);
-    assertFound("safe", "OneHolderPerEpoch", "Cloned", ExplorationTest::renewed);
-    assertFound("safe", "RowsOnlyAdvance", "Advanced", ExplorationTest::renewed);
-    assertFound("safe_collision", "HoldersOwnTheSlot", "SlotCollision", (held, next) -> held);
+    assertCaught("safe", "NoNonceReuse", "Cloned", (stored, registration) -> stored);
+    assertCaught("safe", "NoNonceReuse", "EpochRollback", (stored, registration) -> stored);
+    assertCaught("safe", "OneHolderPerEpoch", "Cloned", ExplorationTest::overwritten);
+    assertCaught("safe", "RowsOnlyAdvance", "Advanced", ExplorationTest::overwritten);
+    assertCaught(
+        "safe_collision", "HoldersOwnTheSlot", "SlotCollision", (stored, registration) -> stored);
   }
 
   /**
    * Plants a bug that replaces one outcome with an acceptance of the given row, and asserts that
    * the checker finds a violation.
    */
-  private static void assertFound(
+  private static void assertCaught(
       String configuration,
-      String claim,
-      String answer,
-      BiFunction<WriterRow, Registration, WriterRow> stored) {
-    Decision wrong =
-        (held, next) -> {
-          RegistrationOutcome right = Decision.PRODUCTION.decide(held, next);
-          return Protocol.name(right).equals(answer)
-              ? new Advanced(stored.apply(held.orElseThrow(), next))
-              : right;
+      String property,
+      String outcome,
+      BiFunction<WriterRow, Registration, WriterRow> wrongRow) {
+    Decision buggy =
+        (stored, registration) -> {
+          RegistrationOutcome correct = Decision.PRODUCTION.decide(stored, registration);
+          return Protocol.name(correct).equals(outcome)
+              ? new Advanced(wrongRow.apply(stored.orElseThrow(), registration))
+              : correct;
         };
-    Configuration only = Configuration.named(configuration).only(claim);
+    Configuration only = Configuration.named(configuration).only(property);
 
-    assertThat(Exploration.of(only, wrong).violation()).isPresent();
+    assertThat(Exploration.of(only, buggy).violation()).isPresent();
   }
 
-  private static WriterRow renewed(WriterRow held, Registration next) {
-    return new WriterRow(next.node(), next.epoch(), next.epoch(), next.incarnation());
+  private static WriterRow overwritten(WriterRow stored, Registration registration) {
+    return new WriterRow(
+        registration.node(),
+        registration.epoch(),
+        registration.epoch(),
+        registration.incarnation());
   }
 
-  private static Findings explore(String configuration) {
+  private static Report explore(String configuration) {
     return RESULTS.computeIfAbsent(
         configuration, name -> Exploration.of(Configuration.named(name), Decision.PRODUCTION));
   }
 
-  private static String page() throws IOException {
-    return Files.readString(Configuration.FOLDER.resolve("README.md"));
+  private static String readme() throws IOException {
+    return Files.readString(Configuration.DIRECTORY.resolve("README.md"));
   }
 }

@@ -3,7 +3,7 @@ package io.pawl.domain.exploration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.domain.exploration.Exploration.Findings;
+import io.pawl.domain.exploration.Exploration.Report;
 import io.pawl.domain.exploration.Protocol.Decision;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -32,18 +32,18 @@ class ModelCheckerTest {
           "Error: Invariant \\w+ is violated|(?m)^State \\d+: |\\d+ states generated, \\d+"
               + " distinct states found, 0 states left|The depth of the complete.* is \\d+");
 
-  @TempDir private Path work;
+  @TempDir private Path workDirectory;
 
   @ParameterizedTest
   @ValueSource(strings = {"safe", "safe_collision", "safe_forgetting"})
   void tlc_and_the_java_checker_find_the_same_number_of_states(String configuration) {
-    Findings findings = explore(configuration);
+    Report report = explore(configuration);
 
     assertThat(check("WriterRegistry", configuration))
         .containsExactly(
             "%s states generated, %s distinct states found, 0 states left"
-                .formatted(findings.generated(), findings.distinct()),
-            "The depth of the complete state graph search is " + findings.depth());
+                .formatted(report.generated(), report.distinct()),
+            "The depth of the complete state graph search is " + report.depth());
   }
 
   @ParameterizedTest
@@ -51,7 +51,7 @@ class ModelCheckerTest {
   void tlc_and_the_java_checker_find_counterexamples_of_the_same_length(String configuration) {
     int steps = explore(configuration).violation().orElseThrow().steps().size();
 
-    assertBroken("WriterRegistry", configuration, "NoNonceReuse", steps);
+    assertViolated("WriterRegistry", configuration, "NoNonceReuse", steps);
   }
 
   @ParameterizedTest
@@ -62,8 +62,8 @@ class ModelCheckerTest {
     "joining_limit_revert, OneLeaderPerTerm, 3"
   })
   void omitting_a_membership_rule_violates_an_invariant(
-      String configuration, String broken, int steps) {
-    assertBroken("Joining", configuration, broken, steps);
+      String configuration, String invariant, int steps) {
+    assertViolated("Joining", configuration, invariant, steps);
   }
 
   @Test
@@ -77,14 +77,14 @@ class ModelCheckerTest {
     assertThat(check("Joining", configuration)).hasSize(2);
   }
 
-  private void assertBroken(String module, String configuration, String invariant, int steps) {
+  private void assertViolated(String module, String configuration, String invariant, int steps) {
     assertThat(check(module, configuration))
         .startsWith("Error: Invariant " + invariant + " is violated")
         .contains("State " + (steps + 1) + ": ")
         .doesNotContain("State " + (steps + 2) + ": ");
   }
 
-  private static Findings explore(String configuration) {
+  private static Report explore(String configuration) {
     return Exploration.of(Configuration.named(configuration), Decision.PRODUCTION);
   }
 
@@ -93,7 +93,7 @@ class ModelCheckerTest {
    * because it calls {@link System#exit}, and a single worker to find the shortest counterexample.
    */
   private List<String> check(String module, String configuration) {
-    Path log = work.resolve("tlc.log");
+    Path log = workDirectory.resolve("tlc.log");
     List<String> command =
         List.of(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -106,10 +106,10 @@ class ModelCheckerTest {
             "-workers",
             "1",
             "-metadir",
-            work.toString(),
+            workDirectory.toString(),
             "-config",
-            Configuration.FOLDER.resolve(configuration + ".cfg").toString(),
-            Configuration.FOLDER.resolve(module + ".tla").toString());
+            Configuration.DIRECTORY.resolve(configuration + ".cfg").toString(),
+            Configuration.DIRECTORY.resolve(module + ".tla").toString());
     try {
       Process tlc =
           new ProcessBuilder(command)

@@ -5,7 +5,7 @@ import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
 import io.pawl.domain.exploration.World.Phase;
 import io.pawl.domain.exploration.World.Session;
-import io.pawl.domain.exploration.World.Used;
+import io.pawl.domain.exploration.World.UsedNonce;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.seal.Nonce;
 import io.pawl.domain.writer.Incarnation;
@@ -31,11 +31,11 @@ record Protocol(Configuration configuration, Decision decision) {
   interface Decision {
     Decision PRODUCTION = WriterRegistry::decide;
 
-    RegistrationOutcome decide(Optional<WriterRow> held, Registration registration);
+    RegistrationOutcome decide(Optional<WriterRow> stored, Registration registration);
   }
 
   /** A transition: the action's name, its line in a trace, and the resulting state. */
-  record Step(String name, Supplier<String> sentence, World after) {}
+  record Step(String name, Supplier<String> description, World after) {}
 
   List<Step> next(World world) {
     List<Step> next = new ArrayList<>();
@@ -45,7 +45,8 @@ record Protocol(Configuration configuration, Decision decision) {
         open(world, process, next);
         cloneMemory(world, process, next);
       } else {
-        next.add(new Step("Crash", sentence(process, "crashes"), world.with(process, Session.OFF)));
+        next.add(
+            new Step("Crash", description(process, "crashes"), world.with(process, Session.OFF)));
         write(world, process, session, next);
       }
       if (session.phase() == Phase.ASKING) {
@@ -57,9 +58,10 @@ record Protocol(Configuration configuration, Decision decision) {
   }
 
   @FormatMethod
-  private Supplier<String> sentence(int process, @FormatString String what, Object... values) {
+  private Supplier<String> description(int process, @FormatString String format, Object... values) {
     return () ->
-        "Process %s %s.".formatted(configuration.processes().get(process), what.formatted(values));
+        "Process %s %s."
+            .formatted(configuration.processes().get(process), format.formatted(values));
   }
 
   /** A process reads the registry. Others may register before it does. */
@@ -71,7 +73,7 @@ record Protocol(Configuration configuration, Decision decision) {
       next.add(
           new Step(
               "Open",
-              sentence(process, "reads the registry and chooses epoch %s", epoch),
+              description(process, "reads the registry and chooses epoch %s", epoch),
               world.with(process, session)));
     }
   }
@@ -79,31 +81,31 @@ record Protocol(Configuration configuration, Decision decision) {
   /** The actions {@code Register} and {@code RegisterUnanswered}, in which the response is lost. */
   private void register(World world, int process, Session session, List<Step> next) {
     Incarnation incarnation =
-        configuration.has("Incarnations")
-            ? new Incarnation.Drawn(0, session.number())
+        configuration.isEnabled("Incarnations")
+            ? new Incarnation.Present(0, session.number())
             : Incarnation.ABSENT;
     Registration registration =
         new Registration(
             DEK, configuration.node(process), new LocalEpoch(session.epoch()), incarnation);
     RegistrationOutcome outcome = decision.decide(world.row(), registration);
-    String answer = name(outcome);
+    String outcomeName = name(outcome);
     Optional<WriterRow> row =
         outcome instanceof Accepted accepted ? Optional.of(accepted.row()) : world.row();
     World after = row.equals(world.row()) ? world : world.with(row.orElseThrow());
-    Session learned =
+    Session updated =
         outcome instanceof Accepted
             ? new Session(Phase.HOLDING, session.epoch(), session.number(), session.count())
             : Session.OFF;
     next.add(
         new Step(
-            answer,
-            sentence(process, "registers epoch %s: %s", session.epoch(), answer),
-            after.with(process, learned)));
+            outcomeName,
+            description(process, "registers epoch %s: %s", session.epoch(), outcomeName),
+            after.with(process, updated)));
     if (!row.equals(world.row())) {
       next.add(
           new Step(
               "Unanswered",
-              sentence(process, "registers epoch %s, and the response is lost", session.epoch()),
+              description(process, "registers epoch %s, and the response is lost", session.epoch()),
               after));
     }
   }
@@ -114,16 +116,17 @@ record Protocol(Configuration configuration, Decision decision) {
   }
 
   private void write(World world, int process, Session session, List<Step> next) {
-    boolean may = session.phase() == Phase.HOLDING || !configuration.has("Gate");
-    if (may && session.count() < configuration.number("MaxCount")) {
+    boolean mayWrite = session.phase() == Phase.HOLDING || !configuration.isEnabled("Gate");
+    if (mayWrite && session.count() < configuration.number("MaxCount")) {
       int count = session.count() + 1;
       Nonce nonce =
           new Nonce(configuration.node(process).slot(), new LocalEpoch(session.epoch()), count);
-      Used used = new Used(configuration.has("Salts") ? session.number() : 0, nonce);
+      UsedNonce used =
+          new UsedNonce(configuration.isEnabled("Salts") ? session.number() : 0, nonce);
       next.add(
           new Step(
               "Write",
-              sentence(process, "writes with nonce %s", used),
+              description(process, "writes with nonce %s", used),
               world
                   .with(
                       process,
@@ -135,13 +138,13 @@ record Protocol(Configuration configuration, Decision decision) {
   private void cloneMemory(World world, int onto, List<Step> next) {
     for (int from = 0; from < world.memory().size(); from++) {
       Session copied = world.memory().get(from);
-      if (configuration.has("MemoryCopies")
+      if (configuration.isEnabled("MemoryCopies")
           && copied.phase() != Phase.OFF
           && configuration.node(from).equals(configuration.node(onto))) {
         next.add(
             new Step(
                 "CloneMemory",
-                sentence(
+                description(
                     onto,
                     "starts as a copy of %s, with its memory",
                     configuration.processes().get(from)),

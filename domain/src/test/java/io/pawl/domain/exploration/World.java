@@ -23,7 +23,7 @@ record World(
     Optional<WriterRow> row,
     ImmutableSet<Optional<WriterRow>> earlier,
     int sessions,
-    ImmutableSet<Used> spent,
+    ImmutableSet<UsedNonce> spent,
     boolean reused) {
 
   enum Phase {
@@ -43,7 +43,7 @@ record World(
   }
 
   /** A nonce and the salt that it was used with. If salts are disabled, every session uses 0. */
-  record Used(int salt, Nonce nonce) {
+  record UsedNonce(int salt, Nonce nonce) {
     @Override
     public String toString() {
       String hex = nonce.bytes().toHex();
@@ -52,11 +52,13 @@ record World(
     }
   }
 
-  static World first(Configuration configuration) {
+  static World initial(Configuration configuration) {
     return new World(
         ImmutableList.copyOf(Collections.nCopies(configuration.processes().size(), Session.OFF)),
         Optional.empty(),
-        configuration.has("Forgetting") ? ImmutableSet.of(Optional.empty()) : ImmutableSet.of(),
+        configuration.isEnabled("Forgetting")
+            ? ImmutableSet.of(Optional.empty())
+            : ImmutableSet.of(),
         0,
         ImmutableSet.of(),
         false);
@@ -64,7 +66,7 @@ record World(
 
   /** The highest epoch in the registry, or 0. */
   int lastEpoch() {
-    return row.map(known -> known.lastSeen().value()).orElse(0);
+    return row.map(stored -> stored.lastSeen().value()).orElse(0);
   }
 
   World with(int process, Session session) {
@@ -90,7 +92,7 @@ record World(
     return new World(memory, before, earlier, sessions, spent, reused);
   }
 
-  World with(Used used) {
+  World with(UsedNonce used) {
     return new World(
         memory, row, earlier, sessions, and(spent, used), reused || spent.contains(used));
   }

@@ -26,13 +26,14 @@ class SentinelTest {
 
   private static String row(Sentinel sentinel) {
     return "| `%s` | %s | %s | %s |"
-        .formatted(sentinel, sentinel.exitClass().code(), sentinel.meaning(), sentinel.remedy());
+        .formatted(
+            sentinel, sentinel.exitClass().code(), sentinel.description(), sentinel.remedy());
   }
 
   @ParameterizedTest
   @EnumSource
   void the_description_and_the_remedy_are_complete_sentences(Sentinel sentinel) {
-    assertThat(sentinel.meaning()).matches("[A-Z].*\\.").isNotEqualTo(sentinel.remedy());
+    assertThat(sentinel.description()).matches("[A-Z].*\\.").isNotEqualTo(sentinel.remedy());
     assertThat(sentinel.remedy()).matches("[A-Z].*\\.");
     assertThat(sentinel.exitClass()).isNotEqualTo(ExitClass.OK);
   }
@@ -50,6 +51,6 @@ class SentinelTest {
     assertThat(new Fault(Sentinel.TOKEN_UNKNOWN, ""))
         .hasMessage(
             "TOKEN_UNKNOWN: %s %s",
-            Sentinel.TOKEN_UNKNOWN.meaning(), Sentinel.TOKEN_UNKNOWN.remedy());
+            Sentinel.TOKEN_UNKNOWN.description(), Sentinel.TOKEN_UNKNOWN.remedy());
   }
 }

@@ -14,13 +14,13 @@ import org.junit.jupiter.api.Test;
 class KeyRingTest {
   private static final RingKey STORAGE = key(9, Purpose.STORAGE);
   private static final RingKey RAFT = key(7, Purpose.RAFT);
-  private static final KeyRing FIRST = KeyRing.ofFirst(STORAGE, RAFT);
+  private static final KeyRing INITIAL = KeyRing.initial(STORAGE, RAFT);
 
   @Test
   void rotation_activates_the_new_key_for_its_purpose_and_keeps_the_old_one() {
     RingKey next = key(8, Purpose.STORAGE);
 
-    KeyRing rotated = FIRST.rotatedTo(next);
+    KeyRing rotated = INITIAL.rotatedTo(next);
 
     assertThat(rotated.keys()).containsExactly(RAFT, next, STORAGE);
     assertThat(rotated.active(Purpose.STORAGE)).isEqualTo(next);
@@ -34,19 +34,20 @@ class KeyRingTest {
   void an_invalid_ring_is_rejected() {
     DekId storage = STORAGE.id();
     DekId raft = RAFT.id();
-    RingKey twin = key(10, RAFT.wrapped());
+    RingKey duplicate = key(10, RAFT.wrapped());
 
-    assertRefused(storage, raft, List.of(STORAGE, RAFT), "not sorted by id");
-    assertRefused(storage, raft, List.of(RAFT, RAFT, STORAGE), "not sorted by id");
-    assertRefused(storage, raft, List.of(RAFT, STORAGE, twin), "identical");
-    assertRefused(storage, raft, List.of(STORAGE), "missing or has the wrong purpose");
-    assertRefused(raft, storage, List.of(RAFT, STORAGE), "missing or has the wrong purpose");
+    assertRejected(storage, raft, List.of(STORAGE, RAFT), "not sorted by id");
+    assertRejected(storage, raft, List.of(RAFT, RAFT, STORAGE), "not sorted by id");
+    assertRejected(storage, raft, List.of(RAFT, STORAGE, duplicate), "identical");
+    assertRejected(storage, raft, List.of(STORAGE), "missing or has the wrong purpose");
+    assertRejected(raft, storage, List.of(RAFT, STORAGE), "missing or has the wrong purpose");
   }
 
-  private static void assertRefused(DekId storage, DekId raft, List<RingKey> keys, String why) {
+  private static void assertRejected(
+      DekId storage, DekId raft, List<RingKey> keys, String message) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new KeyRing(storage, raft, keys))
-        .withMessageContaining(why);
+        .withMessageContaining(message);
   }
 
   @Test
@@ -81,22 +82,22 @@ class KeyRingTest {
 
   @Test
   void a_key_conflicts_with_one_that_has_the_same_id_or_wrapped_bytes() {
-    assertThat(FIRST.conflictWith(key(9, wrapped(1)))).contains(STORAGE);
-    assertThat(FIRST.conflictWith(key(1, STORAGE.wrapped()))).contains(STORAGE);
-    assertThat(FIRST.conflictWith(key(1, wrapped(1)))).isEmpty();
+    assertThat(INITIAL.conflictWith(key(9, wrapped(1)))).contains(STORAGE);
+    assertThat(INITIAL.conflictWith(key(1, STORAGE.wrapped()))).contains(STORAGE);
+    assertThat(INITIAL.conflictWith(key(1, wrapped(1)))).isEmpty();
     assertThat(STORAGE.conflictsWith(key(9, wrapped(1)))).isTrue();
   }
 
   @Test
   void rewrapping_changes_only_the_wrapped_bytes() {
-    KeyRing rewrapped = FIRST.rewrapped(List.of(wrapped(1), wrapped(2)));
+    KeyRing rewrapped = INITIAL.rewrapped(List.of(wrapped(1), wrapped(2)));
 
     assertThat(rewrapped.keys())
         .extracting(RingKey::wrapped)
         .containsExactly(wrapped(1), wrapped(2));
-    assertThat(rewrapped.rewrapped(List.of(RAFT.wrapped(), STORAGE.wrapped()))).isEqualTo(FIRST);
+    assertThat(rewrapped.rewrapped(List.of(RAFT.wrapped(), STORAGE.wrapped()))).isEqualTo(INITIAL);
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> FIRST.rewrapped(List.of(wrapped(1), wrapped(2), wrapped(3))));
+        .isThrownBy(() -> INITIAL.rewrapped(List.of(wrapped(1), wrapped(2), wrapped(3))));
   }
 
   @Test
@@ -104,7 +105,8 @@ class KeyRingTest {
     ClusterId first = new ClusterId(1, 2);
     ClusterId second = new ClusterId(3, 4);
 
-    KeyRing ring = FIRST.from(first).rotatedTo(key(10, Purpose.RAFT)).from(second);
+    KeyRing ring =
+        INITIAL.restoredFrom(first).rotatedTo(key(10, Purpose.RAFT)).restoredFrom(second);
 
     assertThat(ring.keys())
         .extracting(key -> key.origin().orElseThrow())
@@ -119,7 +121,7 @@ class KeyRingTest {
             Purpose.STORAGE,
             new CreatedAt.Recorded(-1),
             5);
-    KeyRing ring = FIRST.from(new ClusterId(1, 2)).rotatedTo(timestamped);
+    KeyRing ring = INITIAL.restoredFrom(new ClusterId(1, 2)).rotatedTo(timestamped);
 
     Bytes encoded = KeyRingCodec.encode(ring);
 
@@ -130,17 +132,17 @@ class KeyRingTest {
   /** An older release must fail rather than misread the ring and lose keys. */
   @Test
   void an_unknown_format_version_is_rejected() {
-    byte[] bytes = KeyRingCodec.encode(FIRST).toArray();
+    byte[] bytes = KeyRingCodec.encode(INITIAL).toArray();
     bytes[0] = 2;
 
-    assertThat(KeyRingCodec.decode(Bytes.owning(bytes)))
+    assertThat(KeyRingCodec.decode(Bytes.wrap(bytes)))
         .isEqualTo(
             new Decoded.Malformed<>(Sentinel.KEY_RING_VERSION_UNKNOWN, "Unknown version 02."));
   }
 
   @Test
   void to_string_shows_ids_but_no_key_material() {
-    assertThat(FIRST).hasToString("2 keys, active 9 for storage and 7 for raft");
+    assertThat(INITIAL).hasToString("2 keys, active 9 for storage and 7 for raft");
     assertThat(STORAGE).hasToString("key 9 for STORAGE from revision 3");
   }
 

@@ -9,7 +9,7 @@ import io.pawl.domain.Command;
 import io.pawl.domain.Guard;
 import io.pawl.domain.access.AccessChange;
 import io.pawl.domain.access.Rule;
-import io.pawl.domain.access.Rule.Right;
+import io.pawl.domain.access.Rule.Level;
 import io.pawl.domain.access.Token;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
@@ -29,14 +29,15 @@ final class AccessCommands {
         combine(digests(), principals(), Arbitraries.of(false, true), Arbitraries.of(0L, EXPIRY))
             .as((digest, name, operator, expiry) -> new Token(digest, name, operator, 5, expiry));
     Arbitrary<String> prefixes = Arbitraries.of("", "0/");
-    Arbitrary<Rule> rules = combine(Arbitraries.of(Right.class), prefixes).as(Rule::new);
+    Arbitrary<Rule> rules = combine(Arbitraries.of(Level.class), prefixes).as(Rule::new);
     Arbitrary<AccessChange> changes =
         frequencyOf(
             Tuple.of(
-                3, combine(tokens, digests().list().ofMaxSize(2)).as(AccessChange.Create::new)),
-            Tuple.of(2, digests().map(AccessChange.Revoke::new)),
+                3,
+                combine(tokens, digests().list().ofMaxSize(2)).as(AccessChange.CreateToken::new)),
+            Tuple.of(2, digests().map(AccessChange.RevokeToken::new)),
             Tuple.of(3, combine(principals(), rules).as(AccessChange.Allow::new)),
-            Tuple.of(2, combine(principals(), prefixes).as(AccessChange.Remove::new)),
+            Tuple.of(2, combine(principals(), prefixes).as(AccessChange.RemoveRules::new)),
             Tuple.of(1, principals().map(AccessChange.Deny::new)),
             Tuple.of(1, principals().map(AccessChange.Restore::new)));
     return changes.map(change -> Template.constant(new Command.ChangeAccess(change)));
@@ -45,7 +46,7 @@ final class AccessCommands {
   /** One grant more than a principal can have. Random changes would never reach that limit. */
   static List<Template<Command>> tooManyGrants() {
     return IntStream.rangeClosed(0, AccessModel.MAX_RULES)
-        .mapToObj(i -> new AccessChange.Allow("alice", new Rule(Right.READ, i + "/")))
+        .mapToObj(i -> new AccessChange.Allow("alice", new Rule(Level.READ, i + "/")))
         .map(allow -> Template.<Command>constant(new Command.ChangeAccess(allow)))
         .toList();
   }

@@ -9,7 +9,7 @@ import com.google.common.collect.Maps;
 import io.pawl.domain.Guard;
 import io.pawl.domain.State;
 import io.pawl.domain.access.AccessChange;
-import io.pawl.domain.access.Rights;
+import io.pawl.domain.access.Grants;
 import io.pawl.domain.access.Rule;
 import io.pawl.domain.access.Token;
 import io.pawl.domain.fault.RefusalCode;
@@ -56,10 +56,10 @@ final class AccessModel {
   }
 
   void change(AccessChange change, long revision) throws Rejection {
-    if (change instanceof AccessChange.Create create) {
-      create.replaced().forEach(tokens::remove);
+    if (change instanceof AccessChange.CreateToken create) {
+      create.evicted().forEach(tokens::remove);
       tokens.put(create.token().digest(), create.token());
-    } else if (change instanceof AccessChange.Revoke revoke) {
+    } else if (change instanceof AccessChange.RevokeToken revoke) {
       require(tokens.remove(revoke.digest()) != null, RefusalCode.TOKEN_UNKNOWN);
     } else {
       changeRules(change);
@@ -71,20 +71,20 @@ final class AccessModel {
 
   private void changeRules(AccessChange change) throws Rejection {
     if (change instanceof AccessChange.Allow allow) {
-      List<Rule> granted = rules.computeIfAbsent(allow.name(), name -> new ArrayList<>());
+      List<Rule> granted = rules.computeIfAbsent(allow.principal(), name -> new ArrayList<>());
       if (!granted.contains(allow.rule())) {
-        require(granted.size() < MAX_RULES, RefusalCode.RULES_FULL, allow.name(), MAX_RULES);
+        require(granted.size() < MAX_RULES, RefusalCode.RULES_FULL, allow.principal(), MAX_RULES);
         granted.add(allow.rule());
       }
-    } else if (change instanceof AccessChange.Remove remove) {
-      List<Rule> granted = rules.getOrDefault(remove.name(), new ArrayList<>());
+    } else if (change instanceof AccessChange.RemoveRules remove) {
+      List<Rule> granted = rules.getOrDefault(remove.principal(), new ArrayList<>());
       boolean removed = granted.removeIf(rule -> rule.prefix().equals(remove.prefix()));
-      require(removed, RefusalCode.RULE_UNKNOWN, remove.name(), remove.prefix());
+      require(removed, RefusalCode.RULE_UNKNOWN, remove.principal(), remove.prefix());
     } else if (change instanceof AccessChange.Deny deny) {
-      rules.remove(deny.name());
-      denied.add(deny.name());
+      rules.remove(deny.principal());
+      denied.add(deny.principal());
     } else if (change instanceof AccessChange.Restore restore) {
-      denied.remove(restore.name());
+      denied.remove(restore.principal());
     } else {
       throw new AssertionError("Add a rule to the model for " + change.getClass());
     }
@@ -96,9 +96,9 @@ final class AccessModel {
         .isEqualTo(tokens);
     assertThat(state.access().rulesVersion()).as("rules version").isEqualTo(rulesVersion);
 
-    Map<String, Rights> expected = new TreeMap<>();
+    Map<String, Grants> expected = new TreeMap<>();
     for (String name : Iterables.concat(rules.keySet(), denied)) {
-      expected.put(name, new Rights(denied.contains(name), rules.getOrDefault(name, List.of())));
+      expected.put(name, new Grants(denied.contains(name), rules.getOrDefault(name, List.of())));
     }
     assertThat(state.access().grants()).as("access rules").isEqualTo(expected);
   }

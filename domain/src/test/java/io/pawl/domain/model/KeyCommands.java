@@ -42,7 +42,7 @@ final class KeyCommands {
         case NONE -> key;
         case DUPLICATE_ID -> new WrappedKey(other.id(), key.wrapped());
         case DUPLICATE_BYTES -> new WrappedKey(key.id(), other.wrapped());
-        case NO_BYTES -> new WrappedKey(key.id(), WrappedDek.NONE);
+        case NO_BYTES -> new WrappedKey(key.id(), WrappedDek.EMPTY);
       };
     }
   }
@@ -181,9 +181,9 @@ final class KeyCommands {
 
   private static Arbitrary<Incarnation> incarnations() {
     return frequency(
-        Tuple.of(4, new Incarnation.Drawn(1, 1)),
-        Tuple.of(1, new Incarnation.Drawn(1, 2)),
-        Tuple.of(1, new Incarnation.Drawn(2, 1)));
+        Tuple.of(4, new Incarnation.Present(1, 1)),
+        Tuple.of(1, new Incarnation.Present(1, 2)),
+        Tuple.of(1, new Incarnation.Present(2, 1)));
   }
 
   /** A key from the ring, or an arbitrary key before the bootstrap. */

@@ -14,7 +14,7 @@ import io.pawl.domain.value.ValueChange.Condition;
 import io.pawl.domain.value.ValueChange.Delete;
 import io.pawl.domain.value.ValueChange.Mark;
 import io.pawl.domain.value.ValueChange.Put;
-import io.pawl.domain.value.ValueChange.Reseal;
+import io.pawl.domain.value.ValueChange.Reencrypt;
 import io.pawl.domain.value.ValueChange.Undo;
 import io.pawl.domain.value.ValueName;
 import java.util.ArrayList;
@@ -62,7 +62,7 @@ final class ValueCommands {
       List<ValueChange> valid = new ArrayList<>();
       for (NamedChange named : changes) {
         ValueChange change = named.change().resolve(model, named.name());
-        if (change instanceof Reseal || changed.add(named.name())) {
+        if (change instanceof Reencrypt || changed.add(named.name())) {
           valid.add(change);
         }
       }
@@ -114,17 +114,17 @@ final class ValueCommands {
 
   private static Arbitrary<ForValue<ValueChange>> reseals() {
     return combine(ages(), KeyCommands.keyIds(), frequency(Tuple.of(5, false), Tuple.of(1, true)))
-        .as(ValueCommands::reseal);
+        .as(ValueCommands::reencrypt);
   }
 
-  private static ForValue<ValueChange> reseal(int age, Template<DekId> key, boolean stale) {
+  private static ForValue<ValueChange> reencrypt(int age, Template<DekId> key, boolean stale) {
     return (model, name) -> {
       long number = number(model, name, age);
       Optional<Version> version =
           model.values.versions(name).stream().filter(each -> each.number() == number).findAny();
       long revision = version.map(Version::revision).orElse(1L) - (stale ? 1 : 0);
       int length = version.map(Version::length).orElse(0);
-      return new Reseal(
+      return new Reencrypt(
           name, number, revision, FakeEnvelope.of(key.resolve(model), model.revision(), length));
     };
   }

@@ -17,7 +17,7 @@ import io.pawl.domain.value.ValueChange.Condition;
 import io.pawl.domain.value.ValueChange.Delete;
 import io.pawl.domain.value.ValueChange.Mark;
 import io.pawl.domain.value.ValueChange.Put;
-import io.pawl.domain.value.ValueChange.Reseal;
+import io.pawl.domain.value.ValueChange.Reencrypt;
 import io.pawl.domain.value.ValueChange.Undo;
 import io.pawl.domain.value.ValueName;
 import io.pawl.domain.value.ValueVersion;
@@ -75,7 +75,7 @@ final class ValuesModel {
 
   /** The retained versions of a value, oldest first. */
   List<Version> versions(ValueName name) {
-    return values.getOrDefault(name.text(), List.of());
+    return values.getOrDefault(name.value(), List.of());
   }
 
   /** The revision that stored the newest version, or 0 if that version is not live. */
@@ -95,7 +95,7 @@ final class ValuesModel {
     for (ValueChange change : command.changes()) {
       Draft draft =
           drafts.computeIfAbsent(
-              change.name().text(),
+              change.name().value(),
               name -> new Draft(name, versions(change.name()), revision, command.at()));
       Optional<Event> event = draft.apply(change);
       event.ifPresent(newEvents::add);
@@ -137,8 +137,8 @@ final class ValuesModel {
         return Optional.of(undo(undo));
       } else if (change instanceof Mark mark) {
         return Optional.of(mark(mark.kind(), mark.versions()));
-      } else if (change instanceof Reseal reseal) {
-        reseal(reseal);
+      } else if (change instanceof Reencrypt reencrypt) {
+        reencrypt(reencrypt);
         return Optional.empty();
       }
       throw new AssertionError("Add a rule to the model for " + change.getClass());
@@ -195,15 +195,15 @@ final class ValuesModel {
     }
 
     /** Does nothing if the version has been evicted, destroyed or replaced in the meantime. */
-    private void reseal(Reseal reseal) throws Rejection {
-      requireActiveKey(reseal.envelope());
-      long key = FakeEnvelope.key(reseal.envelope());
+    private void reencrypt(Reencrypt reencrypt) throws Rejection {
+      requireActiveKey(reencrypt.envelope());
+      long key = FakeEnvelope.key(reencrypt.envelope());
       for (int i = 0; i < versions.size(); i++) {
         Version version = versions.get(i);
-        if (version.number() == reseal.version()
-            && version.revision() == reseal.revision()
+        if (version.number() == reencrypt.version()
+            && version.revision() == reencrypt.revision()
             && version.ciphertext().isPresent()) {
-          versions.set(i, version.withCiphertext(key, Optional.of(reseal.envelope())));
+          versions.set(i, version.withCiphertext(key, Optional.of(reencrypt.envelope())));
           if (key != version.key()) {
             Coverage.record(Scenario.RESEALED_UNDER_NEW_KEY);
           }
@@ -269,7 +269,7 @@ final class ValuesModel {
                 version.key().value(),
                 ciphertext));
       }
-      stored.put(value.name().text(), versions);
+      stored.put(value.name().value(), versions);
     }
     return stored;
   }
@@ -280,7 +280,7 @@ final class ValuesModel {
       assertThat(changed.values()).as("events of one revision").isNotEmpty();
       for (ChangedValue value : changed.values()) {
         stored.add(
-            new Event(changed.revision(), value.name().text(), value.version(), value.deleted()));
+            new Event(changed.revision(), value.name().value(), value.version(), value.deleted()));
       }
     }
     return stored;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.seal;
 
-import static io.pawl.domain.seal.Sessions.secret;
+import static io.pawl.domain.seal.SealFixtures.secret;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
@@ -42,12 +42,12 @@ class KeyWrapTest {
   void a_corrupt_truncated_or_extended_key_does_not_unwrap() {
     byte[] bytes = wrapped.bytes().toArray();
     for (int i = 0; i < bytes.length; i++) {
-      byte[] changed = bytes.clone();
-      changed[i] ^= 1;
-      assertThat(KeyWrap.unwrap(kek, BINDING, new WrappedDek(Bytes.owning(changed)))).isEmpty();
+      byte[] corrupt = bytes.clone();
+      corrupt[i] ^= 1;
+      assertThat(KeyWrap.unwrap(kek, BINDING, new WrappedDek(Bytes.wrap(corrupt)))).isEmpty();
       assertThat(KeyWrap.unwrap(kek, BINDING, new WrappedDek(wrapped.bytes().prefix(i)))).isEmpty();
     }
-    Bytes longer = Bytes.owning(Arrays.copyOf(bytes, 61));
+    Bytes longer = Bytes.wrap(Arrays.copyOf(bytes, 61));
     assertThat(KeyWrap.unwrap(kek, BINDING, new WrappedDek(longer))).isEmpty();
   }
 
@@ -65,6 +65,6 @@ class KeyWrapTest {
     kek.close();
     assertThatIllegalStateException().isThrownBy(() -> KeyWrap.wrap(kek, BINDING, dek, NONCE));
     assertThatIllegalStateException()
-        .isThrownBy(() -> KeyWrap.unwrap(kek, BINDING, WrappedDek.NONE));
+        .isThrownBy(() -> KeyWrap.unwrap(kek, BINDING, WrappedDek.EMPTY));
   }
 }

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.seal;
 
-import static io.pawl.domain.seal.Sessions.CLUSTER;
-import static io.pawl.domain.seal.Sessions.DEK;
-import static io.pawl.domain.seal.Sessions.secret;
+import static io.pawl.domain.seal.SealFixtures.CLUSTER;
+import static io.pawl.domain.seal.SealFixtures.DEK;
+import static io.pawl.domain.seal.SealFixtures.secret;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -17,22 +17,22 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class KeystoreTest {
-  private static final KeyBinding ONE = new KeyBinding(CLUSTER, DEK, Purpose.STORAGE);
-  private static final KeyBinding OTHER =
+  private static final KeyBinding BINDING = new KeyBinding(CLUSTER, DEK, Purpose.STORAGE);
+  private static final KeyBinding OTHER_BINDING =
       new KeyBinding(CLUSTER, new DekId(DekId.MAX), Purpose.RAFT);
 
   private final Keystore keys = new Keystore(CLUSTER);
 
   @Test
   void adding_a_key_is_idempotent_but_reusing_its_id_or_material_is_a_conflict() {
-    keys.add(ONE, secret(1));
-    keys.add(ONE, secret(1));
+    keys.add(BINDING, secret(1));
+    keys.add(BINDING, secret(1));
 
-    assertConflict(ONE, 2);
+    assertConflict(BINDING, 2);
     assertConflict(new KeyBinding(CLUSTER, DEK, Purpose.RAFT), 1);
-    assertConflict(OTHER, 1);
-    assertThat(keys.holds(ONE.id())).isTrue();
-    assertThat(keys.holds(OTHER.id())).isFalse();
+    assertConflict(OTHER_BINDING, 1);
+    assertThat(keys.contains(BINDING.id())).isTrue();
+    assertThat(keys.contains(OTHER_BINDING.id())).isFalse();
     assertThat(keys).as("prints only ids").hasToString("Keystore[7]");
   }
 
@@ -44,33 +44,33 @@ class KeystoreTest {
 
   @Test
   void a_keystore_copies_its_keys_and_zeroes_them_on_close() {
-    try (SecretBytes given = secret(1)) {
-      keys.add(ONE, given);
+    try (SecretBytes original = secret(1)) {
+      keys.add(BINDING, original);
     }
-    SecretBytes kept = keys.get(DEK).secret();
-    assertThat(kept).matches(secret(1)::isSameAs, "is a copy");
+    SecretBytes stored = keys.get(DEK).secret();
+    assertThat(stored).matches(secret(1)::isSameAs, "is a copy");
 
     keys.close();
 
-    assertThat(kept).matches(secret(0)::isSameAs, "is zeroed");
+    assertThat(stored).matches(secret(0)::isSameAs, "is zeroed");
     assertThatIllegalStateException().isThrownBy(() -> keys.get(DEK));
-    assertThatIllegalStateException().isThrownBy(() -> keys.add(ONE, secret(1)));
+    assertThatIllegalStateException().isThrownBy(() -> keys.add(BINDING, secret(1)));
   }
 
   /** Holds the keystore's monitor, as a concurrent {@link Keystore#add} would. */
   @Test
   void sealing_and_opening_do_not_block_while_a_key_is_added() throws Exception {
-    byte[] text = {1, 2, 3};
-    keys.add(ONE, secret(1));
-    Sealer sealer = new Sealer(keys, Sessions.sequence(), Sessions.SALTS);
+    byte[] plaintext = {1, 2, 3};
+    keys.add(BINDING, secret(1));
+    Sealer sealer = new Sealer(keys, SealFixtures.sequence(), SealFixtures.SALTS);
 
     synchronized (keys) {
       CompletableFuture<byte[]> opened =
           CompletableFuture.supplyAsync(
-              () -> new Opener(keys).open(sealer.seal(text, text), text),
-              work -> new Thread(work, "reader").start());
+              () -> new Opener(keys).open(sealer.seal(plaintext, plaintext), plaintext),
+              task -> new Thread(task, "reader").start());
 
-      assertThat(opened.get(30, TimeUnit.SECONDS)).isEqualTo(text);
+      assertThat(opened.get(30, TimeUnit.SECONDS)).isEqualTo(plaintext);
     }
   }
 }

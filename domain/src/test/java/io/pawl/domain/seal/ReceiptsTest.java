@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.seal;
 
-import static io.pawl.domain.seal.Sessions.DEK;
-import static io.pawl.domain.seal.Sessions.INCARNATION;
-import static io.pawl.domain.seal.Sessions.NODE;
-import static io.pawl.domain.seal.Sessions.registration;
+import static io.pawl.domain.seal.SealFixtures.DEK;
+import static io.pawl.domain.seal.SealFixtures.INCARNATION;
+import static io.pawl.domain.seal.SealFixtures.NODE;
+import static io.pawl.domain.seal.SealFixtures.registration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -17,9 +17,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ReceiptsTest {
-  private static final LocalEpoch SEVEN = new LocalEpoch(7);
+  private static final LocalEpoch EPOCH_7 = new LocalEpoch(7);
 
-  private final Receipts receipts = new Receipts(Sessions.CLUSTER);
+  private final Receipts receipts = new Receipts(SealFixtures.CLUSTER);
 
   /**
    * The registry accepts a replay, so only this check stops a process from restarting its counter.
@@ -29,14 +29,14 @@ class ReceiptsTest {
   void an_epoch_cannot_be_redeemed_twice_or_after_a_later_one() {
     receipts.redeem(registration(7), 1);
 
-    for (Registration again :
+    for (Registration duplicate :
         List.of(
             registration(7),
             registration(6),
-            new Registration(DEK, new NodeId(0x1_abcd), SEVEN, INCARNATION),
-            new Registration(DEK, NODE, SEVEN, new Incarnation.Drawn(3, 5)))) {
+            new Registration(DEK, new NodeId(0x1_abcd), EPOCH_7, INCARNATION),
+            new Registration(DEK, NODE, EPOCH_7, new Incarnation.Present(3, 5)))) {
       assertThatIllegalArgumentException()
-          .isThrownBy(() -> receipts.redeem(again, 2))
+          .isThrownBy(() -> receipts.redeem(duplicate, 2))
           .withMessageStartingWith("Epoch 7 has already been redeemed");
     }
   }
@@ -48,8 +48,8 @@ class ReceiptsTest {
     for (Registration other :
         List.of(
             registration(8),
-            new Registration(new DekId(8), NODE, SEVEN, INCARNATION),
-            new Registration(DEK, new NodeId(0xabce), SEVEN, INCARNATION))) {
+            new Registration(new DekId(8), NODE, EPOCH_7, INCARNATION),
+            new Registration(DEK, new NodeId(0xabce), EPOCH_7, INCARNATION))) {
       Nonce first = receipts.redeem(other, 2).next();
       assertThat(first).isEqualTo(new Nonce(other.node().slot(), other.epoch(), 1));
     }
@@ -57,7 +57,7 @@ class ReceiptsTest {
 
   @Test
   void redeeming_requires_a_revision_and_an_incarnation() {
-    Registration absent = new Registration(DEK, NODE, SEVEN, Incarnation.ABSENT);
+    Registration absent = new Registration(DEK, NODE, EPOCH_7, Incarnation.ABSENT);
 
     assertThatIllegalArgumentException().isThrownBy(() -> receipts.redeem(registration(7), 0));
     assertThatIllegalArgumentException().isThrownBy(() -> receipts.redeem(absent, 1));

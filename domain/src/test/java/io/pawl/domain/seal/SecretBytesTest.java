@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.seal;
 
-import static io.pawl.domain.seal.Sessions.secret;
+import static io.pawl.domain.seal.SealFixtures.secret;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
@@ -22,13 +22,13 @@ class SecretBytesTest {
   @Test
   void a_secret_makes_defensive_copies() {
     byte[] bytes = new byte[SecretBytes.LENGTH];
-    for (int place = 0; place < bytes.length; place++) {
-      bytes[place] = (byte) (0xf0 + place);
+    for (int i = 0; i < bytes.length; i++) {
+      bytes[i] = (byte) (0xf0 + i);
     }
-    byte[] given = bytes.clone();
-    SecretBytes secret = SecretBytes.copyOf(given, ACCESS);
+    byte[] input = bytes.clone();
+    SecretBytes secret = SecretBytes.copyOf(input, ACCESS);
 
-    Arrays.fill(given, (byte) 0);
+    Arrays.fill(input, (byte) 0);
     Arrays.fill(secret.toArray(ACCESS), (byte) 0);
 
     assertThat(secret.toArray(ACCESS)).isEqualTo(bytes);
@@ -60,7 +60,7 @@ class SecretBytesTest {
 
   @Test
   void the_buffer_is_zeroed_if_the_random_source_fails() {
-    List<byte[]> begun = new ArrayList<>();
+    List<byte[]> buffers = new ArrayList<>();
 
     assertThatIllegalStateException()
         .isThrownBy(
@@ -68,10 +68,10 @@ class SecretBytesTest {
                 SecretBytes.filledBy(
                     bytes -> {
                       bytes[0] = 7;
-                      begun.add(bytes);
+                      buffers.add(bytes);
                       throw new IllegalStateException("no entropy");
                     }));
-    assertThat(begun).containsExactly(new byte[SecretBytes.LENGTH]);
+    assertThat(buffers).containsExactly(new byte[SecretBytes.LENGTH]);
   }
 
   @Test
@@ -87,20 +87,20 @@ class SecretBytesTest {
   /** A partly zeroed copy would be a weak key, and the caller would encrypt with it. */
   @Test
   void a_copy_that_races_with_close_is_never_partly_zeroed() {
-    for (int turn = 0; turn < 5000; turn++) {
+    for (int round = 0; round < 5000; round++) {
       SecretBytes secret = secret(7);
-      CountDownLatch begun = new CountDownLatch(1);
+      CountDownLatch started = new CountDownLatch(1);
       CompletableFuture<byte[]> last =
-          CompletableFuture.supplyAsync(() -> lastCopy(secret, begun::countDown));
-      Uninterruptibles.awaitUninterruptibly(begun);
+          CompletableFuture.supplyAsync(() -> lastCopy(secret, started::countDown));
+      Uninterruptibles.awaitUninterruptibly(started);
       secret.close();
       assertThat(last.join()).containsOnly(7);
     }
   }
 
-  private static byte[] lastCopy(SecretBytes secret, Runnable begun) {
+  private static byte[] lastCopy(SecretBytes secret, Runnable onFirstCopy) {
     byte[] last = secret.toArray(ACCESS);
-    begun.run();
+    onFirstCopy.run();
     while (true) {
       try {
         last = secret.toArray(ACCESS);

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.seal;
 
-import static io.pawl.domain.seal.Sessions.CLUSTER;
-import static io.pawl.domain.seal.Sessions.DEK;
-import static io.pawl.domain.seal.Sessions.secret;
+import static io.pawl.domain.seal.SealFixtures.CLUSTER;
+import static io.pawl.domain.seal.SealFixtures.DEK;
+import static io.pawl.domain.seal.SealFixtures.secret;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -25,11 +25,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Checks the cipher against the C2SP test vectors for XAES-256-GCM, and against Tink. */
 class XaesGcmTest {
   private static final byte[] CONTEXT = {1, 2, 3};
-  private static final int HEADER_BEFORE_SALT = 6;
+  private static final int SALT_OFFSET = 6;
 
   private final byte[] dek = HexFormat.of().parseHex("0123456789abcdef".repeat(4));
   private final Keystore keys =
-      Sessions.keystore(CLUSTER, DEK, SecretBytes.copyOf(dek, SecretAccess.granted()));
+      SealFixtures.keystore(CLUSTER, DEK, SecretBytes.copyOf(dek, SecretAccess.granted()));
 
   /** Calls the cipher directly, because an envelope cannot carry the vectors' associated data. */
   @ParameterizedTest
@@ -37,7 +37,7 @@ class XaesGcmTest {
     "1, '', ce546ef63c9cc60765923609b33a9a1974e96e52daf2fcf7075e2271",
     "3, c2sp.org/XAES-256-GCM, 986ec1832593df5443a179437fd083bf3fdb41abd740a21f71eb769d"
   })
-  void derived_keys_match_the_specification(int key, String additional, String sealed)
+  void derived_keys_match_the_specification(int key, String associatedData, String ciphertext)
       throws GeneralSecurityException {
     byte[] nonce = "ABCDEFGHIJKLMNOPQRSTUVWX".getBytes(US_ASCII);
     byte[] dek = secret(key).toArray(SecretAccess.granted());
@@ -46,32 +46,32 @@ class XaesGcmTest {
             Cipher.ENCRYPT_MODE,
             XaesGcm.derive(dek, Salt.mixed(nonce, 0)),
             Arrays.copyOfRange(nonce, Salt.LENGTH, nonce.length),
-            additional.getBytes(US_ASCII));
+            associatedData.getBytes(US_ASCII));
 
     assertThat(cipher.doFinal("XAES-256-GCM".getBytes(US_ASCII)))
-        .isEqualTo(HexFormat.of().parseHex(sealed));
+        .isEqualTo(HexFormat.of().parseHex(ciphertext));
   }
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 5000})
   void tink_opens_what_pawl_seals(int length) throws GeneralSecurityException {
-    byte[] text = text(length);
-    Sealer sealer = new Sealer(keys, Sessions.sequence(), Sessions.SALTS);
+    byte[] plaintext = plaintext(length);
+    Sealer sealer = new Sealer(keys, SealFixtures.sequence(), SealFixtures.SALTS);
 
-    byte[] envelope = sealer.seal(text, CONTEXT);
+    byte[] envelope = sealer.seal(plaintext, CONTEXT);
 
-    byte[] fromSalt = Arrays.copyOfRange(envelope, HEADER_BEFORE_SALT, envelope.length);
-    assertThat(tink(dek).decrypt(fromSalt, additional())).isEqualTo(text);
+    byte[] fromSalt = Arrays.copyOfRange(envelope, SALT_OFFSET, envelope.length);
+    assertThat(tink(dek).decrypt(fromSalt, associatedData())).isEqualTo(plaintext);
   }
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 5000})
   void pawl_opens_what_tink_seals(int length) throws GeneralSecurityException {
-    byte[] text = text(length);
+    byte[] plaintext = plaintext(length);
 
-    byte[] envelope = sealedByTink(dek, text);
+    byte[] envelope = sealedByTink(dek, plaintext);
 
-    assertThat(new Opener(keys).open(envelope, CONTEXT)).isEqualTo(text);
+    assertThat(new Opener(keys).open(envelope, CONTEXT)).isEqualTo(plaintext);
   }
 
   /** For these keys, the block that CMAC doubles starts with 00, 7f and 80 respectively. */
@@ -82,14 +82,14 @@ class XaesGcmTest {
     byte[] dek = HexFormat.of().parseHex("%064x".formatted(key));
     Opener opener =
         new Opener(
-            Sessions.keystore(CLUSTER, DEK, SecretBytes.copyOf(dek, SecretAccess.granted())));
+            SealFixtures.keystore(CLUSTER, DEK, SecretBytes.copyOf(dek, SecretAccess.granted())));
 
-    assertThat(opener.open(sealedByTink(dek, text(1)), CONTEXT)).isEqualTo(text(1));
+    assertThat(opener.open(sealedByTink(dek, plaintext(1)), CONTEXT)).isEqualTo(plaintext(1));
   }
 
-  private byte[] sealedByTink(byte[] dek, byte[] text) throws GeneralSecurityException {
-    byte[] header = Arrays.copyOf(additional(), HEADER_BEFORE_SALT);
-    return Bytes.concat(header, tink(dek).encrypt(text, additional()));
+  private byte[] sealedByTink(byte[] dek, byte[] plaintext) throws GeneralSecurityException {
+    byte[] header = Arrays.copyOf(associatedData(), SALT_OFFSET);
+    return Bytes.concat(header, tink(dek).encrypt(plaintext, associatedData()));
   }
 
   private static Aead tink(byte[] dek) throws GeneralSecurityException {
@@ -100,13 +100,13 @@ class XaesGcmTest {
             null));
   }
 
-  private byte[] additional() {
-    return Envelope.additional(new KeyBinding(CLUSTER, DEK, Purpose.STORAGE), CONTEXT);
+  private byte[] associatedData() {
+    return Envelope.associatedData(new KeyBinding(CLUSTER, DEK, Purpose.STORAGE), CONTEXT);
   }
 
-  private static byte[] text(int length) {
-    byte[] text = new byte[length];
-    Arrays.fill(text, (byte) 'x');
-    return text;
+  private static byte[] plaintext(int length) {
+    byte[] plaintext = new byte[length];
+    Arrays.fill(plaintext, (byte) 'x');
+    return plaintext;
   }
 }

@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
-import io.pawl.domain.arbitrary.PlainEnvelope;
+import io.pawl.domain.arbitrary.UnencryptedEnvelope;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.value.ValueChange.Condition;
 import io.pawl.domain.value.ValueChange.Mark;
 import io.pawl.domain.value.ValueChange.Put;
-import io.pawl.domain.value.ValueChange.Reseal;
+import io.pawl.domain.value.ValueChange.Reencrypt;
 import io.pawl.domain.wire.Bytes;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
@@ -24,7 +24,7 @@ class ValueChangeTest {
   @Test
   void a_plaintext_is_limited_to_1_mib() {
     assertLimit(1 << 20, length -> put("", envelope(length)));
-    assertLimit(1 << 20, length -> new Reseal(NAME, 1, 1, envelope(length)));
+    assertLimit(1 << 20, length -> new Reencrypt(NAME, 1, 1, envelope(length)));
   }
 
   @Test
@@ -73,6 +73,6 @@ class ValueChangeTest {
   }
 
   private static Bytes envelope(int plaintextLength) {
-    return PlainEnvelope.of(new DekId(7), Bytes.copyOf(new byte[plaintextLength]));
+    return UnencryptedEnvelope.of(new DekId(7), Bytes.copyOf(new byte[plaintextLength]));
   }
 }

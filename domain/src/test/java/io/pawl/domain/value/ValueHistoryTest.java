@@ -69,7 +69,7 @@ class ValueHistoryTest {
   void reencrypting_changes_only_the_key_of_that_version() {
     DekId newKey = new DekId(8);
 
-    assertThat(history(version(1), version(2)).sealedUnder(newKey, version(1)))
+    assertThat(history(version(1), version(2)).encryptedUnder(newKey, version(1)))
         .isEqualTo(history(version(1, 0, false, newKey), version(2)));
   }
 

@@ -16,34 +16,34 @@ class ValueNameTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"a", " ", "app/db/password", "größe", "\uffff", "😀"})
-  void a_name_round_trips_through_utf_8(String text) {
-    ValueName name = new ValueName(text);
+  void a_name_round_trips_through_utf_8(String value) {
+    ValueName name = new ValueName(value);
 
     assertThat(read(name.utf8())).isEqualTo(new Decoded.Value<>(name));
-    assertThat(name).hasToString(text);
+    assertThat(name).hasToString(value);
   }
 
   /** The limit counts bytes, not characters. */
   @Test
   void a_name_must_be_1_to_512_bytes_long() {
-    assertThat(new ValueName("é".repeat(256)).utf8().length()).isEqualTo(ValueName.LENGTH_MAX);
-    assertThat(ValueName.flawOf("a".repeat(512))).isEmpty();
-    assertRefused("", "The name is empty.");
-    assertRefused("a".repeat(513), "The name is 513 bytes long. The limit is 512.");
-    assertRefused("é".repeat(256) + "a", "The name is 513 bytes long. The limit is 512.");
+    assertThat(new ValueName("é".repeat(256)).utf8().length()).isEqualTo(ValueName.MAX_LENGTH);
+    assertThat(ValueName.validate("a".repeat(512))).isEmpty();
+    assertRejected("", "The name is empty.");
+    assertRejected("a".repeat(513), "The name is 513 bytes long. The limit is 512.");
+    assertRejected("é".repeat(256) + "a", "The name is 513 bytes long. The limit is 512.");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"a\nb", "\u0000", "\u001f", "\u007f", "\u009f"})
-  void control_characters_are_rejected(String text) {
-    assertRefused(text, "The name contains a line break or another control character.");
+  void control_characters_are_rejected(String value) {
+    assertRejected(value, "The name contains a line break or another control character.");
   }
 
   /** UTF-8 encodes every lone surrogate as a question mark, so distinct names would collide. */
   @Test
   void a_lone_surrogate_is_rejected() {
-    assertRefused("a\ud83d", "The name is not well-formed Unicode.");
-    assertRefused("\ude00a", "The name is not well-formed Unicode.");
+    assertRejected("a\ud83d", "The name is not well-formed Unicode.");
+    assertRejected("\ude00a", "The name is not well-formed Unicode.");
   }
 
   @ParameterizedTest
@@ -60,13 +60,13 @@ class ValueNameTest {
         .isEqualTo(new Decoded.Malformed<>(Sentinel.ENTRY_MALFORMED, detail));
   }
 
-  private static void assertRefused(String text, String flaw) {
-    assertThat(ValueName.flawOf(text)).contains(flaw);
-    assertThatIllegalArgumentException().isThrownBy(() -> new ValueName(text)).withMessage(flaw);
+  private static void assertRejected(String value, String error) {
+    assertThat(ValueName.validate(value)).contains(error);
+    assertThatIllegalArgumentException().isThrownBy(() -> new ValueName(value)).withMessage(error);
   }
 
   private static Decoded<ValueName> read(Bytes utf8) {
     return Decoded.parse(
-        utf8, Sentinel.ENTRY_MALFORMED, cursor -> new ValueName(cursor.lastText("name")));
+        utf8, Sentinel.ENTRY_MALFORMED, in -> new ValueName(in.remainingString("name")));
   }
 }

@@ -7,17 +7,17 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.WrappedDek;
-import io.pawl.domain.seal.ChosenSalts;
 import io.pawl.domain.seal.Envelope;
+import io.pawl.domain.seal.FakeSaltSource;
 import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.KeyWrap;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.domain.seal.Nonce;
 import io.pawl.domain.seal.Opener;
+import io.pawl.domain.seal.SealFixtures;
 import io.pawl.domain.seal.Sealer;
 import io.pawl.domain.seal.SecretAccess;
 import io.pawl.domain.seal.SecretBytes;
-import io.pawl.domain.seal.Sessions;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 import io.pawl.domain.writer.NodeSlot;
@@ -27,8 +27,8 @@ import java.util.HexFormat;
 final class SealVectors {
   private static final ClusterId CLUSTER =
       new ClusterId(
-          Vector.half(Vector.V2.text("cluster_id"), 0),
-          Vector.half(Vector.V2.text("cluster_id"), 16));
+          Vector.hexLong(Vector.V2.text("cluster_id"), 0),
+          Vector.hexLong(Vector.V2.text("cluster_id"), 16));
 
   private SealVectors() {}
 
@@ -54,7 +54,7 @@ final class SealVectors {
   }
 
   static void sealedValue(Vector vector) {
-    byte[] text = vector.bytes("plaintext").toArray();
+    byte[] plaintext = vector.bytes("plaintext").toArray();
     byte[] context = vector.bytes("context").toArray();
     DekId dek = vector.dek("dek_id");
     Keystore keys = new Keystore(CLUSTER);
@@ -62,12 +62,14 @@ final class SealVectors {
     Nonce nonce = Nonce.decode(vector.bytes("nonce")).orElseThrow();
     Sealer sealer =
         new Sealer(
-            keys, Sessions.sequenceAt(CLUSTER, dek, nonce), ChosenSalts.of(vector.bytes("salt")));
+            keys,
+            SealFixtures.sequenceAt(CLUSTER, dek, nonce),
+            FakeSaltSource.of(vector.bytes("salt")));
 
-    byte[] envelope = sealer.seal(text, context);
+    byte[] envelope = sealer.seal(plaintext, context);
 
     assertThat(Bytes.copyOf(envelope)).isEqualTo(vector.bytes("envelope"));
-    assertThat(new Opener(keys).open(envelope, context)).isEqualTo(text);
+    assertThat(new Opener(keys).open(envelope, context)).isEqualTo(plaintext);
   }
 
   /** No release has written envelopes without a salt, so they must be rejected. */

@@ -106,15 +106,15 @@ record Vector(JsonNode json) {
 
   Incarnation incarnation() {
     String hex = text("incarnation");
-    return new Incarnation.Drawn(half(hex, 0), half(hex, 16));
+    return new Incarnation.Present(hexLong(hex, 0), hexLong(hex, 16));
   }
 
   /** Parses the 16 hex digits that start at this index. */
-  static long half(String hex, int from) {
+  static long hexLong(String hex, int from) {
     return Long.parseUnsignedLong(hex.substring(from, from + 16), 16);
   }
 
-  Registration writerV1() {
+  Registration registrationV1() {
     return new Registration(
         dek("dek_id"), node("full_node_id_hex"), epoch("local_epoch"), Incarnation.ABSENT);
   }

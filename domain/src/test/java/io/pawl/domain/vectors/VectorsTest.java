@@ -154,32 +154,32 @@ class VectorsTest {
   }
 
   private static void registrationV1(Vector vector) {
-    check(vector.bytes("raft_entry"), new Register(vector.writerV1()));
+    assertCodec(vector.bytes("raft_entry"), new Register(vector.registrationV1()));
   }
 
   private static void bootstrapV1(Vector vector) {
-    check(
+    assertCodec(
         vector.bytes("raft_entry"),
         new Bootstrap(
             CreatedAt.UNRECORDED,
             vector.key("storage_dek_id", "wrapped_storage"),
             vector.key("raft_dek_id", "wrapped_raft"),
-            vector.list("/rows").stream().map(Vector::writerV1).toList()));
+            vector.list("/rows").stream().map(Vector::registrationV1).toList()));
   }
 
   private static void rotationV1(Vector vector) {
-    check(
+    assertCodec(
         vector.bytes("raft_entry"),
         new Rotate(
             CreatedAt.UNRECORDED,
             kind(vector),
             vector.purpose(),
             vector.key("dek_id", "wrapped"),
-            vector.nested("proposer").writerV1()));
+            vector.nested("proposer").registrationV1()));
   }
 
   private static void registrationV2(Vector vector) {
-    check(
+    assertCodec(
         vector.bytes("entry"),
         new Register(
             new Registration(
@@ -193,29 +193,31 @@ class VectorsTest {
    * The vector takes its keys from {@code /wrapped_dek}, and lists its rows only in encoded form.
    */
   private static void bootstrapV2(Vector vector) {
-    check(
+    assertCodec(
         vector.bytes("entry"),
         new Bootstrap(
             new CreatedAt.Recorded(vector.number("created_at_ms")),
             wrappedKey(Purpose.STORAGE),
             wrappedKey(Purpose.RAFT),
-            vector.list("/rows").stream().map(row -> writerV2(row.json().textValue())).toList()));
+            vector.list("/rows").stream()
+                .map(row -> parseRegistrationV2(row.json().textValue()))
+                .toList()));
   }
 
   /** The vector has no field for the proposer, so it is read from the end of the entry. */
   private static void rotationV2(Vector vector) {
     String entry = vector.text("entry");
-    check(
+    assertCodec(
         vector.bytes("entry"),
         new Rotate(
             new CreatedAt.Recorded(vector.number("created_at_ms")),
             kind(vector),
             vector.purpose(),
             wrappedKey(vector.purpose()),
-            writerV2(entry.substring(entry.length() - 60))));
+            parseRegistrationV2(entry.substring(entry.length() - 60))));
   }
 
-  private static void check(Bytes bytes, Command command) {
+  private static void assertCodec(Bytes bytes, Command command) {
     assertThat(CommandCodec.encode(command)).isEqualTo(bytes);
     assertThat(CommandCodec.decode(bytes)).isEqualTo(new Decoded.Value<>(command));
   }
@@ -229,12 +231,12 @@ class VectorsTest {
   }
 
   /** Decodes a registration by hand, to stay independent of the codec under test. */
-  private static Registration writerV2(String hex) {
+  private static Registration parseRegistrationV2(String hex) {
     return new Registration(
         new DekId(Long.parseLong(hex.substring(0, 8), 16)),
-        new NodeId(Vector.half(hex, 8)),
+        new NodeId(Vector.hexLong(hex, 8)),
         new LocalEpoch(Integer.parseInt(hex.substring(24, 28), 16)),
-        new Incarnation.Drawn(Vector.half(hex, 28), Vector.half(hex, 44)));
+        new Incarnation.Present(Vector.hexLong(hex, 28), Vector.hexLong(hex, 44)));
   }
 
   private static Rotate.Kind kind(Vector vector) {
@@ -251,8 +253,8 @@ class VectorsTest {
    * tell them apart.
    */
   private static void decision(Vector vector) {
-    Registration incoming = vector.nested("incoming").writerV1();
-    Optional<WriterRow> held = Optional.empty();
+    Registration incoming = vector.nested("incoming").registrationV1();
+    Optional<WriterRow> stored = Optional.empty();
     if (vector.has("existing_row")) {
       Decoded<StoredRow> decoded =
           StoredRowCodec.decode(
@@ -261,9 +263,9 @@ class VectorsTest {
         assertMalformed(decoded, Sentinel.REGISTRY_ROW_MALFORMED);
         return;
       }
-      held = Optional.of(decoded.orElseThrow().row());
+      stored = Optional.of(decoded.orElseThrow().row());
     }
-    RegistrationOutcome outcome = WriterRegistry.decide(held, incoming);
+    RegistrationOutcome outcome = WriterRegistry.decide(stored, incoming);
 
     assertThat(outcome instanceof Refused refused ? refused.code().sentinel().name() : "OK")
         .isEqualTo(

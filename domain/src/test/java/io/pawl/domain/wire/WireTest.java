@@ -18,43 +18,43 @@ class WireTest {
   @Test
   void numbers_are_unsigned_and_big_endian() {
     Bytes bytes =
-        new ByteTape()
+        new ByteWriter()
             .u8(0xf1)
             .u16(0xf203)
             .u32(0xf405_0607L)
             .u64(0xf809_0a0b_0c0d_0e0fL)
-            .run(Bytes.ofHex("aabb"))
-            .bytes();
+            .bytes(Bytes.ofHex("aabb"))
+            .toBytes();
     assertThat(bytes.toHex()).isEqualTo("f1" + "f203" + "f4050607" + "f8090a0b0c0d0e0f" + "aabb");
 
-    ByteCursor cursor = new ByteCursor(bytes, Sentinel.ENTRY_MALFORMED);
-    assertThat(cursor.u8("a")).isEqualTo(0xf1);
-    assertThat(cursor.u16("b")).isEqualTo(0xf203);
-    assertThat(cursor.u32("c")).isEqualTo(0xf405_0607L);
-    assertThat(cursor.u64("d")).isEqualTo(0xf809_0a0b_0c0d_0e0fL);
-    assertThat(cursor.take(2, "e")).isEqualTo(Bytes.ofHex("aabb"));
-    assertThat(cursor.remaining()).isZero();
+    ByteReader in = new ByteReader(bytes, Sentinel.ENTRY_MALFORMED);
+    assertThat(in.u8("a")).isEqualTo(0xf1);
+    assertThat(in.u16("b")).isEqualTo(0xf203);
+    assertThat(in.u32("c")).isEqualTo(0xf405_0607L);
+    assertThat(in.u64("d")).isEqualTo(0xf809_0a0b_0c0d_0e0fL);
+    assertThat(in.bytes(2, "e")).isEqualTo(Bytes.ofHex("aabb"));
+    assertThat(in.remaining()).isZero();
   }
 
   /** A truncated field would only be noticed when the entry is decoded, on every member at once. */
   @Test
   void a_value_that_overflows_its_field_is_rejected() {
-    ByteTape tape = new ByteTape();
+    ByteWriter out = new ByteWriter();
 
-    assertThatIllegalArgumentException().isThrownBy(() -> tape.u8(1 << 8));
-    assertThatIllegalArgumentException().isThrownBy(() -> tape.u16(1 << 16));
-    assertThatIllegalArgumentException().isThrownBy(() -> tape.u32(1L << 32));
-    assertThatIllegalArgumentException().isThrownBy(() -> tape.u32(-1));
-    assertThatIllegalArgumentException().isThrownBy(() -> tape.text("a".repeat(1 << 16)));
+    assertThatIllegalArgumentException().isThrownBy(() -> out.u8(1 << 8));
+    assertThatIllegalArgumentException().isThrownBy(() -> out.u16(1 << 16));
+    assertThatIllegalArgumentException().isThrownBy(() -> out.u32(1L << 32));
+    assertThatIllegalArgumentException().isThrownBy(() -> out.u32(-1));
+    assertThatIllegalArgumentException().isThrownBy(() -> out.string("a".repeat(1 << 16)));
   }
 
   @Test
   void the_output_does_not_depend_on_the_initial_capacity() {
     for (int capacity = 0; capacity <= 12; capacity++) {
-      ByteTape out = new ByteTape(capacity).u8(1).run(Bytes.ofHex("0203040506070809"));
-      Bytes earlier = out.bytes();
+      ByteWriter out = new ByteWriter(capacity).u8(1).bytes(Bytes.ofHex("0203040506070809"));
+      Bytes earlier = out.toBytes();
 
-      assertThat(out.u8(10).bytes().toHex()).isEqualTo("0102030405060708090a");
+      assertThat(out.u8(10).toBytes().toHex()).isEqualTo("0102030405060708090a");
       assertThat(earlier.toHex()).as("unaffected by later writes").isEqualTo("010203040506070809");
     }
   }
@@ -62,25 +62,25 @@ class WireTest {
   /** U+FFFD is also what malformed input decodes to, but it is a valid character. */
   @Test
   void flags_strings_and_lists_round_trip() {
-    Bytes bytes = new ByteTape().flag(true).flag(false).text("\ufffd").text("").text("é").bytes();
+    Bytes bytes =
+        new ByteWriter().flag(true).flag(false).string("\ufffd").string("").string("é").toBytes();
     assertThat(bytes.toHex()).isEqualTo("01" + "00" + "0003efbfbd" + "0000" + "0002c3a9");
 
-    ByteCursor in = new ByteCursor(bytes, Sentinel.ENTRY_MALFORMED);
+    ByteReader in = new ByteReader(bytes, Sentinel.ENTRY_MALFORMED);
     assertThat(in.list(2, element -> element.flag("flag"))).containsExactly(true, false);
-    assertThat(in.all(element -> element.text("string"))).containsExactly("\ufffd", "", "é");
+    assertThat(in.listToEnd(element -> element.string("string")))
+        .containsExactly("\ufffd", "", "é");
   }
 
   @Test
   void malformed_bytes_are_reported_with_their_first_error() {
-    assertMalformed("00", cursor -> cursor.u16("it"), "Field it needs 2 bytes, but only 1 remain.");
-    assertMalformed(
-        "00", cursor -> cursor.take(-1, "it"), "Field it needs -1 bytes, but only 1 remain.");
-    assertMalformed("0000", cursor -> cursor.u8("it"), "1 unexpected bytes follow the last field.");
-    assertMalformed("02", cursor -> cursor.flag("it"), "Field it must be 0 or 1, not 02.");
-    assertMalformed(
-        "80", cursor -> cursor.text(1, US_ASCII, "it"), "Field it is not valid US-ASCII.");
-    assertMalformed("c0af", cursor -> cursor.text(2, UTF_8, "it"), "Field it is not valid UTF-8.");
-    assertMalformed("", cursor -> new Natural(-1), "Negative.");
+    assertMalformed("00", in -> in.u16("it"), "Field it needs 2 bytes, but only 1 remain.");
+    assertMalformed("00", in -> in.bytes(-1, "it"), "Field it needs -1 bytes, but only 1 remain.");
+    assertMalformed("0000", in -> in.u8("it"), "1 unexpected bytes follow the last field.");
+    assertMalformed("02", in -> in.flag("it"), "Field it must be 0 or 1, not 02.");
+    assertMalformed("80", in -> in.string(1, US_ASCII, "it"), "Field it is not valid US-ASCII.");
+    assertMalformed("c0af", in -> in.string(2, UTF_8, "it"), "Field it is not valid UTF-8.");
+    assertMalformed("", in -> new Natural(-1), "Negative.");
   }
 
   private record Natural(int value) {
@@ -92,7 +92,7 @@ class WireTest {
   }
 
   private static void assertMalformed(
-      String hex, Function<ByteCursor, Object> parser, String detail) {
+      String hex, Function<ByteReader, Object> parser, String detail) {
     Decoded<Object> decoded = Decoded.parse(Bytes.ofHex(hex), Sentinel.ENTRY_MALFORMED, parser);
 
     assertThat(decoded).isEqualTo(new Decoded.Malformed<>(Sentinel.ENTRY_MALFORMED, detail));
@@ -110,7 +110,7 @@ class WireTest {
                 Decoded.parse(
                     Bytes.EMPTY,
                     Sentinel.ENTRY_MALFORMED,
-                    cursor -> {
+                    in -> {
                       throw new IllegalStateException("a bug");
                     }));
   }
@@ -139,15 +139,15 @@ class WireTest {
     Bytes whole = Bytes.ofHex("010203");
 
     for (int i = 0; i <= whole.length(); i++) {
-      assertThat(whole.prefix(i).and(whole.suffix(i))).isEqualTo(whole);
+      assertThat(whole.prefix(i).concat(whole.suffix(i))).isEqualTo(whole);
       assertThat(whole.startsWith(whole.prefix(i))).isTrue();
     }
   }
 
   @Test
   void only_well_formed_utf_8_is_decoded() {
-    assertThat(Bytes.ofHex("c3a9").text()).contains("é");
-    assertThat(Bytes.ofHex("c3").text()).isEmpty();
+    assertThat(Bytes.ofHex("c3a9").decodeUtf8()).contains("é");
+    assertThat(Bytes.ofHex("c3").decodeUtf8()).isEmpty();
   }
 
   @Test

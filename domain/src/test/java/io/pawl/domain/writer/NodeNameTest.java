@@ -40,11 +40,11 @@ class NodeNameTest {
   void a_writer_owns_its_name_and_31_fallback_names() {
     NodeName alpha = new NodeName("alpha");
 
-    assertThat(IntStream.of(0, 1, 2, 3, 31).mapToObj(alpha::nameAfter))
+    assertThat(IntStream.of(0, 1, 2, 3, 31).mapToObj(alpha::afterCollisions))
         .extracting(NodeName::value)
         .containsExactly("alpha", "alpha#1", "alpha#2", "alpha#4", "alpha#1073741824");
-    assertThatIllegalArgumentException().isThrownBy(() -> alpha.nameAfter(-1));
-    assertThatIllegalArgumentException().isThrownBy(() -> alpha.nameAfter(32));
+    assertThatIllegalArgumentException().isThrownBy(() -> alpha.afterCollisions(-1));
+    assertThatIllegalArgumentException().isThrownBy(() -> alpha.afterCollisions(32));
     assertThat(Stream.of("alpha", "alpha#1", "alpha#1073741824").map(NodeNameTest::id))
         .allMatch(alpha::owns);
     assertThat(
@@ -56,11 +56,11 @@ class NodeNameTest {
 
   @Test
   void a_name_that_looks_like_a_fallback_name_is_reserved() {
-    for (String free : List.of("alpha", "#1", "alpha#", "alpha#b", "alpha#1b", "alpha-1")) {
-      assertThat(new NodeName(free).forWriter().value()).isEqualTo(free);
+    for (String allowed : List.of("alpha", "#1", "alpha#", "alpha#b", "alpha#1b", "alpha-1")) {
+      assertThat(new NodeName(allowed).forWriter().value()).isEqualTo(allowed);
     }
-    for (String owned : List.of("alpha#1", "alpha#0", "alpha#9", "alpha#1#1", "\n#5")) {
-      assertThatIllegalArgumentException().isThrownBy(() -> new NodeName(owned).forWriter());
+    for (String reserved : List.of("alpha#1", "alpha#0", "alpha#9", "alpha#1#1", "\n#5")) {
+      assertThatIllegalArgumentException().isThrownBy(() -> new NodeName(reserved).forWriter());
     }
   }
 

@@ -4,7 +4,7 @@ package io.pawl.domain.writer;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.domain.arbitrary.EncryptionDomain;
+import io.pawl.domain.arbitrary.DomainArbitraries;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.writer.RegistrationOutcome.Accepted;
 import io.pawl.domain.writer.RegistrationOutcome.Advanced;
@@ -27,12 +27,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One example for each outcome of the dispatch, and the two properties that it exists for. */
-@Domain(EncryptionDomain.class)
+@Domain(DomainArbitraries.class)
 class WriterRegistryTest {
   private static final NodeId NODE = new NodeId(0x08b3_7b07_b558_d4c0L);
   private static final NodeId NODE_IN_SAME_SLOT = new NodeId(0x1122_3344_5566_d4c0L);
-  private static final Incarnation ORIGINAL = new Incarnation.Drawn(1, 1);
-  private static final Incarnation OTHER = new Incarnation.Drawn(1, 2);
+  private static final Incarnation ORIGINAL = new Incarnation.Present(1, 1);
+  private static final Incarnation OTHER = new Incarnation.Present(1, 2);
 
   /** The node has registered epochs 3 and 5. */
   private static final WriterRow STORED = row(3, 5, ORIGINAL);

@@ -21,9 +21,9 @@ import java.util.UUID;
 /** Crash-safe file operations. They also work on a thread whose interrupt flag is set. */
 public final class DurableFile {
   /** Stale files with this suffix are deleted, so it must be one that users would not choose. */
-  private static final String FRESH_SUFFIX = ".pawl-tmp";
+  private static final String TEMP_SUFFIX = ".pawl-tmp";
 
-  private static final Set<OpenOption> NEW =
+  private static final Set<OpenOption> CREATE_OPTIONS =
       Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
 
   private static final FileAttribute<?> OWNER_ONLY =
@@ -36,9 +36,9 @@ public final class DurableFile {
    * content. Writes and syncs a temporary file, renames it, and syncs the directory.
    */
   public static void replace(Path file, Bytes content) throws IOException {
-    Path fresh = file.resolveSibling(file.getFileName() + FRESH_SUFFIX);
-    Files.deleteIfExists(fresh);
-    replace(file, fresh, content);
+    Path temp = file.resolveSibling(file.getFileName() + TEMP_SUFFIX);
+    Files.deleteIfExists(temp);
+    replace(file, temp, content);
   }
 
   /**
@@ -46,20 +46,20 @@ public final class DurableFile {
    * unpredictable name, so an attacker cannot plant a file or symlink there first.
    */
   public static void replacePrivately(Path file, Bytes content) throws IOException {
-    Path fresh = file.resolveSibling("." + UUID.randomUUID() + FRESH_SUFFIX);
-    replace(file, fresh, content, OWNER_ONLY);
+    Path temp = file.resolveSibling("." + UUID.randomUUID() + TEMP_SUFFIX);
+    replace(file, temp, content, OWNER_ONLY);
   }
 
-  private static void replace(Path file, Path fresh, Bytes content, FileAttribute<?>... permissions)
+  private static void replace(Path file, Path temp, Bytes content, FileAttribute<?>... permissions)
       throws IOException {
     try {
-      writeNew(fresh, content, permissions);
-      Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
+      writeNew(temp, content, permissions);
+      Files.move(temp, file, StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException | RuntimeException | Error e) {
-      ResourceStack.closeAfter(e, () -> Files.deleteIfExists(fresh));
+      ResourceStack.closeAfter(e, () -> Files.deleteIfExists(temp));
       throw e;
     }
-    sync(folderOf(file));
+    sync(parentOf(file));
   }
 
   /**
@@ -70,7 +70,7 @@ public final class DurableFile {
   public static void create(Path file, Bytes content) throws IOException {
     try {
       writeNew(file, content, OWNER_ONLY);
-      sync(folderOf(file));
+      sync(parentOf(file));
     } catch (FileAlreadyExistsException e) {
       throw e;
     } catch (IOException e) {
@@ -84,10 +84,10 @@ public final class DurableFile {
       throws IOException {
     Uninterrupted.run(
         () -> {
-          try (FileChannel channel = FileChannel.open(file, NEW, permissions)) {
-            ByteBuffer left = ByteBuffer.wrap(content.toArray());
-            while (left.hasRemaining()) {
-              channel.write(left);
+          try (FileChannel channel = FileChannel.open(file, CREATE_OPTIONS, permissions)) {
+            ByteBuffer buffer = ByteBuffer.wrap(content.toArray());
+            while (buffer.hasRemaining()) {
+              channel.write(buffer);
             }
             channel.force(true);
           }
@@ -96,14 +96,14 @@ public final class DurableFile {
   }
 
   /** Durably creates a directory and any missing parents. */
-  public static void makeFolders(Path folder) throws IOException {
-    if (Files.isDirectory(folder)) {
+  public static void createDirectories(Path directory) throws IOException {
+    if (Files.isDirectory(directory)) {
       return;
     }
-    Path above = folderOf(folder);
-    makeFolders(above);
-    Files.createDirectories(folder);
-    sync(above);
+    Path parent = parentOf(directory);
+    createDirectories(parent);
+    Files.createDirectories(directory);
+    sync(parent);
   }
 
   /** Flushes a file's content or a directory's entries to disk. */
@@ -117,9 +117,9 @@ public final class DurableFile {
         });
   }
 
-  private static Path folderOf(Path file) {
-    Path folder = file.toAbsolutePath().getParent();
-    checkArgument(folder != null, "%s has no parent directory.", file);
-    return folder;
+  private static Path parentOf(Path file) {
+    Path directory = file.toAbsolutePath().getParent();
+    checkArgument(directory != null, "%s has no parent directory.", file);
+    return directory;
   }
 }

@@ -8,11 +8,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Closes resources in the reverse order of their addition, even if some fail to close. */
 public final class ResourceStack implements AutoCloseable {
-  private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+  private final Deque<AutoCloseable> resources = new ArrayDeque<>();
 
   @CanIgnoreReturnValue
   public <T extends AutoCloseable> T add(T resource) {
-    opened.push(resource);
+    resources.push(resource);
     return resource;
   }
 
@@ -20,9 +20,9 @@ public final class ResourceStack implements AutoCloseable {
   @Override
   public void close() {
     @Nullable RuntimeException first = null;
-    while (!opened.isEmpty()) {
+    while (!resources.isEmpty()) {
       try {
-        opened.pop().close();
+        resources.pop().close();
       } catch (Exception e) {
         RuntimeException failure =
             e instanceof RuntimeException unchecked

@@ -13,14 +13,14 @@ final class Uninterrupted {
 
   /** An operation on a channel. */
   @FunctionalInterface
-  interface Use<R extends @Nullable Object> {
+  interface ChannelOperation<R extends @Nullable Object> {
     R run() throws IOException;
   }
 
-  static <R extends @Nullable Object> R run(Use<R> use) throws IOException {
+  static <R extends @Nullable Object> R run(ChannelOperation<R> operation) throws IOException {
     boolean interrupted = Thread.interrupted();
     try {
-      return use.run();
+      return operation.run();
     } finally {
       if (interrupted) {
         Thread.currentThread().interrupt();

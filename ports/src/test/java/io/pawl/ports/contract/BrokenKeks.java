@@ -31,17 +31,17 @@ final class BrokenKeks {
     }
 
     /** Returns a broken KEK. Equal seeds yield the same key. */
-    abstract Kek broken(int number);
+    abstract Kek broken(int seed);
   }
 
   @Breaks("unwrap_returns_the_original_key")
   static final class WrapsZeroes extends Broken {
     @Override
-    Kek broken(int number) {
-      return new InMemoryKek(number) {
+    Kek broken(int seed) {
+      return new InMemoryKek(seed) {
         @Override
         public WrappedDek wrap(KeyBinding binding, SecretBytes dek) {
-          return super.wrap(binding, KekSample.dek((byte) 0));
+          return super.wrap(binding, KekFixtures.dek((byte) 0));
         }
       };
     }
@@ -50,16 +50,16 @@ final class BrokenKeks {
   @Breaks("unwrap_rejects_a_different_binding")
   static final class IgnoresTheBinding extends Broken {
     @Override
-    Kek broken(int number) {
-      return new InMemoryKek(number) {
+    Kek broken(int seed) {
+      return new InMemoryKek(seed) {
         @Override
         public WrappedDek wrap(KeyBinding binding, SecretBytes dek) {
-          return super.wrap(KekSample.BINDING, dek);
+          return super.wrap(KekFixtures.BINDING, dek);
         }
 
         @Override
         public Optional<SecretBytes> unwrap(KeyBinding binding, WrappedDek wrapped) {
-          return super.unwrap(KekSample.BINDING, wrapped);
+          return super.unwrap(KekFixtures.BINDING, wrapped);
         }
       };
     }
@@ -68,8 +68,8 @@ final class BrokenKeks {
   @Breaks("unwrap_rejects_a_tampered_key")
   static final class IgnoresExtraBytes extends Broken {
     @Override
-    Kek broken(int number) {
-      return new InMemoryKek(number) {
+    Kek broken(int seed) {
+      return new InMemoryKek(seed) {
         @Override
         public Optional<SecretBytes> unwrap(KeyBinding binding, WrappedDek wrapped) {
           Bytes bytes = wrapped.bytes();
@@ -83,8 +83,8 @@ final class BrokenKeks {
   @Breaks("unwrap_rejects_a_key_wrapped_by_another_kek")
   static final class AlsoTriesAnotherKek extends Broken {
     @Override
-    Kek broken(int number) {
-      return new InMemoryKek(number) {
+    Kek broken(int seed) {
+      return new InMemoryKek(seed) {
         @Override
         public Optional<SecretBytes> unwrap(KeyBinding binding, WrappedDek wrapped) {
           Optional<SecretBytes> unwrapped = super.unwrap(binding, wrapped);
@@ -97,23 +97,23 @@ final class BrokenKeks {
   @Breaks("wrap_never_reuses_a_nonce")
   static final class CountsNoncesFromZero extends Broken {
     @Override
-    Kek broken(int number) {
-      return new InMemoryKek(number) {
-        private long wrapped;
+    Kek broken(int seed) {
+      return new InMemoryKek(seed) {
+        private long counter;
 
         @Override
         long nextNonce() {
-          return wrapped++;
+          return counter++;
         }
       };
     }
   }
 
   @Breaks("the_id_is_stable_and_differs_between_keks")
-  static final class HasTheIdOfAnother extends Broken {
+  static final class HasConstantId extends Broken {
     @Override
-    Kek broken(int number) {
-      return new InMemoryKek(number) {
+    Kek broken(int seed) {
+      return new InMemoryKek(seed) {
         @Override
         public String id() {
           return "0".repeat(super.id().length());
@@ -125,8 +125,8 @@ final class BrokenKeks {
   @Breaks("a_closed_kek_rejects_further_use")
   static final class WorksAfterClose extends Broken {
     @Override
-    Kek broken(int number) {
-      return new InMemoryKek(number) {
+    Kek broken(int seed) {
+      return new InMemoryKek(seed) {
         @Override
         public void close() {}
       };
@@ -136,8 +136,8 @@ final class BrokenKeks {
   @Breaks("string_representations_contain_no_key_material")
   static final class PrintsWhatItWraps extends Broken {
     @Override
-    Kek broken(int number) {
-      return new InMemoryKek(number) {
+    Kek broken(int seed) {
+      return new InMemoryKek(seed) {
         private String last = "";
 
         @Override
@@ -157,14 +157,14 @@ final class BrokenKeks {
   @Breaks("keys_held_by_the_caller_are_never_modified")
   static final class SharesUnwrappedKeys extends Broken {
     @Override
-    Kek broken(int number) {
-      return new InMemoryKek(number) {
-        private final Map<WrappedDek, Optional<SecretBytes>> known = new ConcurrentHashMap<>();
+    Kek broken(int seed) {
+      return new InMemoryKek(seed) {
+        private final Map<WrappedDek, Optional<SecretBytes>> cache = new ConcurrentHashMap<>();
 
         @Override
         public Optional<SecretBytes> unwrap(KeyBinding binding, WrappedDek wrapped) {
           Optional<SecretBytes> dek = super.unwrap(binding, wrapped);
-          return dek.isPresent() ? known.computeIfAbsent(wrapped, first -> dek) : dek;
+          return dek.isPresent() ? cache.computeIfAbsent(wrapped, first -> dek) : dek;
         }
       };
     }
@@ -173,9 +173,9 @@ final class BrokenKeks {
   @Breaks("a_kek_is_thread_safe")
   static final class AcceptsOnlyOneThread extends Broken {
     @Override
-    Kek broken(int number) {
+    Kek broken(int seed) {
       Thread opener = Thread.currentThread();
-      return new InMemoryKek(number) {
+      return new InMemoryKek(seed) {
         @Override
         public WrappedDek wrap(KeyBinding binding, SecretBytes dek) {
           checkState(Thread.currentThread().equals(opener), "Called from the wrong thread.");

@@ -39,16 +39,16 @@ final class BrokenStores {
     }
 
     @Override
-    public WriterRegistryStore open(Path folder) {
-      return broken(sound(folder), folder.resolve("rows"));
+    public WriterRegistryStore open(Path directory) {
+      return broken(correct(directory), directory.resolve("rows"));
     }
 
-    WriterRegistryStore sound(Path folder) {
-      return new SortedFileEngine().open(folder);
+    WriterRegistryStore correct(Path directory) {
+      return new SortedFileEngine().open(directory);
     }
 
-    WriterRegistryStore broken(WriterRegistryStore sound, Path file) {
-      return sound;
+    WriterRegistryStore broken(WriterRegistryStore correct, Path file) {
+      return correct;
     }
   }
 
@@ -57,8 +57,8 @@ final class BrokenStores {
     private final Map<Path, InMemoryStore> stores = new HashMap<>();
 
     @Override
-    final WriterRegistryStore sound(Path folder) {
-      return new GuardedStore(stores.computeIfAbsent(folder, missing -> new InMemoryStore()));
+    final WriterRegistryStore correct(Path directory) {
+      return new GuardedStore(stores.computeIfAbsent(directory, missing -> new InMemoryStore()));
     }
 
     @Override
@@ -72,44 +72,44 @@ final class BrokenStores {
   }
 
   /** Forwards every call to a correct store. */
-  private static class Changed implements WriterRegistryStore {
-    private final WriterRegistryStore sound;
+  private static class ForwardingStore implements WriterRegistryStore {
+    private final WriterRegistryStore correct;
 
-    Changed(WriterRegistryStore sound) {
-      this.sound = sound;
+    ForwardingStore(WriterRegistryStore correct) {
+      this.correct = correct;
     }
 
     @Override
     public Optional<Bytes> get(Bytes key) {
-      return sound.get(key);
+      return correct.get(key);
     }
 
     @Override
     public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
-      sound.scan(from, visitor);
+      correct.scan(from, visitor);
     }
 
     @Override
     public void commit(Map<Bytes, Optional<Bytes>> changes) {
-      sound.commit(changes);
+      correct.commit(changes);
     }
 
     @Override
     public void sync() {
-      sound.sync();
+      correct.sync();
     }
 
     @Override
     public void close() {
-      sound.close();
+      correct.close();
     }
   }
 
   @Breaks("get_returns_the_latest_row_until_it_is_deleted")
   static final class KeepsRemovedRows extends BrokenInMemory {
     @Override
-    WriterRegistryStore broken(WriterRegistryStore sound, Path file) {
-      return new Changed(sound) {
+    WriterRegistryStore broken(WriterRegistryStore correct, Path file) {
+      return new ForwardingStore(correct) {
         @Override
         public void commit(Map<Bytes, Optional<Bytes>> changes) {
           Map<Bytes, Optional<Bytes>> kept = new HashMap<>(changes);
@@ -123,8 +123,8 @@ final class BrokenStores {
   @Breaks("an_empty_row_is_not_a_missing_row")
   static final class HidesEmptyRows extends BrokenInMemory {
     @Override
-    WriterRegistryStore broken(WriterRegistryStore sound, Path file) {
-      return new Changed(sound) {
+    WriterRegistryStore broken(WriterRegistryStore correct, Path file) {
+      return new ForwardingStore(correct) {
         @Override
         public Optional<Bytes> get(Bytes key) {
           return super.get(key).filter(row -> !row.isEmpty());
@@ -136,8 +136,8 @@ final class BrokenStores {
   @Breaks("a_scan_visits_keys_in_unsigned_lexicographic_order")
   static final class SortsSignedBytes extends BrokenInMemory {
     @Override
-    WriterRegistryStore broken(WriterRegistryStore sound, Path file) {
-      return new Changed(sound) {
+    WriterRegistryStore broken(WriterRegistryStore correct, Path file) {
+      return new ForwardingStore(correct) {
         @Override
         public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
           Map<Bytes, Bytes> rows =
@@ -154,8 +154,8 @@ final class BrokenStores {
   @Breaks("a_scan_stops_when_its_visitor_returns_false")
   static final class VisitsAllRows extends BrokenInMemory {
     @Override
-    WriterRegistryStore broken(WriterRegistryStore sound, Path file) {
-      return new Changed(sound) {
+    WriterRegistryStore broken(WriterRegistryStore correct, Path file) {
+      return new ForwardingStore(correct) {
         @Override
         public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
           super.scan(from, (key, row) -> visitor.test(key, row) || !row.isEmpty());
@@ -165,10 +165,10 @@ final class BrokenStores {
   }
 
   @Breaks("a_scan_sees_a_consistent_snapshot")
-  static final class ScansLaterRows extends BrokenInMemory {
+  static final class ScansWithoutIsolation extends BrokenInMemory {
     @Override
-    WriterRegistryStore broken(WriterRegistryStore sound, Path file) {
-      return new Changed(sound) {
+    WriterRegistryStore broken(WriterRegistryStore correct, Path file) {
+      return new ForwardingStore(correct) {
         @Override
         public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
           super.scan(from, (key, row) -> visitor.test(key, get(key).orElse(row)));
@@ -180,8 +180,8 @@ final class BrokenStores {
   @Breaks("a_scan_sees_a_consistent_snapshot")
   static final class CommitsRowByRow extends BrokenInMemory {
     @Override
-    WriterRegistryStore broken(WriterRegistryStore sound, Path file) {
-      return new Changed(sound) {
+    WriterRegistryStore broken(WriterRegistryStore correct, Path file) {
+      return new ForwardingStore(correct) {
         @Override
         public void commit(Map<Bytes, Optional<Bytes>> changes) {
           changes.forEach(
@@ -197,9 +197,9 @@ final class BrokenStores {
   @Breaks("commits_survive_a_clean_restart")
   static final class ForgetsUnsyncedCommits extends Broken {
     @Override
-    WriterRegistryStore broken(WriterRegistryStore sound, Path file) {
-      sound.sync();
-      return new Changed(sound) {
+    WriterRegistryStore broken(WriterRegistryStore correct, Path file) {
+      correct.sync();
+      return new ForwardingStore(correct) {
         private byte[] synced = read(file);
 
         @Override
@@ -218,10 +218,10 @@ final class BrokenStores {
   }
 
   @Breaks("a_closed_store_rejects_further_use")
-  static final class AnswersAfterClosing extends BrokenInMemory {
+  static final class ReadsAfterClose extends BrokenInMemory {
     @Override
-    WriterRegistryStore broken(WriterRegistryStore sound, Path file) {
-      return new Changed(sound) {
+    WriterRegistryStore broken(WriterRegistryStore correct, Path file) {
+      return new ForwardingStore(correct) {
         private volatile boolean closed;
 
         @Override
@@ -241,8 +241,8 @@ final class BrokenStores {
   @Breaks("an_interrupted_thread_can_use_a_store")
   static final class FailsWhenInterrupted extends BrokenInMemory {
     @Override
-    WriterRegistryStore broken(WriterRegistryStore sound, Path file) {
-      return new Changed(sound) {
+    WriterRegistryStore broken(WriterRegistryStore correct, Path file) {
+      return new ForwardingStore(correct) {
         @Override
         public Optional<Bytes> get(Bytes key) {
           if (Thread.currentThread().isInterrupted()) {
@@ -257,8 +257,8 @@ final class BrokenStores {
   @Breaks("overwritten_rows_do_not_fill_the_disk")
   static final class KeepsOldRows extends Broken {
     @Override
-    WriterRegistryStore broken(WriterRegistryStore sound, Path file) {
-      return new Changed(sound) {
+    WriterRegistryStore broken(WriterRegistryStore correct, Path file) {
+      return new ForwardingStore(correct) {
         @Override
         public void commit(Map<Bytes, Optional<Bytes>> changes) {
           super.commit(changes);
@@ -277,11 +277,11 @@ final class BrokenStores {
   @Breaks("only_one_process_can_open_a_store")
   static final class IgnoresLocks extends Broken {
     @Override
-    public WriterRegistryStore open(Path folder) {
+    public WriterRegistryStore open(Path directory) {
       try {
-        return super.open(folder);
+        return super.open(directory);
       } catch (Fault locked) {
-        return unless(Sentinel.STORE_LOCKED, locked);
+        return emptyStoreIf(Sentinel.STORE_LOCKED, locked);
       }
     }
   }
@@ -289,8 +289,8 @@ final class BrokenStores {
   @Breaks("a_killed_process_loses_only_its_last_commits")
   static final class SyncsNothing extends Broken {
     @Override
-    WriterRegistryStore broken(WriterRegistryStore sound, Path file) {
-      return new Changed(sound) {
+    WriterRegistryStore broken(WriterRegistryStore correct, Path file) {
+      return new ForwardingStore(correct) {
         /** Syncs nothing, but still fails once the store is closed. */
         @Override
         public void sync() {
@@ -301,36 +301,36 @@ final class BrokenStores {
   }
 
   @Breaks("corruption_is_reported_or_harmless")
-  static final class IgnoresDamage extends Broken {
+  static final class IgnoresCorruption extends Broken {
     @Override
-    public WriterRegistryStore open(Path folder) {
+    public WriterRegistryStore open(Path directory) {
       try {
-        return super.open(folder);
-      } catch (Fault damaged) {
-        return unless(Sentinel.STORE_CORRUPTED, damaged);
+        return super.open(directory);
+      } catch (Fault corrupted) {
+        return emptyStoreIf(Sentinel.STORE_CORRUPTED, corrupted);
       }
     }
   }
 
   @Breaks("corruption_is_reported_or_harmless")
-  static final class ReportsDamageOnce extends Broken {
+  static final class ReportsCorruptionOnce extends Broken {
     private boolean reported;
 
     @Override
-    public WriterRegistryStore open(Path folder) {
+    public WriterRegistryStore open(Path directory) {
       try {
-        return super.open(folder);
-      } catch (Fault damaged) {
+        return super.open(directory);
+      } catch (Fault corrupted) {
         if (reported) {
-          return unless(Sentinel.STORE_CORRUPTED, damaged);
+          return emptyStoreIf(Sentinel.STORE_CORRUPTED, corrupted);
         }
         reported = true;
-        throw damaged;
+        throw corrupted;
       }
     }
   }
 
-  private static WriterRegistryStore unless(Sentinel ignored, Fault fault) {
+  private static WriterRegistryStore emptyStoreIf(Sentinel ignored, Fault fault) {
     if (fault.sentinel() == ignored) {
       return new InMemoryStore();
     }

@@ -40,8 +40,9 @@ final class ContractsTest {
           "jqwik.database", "",
           "jqwik.shrinking.default", "OFF");
 
-  private static Stream<Class<?>> broken(Class<?> all) {
-    return Stream.of(all.getDeclaredClasses()).filter(one -> one.isAnnotationPresent(Breaks.class));
+  private static Stream<Class<?>> broken(Class<?> enclosing) {
+    return Stream.of(enclosing.getDeclaredClasses())
+        .filter(type -> type.isAnnotationPresent(Breaks.class));
   }
 
   @Tag("faults")
@@ -93,7 +94,7 @@ final class ContractsTest {
             .stream()
             .map(Method::getName)
             .collect(Collectors.toSet());
-    Set<String> explained =
+    Set<String> documented =
         Pattern.compile("`([a-z]+(?:_[a-z]+){2,})`")
             .matcher(Files.readString(Path.of("..", "docs").resolve(page)))
             .results()
@@ -101,8 +102,8 @@ final class ContractsTest {
             .filter(name -> !name.equals(MODEL))
             .collect(Collectors.toSet());
 
-    assertThat(broken(broken).map(one -> one.getAnnotation(Breaks.class).value()).distinct())
+    assertThat(broken(broken).map(type -> type.getAnnotation(Breaks.class).value()).distinct())
         .containsExactlyInAnyOrderElementsOf(tests);
-    assertThat(explained).isEqualTo(tests);
+    assertThat(documented).isEqualTo(tests);
   }
 }

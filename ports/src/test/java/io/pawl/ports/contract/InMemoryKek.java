@@ -6,7 +6,7 @@ import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.KeyWrap;
 import io.pawl.domain.seal.SecretAccess;
 import io.pawl.domain.seal.SecretBytes;
-import io.pawl.domain.wire.ByteTape;
+import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Kek;
 import java.util.Arrays;
@@ -18,13 +18,13 @@ import java.util.concurrent.atomic.AtomicLong;
  * share a nonce counter, so nonces are unique within the process.
  */
 public class InMemoryKek implements Kek {
-  private static final AtomicLong WRAPPED = new AtomicLong();
+  private static final AtomicLong NONCE_COUNTER = new AtomicLong();
 
   private final SecretBytes kek;
 
-  public InMemoryKek(int number) {
+  public InMemoryKek(int seed) {
     byte[] bytes = new byte[SecretBytes.LENGTH];
-    Arrays.fill(bytes, (byte) number);
+    Arrays.fill(bytes, (byte) seed);
     this.kek = SecretBytes.copyOf(bytes, SecretAccess.granted());
   }
 
@@ -34,12 +34,12 @@ public class InMemoryKek implements Kek {
   }
 
   long nextNonce() {
-    return WRAPPED.incrementAndGet();
+    return NONCE_COUNTER.incrementAndGet();
   }
 
   @Override
   public WrappedDek wrap(KeyBinding binding, SecretBytes dek) {
-    Bytes nonce = new ByteTape().u32(0).u64(nextNonce()).bytes();
+    Bytes nonce = new ByteWriter().u32(0).u64(nextNonce()).toBytes();
     return KeyWrap.wrap(kek, binding, dek, nonce);
   }
 

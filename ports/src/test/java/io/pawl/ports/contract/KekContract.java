@@ -31,14 +31,14 @@ public interface KekContract {
 
   @Test
   default void unwrap_returns_the_original_key() {
-    for (KeyBinding binding : KekSample.manyBindings()) {
+    for (KeyBinding binding : KekFixtures.boundaryBindings()) {
       for (byte value : new byte[] {0, 1, Byte.MAX_VALUE, Byte.MIN_VALUE, -1}) {
         try (Kek kek = open();
-            Kek openedAgain = open();
-            SecretBytes dek = KekSample.dek(value);
-            SecretBytes opened =
-                openedAgain.unwrap(binding, kek.wrap(binding, dek)).orElseThrow()) {
-          assertThat(opened.isSameAs(dek)).as("%s", binding).isTrue();
+            Kek reopened = open();
+            SecretBytes dek = KekFixtures.dek(value);
+            SecretBytes unwrapped =
+                reopened.unwrap(binding, kek.wrap(binding, dek)).orElseThrow()) {
+          assertThat(unwrapped.isSameAs(dek)).as("%s", binding).isTrue();
         }
       }
     }
@@ -46,9 +46,9 @@ public interface KekContract {
 
   @Test
   default void unwrap_rejects_a_different_binding() {
-    WrappedDek wrapped = wrappedOnce();
+    WrappedDek wrapped = wrappedSample();
     try (Kek kek = open()) {
-      for (KeyBinding other : KekSample.otherBindings()) {
+      for (KeyBinding other : KekFixtures.otherBindings()) {
         assertThat(kek.unwrap(other, wrapped)).as("%s", other).isEmpty();
       }
     }
@@ -56,15 +56,17 @@ public interface KekContract {
 
   @Test
   default void unwrap_rejects_a_tampered_key() {
-    byte[] wrapped = wrappedOnce().bytes().toArray();
+    byte[] wrapped = wrappedSample().bytes().toArray();
     try (Kek kek = open()) {
       for (int bit = 0; bit < 8 * KeyWrap.LENGTH; bit++) {
-        byte[] changed = wrapped.clone();
-        changed[bit / 8] ^= (byte) (1 << bit % 8);
-        assertThat(unwraps(kek, changed)).as("bit %s", bit).isFalse();
+        byte[] tampered = wrapped.clone();
+        tampered[bit / 8] ^= (byte) (1 << bit % 8);
+        assertThat(canUnwrap(kek, tampered)).as("bit %s", bit).isFalse();
       }
-      for (int length : new int[] {0, 1, 11, 12, 28, 59, 61, 92, WrappedDek.LENGTH_MAX}) {
-        assertThat(unwraps(kek, Arrays.copyOf(wrapped, length))).as("length %s", length).isFalse();
+      for (int length : new int[] {0, 1, 11, 12, 28, 59, 61, 92, WrappedDek.MAX_LENGTH}) {
+        assertThat(canUnwrap(kek, Arrays.copyOf(wrapped, length)))
+            .as("length %s", length)
+            .isFalse();
       }
     }
   }
@@ -72,18 +74,18 @@ public interface KekContract {
   @Test
   default void unwrap_rejects_a_key_wrapped_by_another_kek() {
     try (Kek kek = openAnother()) {
-      assertThat(unwraps(kek, wrappedOnce().bytes().toArray())).isFalse();
+      assertThat(canUnwrap(kek, wrappedSample().bytes().toArray())).isFalse();
     }
   }
 
   @Test
   default void wrap_never_reuses_a_nonce() {
     Set<Bytes> nonces = new HashSet<>();
-    for (int opening = 0; opening < 2; opening++) {
+    for (int round = 0; round < 2; round++) {
       try (Kek kek = open();
-          SecretBytes dek = KekSample.dek()) {
+          SecretBytes dek = KekFixtures.dek()) {
         for (int n = 0; n < 100; n++) {
-          Bytes wrapped = kek.wrap(KekSample.BINDING, dek).bytes();
+          Bytes wrapped = kek.wrap(KekFixtures.BINDING, dek).bytes();
           assertThat(wrapped.length()).isEqualTo(60);
           nonces.add(wrapped.prefix(KeyWrap.NONCE_LENGTH));
         }
@@ -95,79 +97,78 @@ public interface KekContract {
   @Test
   default void the_id_is_stable_and_differs_between_keks() {
     try (Kek kek = open();
-        Kek openedAgain = open();
+        Kek reopened = open();
         Kek another = openAnother()) {
-      assertThat(kek.id()).matches("[0-9a-f]{8}").isEqualTo(openedAgain.id());
+      assertThat(kek.id()).matches("[0-9a-f]{8}").isEqualTo(reopened.id());
       assertThat(another.id()).isNotEqualTo(kek.id());
     }
   }
 
   @Test
   default void a_closed_kek_rejects_further_use() {
-    WrappedDek wrapped = wrappedOnce();
+    WrappedDek wrapped = wrappedSample();
     Kek kek = open();
     kek.close();
     kek.close();
 
     assertThatIllegalStateException()
-        .isThrownBy(() -> kek.wrap(KekSample.BINDING, KekSample.dek()));
-    assertThatIllegalStateException().isThrownBy(() -> kek.unwrap(KekSample.BINDING, wrapped));
-    assertThatIllegalStateException().isThrownBy(() -> unwraps(kek, new byte[0]));
+        .isThrownBy(() -> kek.wrap(KekFixtures.BINDING, KekFixtures.dek()));
+    assertThatIllegalStateException().isThrownBy(() -> kek.unwrap(KekFixtures.BINDING, wrapped));
+    assertThatIllegalStateException().isThrownBy(() -> canUnwrap(kek, new byte[0]));
     assertThatIllegalStateException().isThrownBy(kek::id);
   }
 
   @Test
   default void string_representations_contain_no_key_material() {
     try (Kek kek = open();
-        SecretBytes dek = KekSample.dek()) {
-      WrappedDek wrapped = kek.wrap(KekSample.BINDING, dek);
+        SecretBytes dek = KekFixtures.dek()) {
+      WrappedDek wrapped = kek.wrap(KekFixtures.BINDING, dek);
       String printed = List.of(kek, kek.kind(), kek.id(), wrapped).toString();
 
-      assertThat(KekSample.traces(dek)).noneMatch(printed::contains);
+      assertThat(KekFixtures.encodings(dek)).noneMatch(printed::contains);
     }
   }
 
   @Test
   default void keys_held_by_the_caller_are_never_modified() {
-    WrappedDek wrapped = wrappedOnce();
+    WrappedDek wrapped = wrappedSample();
     Kek kek = open();
-    try (SecretBytes dek = KekSample.dek();
-        SecretBytes kept = kek.unwrap(KekSample.BINDING, wrapped).orElseThrow()) {
+    try (SecretBytes dek = KekFixtures.dek();
+        SecretBytes kept = kek.unwrap(KekFixtures.BINDING, wrapped).orElseThrow()) {
       List<SecretBytes> secrets = List.of(dek, kept);
-      List<List<String>> before = secrets.stream().map(KekSample::traces).toList();
+      List<List<String>> before = secrets.stream().map(KekFixtures::encodings).toList();
 
-      assertThat(kek.unwraps(KekSample.BINDING, wrapped)).isTrue();
-      kek.wrap(KekSample.BINDING, dek);
+      assertThat(kek.canUnwrap(KekFixtures.BINDING, wrapped)).isTrue();
+      kek.wrap(KekFixtures.BINDING, dek);
       kek.close();
 
-      assertThat(secrets.stream().map(KekSample::traces).toList()).isEqualTo(before);
+      assertThat(secrets.stream().map(KekFixtures::encodings).toList()).isEqualTo(before);
     }
   }
 
   @Test
   default void a_kek_is_thread_safe() {
     try (Kek kek = open()) {
-      assertThat(IntStream.range(0, 200).parallel().allMatch(n -> unwrapsWhatItWraps(kek)))
-          .isTrue();
+      assertThat(IntStream.range(0, 200).parallel().allMatch(n -> roundTrips(kek))).isTrue();
     }
   }
 
-  private static boolean unwrapsWhatItWraps(Kek kek) {
-    try (SecretBytes dek = KekSample.dek((byte) 0);
-        SecretBytes opened =
-            kek.unwrap(KekSample.BINDING, kek.wrap(KekSample.BINDING, dek)).orElseThrow()) {
-      return opened.isSameAs(dek);
+  private static boolean roundTrips(Kek kek) {
+    try (SecretBytes dek = KekFixtures.dek((byte) 0);
+        SecretBytes unwrapped =
+            kek.unwrap(KekFixtures.BINDING, kek.wrap(KekFixtures.BINDING, dek)).orElseThrow()) {
+      return unwrapped.isSameAs(dek);
     }
   }
 
-  private WrappedDek wrappedOnce() {
+  private WrappedDek wrappedSample() {
     try (Kek kek = open();
-        SecretBytes dek = KekSample.dek()) {
-      return kek.wrap(KekSample.BINDING, dek);
+        SecretBytes dek = KekFixtures.dek()) {
+      return kek.wrap(KekFixtures.BINDING, dek);
     }
   }
 
-  private static boolean unwraps(Kek kek, byte[] wrapped) {
-    return kek.unwraps(KekSample.BINDING, new WrappedDek(Bytes.copyOf(wrapped)));
+  private static boolean canUnwrap(Kek kek, byte[] wrapped) {
+    return kek.canUnwrap(KekFixtures.BINDING, new WrappedDek(Bytes.copyOf(wrapped)));
   }
 }

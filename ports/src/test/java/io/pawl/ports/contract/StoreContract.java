@@ -100,7 +100,7 @@ public abstract class StoreContract extends StoreFilesContract {
     try (WriterRegistryStore store = open()) {
       SummedRows rows = new SummedRows();
       rows.commitTo(store);
-      SummedRows.assertWhole(store, () -> rows.commitTo(store));
+      SummedRows.assertConsistent(store, () -> rows.commitTo(store));
 
       CompletableFuture<Void> writer =
           CompletableFuture.runAsync(
@@ -110,7 +110,7 @@ public abstract class StoreContract extends StoreFilesContract {
                 }
               });
       do {
-        SummedRows.assertWhole(store, () -> {});
+        SummedRows.assertConsistent(store, () -> {});
       } while (!writer.isDone());
       writer.get();
     }
@@ -159,10 +159,10 @@ public abstract class StoreContract extends StoreFilesContract {
         rows.commitTo(store);
       }
       store.sync();
-      SummedRows.assertWhole(store, () -> {});
+      SummedRows.assertConsistent(store, () -> {});
       assertThat(Thread.interrupted()).isTrue();
 
-      SummedRows.assertWhole(store, () -> {});
+      SummedRows.assertConsistent(store, () -> {});
     }
   }
 
@@ -196,9 +196,9 @@ public abstract class StoreContract extends StoreFilesContract {
   @Property
   void the_store_behaves_like_a_sorted_map(@ForAll("histories") List<Step> history)
       throws IOException {
-    Path home = Files.createTempDirectory("pawl-store");
+    Path directory = Files.createTempDirectory("pawl-store");
     NavigableMap<Bytes, Bytes> expected = new TreeMap<>();
-    WriterRegistryStore store = engine().open(home);
+    WriterRegistryStore store = engine().open(directory);
     try {
       for (Step step : history) {
         store.commit(step.changes);
@@ -210,7 +210,7 @@ public abstract class StoreContract extends StoreFilesContract {
           store.sync();
         } else if (step.then == Then.REOPEN) {
           store.close();
-          store = engine().open(home);
+          store = engine().open(directory);
         }
         assertThat(rows(store).entrySet()).containsExactlyElementsOf(expected.entrySet());
         for (Bytes key : step.changes.keySet()) {
@@ -219,7 +219,7 @@ public abstract class StoreContract extends StoreFilesContract {
       }
     } finally {
       store.close();
-      MoreFiles.deleteRecursively(home, RecursiveDeleteOption.ALLOW_INSECURE);
+      MoreFiles.deleteRecursively(directory, RecursiveDeleteOption.ALLOW_INSECURE);
     }
   }
 }

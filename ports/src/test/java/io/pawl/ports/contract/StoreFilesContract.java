@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 abstract class StoreFilesContract {
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   /** The engine under test. */
   protected abstract Engine engine();
@@ -46,11 +46,11 @@ abstract class StoreFilesContract {
   }
 
   WriterRegistryStore open() {
-    return engine().open(folder);
+    return engine().open(directory);
   }
 
   static Bytes bytes(String text) {
-    return Bytes.owning(text.getBytes(StandardCharsets.ISO_8859_1));
+    return Bytes.wrap(text.getBytes(StandardCharsets.ISO_8859_1));
   }
 
   static void put(WriterRegistryStore store, String key, String row) {
@@ -94,13 +94,13 @@ abstract class StoreFilesContract {
       for (int n = 0; n < 400; n++) {
         rows.commitTo(store);
       }
-      assertThat(sizeOf(folder)).isLessThan(60 << 20);
+      assertThat(sizeOf(directory)).isLessThan(60 << 20);
     }
   }
 
-  private static long sizeOf(Path folder) throws IOException {
+  private static long sizeOf(Path directory) throws IOException {
     long size = 0;
-    for (Path file : MoreFiles.listFiles(folder)) {
+    for (Path file : MoreFiles.listFiles(directory)) {
       size += Files.size(file);
     }
     return size;
@@ -108,11 +108,11 @@ abstract class StoreFilesContract {
 
   @Test
   void only_one_process_can_open_a_store() throws IOException {
-    try (StoreProcess process = StoreProcess.start(getClass(), folder)) {
+    try (StoreProcess process = StoreProcess.start(getClass(), directory)) {
       process.awaitSync();
       assertFault(Sentinel.STORE_LOCKED, this::open);
     }
-    Path other = Files.createDirectory(folder.resolve("other"));
+    Path other = Files.createDirectory(directory.resolve("other"));
     try (WriterRegistryStore store = engine().open(other)) {
       assertFault(Sentinel.STORE_LOCKED, () -> engine().open(other));
       assertThat(rows(store)).isEmpty();
@@ -125,7 +125,7 @@ abstract class StoreFilesContract {
     Random random = new Random();
     long synced = 0;
     for (int kill = 0; kill < Integer.getInteger("pawl.crash.rounds", 3); kill++) {
-      try (StoreProcess process = StoreProcess.start(getClass(), folder)) {
+      try (StoreProcess process = StoreProcess.start(getClass(), directory)) {
         if (kill > 0) {
           process.awaitSync();
         }
@@ -147,49 +147,51 @@ abstract class StoreFilesContract {
 
   @Test
   void corruption_is_reported_or_harmless() throws IOException {
-    Path sound = Files.createDirectory(folder.resolve("sound"));
+    Path intact = Files.createDirectory(directory.resolve("sound"));
     SummedRows rows = new SummedRows();
     for (int n = 0; n < 3; n++) {
-      try (WriterRegistryStore store = engine().open(sound)) {
+      try (WriterRegistryStore store = engine().open(intact)) {
         rows.commitTo(store);
         store.sync();
         put(store, "last", "row" + n);
       }
     }
     Map<Bytes, Bytes> expected;
-    try (WriterRegistryStore store = engine().open(sound)) {
+    try (WriterRegistryStore store = engine().open(intact)) {
       expected = rows(store);
     }
     Random random = new Random();
-    for (int place = 0; place < Integer.getInteger("pawl.damage.places", 80); place++) {
-      Path copy = Files.createDirectory(folder.resolve("copy" + place));
-      for (Path file : MoreFiles.listFiles(sound)) {
+    for (int round = 0; round < Integer.getInteger("pawl.damage.places", 80); round++) {
+      Path copy = Files.createDirectory(directory.resolve("copy" + round));
+      for (Path file : MoreFiles.listFiles(intact)) {
         Files.copy(file, copy.resolve(file.getFileName()));
       }
-      assertReportedOrHarmless(copy, damage(copy, random), expected);
+      assertReportedOrHarmless(copy, corrupt(copy, random), expected);
       MoreFiles.deleteRecursively(copy, RecursiveDeleteOption.ALLOW_INSECURE);
     }
   }
 
   /** Flips bits in a random byte of a random file, or truncates the file at that byte. */
-  private static String damage(Path folder, Random random) throws IOException {
-    List<Path> files = new ArrayList<>(MoreFiles.listFiles(folder));
+  private static String corrupt(Path directory, Random random) throws IOException {
+    List<Path> files = new ArrayList<>(MoreFiles.listFiles(directory));
     files.removeIf(file -> file.toFile().length() == 0);
     Path file = files.get(random.nextInt(files.size()));
     byte[] content = Files.readAllBytes(file);
-    int at = random.nextInt(content.length);
+    int offset = random.nextInt(content.length);
     int mask = random.nextInt(4) == 0 ? 0 : 1 + random.nextInt(0xFF);
-    content[at] ^= (byte) mask;
-    Files.write(file, mask == 0 ? Arrays.copyOf(content, at) : content);
-    return "%s, byte %s, mask %s".formatted(file.getFileName(), at, mask);
+    content[offset] ^= (byte) mask;
+    Files.write(file, mask == 0 ? Arrays.copyOf(content, offset) : content);
+    return "%s, byte %s, mask %s".formatted(file.getFileName(), offset, mask);
   }
 
   /** The next open must report the corruption too, because that is what triggers a rebuild. */
-  private void assertReportedOrHarmless(Path copy, String damage, Map<Bytes, Bytes> expected) {
+  private void assertReportedOrHarmless(Path copy, String description, Map<Bytes, Bytes> expected) {
     try (WriterRegistryStore store = engine().open(copy)) {
-      assertThat(rows(store)).as(damage).isEqualTo(expected);
+      assertThat(rows(store)).as(description).isEqualTo(expected);
     } catch (Fault fault) {
-      assertThat(fault.sentinel()).as("%s: %s", damage, fault).isEqualTo(Sentinel.STORE_CORRUPTED);
+      assertThat(fault.sentinel())
+          .as("%s: %s", description, fault)
+          .isEqualTo(Sentinel.STORE_CORRUPTED);
       assertFault(Sentinel.STORE_CORRUPTED, () -> engine().open(copy));
     }
   }

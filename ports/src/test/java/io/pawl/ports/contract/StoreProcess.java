@@ -37,7 +37,7 @@ final class StoreProcess implements AutoCloseable {
   }
 
   /** Starts the process, and returns when it is about to open the store. */
-  static StoreProcess start(Class<?> contract, Path folder) throws IOException {
+  static StoreProcess start(Class<?> contract, Path directory) throws IOException {
     // A killed process leaves its extracted native libraries behind.
     Path scratch = Files.createTempDirectory("pawl-process");
     Process process =
@@ -51,7 +51,7 @@ final class StoreProcess implements AutoCloseable {
                 System.getProperty("java.class.path"),
                 StoreProcess.class.getName(),
                 contract.getName(),
-                folder.toString())
+                directory.toString())
             .redirectError(ProcessBuilder.Redirect.INHERIT)
             .start();
     StoreProcess started = new StoreProcess(process, scratch);
@@ -94,7 +94,7 @@ final class StoreProcess implements AutoCloseable {
   }
 
   private static Map<Bytes, Optional<Bytes>> changes(long commit) {
-    Optional<Bytes> row = Optional.of(Bytes.owning(Longs.toByteArray(commit)));
+    Optional<Bytes> row = Optional.of(Bytes.wrap(Longs.toByteArray(commit)));
     Map<Bytes, Optional<Bytes>> changes = new HashMap<>(Map.of(COMMITS, row));
     for (long n = 1; n <= 10; n++) {
       changes.put(bytes("row" + commit * n % 1000), row);

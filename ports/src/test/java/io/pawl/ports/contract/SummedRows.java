@@ -41,22 +41,22 @@ final class SummedRows {
   }
 
   private static Optional<Bytes> row(long number) {
-    return Optional.of(Bytes.owning(ByteBuffer.allocate(ROW_BYTES).putLong(number).array()));
+    return Optional.of(Bytes.wrap(ByteBuffer.allocate(ROW_BYTES).putLong(number).array()));
   }
 
   /** Asserts that a scan sees a matching sum. Runs {@code duringScan} at the first row. */
-  static void assertWhole(WriterRegistryStore store, Runnable duringScan) {
-    long[] rest = {0};
+  static void assertConsistent(WriterRegistryStore store, Runnable duringScan) {
+    long[] difference = {0};
     store.scan(
         Bytes.EMPTY,
         (key, row) -> {
-          if (rest[0] == 0) {
+          if (difference[0] == 0) {
             duringScan.run();
           }
           long number = ByteBuffer.wrap(row.toArray()).getLong();
-          rest[0] += key.equals(SUM) ? -number : number;
+          difference[0] += key.equals(SUM) ? -number : number;
           return true;
         });
-    assertThat(rest[0]).as("total of the rows minus the stored sum").isZero();
+    assertThat(difference[0]).as("total of the rows minus the stored sum").isZero();
   }
 }

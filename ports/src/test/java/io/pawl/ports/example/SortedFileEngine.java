@@ -8,8 +8,8 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.GuardedStore;
 import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.file.DirectoryLock;
 import io.pawl.ports.file.DurableFile;
-import io.pawl.ports.file.FolderLock;
 import io.pawl.ports.file.ResourceStack;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -33,7 +33,7 @@ public final class SortedFileEngine implements WriterRegistryStore.Engine {
   public WriterRegistryStore open(Path directory) {
     ResourceStack resources = new ResourceStack();
     try {
-      FolderLock lock = resources.add(FolderLock.acquire(directory, "pawl.lock"));
+      DirectoryLock lock = resources.add(DirectoryLock.acquire(directory, "pawl.lock"));
       Path file = directory.resolve("rows");
       return new GuardedStore(new SortedFile(file, lock, read(file)));
     } catch (IOException e) {
@@ -66,12 +66,12 @@ public final class SortedFileEngine implements WriterRegistryStore.Engine {
 
   private static final class SortedFile implements WriterRegistryStore {
     private final Path file;
-    private final FolderLock lock;
+    private final DirectoryLock lock;
 
     /** The rows as of the last commit. The map is copied on write, so readers need no lock. */
     private volatile NavigableMap<Bytes, Bytes> committed;
 
-    SortedFile(Path file, FolderLock lock, NavigableMap<Bytes, Bytes> rows) {
+    SortedFile(Path file, DirectoryLock lock, NavigableMap<Bytes, Bytes> rows) {
       this.file = file;
       this.lock = lock;
       this.committed = rows;
@@ -107,7 +107,7 @@ public final class SortedFileEngine implements WriterRegistryStore.Engine {
           (key, row) -> lines.append(key.toHex()).append(' ').append(row.toHex()).append('\n'));
       String content = checksum(lines.toString()) + "\n" + lines;
       try {
-        DurableFile.replace(file, Bytes.owning(content.getBytes(StandardCharsets.ISO_8859_1)));
+        DurableFile.replace(file, Bytes.wrap(content.getBytes(StandardCharsets.ISO_8859_1)));
       } catch (IOException e) {
         throw new Fault(Sentinel.STORE_UNAVAILABLE, "Cannot write " + file + ".", e);
       }

@@ -16,12 +16,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class DurableFileTest {
-  @TempDir private Path folder;
+  @TempDir private Path directory;
   private Path file = Path.of("file");
 
   @BeforeEach
   void setFile() {
-    file = folder.resolve("file");
+    file = directory.resolve("file");
   }
 
   @Test
@@ -30,22 +30,22 @@ final class DurableFileTest {
     DurableFile.replace(file, utf8("new"));
 
     assertThat(file).hasContent("new");
-    assertThat(folder).isDirectoryNotContaining(other -> !other.equals(file));
+    assertThat(directory).isDirectoryNotContaining(other -> !other.equals(file));
   }
 
   @Test
   void a_temporary_file_left_by_a_crash_is_cleaned_up() throws IOException {
-    Files.writeString(folder.resolve("file.pawl-tmp"), "half of something longer");
+    Files.writeString(directory.resolve("file.pawl-tmp"), "half of something longer");
 
     DurableFile.replace(file, utf8("new"));
 
     assertThat(file).hasContent("new");
-    assertThat(folder.resolve("file.pawl-tmp")).doesNotExist();
+    assertThat(directory.resolve("file.pawl-tmp")).doesNotExist();
   }
 
   @Test
   void an_unrelated_file_with_a_similar_name_is_kept() throws IOException {
-    Path sibling = Files.writeString(folder.resolve("file.new"), "user data");
+    Path sibling = Files.writeString(directory.resolve("file.new"), "user data");
 
     DurableFile.replace(file, utf8("new"));
 
@@ -60,12 +60,12 @@ final class DurableFileTest {
     assertThat(file).hasContent("new");
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
         .isEqualTo("rw-------");
-    assertThat(folder).isDirectoryNotContaining(other -> !other.equals(file));
+    assertThat(directory).isDirectoryNotContaining(other -> !other.equals(file));
   }
 
   @Test
   void a_private_file_replaces_a_symlink_rather_than_its_target() throws IOException {
-    Path target = Files.writeString(folder.resolve("target"), "untouched");
+    Path target = Files.writeString(directory.resolve("target"), "untouched");
     Files.createSymbolicLink(file, target);
 
     DurableFile.replacePrivately(file, utf8("new"));
@@ -84,12 +84,12 @@ final class DurableFileTest {
     assertThatThrownBy(() -> DurableFile.replacePrivately(file, utf8("discarded")))
         .isInstanceOf(IOException.class);
 
-    assertThat(folder).isDirectoryNotContaining(other -> !other.equals(file));
+    assertThat(directory).isDirectoryNotContaining(other -> !other.equals(file));
   }
 
   @Test
   void create_fails_on_an_existing_file_or_symlink() throws IOException {
-    Path target = Files.writeString(folder.resolve("target"), "untouched");
+    Path target = Files.writeString(directory.resolve("target"), "untouched");
     Files.createSymbolicLink(file, target);
 
     assertThatThrownBy(() -> DurableFile.create(file, utf8("new")))
@@ -111,10 +111,10 @@ final class DurableFileTest {
 
   @Test
   void missing_parent_directories_are_created() throws IOException {
-    Path deep = folder.resolve("a").resolve("b").resolve("c");
+    Path deep = directory.resolve("a").resolve("b").resolve("c");
 
-    DurableFile.makeFolders(deep);
-    DurableFile.makeFolders(deep);
+    DurableFile.createDirectories(deep);
+    DurableFile.createDirectories(deep);
 
     assertThat(deep).isEmptyDirectory();
   }

@@ -11,15 +11,15 @@ import org.junit.jupiter.api.Test;
 
 final class ResourceStackTest {
   private final List<String> closed = new ArrayList<>();
-  private final ResourceStack parts = new ResourceStack();
+  private final ResourceStack resources = new ResourceStack();
 
   @Test
   void resources_are_closed_once_in_reverse_order() {
-    parts.add(part("first"));
-    parts.add(part("second"));
+    resources.add(resource("first"));
+    resources.add(resource("second"));
 
-    parts.close();
-    parts.close();
+    resources.close();
+    resources.close();
 
     assertThat(closed).containsExactly("second", "first");
   }
@@ -28,28 +28,28 @@ final class ResourceStackTest {
   void remaining_resources_are_closed_after_one_fails() {
     IllegalStateException second = new IllegalStateException("second");
     IOException third = new IOException("third");
-    parts.add(part("first"));
-    parts.add(failing("second", second));
-    parts.add(failing("third", third));
+    resources.add(resource("first"));
+    resources.add(failing("second", second));
+    resources.add(failing("third", third));
 
-    assertThatThrownBy(parts::close).hasCause(third).hasSuppressedException(second);
+    assertThatThrownBy(resources::close).hasCause(third).hasSuppressedException(second);
     assertThat(closed).containsExactly("third", "second", "first");
   }
 
   @Test
   void close_failures_are_added_to_the_original_failure_as_suppressed() {
     IllegalStateException closing = new IllegalStateException("closing");
-    parts.add(part("first"));
-    parts.add(failing("second", closing));
+    resources.add(resource("first"));
+    resources.add(failing("second", closing));
     IllegalArgumentException failure = new IllegalArgumentException("original");
 
-    parts.closeAfter(failure);
+    resources.closeAfter(failure);
 
     assertThat(failure).hasSuppressedException(closing);
     assertThat(closed).containsExactly("second", "first");
   }
 
-  private AutoCloseable part(String name) {
+  private AutoCloseable resource(String name) {
     return () -> closed.add(name);
   }
 

@@ -24,12 +24,12 @@ final class CandidateRpc {
   /**
    * Wraps the outgoing RPCs of a server.
    *
-   * @param obstacle the reason why this member cannot lead, or empty if it can
+   * @param notReadyReason the reason why this member cannot lead, or empty if it can
    */
-  static GrpcServices of(GrpcServices services, Supplier<Optional<String>> obstacle) {
+  static GrpcServices wrap(GrpcServices services, Supplier<Optional<String>> notReadyReason) {
     Handler requestVote =
         invocation -> {
-          Optional<String> reason = obstacle.get();
+          Optional<String> reason = notReadyReason.get();
           if (reason.isPresent()) {
             throw new IOException("This member is not eligible for election. " + reason.get());
           }
@@ -41,7 +41,7 @@ final class CandidateRpc {
   }
 
   /** Returns the wrapped object, because Ratis' appender requires the concrete class. */
-  static GrpcServicesImpl unwrapped(RaftServerRpc rpc) {
+  static GrpcServicesImpl unwrap(RaftServerRpc rpc) {
     return (GrpcServicesImpl) Interceptor.unwrap(rpc);
   }
 }

@@ -59,9 +59,9 @@ final class ExpiringTls implements InternalProtocolNegotiator.ProtocolNegotiator
       @Override
       public void channelRead(ChannelHandlerContext context, Object message) {
         ChannelPipeline pipeline = context.pipeline();
-        SslHandler decryption = pipeline.get(SslHandler.class);
+        SslHandler sslHandler = pipeline.get(SslHandler.class);
         pipeline.addAfter(
-            pipeline.context(decryption).name(), null, new ExpiryCheck(decryption.engine()));
+            pipeline.context(sslHandler).name(), null, new ExpiryCheck(sslHandler.engine()));
         pipeline.remove(this);
         context.fireChannelRead(message);
       }

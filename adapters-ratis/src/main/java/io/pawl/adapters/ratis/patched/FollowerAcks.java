@@ -44,7 +44,7 @@ import org.apache.ratis.server.raftlog.RaftLog;
  */
 final class FollowerAcks {
   private static final CompletableFuture<?> DONE = CompletableFuture.completedFuture(null);
-  private static final Executor AFTER_ONE_MILLISECOND =
+  private static final Executor AFTER_POLL_INTERVAL =
       CompletableFuture.delayedExecutor(1, TimeUnit.MILLISECONDS);
 
   private final Supplier<RaftLog> log;
@@ -54,7 +54,7 @@ final class FollowerAcks {
       new ConcurrentHashMap<>();
 
   /** The highest term seen in a request from a leader or candidate. */
-  private volatile long term;
+  private volatile long highestTerm;
 
   /** Completes once all appends started so far have finished. */
   @GuardedBy("this")
@@ -66,14 +66,14 @@ final class FollowerAcks {
 
   /** A call into Ratis. */
   @FunctionalInterface
-  interface Call<T> {
-    T make() throws IOException;
+  interface RatisCall<T> {
+    T run() throws IOException;
   }
 
   /** Handles a request from a leader or candidate, excluding other such requests. */
-  synchronized <T> T exclusively(long theirTerm, Call<T> call) throws IOException {
-    term = Math.max(term, theirTerm);
-    return call.make();
+  synchronized <T> T exclusively(long requestTerm, RatisCall<T> call) throws IOException {
+    highestTerm = Math.max(highestTerm, requestTerm);
+    return call.run();
   }
 
   /**
@@ -81,35 +81,36 @@ final class FollowerAcks {
    * first.
    */
   CompletableFuture<AppendEntriesReplyProto> append(
-      AppendEntriesRequestProto request, Call<CompletableFuture<AppendEntriesReplyProto>> call)
+      AppendEntriesRequestProto request, RatisCall<CompletableFuture<AppendEntriesReplyProto>> call)
       throws IOException {
     if (request.getEntriesCount() == 0) {
       // A heartbeat acknowledges no entries. Unless it starts a new term it skips the lock, which
       // an append may hold while waiting for the disk.
-      return request.getLeaderTerm() <= term
-          ? call.make()
+      return request.getLeaderTerm() <= highestTerm
+          ? call.run()
           : exclusively(request.getLeaderTerm(), call);
     }
     Object key = new Object();
-    return begin(key, request, call).whenComplete((reply, failure) -> pendingReplies.remove(key));
+    return startAppend(key, request, call)
+        .whenComplete((reply, failure) -> pendingReplies.remove(key));
   }
 
-  private synchronized CompletableFuture<AppendEntriesReplyProto> begin(
+  private synchronized CompletableFuture<AppendEntriesReplyProto> startAppend(
       Object key,
       AppendEntriesRequestProto request,
-      Call<CompletableFuture<AppendEntriesReplyProto>> call)
+      RatisCall<CompletableFuture<AppendEntriesReplyProto>> call)
       throws IOException {
-    CompletableFuture<AppendEntriesReplyProto> fromRatis =
+    CompletableFuture<AppendEntriesReplyProto> ratisReply =
         exclusively(request.getLeaderTerm(), call);
     CompletableFuture<?> earlier = earlierAppends;
-    earlierAppends = CompletableFuture.allOf(earlier, fromRatis.handle((reply, failure) -> true));
+    earlierAppends = CompletableFuture.allOf(earlier, ratisReply.handle((reply, failure) -> true));
     TermIndex last = last(request);
     CompletableFuture<AppendEntriesReplyProto> pending =
-        fromRatis.thenCompose(
+        ratisReply.thenCompose(
             reply ->
                 reply.getResult() == AppendResult.SUCCESS
                     ? earlier.thenCompose(done -> whenSynced(last, reply))
-                    : fromRatis);
+                    : ratisReply);
     pendingReplies.put(key, pending);
     return pending;
   }
@@ -119,7 +120,7 @@ final class FollowerAcks {
    * some of the pending appends, so this method fails their replies.
    */
   synchronized InstallSnapshotReplyProto install(
-      InstallSnapshotRequestProto request, Call<InstallSnapshotReplyProto> call)
+      InstallSnapshotRequestProto request, RatisCall<InstallSnapshotReplyProto> call)
       throws IOException {
     try {
       return exclusively(request.getLeaderTerm(), call);
@@ -141,13 +142,13 @@ final class FollowerAcks {
   /** Completes with {@code reply} once the log is synced through {@code last}. */
   private CompletableFuture<AppendEntriesReplyProto> whenSynced(
       TermIndex last, AppendEntriesReplyProto reply) {
-    RaftLog now = log.get();
-    if (!last.equals(now.getTermIndex(last.getIndex()))) {
+    RaftLog raftLog = log.get();
+    if (!last.equals(raftLog.getTermIndex(last.getIndex()))) {
       return CompletableFuture.failedFuture(
           new IOException("Entry " + last + " is no longer in the log."));
     }
-    return now.getFlushIndex() >= last.getIndex()
+    return raftLog.getFlushIndex() >= last.getIndex()
         ? CompletableFuture.completedFuture(reply)
-        : DONE.thenComposeAsync(done -> whenSynced(last, reply), AFTER_ONE_MILLISECOND);
+        : DONE.thenComposeAsync(done -> whenSynced(last, reply), AFTER_POLL_INTERVAL);
   }
 }

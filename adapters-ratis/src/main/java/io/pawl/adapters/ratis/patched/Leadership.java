@@ -34,14 +34,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class Leadership {
   /** How long a round waits before it involves all followers. Exceeds a typical LAN round trip. */
-  private static final long SOON_MILLIS = 5;
+  private static final long FAN_OUT_DELAY_MILLIS = 5;
 
-  private static final Executor SOON =
-      CompletableFuture.delayedExecutor(SOON_MILLIS, TimeUnit.MILLISECONDS, Runnable::run);
+  private static final Executor AFTER_FAN_OUT_DELAY =
+      CompletableFuture.delayedExecutor(FAN_OUT_DELAY_MILLIS, TimeUnit.MILLISECONDS, Runnable::run);
 
   private final RaftServer.Division division;
   private final LeaderState state;
-  private final Timestamp begin = Timestamp.currentTime();
+  private final Timestamp startedAt = Timestamp.currentTime();
 
   /** Every follower of this term, including those whose appender has stopped. */
   private final Map<RaftPeerId, FollowerInfo> followers = new ConcurrentHashMap<>();
@@ -61,7 +61,7 @@ final class Leadership {
     this.state = state;
   }
 
-  boolean isOf(LeaderState other) {
+  boolean belongsTo(LeaderState other) {
     return state == other;
   }
 
@@ -69,7 +69,7 @@ final class Leadership {
   synchronized LogAppender appender(FollowerInfo follower) {
     ResendingAppender appender =
         new ResendingAppender(
-            division, new ObservedLeaderState(state, this::replied), follower, this::stopped);
+            division, new ObservedLeaderState(state, this::onReply), follower, this::onStop);
     appenders.put(follower.getId(), appender);
     followers.put(follower.getId(), follower);
     return appender;
@@ -87,7 +87,7 @@ final class Leadership {
   }
 
   long ageMillis() {
-    return begin.elapsedTimeMs();
+    return startedAt.elapsedTimeMs();
   }
 
   /**
@@ -105,14 +105,14 @@ final class Leadership {
       }
       waiting.add(read);
     }
-    beginRound();
+    startRound();
     return read;
   }
 
   /** Sends heartbeats to just enough followers for a quorum, and to the rest if those are slow. */
-  private void beginRound() {
+  private void startRound() {
     Round round;
-    List<ResendingAppender> asked;
+    List<ResendingAppender> targets;
     synchronized (this) {
       if (current != null || waiting.isEmpty()) {
         return;
@@ -122,44 +122,44 @@ final class Leadership {
       waiting = new ArrayList<>();
       current = round;
       // Prefer recent responders, which skips members that are down or installing a snapshot.
-      asked =
-          idle()
+      targets =
+          idleAppenders()
               .sorted(Comparator.comparingLong(ResendingAppender::lastReplyNanos).reversed())
               // The leader plus half of the members is a quorum.
               .limit(members.getCurrentPeers().size() / 2)
               .toList();
     }
-    asked.forEach(LogAppender::triggerHeartbeat);
-    SOON.execute(() -> askAll(round));
+    targets.forEach(LogAppender::triggerHeartbeat);
+    AFTER_FAN_OUT_DELAY.execute(() -> fanOut(round));
     var unused =
         round
             .result
             .completeOnTimeout(
                 false, division.properties().maxRpcTimeoutMs(), TimeUnit.MILLISECONDS)
-            .thenAccept(confirmed -> end(round, confirmed));
-    if (round.first.isEmpty()) {
+            .thenAccept(confirmed -> finishRound(round, confirmed));
+    if (round.firstCallIds.isEmpty()) {
       round.result.complete(false);
     }
   }
 
   @GuardedBy("this")
-  private Stream<ResendingAppender> idle() {
+  private Stream<ResendingAppender> idleAppenders() {
     return appenders.values().stream().filter(appender -> !appender.isHeartbeatPending());
   }
 
-  private void askAll(Round round) {
+  private void fanOut(Round round) {
     List<ResendingAppender> others;
     synchronized (this) {
       if (current != round) {
         return;
       }
-      others = idle().filter(round::needsHeartbeat).toList();
+      others = idleAppenders().filter(round::needsHeartbeat).toList();
     }
     others.forEach(LogAppender::triggerHeartbeat);
   }
 
   /** Completes the reads in arrival order. */
-  private void end(Round round, boolean confirmed) {
+  private void finishRound(Round round, boolean confirmed) {
     List<CompletableFuture<Boolean>> reads = new ArrayList<>(round.reads);
     synchronized (this) {
       current = null;
@@ -168,36 +168,36 @@ final class Leadership {
         waiting = new ArrayList<>();
       }
     }
-    beginRound();
+    startRound();
     reads.forEach(read -> read.complete(confirmed));
   }
 
   /** Called for every follower reply, except those that carry a higher term. */
-  private void replied(LogAppender appender, AppendEntriesReplyProto reply) {
+  private void onReply(LogAppender appender, AppendEntriesReplyProto reply) {
     Round round;
-    boolean counts;
+    boolean isSuccess;
     boolean isComplete;
     boolean needsHeartbeat;
     synchronized (this) {
-      ResendingAppender known = appenders.get(appender.getFollowerId());
-      if (known != appender) {
+      ResendingAppender registered = appenders.get(appender.getFollowerId());
+      if (registered != appender) {
         return;
       }
-      known.replied(reply);
+      registered.onReply(reply);
       round = current;
       if (round == null) {
         return;
       }
-      counts = reply.getResult() == AppendResult.SUCCESS;
-      isComplete = counts && round.completes(known, reply.getServerReply().getCallId());
-      needsHeartbeat = !isComplete && round.needsHeartbeat(known);
+      isSuccess = reply.getResult() == AppendResult.SUCCESS;
+      isComplete = isSuccess && round.recordAck(registered, reply.getServerReply().getCallId());
+      needsHeartbeat = !isComplete && round.needsHeartbeat(registered);
     }
     if (isComplete) {
       round.result.complete(true);
     } else if (needsHeartbeat) {
       appender.triggerHeartbeat();
-    } else if (!counts) {
-      askAll(round);
+    } else if (!isSuccess) {
+      fanOut(round);
     }
   }
 
@@ -205,7 +205,7 @@ final class Leadership {
    * Ratis stops a single appender to replace it, and all of them when the term ends. Once none is
    * left, the current round cannot succeed.
    */
-  private void stopped(LogAppender appender) {
+  private void onStop(LogAppender appender) {
     Round round;
     synchronized (this) {
       appenders.remove(appender.getFollowerId(), appender);
@@ -228,12 +228,12 @@ final class Leadership {
      * For each appender, the first call ID sent after the reads arrived. An appender that is
      * missing from the map was created later, so all of its calls count.
      */
-    private final Map<ResendingAppender, Long> first = new HashMap<>();
+    private final Map<ResendingAppender, Long> firstCallIds = new HashMap<>();
 
     private final Set<RaftPeerId> confirmedBy = new HashSet<>();
 
     /** During joint consensus, both the old and the new configuration need a majority. */
-    private final List<Collection<RaftPeer>> groups;
+    private final List<Collection<RaftPeer>> configurations;
 
     Round(
         List<CompletableFuture<Boolean>> reads,
@@ -241,20 +241,21 @@ final class Leadership {
         RaftConfiguration members,
         RaftPeerId leader) {
       this.reads = reads;
-      this.groups = List.of(members.getCurrentPeers(), members.getPreviousPeers());
-      appenders.forEach(appender -> first.put(appender, appender.getCallId()));
+      this.configurations = List.of(members.getCurrentPeers(), members.getPreviousPeers());
+      appenders.forEach(appender -> firstCallIds.put(appender, appender.getCallId()));
       confirmedBy.add(leader);
     }
 
-    boolean completes(ResendingAppender appender, long callId) {
-      return callId >= firstCall(appender)
+    boolean recordAck(ResendingAppender appender, long callId) {
+      return callId >= firstCallId(appender)
           && confirmedBy.add(appender.getFollowerId())
-          && groups.stream().allMatch(this::hasMajority);
+          && configurations.stream().allMatch(this::hasMajority);
     }
 
-    private boolean hasMajority(Collection<RaftPeer> group) {
-      long confirmed = group.stream().map(RaftPeer::getId).filter(confirmedBy::contains).count();
-      return group.isEmpty() || 2 * confirmed > group.size();
+    private boolean hasMajority(Collection<RaftPeer> configuration) {
+      long confirmed =
+          configuration.stream().map(RaftPeer::getId).filter(confirmedBy::contains).count();
+      return configuration.isEmpty() || 2 * confirmed > configuration.size();
     }
 
     /**
@@ -263,11 +264,11 @@ final class Leadership {
      */
     boolean needsHeartbeat(ResendingAppender appender) {
       return !confirmedBy.contains(appender.getFollowerId())
-          && appender.lastHeartbeat() < firstCall(appender);
+          && appender.lastHeartbeatCallId() < firstCallId(appender);
     }
 
-    private long firstCall(ResendingAppender appender) {
-      return first.getOrDefault(appender, 0L);
+    private long firstCallId(ResendingAppender appender) {
+      return firstCallIds.getOrDefault(appender, 0L);
     }
   }
 }

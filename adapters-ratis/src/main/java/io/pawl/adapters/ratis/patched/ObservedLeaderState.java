@@ -20,18 +20,18 @@ import org.jspecify.annotations.Nullable;
  * node replies or the leader is idle, so under load a dead node blocks all membership changes.
  */
 record ObservedLeaderState(
-    LeaderState state, BiConsumer<LogAppender, AppendEntriesReplyProto> watcher)
+    LeaderState delegate, BiConsumer<LogAppender, AppendEntriesReplyProto> listener)
     implements LeaderState {
 
   @Override
   public void onAppendEntriesReply(LogAppender appender, AppendEntriesReplyProto reply) {
-    state.onAppendEntriesReply(appender, reply);
-    watcher.accept(appender, reply);
+    delegate.onAppendEntriesReply(appender, reply);
+    listener.accept(appender, reply);
   }
 
   @Override
   public void restart(LogAppender appender) {
-    state.restart(appender);
+    delegate.restart(appender);
   }
 
   @Override
@@ -40,35 +40,35 @@ record ObservedLeaderState(
       List<LogEntryProto> entries,
       @Nullable TermIndex previous,
       long callId) {
-    return state.newAppendEntriesRequestProto(follower, entries, previous, callId);
+    return delegate.newAppendEntriesRequestProto(follower, entries, previous, callId);
   }
 
   @Override
   public void checkHealth(FollowerInfo follower) {
-    state.checkHealth(follower);
-    if (state.isFollowerBootstrapping(follower)) {
+    delegate.checkHealth(follower);
+    if (delegate.isFollowerBootstrapping(follower)) {
       // Despite its name, this only triggers the progress check for a joining node.
-      state.onFollowerSuccessAppendEntries(follower);
+      delegate.onFollowerSuccessAppendEntries(follower);
     }
   }
 
   @Override
   public boolean onFollowerTerm(FollowerInfo follower, long term) {
-    return state.onFollowerTerm(follower, term);
+    return delegate.onFollowerTerm(follower, term);
   }
 
   @Override
   public void onFollowerCommitIndex(FollowerInfo follower, long index) {
-    state.onFollowerCommitIndex(follower, index);
+    delegate.onFollowerCommitIndex(follower, index);
   }
 
   @Override
   public void onFollowerSuccessAppendEntries(FollowerInfo follower) {
-    state.onFollowerSuccessAppendEntries(follower);
+    delegate.onFollowerSuccessAppendEntries(follower);
   }
 
   @Override
   public boolean isFollowerBootstrapping(FollowerInfo follower) {
-    return state.isFollowerBootstrapping(follower);
+    return delegate.isFollowerBootstrapping(follower);
   }
 }

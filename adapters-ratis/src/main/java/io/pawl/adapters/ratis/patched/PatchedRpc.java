@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  * appender and the server behind its gRPC services.
  */
 public final class PatchedRpc implements RpcType {
-  private static final String PARAMETER = Parts.class.getName();
-  private static final long HANDSHAKE_SECONDS = 10;
+  private static final String PARAMETER = Dependencies.class.getName();
+  private static final long HANDSHAKE_TIMEOUT_SECONDS = 10;
 
   /** Ratis calls this constructor reflectively. */
   public PatchedRpc() {}
@@ -36,21 +36,21 @@ public final class PatchedRpc implements RpcType {
   /**
    * The dependencies of the patches, which reach them through Ratis' {@link Parameters}.
    *
-   * @param obstacle the reason why this member cannot lead, or empty if it can
+   * @param notReadyReason the reason why this member cannot lead, or empty if it can
    * @param tls must trust only member certificates; null disables TLS
    * @param clock used to detect that the certificate of an open connection has expired
    * @param services registers additional gRPC services on the member port
    */
-  public record Parts(
+  public record Dependencies(
       ReadConfirmation confirmation,
-      Supplier<Optional<String>> obstacle,
+      Supplier<Optional<String>> notReadyReason,
       @Nullable SSLContext tls,
       InstantSource clock,
       Consumer<NettyServerBuilder> services) {
 
     public Parameters parameters() {
       Parameters parameters = new Parameters();
-      parameters.put(PARAMETER, this, Parts.class);
+      parameters.put(PARAMETER, this, Dependencies.class);
       return parameters;
     }
   }
@@ -62,43 +62,44 @@ public final class PatchedRpc implements RpcType {
 
   @Override
   public RpcFactory newFactory(Parameters parameters) {
-    return new Factory(parameters, requireNonNull(parameters.get(PARAMETER, Parts.class)));
+    return new Factory(parameters, requireNonNull(parameters.get(PARAMETER, Dependencies.class)));
   }
 
   /** Ratis creates one for each server. */
   private static final class Factory extends GrpcFactory {
-    private final Parts parts;
+    private final Dependencies dependencies;
 
-    Factory(Parameters parameters, Parts parts) {
+    Factory(Parameters parameters, Dependencies dependencies) {
       super(parameters);
-      this.parts = parts;
+      this.dependencies = dependencies;
     }
 
     @Override
     public GrpcServices newRaftServerRpc(RaftServer server) {
-      SSLContext tls = parts.tls();
-      return CandidateRpc.of(
+      SSLContext tls = dependencies.tls();
+      return CandidateRpc.wrap(
           GrpcServicesImpl.newBuilder()
-              .setServer(PatchedServer.of(server))
+              .setServer(PatchedServer.wrap(server))
               .setServerSslContextForClient(tls == null ? null : MemberTls.clientContext(tls))
               .setCustomizer((builder, types) -> customize(builder))
               .build(),
-          parts.obstacle());
+          dependencies.notReadyReason());
     }
 
     private NettyServerBuilder customize(NettyServerBuilder builder) {
-      SSLContext tls = parts.tls();
+      SSLContext tls = dependencies.tls();
       if (tls != null) {
-        builder.protocolNegotiator(new ExpiringTls(MemberTls.serverContext(tls), parts.clock()));
+        builder.protocolNegotiator(
+            new ExpiringTls(MemberTls.serverContext(tls), dependencies.clock()));
       }
-      parts.services().accept(builder);
-      return builder.handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS);
+      dependencies.services().accept(builder);
+      return builder.handshakeTimeout(HANDSHAKE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
     @Override
     public LogAppender newLogAppender(
         RaftServer.Division server, LeaderState state, FollowerInfo follower) {
-      return parts.confirmation().of(server, state).appender(follower);
+      return dependencies.confirmation().leadershipFor(server, state).appender(follower);
     }
   }
 }

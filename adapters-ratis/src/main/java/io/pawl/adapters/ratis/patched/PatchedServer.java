@@ -37,7 +37,7 @@ final class PatchedServer {
     this.server = server;
   }
 
-  static RaftServer of(RaftServer server) {
+  static RaftServer wrap(RaftServer server) {
     PatchedServer patched = new PatchedServer(server);
     Map<String, Handler> allowed =
         Map.of(
@@ -48,7 +48,7 @@ final class PatchedServer {
             // Ratis calls these two while it creates its gRPC services.
             "getId", Invocation::proceed,
             "getProperties", Invocation::proceed);
-    return new Interceptor<>(RaftServer.class, allowed, PatchedServer::refuse).wrap(server);
+    return new Interceptor<>(RaftServer.class, allowed, PatchedServer::reject).wrap(server);
   }
 
   private Object appendEntries(Invocation invocation) throws IOException {
@@ -70,21 +70,21 @@ final class PatchedServer {
 
   private Object startLeaderElection(Invocation invocation) throws IOException {
     var request = invocation.firstArgument(StartLeaderElectionRequestProto.class);
-    requireReceiver(request.getServerRequest());
+    checkRecipient(request.getServerRequest());
     return server.startLeaderElection(request);
   }
 
-  private void requireReceiver(RaftRpcRequestProto request) throws IOException {
-    String receiver = request.getReplyId().toStringUtf8();
-    if (!receiver.equals(server.getId().toString())) {
+  private void checkRecipient(RaftRpcRequestProto request) throws IOException {
+    String recipient = request.getReplyId().toStringUtf8();
+    if (!recipient.equals(server.getId().toString())) {
       throw new IOException(
-          "Request for member %s reached member %s.".formatted(receiver, server.getId()));
+          "Request for member %s reached member %s.".formatted(recipient, server.getId()));
     }
   }
 
   /** Throws if the request is addressed to another member or cluster. */
   private synchronized FollowerAcks acks(RaftRpcRequestProto request) throws IOException {
-    requireReceiver(request);
+    checkRecipient(request);
     RaftServer.Division division =
         server.getDivision(ProtoUtils.toRaftGroupId(request.getRaftGroupId()));
     if (acks == null) {
@@ -93,13 +93,13 @@ final class PatchedServer {
     return acks;
   }
 
-  private static CompletableFuture<?> refuse(Invocation invocation) throws IOException {
+  private static CompletableFuture<?> reject(Invocation invocation) throws IOException {
     Method method = invocation.method();
-    IOException refusal =
+    IOException rejection =
         new IOException("%s is not allowed on the member port.".formatted(method.getName()));
     if (method.getReturnType().equals(CompletableFuture.class)) {
-      return CompletableFuture.failedFuture(refusal);
+      return CompletableFuture.failedFuture(rejection);
     }
-    throw refusal;
+    throw rejection;
   }
 }

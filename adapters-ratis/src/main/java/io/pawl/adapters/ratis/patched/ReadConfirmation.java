@@ -25,30 +25,30 @@ public final class ReadConfirmation {
   private volatile @Nullable Leadership latest;
 
   /** Returns the leadership for {@code state}, starting a new one if the state has changed. */
-  synchronized Leadership of(RaftServer.Division division, LeaderState state) {
-    Leadership known = latest;
-    if (known == null || !known.isOf(state)) {
-      known = new Leadership(division, state);
-      latest = known;
+  synchronized Leadership leadershipFor(RaftServer.Division division, LeaderState state) {
+    Leadership leadership = latest;
+    if (leadership == null || !leadership.belongsTo(state)) {
+      leadership = new Leadership(division, state);
+      latest = leadership;
     }
-    return known;
+    return leadership;
   }
 
   /** Returns the time since this member last became leader, or 0 if it never has. */
-  public long leadsSinceMillis() {
+  public long millisAsLeader() {
     Leadership leadership = latest;
     return leadership == null ? 0 : leadership.ageMillis();
   }
 
   /** Returns the time since a follower last replied, or {@code Long.MAX_VALUE} if it is unknown. */
-  public long silentMillis(RaftPeerId follower) {
+  public long millisSinceLastReply(RaftPeerId follower) {
     return follower(follower)
-        .map(known -> known.getLastRpcResponseTime().elapsedTimeMs())
+        .map(info -> info.getLastRpcResponseTime().elapsedTimeMs())
         .orElse(Long.MAX_VALUE);
   }
 
   /** Returns the highest index known to be replicated on a follower. */
-  public long acknowledgedBy(RaftPeerId follower) {
+  public long matchIndex(RaftPeerId follower) {
     return follower(follower).map(FollowerInfo::getMatchIndex).orElse(RaftLog.INVALID_LOG_INDEX);
   }
 

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>It never lets a follower commit an unmatched entry: see {@link #limitCommit}.
  *   <li>It sends a snapshot in bounded memory: see {@link SnapshotRequests}.
  *   <li>It never misses a wakeup: see {@link Signal}.
- *   <li>It counts a follower's committed entries as replicated: see {@link #replied}.
+ *   <li>It counts a follower's committed entries as replicated: see {@link #onReply}.
  *   <li>It announces commits promptly, because follower reads wait for them: see {@link
  *       #announcementMillisLeft}.
  * </ul>
@@ -44,23 +44,23 @@ import org.jspecify.annotations.Nullable;
  * <p>It also tracks heartbeats for {@link Leadership}.
  */
 final class ResendingAppender extends GrpcLogAppender {
-  private static final long COLLECTING_MILLIS_MAX = 5;
+  private static final long MAX_BATCH_DELAY_MILLIS = 5;
 
   private final int replyTimeoutMillis;
-  private final Consumer<LogAppender> whenStopped;
+  private final Consumer<LogAppender> onStop;
   private final Signal signal = new Signal();
 
   /** When entries were last sent. Heartbeats do not count, because every read may cause one. */
-  private volatile Timestamp sent = Timestamp.currentTime();
+  private volatile Timestamp lastEntriesSentAt = Timestamp.currentTime();
 
   /** The lowest index to resend if no reply arrives. */
   private volatile long resendFrom = Long.MAX_VALUE;
 
   /** The call ID of the last heartbeat. Call IDs start at 0. */
-  private volatile long lastHeartbeat = -1;
+  private volatile long lastHeartbeatCallId = -1;
 
   /** The highest call ID that has received a reply. */
-  private volatile long lastReply = -1;
+  private volatile long lastReplyCallId = -1;
 
   /** When the last reply arrived, or when this appender was created if none has. */
   private volatile long lastReplyNanos = System.nanoTime();
@@ -76,16 +76,16 @@ final class ResendingAppender extends GrpcLogAppender {
       RaftServer.Division server,
       LeaderState state,
       FollowerInfo follower,
-      Consumer<LogAppender> whenStopped) {
+      Consumer<LogAppender> onStop) {
     super(server, state, follower);
     this.replyTimeoutMillis = server.properties().minRpcTimeoutMs();
-    this.whenStopped = whenStopped;
+    this.onStop = onStop;
   }
 
   /** Must not use the fields of this class, because the superclass constructor calls it. */
   @Override
   public GrpcServicesImpl getServerRpc() {
-    return CandidateRpc.unwrapped(getServer().getRaftServer().getServerRpc());
+    return CandidateRpc.unwrap(getServer().getRaftServer().getServerRpc());
   }
 
   @Override
@@ -95,13 +95,13 @@ final class ResendingAppender extends GrpcLogAppender {
 
   @Override
   public CompletableFuture<LifeCycle.State> stopAsync() {
-    CompletableFuture<LifeCycle.State> end = super.stopAsync();
-    whenStopped.accept(this);
-    return end;
+    CompletableFuture<LifeCycle.State> stopped = super.stopAsync();
+    onStop.accept(this);
+    return stopped;
   }
 
-  long lastHeartbeat() {
-    return lastHeartbeat;
+  long lastHeartbeatCallId() {
+    return lastHeartbeatCallId;
   }
 
   long lastReplyNanos() {
@@ -110,7 +110,7 @@ final class ResendingAppender extends GrpcLogAppender {
 
   /** Whether a heartbeat is in flight. A lost one counts until a later request gets a reply. */
   boolean isHeartbeatPending() {
-    return lastHeartbeat > lastReply;
+    return lastHeartbeatCallId > lastReplyCallId;
   }
 
   /**
@@ -120,8 +120,8 @@ final class ResendingAppender extends GrpcLogAppender {
    * replicated. Without the match index update, a node that retries a failed join would never catch
    * up unless more entries followed.
    */
-  void replied(AppendEntriesReplyProto reply) {
-    lastReply = Math.max(lastReply, reply.getServerReply().getCallId());
+  void onReply(AppendEntriesReplyProto reply) {
+    lastReplyCallId = Math.max(lastReplyCallId, reply.getServerReply().getCallId());
     lastReplyNanos = System.nanoTime();
     getFollower().updateMatchIndex(reply.getFollowerCommit());
   }
@@ -136,19 +136,21 @@ final class ResendingAppender extends GrpcLogAppender {
    * Rewinds to the first unacknowledged entry once its reply is overdue. It never rewinds past what
    * this appender has sent: a new leader assumes that the follower has the earlier entries.
    */
-  private void resendUnanswered() {
+  private void resendUnacknowledged() {
     FollowerInfo follower = getFollower();
     long next = Math.max(follower.getMatchIndex() + 1, resendFrom);
     if (next < follower.getNextIndex()
         && !hasPendingDataRequests()
-        && sent.elapsedTimeMs() > replyTimeoutMillis) {
-      sent = Timestamp.currentTime();
+        && lastEntriesSentAt.elapsedTimeMs() > replyTimeoutMillis) {
+      lastEntriesSentAt = Timestamp.currentTime();
       follower.setNextIndex(next);
     }
   }
 
-  private long collectingMillisLeft() {
-    return hasPendingDataRequests() ? COLLECTING_MILLIS_MAX - sent.elapsedTimeMs() : 0;
+  private long batchingMillisLeft() {
+    return hasPendingDataRequests()
+        ? MAX_BATCH_DELAY_MILLIS - lastEntriesSentAt.elapsedTimeMs()
+        : 0;
   }
 
   /** Sends this commit index without delay. The caller holds the {@link Leadership} lock. */
@@ -170,7 +172,9 @@ final class ResendingAppender extends GrpcLogAppender {
         || hasAppendEntries()) {
       return Long.MAX_VALUE;
     }
-    return awaitedCommit > announcedCommit ? 0 : COLLECTING_MILLIS_MAX - sent.elapsedTimeMs();
+    return awaitedCommit > announcedCommit
+        ? 0
+        : MAX_BATCH_DELAY_MILLIS - lastEntriesSentAt.elapsedTimeMs();
   }
 
   @Override
@@ -184,7 +188,7 @@ final class ResendingAppender extends GrpcLogAppender {
 
   @Override
   public boolean shouldSendAppendEntries() {
-    return collectingMillisLeft() > 0 ? isHeartbeatDue() : super.shouldSendAppendEntries();
+    return batchingMillisLeft() > 0 ? isHeartbeatDue() : super.shouldSendAppendEntries();
   }
 
   /**
@@ -193,9 +197,9 @@ final class ResendingAppender extends GrpcLogAppender {
    */
   @Override
   public long getWaitTimeMs() {
-    long collecting = collectingMillisLeft();
-    if (collecting > 0) {
-      return Math.min(collecting, Math.max(1, getHeartbeatWaitTimeMs()));
+    long batchingMillis = batchingMillisLeft();
+    if (batchingMillis > 0) {
+      return Math.min(batchingMillis, Math.max(1, getHeartbeatWaitTimeMs()));
     }
     return hasAppendEntries() ? super.getWaitTimeMs() : Math.max(1, super.getWaitTimeMs());
   }
@@ -204,9 +208,9 @@ final class ResendingAppender extends GrpcLogAppender {
   @Override
   public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
       throws RaftLogIOException {
-    resendUnanswered();
+    resendUnacknowledged();
     // Ratis also calls this method when the follower lacks only the latest commit index.
-    if (!heartbeat && !isHeartbeatDue() && collectingMillisLeft() > 0) {
+    if (!heartbeat && !isHeartbeatDue() && batchingMillisLeft() > 0) {
       return null;
     }
     long committed = getRaftLog().getLastCommittedIndex();
@@ -216,10 +220,10 @@ final class ResendingAppender extends GrpcLogAppender {
       return null;
     }
     if (request.getEntriesCount() > 0) {
-      sent = Timestamp.currentTime();
+      lastEntriesSentAt = Timestamp.currentTime();
       resendFrom = Math.min(resendFrom, request.getEntries(0).getIndex());
     } else {
-      lastHeartbeat = callId;
+      lastHeartbeatCallId = callId;
     }
     AppendEntriesRequestProto limited = limitCommit(request);
     // If the follower is caught up, another heartbeat would tell it nothing new.
@@ -232,10 +236,10 @@ final class ResendingAppender extends GrpcLogAppender {
       String requestId, SnapshotInfo snapshot) {
     Iterable<InstallSnapshotRequestProto> requests =
         super.newInstallSnapshotRequests(requestId, snapshot);
-    int pendingMax =
+    int maxInFlight =
         GrpcConfigKeys.Server.installSnapshotRequestElementLimit(
             getServer().getRaftServer().getProperties());
-    return () -> new SnapshotRequests(requests.iterator(), pendingMax);
+    return () -> new SnapshotRequests(requests.iterator(), maxInFlight);
   }
 
   /**
@@ -245,10 +249,11 @@ final class ResendingAppender extends GrpcLogAppender {
    */
   static AppendEntriesRequestProto limitCommit(AppendEntriesRequestProto request) {
     int count = request.getEntriesCount();
-    long proven = count == 0 ? RaftLog.INVALID_LOG_INDEX : request.getEntries(count - 1).getIndex();
-    return request.hasPreviousLog() || request.getLeaderCommit() <= proven
+    long lastMatched =
+        count == 0 ? RaftLog.INVALID_LOG_INDEX : request.getEntries(count - 1).getIndex();
+    return request.hasPreviousLog() || request.getLeaderCommit() <= lastMatched
         ? request
-        : request.toBuilder().setLeaderCommit(proven).build();
+        : request.toBuilder().setLeaderCommit(lastMatched).build();
   }
 
   /**
@@ -270,9 +275,9 @@ final class ResendingAppender extends GrpcLogAppender {
     /** Returns whether a signal has arrived since the previous call. */
     @Override
     public boolean await(long time, TimeUnit unit) throws InterruptedException {
-      boolean isSignalled = signals.tryAcquire(time, unit);
+      boolean signaled = signals.tryAcquire(time, unit);
       signals.drainPermits();
-      return isSignalled;
+      return signaled;
     }
   }
 }

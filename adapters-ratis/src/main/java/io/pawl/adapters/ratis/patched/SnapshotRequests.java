@@ -21,10 +21,10 @@ final class SnapshotRequests implements Iterator<InstallSnapshotRequestProto> {
   private final byte[][] buffers;
   private int count;
 
-  SnapshotRequests(Iterator<InstallSnapshotRequestProto> requests, int pendingMax) {
+  SnapshotRequests(Iterator<InstallSnapshotRequestProto> requests, int maxInFlight) {
     this.requests = requests;
     // One extra, because Ratis builds the next request before it waits for a reply.
-    this.buffers = new byte[pendingMax + 1][0];
+    this.buffers = new byte[maxInFlight + 1][0];
   }
 
   @Override
@@ -36,17 +36,17 @@ final class SnapshotRequests implements Iterator<InstallSnapshotRequestProto> {
   public InstallSnapshotRequestProto next() {
     InstallSnapshotRequestProto request = requests.next();
     SnapshotChunkProto.Builder chunk = request.getSnapshotChunk().toBuilder();
-    FileChunkProto.Builder part = chunk.getFileChunks(0).toBuilder();
-    part.setData(buffered(part.getData()));
-    return request.toBuilder().setSnapshotChunk(chunk.setFileChunks(0, part)).build();
+    FileChunkProto.Builder fileChunk = chunk.getFileChunks(0).toBuilder();
+    fileChunk.setData(copyToNextBuffer(fileChunk.getData()));
+    return request.toBuilder().setSnapshotChunk(chunk.setFileChunks(0, fileChunk)).build();
   }
 
-  private ByteString buffered(ByteString content) {
-    int turn = count++ % buffers.length;
-    if (buffers[turn].length < content.size()) {
-      buffers[turn] = new byte[content.size()];
+  private ByteString copyToNextBuffer(ByteString content) {
+    int slot = count++ % buffers.length;
+    if (buffers[slot].length < content.size()) {
+      buffers[slot] = new byte[content.size()];
     }
-    content.copyTo(buffers[turn], 0);
-    return UnsafeByteOperations.unsafeWrap(buffers[turn], 0, content.size());
+    content.copyTo(buffers[slot], 0);
+    return UnsafeByteOperations.unsafeWrap(buffers[slot], 0, content.size());
   }
 }

@@ -22,20 +22,20 @@ import org.jspecify.annotations.Nullable;
 /** The Ratis group member that a {@link SealedLog} runs on. */
 final class LogMember {
   /** How long a leader rejects writes for lack of a writer session before it steps down. */
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration STEP_DOWN_TIMEOUT = Duration.ofSeconds(5);
 
   private final RaftServer server;
   private final RaftServer.Division division;
-  private final int entryLengthMax;
+  private final int maxEntrySize;
   private final SealedLogMeters meters;
 
   /** When the first write was rejected for lack of a session, or null if none has been. */
-  private volatile @Nullable Long refusedNanoTime;
+  private volatile @Nullable Long firstRejectionNanos;
 
   private LogMember(RaftServer server, RaftServer.Division division) {
     this.server = server;
     this.division = division;
-    this.entryLengthMax =
+    this.maxEntrySize =
         RaftServerConfigKeys.Log.Appender.bufferByteLimit(server.getProperties()).getSizeInt();
     this.meters = new SealedLogMeters(division.getMemberId());
   }
@@ -56,8 +56,8 @@ final class LogMember {
   }
 
   /** Returns Ratis' entry size limit. Appending a larger entry makes the leader step down. */
-  int entryLengthMax() {
-    return entryLengthMax;
+  int maxEntrySize() {
+    return maxEntrySize;
   }
 
   SealedLogMeters meters() {
@@ -72,7 +72,7 @@ final class LogMember {
    * Replies with {@link LeaderNotReadyException}, so that the client retries. It would not retry
    * after the {@code StateMachineException} that follows, but Ratis sends only the first reply.
    */
-  void answerNotReady(RaftClientRequest request) {
+  void replyNotReady(RaftClientRequest request) {
     RetryCache.Entry pending =
         division.getRetryCache().getIfPresent(ClientInvocationId.valueOf(request));
     if (pending != null) {
@@ -84,11 +84,11 @@ final class LogMember {
                   .setException(new LeaderNotReadyException(division.getMemberId()))
                   .build());
     }
-    Long first = refusedNanoTime;
+    Long first = firstRejectionNanos;
     if (first == null) {
-      refusedNanoTime = System.nanoTime();
-    } else if (System.nanoTime() - first > PATIENCE.toNanos()) {
-      refusedNanoTime = null;
+      firstRejectionNanos = System.nanoTime();
+    } else if (System.nanoTime() - first > STEP_DOWN_TIMEOUT.toNanos()) {
+      firstRejectionNanos = null;
       stepDown();
     }
   }
@@ -98,7 +98,12 @@ final class LogMember {
       var unused =
           server.transferLeadershipAsync(
               new TransferLeadershipRequest(
-                  ClientId.randomId(), server.getId(), group(), 0, null, PATIENCE.toMillis()));
+                  ClientId.randomId(),
+                  server.getId(),
+                  group(),
+                  0,
+                  null,
+                  STEP_DOWN_TIMEOUT.toMillis()));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -3,7 +3,7 @@ package io.pawl.adapters.ratis.sealed;
 
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.Envelopes;
+import io.pawl.ports.EnvelopeCipher;
 import java.nio.ByteBuffer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
@@ -22,52 +22,52 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
  */
 final class SealedEntry {
   /** The maximum number of bytes that encryption adds to an entry. */
-  static final int OVERHEAD_MAX = Envelope.OVERHEAD + 64;
+  static final int MAX_OVERHEAD = Envelope.OVERHEAD + 64;
 
   /** Well above Ratis' own field numbers. It is part of the on-disk format, so never change it. */
-  private static final int MARK_FIELD = 20_545;
+  private static final int MARKER_FIELD = 20_545;
 
-  private static final UnknownFieldSet MARK =
-      UnknownFieldSet.newBuilder().mergeVarintField(MARK_FIELD, 1).build();
+  private static final UnknownFieldSet MARKER =
+      UnknownFieldSet.newBuilder().mergeVarintField(MARKER_FIELD, 1).build();
 
   private static final int FIXED_CONTEXT_LENGTH = 16 + 3 * Long.BYTES + 1;
 
   private SealedEntry() {}
 
   static boolean isSealed(LogEntryProto entry) {
-    return entry.getStateMachineLogEntry().getUnknownFields().hasField(MARK_FIELD);
+    return entry.getStateMachineLogEntry().getUnknownFields().hasField(MARKER_FIELD);
   }
 
   /** Whether any of the entry's data is stored outside the Raft log. */
-  static boolean hasDataElsewhere(StateMachineLogEntryProto entry) {
+  static boolean hasExternalData(StateMachineLogEntryProto entry) {
     return entry.hasStateMachineEntry()
         || entry.getType() == StateMachineLogEntryProto.Type.DATASTREAM;
   }
 
   /** Returns the ID of the key that encrypted an entry. */
-  static long key(LogEntryProto sealed) {
+  static long keyId(LogEntryProto sealed) {
     byte[] envelope = sealed.getStateMachineLogEntry().getLogData().toByteArray();
-    return Envelope.key(Bytes.owning(envelope)).orElseThrow().value();
+    return Envelope.key(Bytes.wrap(envelope)).orElseThrow().value();
   }
 
-  static LogEntryProto seal(LogEntryProto plain, RaftGroupId group, Envelopes keys) {
-    byte[] data = plain.getStateMachineLogEntry().getLogData().toByteArray();
-    return with(keys.seal(data, context(plain, group)), MARK, plain);
+  static LogEntryProto seal(LogEntryProto plaintext, RaftGroupId group, EnvelopeCipher cipher) {
+    byte[] data = plaintext.getStateMachineLogEntry().getLogData().toByteArray();
+    return withData(cipher.seal(data, context(plaintext, group)), MARKER, plaintext);
   }
 
   /** Returns the entry as the application proposed it. */
-  static LogEntryProto open(LogEntryProto sealed, RaftGroupId group, Envelopes keys) {
+  static LogEntryProto open(LogEntryProto sealed, RaftGroupId group, EnvelopeCipher cipher) {
     byte[] data = sealed.getStateMachineLogEntry().getLogData().toByteArray();
-    return with(
-        keys.open(data, context(sealed, group)), UnknownFieldSet.getDefaultInstance(), sealed);
+    return withData(
+        cipher.open(data, context(sealed, group)), UnknownFieldSet.getDefaultInstance(), sealed);
   }
 
-  private static LogEntryProto with(byte[] data, UnknownFieldSet mark, LogEntryProto entry) {
+  private static LogEntryProto withData(byte[] data, UnknownFieldSet marker, LogEntryProto entry) {
     return entry.toBuilder()
         .setStateMachineLogEntry(
             entry.getStateMachineLogEntry().toBuilder()
                 .setLogData(UnsafeByteOperations.unsafeWrap(data))
-                .setUnknownFields(mark))
+                .setUnknownFields(marker))
         .build();
   }
 

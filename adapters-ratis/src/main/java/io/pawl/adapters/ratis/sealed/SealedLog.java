@@ -5,7 +5,7 @@ import com.google.common.base.Suppliers;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.ports.Envelopes;
+import io.pawl.ports.EnvelopeCipher;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Set;
@@ -86,31 +86,31 @@ public final class SealedLog {
   private static final Logger LOG = LoggerFactory.getLogger(SealedLog.class);
 
   /** Errors that can resolve without a restart. */
-  private static final Set<Sentinel> PASSING =
+  private static final Set<Sentinel> TRANSIENT_ERRORS =
       EnumSet.of(
           Sentinel.NO_LEADER,
           Sentinel.OVERLOADED,
           Sentinel.OUTCOME_UNKNOWN,
           Sentinel.KEK_UNAVAILABLE);
 
-  private static final Set<Sentinel> ALTERED =
+  private static final Set<Sentinel> INTEGRITY_ERRORS =
       EnumSet.of(
           Sentinel.INTEGRITY,
           Sentinel.ENVELOPE_SHORT,
           Sentinel.ENVELOPE_VERSION_UNKNOWN,
           Sentinel.ENVELOPE_FLAG_UNKNOWN);
 
-  private static final Duration PAUSE = Duration.ofMillis(100);
+  private static final Duration RETRY_DELAY = Duration.ofMillis(100);
 
   private final BaseStateMachine application;
-  private final Envelopes keys;
+  private final EnvelopeCipher cipher;
   private final Mode mode;
   private final Supplier<LogMember> member;
   private final AppendHook appendHook;
 
-  private SealedLog(BaseStateMachine application, Envelopes keys, Mode mode) {
+  private SealedLog(BaseStateMachine application, EnvelopeCipher cipher, Mode mode) {
     this.application = application;
-    this.keys = keys;
+    this.cipher = cipher;
     this.mode = mode;
     this.member = Suppliers.memoize(() -> LogMember.of(application));
     this.appendHook = new AppendHook(application, this::seal);
@@ -120,12 +120,12 @@ public final class SealedLog {
    * Creates the encryption layer for a state machine.
    *
    * @param application the state machine that contains the two overrides
-   * @param vault encrypts and decrypts the entries; may be shared between logs
+   * @param cipher encrypts and decrypts the entries; may be shared between logs
    * @throws IllegalStateException if this version of Ratis has a different transaction API, through
    *     which plaintext could reach the log
    */
-  public static SealedLog of(BaseStateMachine application, Envelopes vault, Mode mode) {
-    return new SealedLog(application, vault, mode);
+  public static SealedLog of(BaseStateMachine application, EnvelopeCipher cipher, Mode mode) {
+    return new SealedLog(application, cipher, mode);
   }
 
   /**
@@ -137,19 +137,19 @@ public final class SealedLog {
       return transaction;
     }
     StateMachineLogEntryProto entry = transaction.getStateMachineLogEntry();
-    if (SealedEntry.hasDataElsewhere(entry)) {
+    if (SealedEntry.hasExternalData(entry)) {
       return transaction.setException(new Fault(Sentinel.LOG_ENTRY_UNSUPPORTED, ""));
     }
-    int length = entry.getSerializedSize() + SealedEntry.OVERHEAD_MAX;
-    if (length > member.get().entryLengthMax()) {
+    int length = entry.getSerializedSize() + SealedEntry.MAX_OVERHEAD;
+    if (length > member.get().maxEntrySize()) {
       return transaction.setException(
           new Fault(
               Sentinel.LOG_ENTRY_TOO_LARGE,
               "The encrypted entry needs up to %d bytes, but the limit is %d."
-                  .formatted(length, member.get().entryLengthMax())));
+                  .formatted(length, member.get().maxEntrySize())));
     }
-    if (!keys.canSeal()) {
-      member.get().answerNotReady(transaction.getClientRequest());
+    if (!cipher.canSeal()) {
+      member.get().replyNotReady(transaction.getClientRequest());
       return transaction.setException(new Fault(Sentinel.LOG_NOT_READY, ""));
     }
     return TransactionContext.newBuilder()
@@ -169,7 +169,7 @@ public final class SealedLog {
     LogEntryProto entry = transaction.getLogEntry();
     if (SealedEntry.isSealed(entry)) {
       LogEntryProto opened = open(entry);
-      member.get().meters().opened(SealedEntry.key(entry));
+      member.get().meters().opened(SealedEntry.keyId(entry));
       return TransactionContext.newBuilder()
           .setServerRole(transaction.getServerRole())
           .setStateMachine(application)
@@ -178,31 +178,31 @@ public final class SealedLog {
           .setStateMachineContext(transaction.getStateMachineContext());
     }
     // The leader applies its own entries from memory, where they are still plaintext.
-    boolean isSealedInTheLog = mode != Mode.OPENING && transaction.getClientRequest() != null;
-    if (!isSealedInTheLog) {
+    boolean isSealedOnDisk = mode != Mode.OPENING && transaction.getClientRequest() != null;
+    if (!isSealedOnDisk) {
       if (mode == Mode.REQUIRING) {
-        throw halted(Sentinel.LOG_ENTRY_PLAIN, entry);
+        throw haltFault(Sentinel.LOG_ENTRY_PLAIN, entry);
       }
       member.get().meters().plain();
     }
     return transaction;
   }
 
-  private LogEntryProto seal(LogEntryProto plain) {
-    LogEntryProto sealed = SealedEntry.seal(plain, member.get().group(), keys);
-    member.get().meters().sealed(SealedEntry.key(sealed));
+  private LogEntryProto seal(LogEntryProto plaintext) {
+    LogEntryProto sealed = SealedEntry.seal(plaintext, member.get().group(), cipher);
+    member.get().meters().sealed(SealedEntry.keyId(sealed));
     return sealed;
   }
 
   private LogEntryProto open(LogEntryProto entry) {
     while (true) {
       try {
-        return SealedEntry.open(entry, member.get().group(), keys);
+        return SealedEntry.open(entry, member.get().group(), cipher);
       } catch (Fault fault) {
-        if (ALTERED.contains(fault.sentinel())) {
-          throw halted(Sentinel.LOG_ENTRY_ALTERED, entry);
+        if (INTEGRITY_ERRORS.contains(fault.sentinel())) {
+          throw haltFault(Sentinel.LOG_ENTRY_ALTERED, entry);
         }
-        if (!PASSING.contains(fault.sentinel()) || member.get().isClosing()) {
+        if (!TRANSIENT_ERRORS.contains(fault.sentinel()) || member.get().isClosing()) {
           throw fault;
         }
         LOG.warn(
@@ -210,14 +210,14 @@ public final class SealedLog {
             member.get(),
             TermIndex.valueOf(entry),
             fault);
-        Uninterruptibles.sleepUninterruptibly(PAUSE);
+        Uninterruptibles.sleepUninterruptibly(RETRY_DELAY);
       }
     }
   }
 
-  private Fault halted(Sentinel why, LogEntryProto entry) {
+  private Fault haltFault(Sentinel sentinel, LogEntryProto entry) {
     return new Fault(
-        why,
+        sentinel,
         "%s halted without applying entry %s.".formatted(member.get(), TermIndex.valueOf(entry)));
   }
 }

@@ -32,12 +32,12 @@ final class SealedLogMeters extends RatisMetrics {
                 "Log entries encrypted by Pawl")));
   }
 
-  void sealed(long key) {
-    sealed.computeIfAbsent(key, id -> getRegistry().counter("sealed.key-" + id)).inc();
+  void sealed(long keyId) {
+    sealed.computeIfAbsent(keyId, id -> getRegistry().counter("sealed.key-" + id)).inc();
   }
 
-  void opened(long key) {
-    opened.computeIfAbsent(key, id -> getRegistry().counter("opened.key-" + id)).inc();
+  void opened(long keyId) {
+    opened.computeIfAbsent(keyId, id -> getRegistry().counter("opened.key-" + id)).inc();
   }
 
   void plain() {

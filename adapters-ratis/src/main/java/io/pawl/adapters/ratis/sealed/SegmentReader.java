@@ -35,14 +35,14 @@ final class SegmentReader implements Closeable {
   static final String HEADER = "RaftLog1";
 
   private static final int BUFFER_LENGTH = 1 << 16;
-  private static final int LAST_BYTE = 0xff;
+  private static final int LAST_BYTE_MASK = 0xff;
 
   /**
    * The protobuf tags of an entry's first two fields: the field number, with wire type 0 (varint).
    */
-  private static final int TERM = LogEntryProto.TERM_FIELD_NUMBER << 3;
+  private static final int TERM_TAG = LogEntryProto.TERM_FIELD_NUMBER << 3;
 
-  private static final int INDEX = LogEntryProto.INDEX_FIELD_NUMBER << 3;
+  private static final int INDEX_TAG = LogEntryProto.INDEX_FIELD_NUMBER << 3;
 
   private final FileChannel file;
   private final CRC32C checksum = new CRC32C();
@@ -92,8 +92,8 @@ final class SegmentReader implements Closeable {
       offset = HEADER.length();
       return Optional.empty();
     }
-    boolean isBegun = HEADER.startsWith(header.replace("\0", "")) && isZero(in);
-    return isBegun ? incomplete() : damaged("Not a Ratis log segment (bad magic number).");
+    boolean isPartialWrite = HEADER.startsWith(header.replace("\0", "")) && isAllZeros(in);
+    return isPartialWrite ? incomplete() : damaged("Not a Ratis log segment (bad magic number).");
   }
 
   private Optional<End> readEntry(DataInputStream in, Consumer<LogEntryProto> visitor)
@@ -101,7 +101,7 @@ final class SegmentReader implements Closeable {
     checksum.reset();
     int first = in.read();
     if (first <= 0) {
-      return isZero(in)
+      return isAllZeros(in)
           ? Optional.of(new End(State.COMPLETE, offset, ""))
           : damaged("Unexpected data after the zero padding.");
     }
@@ -113,8 +113,10 @@ final class SegmentReader implements Closeable {
       int stored = in.readInt();
       if (stored != computed) {
         // Entries are written front to back, so a partial write always lacks the last byte.
-        boolean isBegun = (stored & LAST_BYTE) == 0 && isZero(in);
-        return isBegun ? unfinished(message) : damaged("Checksum mismatch in entry %s.");
+        boolean isPartialWrite = (stored & LAST_BYTE_MASK) == 0 && isAllZeros(in);
+        return isPartialWrite
+            ? incompleteOrCorrupt(message)
+            : damaged("Checksum mismatch in entry %s.");
       }
       LogEntryProto entry = LogEntryProto.parseFrom(message);
       if (entry.getIndex() != nextIndex) {
@@ -125,9 +127,9 @@ final class SegmentReader implements Closeable {
       nextIndex++;
       return Optional.empty();
     } catch (EOFException e) {
-      return unfinished(message);
+      return incompleteOrCorrupt(message);
     } catch (InvalidProtocolBufferException e) {
-      return isZero(in) ? incomplete() : damaged("Entry %s is malformed.");
+      return isAllZeros(in) ? incomplete() : damaged("Entry %s is malformed.");
     }
   }
 
@@ -135,9 +137,9 @@ final class SegmentReader implements Closeable {
    * Distinguishes a partially written entry from one with a corrupt length. The length must be
    * corrupt if the supposed body contains the next entry, which Ratis writes only after this one.
    */
-  private Optional<End> unfinished(byte[] message) throws IOException {
-    for (int at = 0; at < message.length; at++) {
-      if (message[at] != 0 && isNextEntry(message, at)) {
+  private Optional<End> incompleteOrCorrupt(byte[] message) throws IOException {
+    for (int start = 0; start < message.length; start++) {
+      if (message[start] != 0 && isNextEntry(message, start)) {
         return damaged("Entry %s has a corrupt length.");
       }
     }
@@ -145,25 +147,25 @@ final class SegmentReader implements Closeable {
   }
 
   /** Whether a complete entry with the following index starts at this offset. */
-  private boolean isNextEntry(byte[] bytes, int at) throws IOException {
-    CodedInputStream in = CodedInputStream.newInstance(bytes, at, bytes.length - at);
+  private boolean isNextEntry(byte[] bytes, int start) throws IOException {
+    CodedInputStream in = CodedInputStream.newInstance(bytes, start, bytes.length - start);
     try {
       int length = in.readRawVarint32();
-      int lengthMax = bytes.length - at - in.getTotalBytesRead() - Integer.BYTES;
-      int checked = in.getTotalBytesRead() + length;
+      int maxLength = bytes.length - start - in.getTotalBytesRead() - Integer.BYTES;
+      int checksummedLength = in.getTotalBytesRead() + length;
       boolean isNext =
           length > 0
-              && length <= lengthMax
-              && in.readTag() == TERM
+              && length <= maxLength
+              && in.readTag() == TERM_TAG
               && in.readUInt64() > 0
-              && in.readTag() == INDEX
+              && in.readTag() == INDEX_TAG
               && in.readUInt64() == nextIndex + 1;
       if (!isNext) {
         return false;
       }
       CRC32C expected = new CRC32C();
-      expected.update(bytes, at, checked);
-      return ByteBuffer.wrap(bytes).getInt(at + checked) == (int) expected.getValue();
+      expected.update(bytes, start, checksummedLength);
+      return ByteBuffer.wrap(bytes).getInt(start + checksummedLength) == (int) expected.getValue();
     } catch (InvalidProtocolBufferException e) {
       return false;
     }
@@ -177,11 +179,11 @@ final class SegmentReader implements Closeable {
     return Optional.of(new End(State.DAMAGED, offset, reason.formatted(nextIndex)));
   }
 
-  private static boolean isZero(InputStream rest) throws IOException {
+  private static boolean isAllZeros(InputStream rest) throws IOException {
     byte[] bytes = rest.readNBytes(BUFFER_LENGTH);
     while (bytes.length > 0) {
-      for (byte one : bytes) {
-        if (one != 0) {
+      for (byte b : bytes) {
+        if (b != 0) {
           return false;
         }
       }

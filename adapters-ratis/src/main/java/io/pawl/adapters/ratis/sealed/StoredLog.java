@@ -36,9 +36,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Ratis' own reader is not safe for this, because it deletes any empty segment it finds.
  */
-public record StoredLog(Path folder) {
+public record StoredLog(Path directory) {
   /** The subdirectory of a group directory that holds the segments. */
-  public static final String SEGMENTS = "current";
+  public static final String SEGMENT_DIRECTORY = "current";
 
   /** The magic number at the start of every segment. */
   public static final Bytes SEGMENT_HEADER = Bytes.copyOf(SegmentReader.HEADER.getBytes(US_ASCII));
@@ -46,17 +46,17 @@ public record StoredLog(Path folder) {
   private static final Logger LOG = LoggerFactory.getLogger(StoredLog.class);
 
   /** Returns all logs in a server's storage directory, or the single log in a group directory. */
-  public static List<StoredLog> in(Path folder) throws IOException {
-    if (isGroup(folder)) {
-      return List.of(new StoredLog(folder));
+  public static List<StoredLog> in(Path directory) throws IOException {
+    if (isGroupDirectory(directory)) {
+      return List.of(new StoredLog(directory));
     }
-    try (Stream<Path> groups = Files.list(folder)) {
-      return groups.filter(StoredLog::isGroup).sorted().map(StoredLog::new).toList();
+    try (Stream<Path> groups = Files.list(directory)) {
+      return groups.filter(StoredLog::isGroupDirectory).sorted().map(StoredLog::new).toList();
     }
   }
 
-  private static boolean isGroup(Path folder) {
-    return Files.isDirectory(folder.resolve(SEGMENTS));
+  private static boolean isGroupDirectory(Path directory) {
+    return Files.isDirectory(directory.resolve(SEGMENT_DIRECTORY));
   }
 
   /**
@@ -103,7 +103,7 @@ public record StoredLog(Path folder) {
 
   /** Returns the index of the first entry, or empty if there are no segments. */
   public OptionalLong firstIndex() throws IOException {
-    return isGroup(folder)
+    return isGroupDirectory(directory)
         ? segments().stream().mapToLong(Segment::first).findFirst()
         : OptionalLong.empty();
   }
@@ -116,13 +116,13 @@ public record StoredLog(Path folder) {
    * they are synced, and synced entries are never torn. It follows that damage to an applied entry
    * is corruption rather than a torn write.
    *
-   * @param snapshot the index of the latest snapshot. The log may end before it if the member
+   * @param snapshotIndex the index of the latest snapshot. The log may end before it if the member
    *     crashed while installing it
-   * @param applied the index of the last applied entry
-   * @throws Fault {@code LOG_DAMAGED} if an entry up to {@code applied} is corrupt or missing. The
-   *     log is left unchanged
+   * @param appliedIndex the index of the last applied entry
+   * @throws Fault {@code LOG_DAMAGED} if an entry up to {@code appliedIndex} is corrupt or missing.
+   *     The log is left unchanged
    */
-  public void removeTornEnd(long snapshot, long applied) throws IOException {
+  public void truncateTornWrite(long snapshotIndex, long appliedIndex) throws IOException {
     Optional<Segment> open = segments().stream().filter(Segment::isOpen).reduce((a, b) -> b);
     if (open.isEmpty()) {
       return;
@@ -135,13 +135,13 @@ public record StoredLog(Path folder) {
       next = reader.nextIndex();
     }
     boolean isComplete = end.state() == State.COMPLETE;
-    if (next <= applied && !(isComplete && next <= snapshot)) {
+    if (next <= appliedIndex && !(isComplete && next <= snapshotIndex)) {
       throw new Fault(
           Sentinel.LOG_DAMAGED,
           "%s at offset %s: entry %s is corrupt or missing, but entry %s was already applied."
-              .formatted(file, end.offset(), next, applied));
+              .formatted(file, end.offset(), next, appliedIndex));
     }
-    if (isComplete && next <= snapshot) {
+    if (isComplete && next <= snapshotIndex) {
       // Ratis would append to this segment, and then reject the gap on every start.
       Files.delete(file);
     }
@@ -160,17 +160,17 @@ public record StoredLog(Path folder) {
 
   /** Lists until the result is stable, because a listing can miss a file that is being renamed. */
   private List<Segment> segments() throws IOException {
-    List<Segment> before = List.of();
+    List<Segment> previous = List.of();
     List<Segment> found = listSegments();
-    while (!found.equals(before)) {
-      before = found;
+    while (!found.equals(previous)) {
+      previous = found;
       found = listSegments();
     }
     return found;
   }
 
   private List<Segment> listSegments() throws IOException {
-    try (Stream<Path> files = Files.list(folder.resolve(SEGMENTS))) {
+    try (Stream<Path> files = Files.list(directory.resolve(SEGMENT_DIRECTORY))) {
       return files
           .filter(Files::isRegularFile)
           .flatMap(file -> Segment.of(file).stream())
@@ -195,10 +195,10 @@ public record StoredLog(Path folder) {
     try (SegmentReader reader = new SegmentReader(segment.file(), segment.first())) {
       visitor.segment(segment.name());
       End end = reader.read(entries);
-      long before = -1;
-      while (segment.isOpen() && end.state() == State.DAMAGED && end.offset() > before) {
+      long previous = -1;
+      while (segment.isOpen() && end.state() == State.DAMAGED && end.offset() > previous) {
         // The read may have raced with a write, which has finished by now.
-        before = end.offset();
+        previous = end.offset();
         end = reader.read(entries);
       }
       if (end.state() == State.DAMAGED) {
@@ -215,13 +215,13 @@ public record StoredLog(Path folder) {
 
   private static void visit(LogEntryProto entry, LogVisitor visitor) {
     StateMachineLogEntryProto proposed = entry.getStateMachineLogEntry();
-    Bytes data = Bytes.owning(proposed.getLogData().toByteArray());
-    boolean hasMoreData = !proposed.getStateMachineEntry().getStateMachineData().isEmpty();
+    Bytes data = Bytes.wrap(proposed.getLogData().toByteArray());
+    boolean hasExternalData = !proposed.getStateMachineEntry().getStateMachineData().isEmpty();
     if (SealedEntry.isSealed(entry)
-        && !hasMoreData
+        && !hasExternalData
         && Envelope.key(data) instanceof Decoded.Value<DekId> key) {
       visitor.sealed(entry.getIndex(), key.value(), data);
-    } else if (hasMoreData || !data.isEmpty()) {
+    } else if (hasExternalData || !data.isEmpty()) {
       visitor.plain(entry.getIndex(), data);
     } else {
       visitor.other();

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Only Raft RPCs addressed to this member reach the server. */
 final class PatchedServerTest {
-  private static final Set<String> ACCEPTED =
+  private static final Set<String> ALLOWED =
       Set.of(
           "getId",
           "getProperties",
@@ -42,12 +42,12 @@ final class PatchedServerTest {
             (proxy, reached, arguments) -> {
               throw new AssertionError(reached);
             });
-    RaftServer patched = PatchedServer.of(server);
+    RaftServer patched = PatchedServer.wrap(server);
 
     assertThatThrownBy(
             () -> {
-              Object answer = method.invoke(patched, new Object[method.getParameterCount()]);
-              ((CompletableFuture<?>) answer).get();
+              Object result = method.invoke(patched, new Object[method.getParameterCount()]);
+              ((CompletableFuture<?>) result).get();
             })
         .rootCause()
         .isInstanceOf(IOException.class)
@@ -66,28 +66,32 @@ final class PatchedServerTest {
               }
               throw new AssertionError(reached);
             });
-    RaftRpcRequestProto toOther =
+    RaftRpcRequestProto misaddressed =
         RaftRpcRequestProto.newBuilder().setReplyId(ByteString.copyFromUtf8("n1-1")).build();
 
     assertThatThrownBy(
             () ->
-                PatchedServer.of(server)
+                PatchedServer.wrap(server)
                     .requestVote(
-                        RequestVoteRequestProto.newBuilder().setServerRequest(toOther).build()))
+                        RequestVoteRequestProto.newBuilder()
+                            .setServerRequest(misaddressed)
+                            .build()))
         .isInstanceOf(IOException.class)
         .hasMessage("Request for member n1-1 reached member n1-2.");
     assertThatThrownBy(
             () ->
-                PatchedServer.of(server)
+                PatchedServer.wrap(server)
                     .appendEntriesAsync(
-                        AppendEntriesRequestProto.newBuilder().setServerRequest(toOther).build()))
+                        AppendEntriesRequestProto.newBuilder()
+                            .setServerRequest(misaddressed)
+                            .build()))
         .hasMessage("Request for member n1-1 reached member n1-2.");
   }
 
   static Stream<Arguments> methods() {
     return Stream.of(RaftServer.class.getMethods())
         .filter(method -> !Modifier.isStatic(method.getModifiers()))
-        .filter(method -> !ACCEPTED.contains(method.getName()))
+        .filter(method -> !ALLOWED.contains(method.getName()))
         .map(method -> Arguments.of(method.getName(), method));
   }
 }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 final class SnapshotRequestsTest {
   private static final int LENGTH = 1 << 20;
-  private static final int PENDING_MAX = 8;
+  private static final int MAX_IN_FLIGHT = 8;
 
   @Test
   void only_requests_in_flight_use_memory() {
@@ -22,18 +22,18 @@ final class SnapshotRequestsTest {
     SnapshotRequests requests =
         new SnapshotRequests(
             IntStream.range(0, count).mapToObj(SnapshotRequestsTest::request).iterator(),
-            PENDING_MAX);
+            MAX_IN_FLIGHT);
 
     // Retain every request, as Ratis does. Without buffer reuse they would need more than the whole
     // heap.
-    List<InstallSnapshotRequestProto> kept = new ArrayList<>();
+    List<InstallSnapshotRequestProto> retained = new ArrayList<>();
     while (requests.hasNext()) {
-      kept.add(requests.next());
-      int oldest = Math.max(0, kept.size() - 1 - PENDING_MAX);
-      assertThat(kept.get(oldest)).isEqualTo(request(oldest));
+      retained.add(requests.next());
+      int oldest = Math.max(0, retained.size() - 1 - MAX_IN_FLIGHT);
+      assertThat(retained.get(oldest)).isEqualTo(request(oldest));
     }
 
-    assertThat(kept).hasSize(count);
+    assertThat(retained).hasSize(count);
   }
 
   private static InstallSnapshotRequestProto request(int number) {

@@ -55,8 +55,7 @@ final class AppendHookTest {
   public static final class Startup implements Runnable {
     @Override
     public void run() {
-      var unused =
-          SealedLog.of(new BaseStateMachine(), new TestEnvelopes(), SealedLog.Mode.SEALING);
+      var unused = SealedLog.of(new BaseStateMachine(), new FakeCipher(), SealedLog.Mode.SEALING);
     }
   }
 

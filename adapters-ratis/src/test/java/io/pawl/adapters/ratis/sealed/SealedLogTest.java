@@ -49,17 +49,17 @@ final class SealedLogTest {
   private static final RaftPeer SELF = RaftPeer.newBuilder().setId("a1").setAddress("").build();
   private static final RaftGroupId GROUP = RaftGroupId.valueOf(new UUID(3, 4));
 
-  @TempDir Path folder;
-  private final TestEnvelopes envelopes = new TestEnvelopes();
+  @TempDir Path directory;
+  private final FakeCipher cipher = new FakeCipher();
   private Application application;
   private RaftServer server;
 
   private static final class Application extends BaseStateMachine {
     private final SealedLog log;
-    private final List<String> texts = new CopyOnWriteArrayList<>();
+    private final List<String> applied = new CopyOnWriteArrayList<>();
 
-    Application(TestEnvelopes envelopes) {
-      this.log = SealedLog.of(this, envelopes, SealedLog.Mode.REQUIRING);
+    Application(FakeCipher cipher) {
+      this.log = SealedLog.of(this, cipher, SealedLog.Mode.REQUIRING);
     }
 
     @Override
@@ -70,7 +70,7 @@ final class SealedLogTest {
     @Override
     public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
       LogEntryProto entry = log.opened(transaction).getLogEntry();
-      texts.add(entry.getStateMachineLogEntry().getLogData().toStringUtf8());
+      applied.add(entry.getStateMachineLogEntry().getLogData().toStringUtf8());
       return CompletableFuture.completedFuture(Message.EMPTY);
     }
   }
@@ -80,8 +80,8 @@ final class SealedLogTest {
     RaftProperties properties = new RaftProperties();
     GrpcConfigKeys.Server.setHost(properties, "127.0.0.1");
     GrpcConfigKeys.Server.setPort(properties, 0);
-    RaftServerConfigKeys.setStorageDir(properties, List.of(folder.toFile()));
-    application = new Application(envelopes);
+    RaftServerConfigKeys.setStorageDir(properties, List.of(directory.toFile()));
+    application = new Application(cipher);
     server =
         RaftServer.newBuilder()
             .setServerId(SELF.getId())
@@ -101,7 +101,7 @@ final class SealedLogTest {
     server.close();
   }
 
-  private RaftClientReply append(String text) throws IOException {
+  private RaftClientReply append(String message) throws IOException {
     return ((RaftClientAsynchronousProtocol) server.getDivision(GROUP))
         .submitClientRequestAsync(
             RaftClientRequest.newBuilder()
@@ -109,7 +109,7 @@ final class SealedLogTest {
                 .setServerId(SELF.getId())
                 .setGroupId(GROUP)
                 .setCallId(CallId.getAndIncrement())
-                .setMessage(Message.valueOf(text))
+                .setMessage(Message.valueOf(message))
                 .setType(RaftClientRequest.writeRequestType())
                 .build())
         .join();
@@ -120,13 +120,13 @@ final class SealedLogTest {
       throws IOException, InterruptedException {
     append(SECRET + 1);
     append(SECRET + 2);
-    assertThat(application.texts).containsExactly(SECRET + 1, SECRET + 2);
+    assertThat(application.applied).containsExactly(SECRET + 1, SECRET + 2);
 
     stop();
     start();
 
-    assertThat(application.texts).containsExactly(SECRET + 1, SECRET + 2);
-    try (Stream<Path> files = Files.walk(folder).filter(Files::isRegularFile)) {
+    assertThat(application.applied).containsExactly(SECRET + 1, SECRET + 2);
+    try (Stream<Path> files = Files.walk(directory).filter(Files::isRegularFile)) {
       for (Path file : files.toList()) {
         assertThat(Files.readString(file, StandardCharsets.ISO_8859_1)).doesNotContain(SECRET);
       }
@@ -154,7 +154,7 @@ final class SealedLogTest {
             throw new AssertionError(reason);
           }
         };
-    for (StoredLog log : StoredLog.in(folder)) {
+    for (StoredLog log : StoredLog.in(directory)) {
       log.read(visitor);
     }
     return keys;
@@ -181,11 +181,11 @@ final class SealedLogTest {
 
   @Test
   void without_a_session_clients_are_told_to_retry() throws IOException {
-    envelopes.canSeal = false;
+    cipher.canSeal = false;
     assertThat(append(SECRET).getException()).isInstanceOf(LeaderNotReadyException.class);
 
-    envelopes.canSeal = true;
+    cipher.canSeal = true;
     assertThat(append(SECRET).isSuccess()).isTrue();
-    assertThat(application.texts).containsExactly(SECRET);
+    assertThat(application.applied).containsExactly(SECRET);
   }
 }

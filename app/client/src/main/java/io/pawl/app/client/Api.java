@@ -2,7 +2,7 @@
 package io.pawl.app.client;
 
 import io.pawl.domain.Result;
-import io.pawl.domain.access.Rule.Right;
+import io.pawl.domain.access.Rule.Level;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
@@ -147,7 +147,7 @@ public final class Api {
   }
 
   /** The response to a write that returns nothing but its revision. */
-  public record Changed(long revision) {}
+  public record WriteResponse(long revision) {}
 
   /**
    * One line of the change stream. A line without a name is a progress notification: there were no
@@ -155,11 +155,11 @@ public final class Api {
    *
    * @param change {@code stored} or {@code deleted}
    */
-  public record Line(
+  public record ChangeEvent(
       long revision, Optional<String> name, Optional<Long> version, Optional<String> change) {}
 
   /** The data encryption keys of a cluster. */
-  public record Keys(String cluster, List<Key> keys) {
+  public record KeyList(String cluster, List<Key> keys) {
 
     public ClusterId clusterId() {
       return ClusterId.parse(cluster);
@@ -173,7 +173,7 @@ public final class Api {
               new KeyRing(
                   active(Purpose.STORAGE),
                   active(Purpose.RAFT),
-                  keys.stream().map(Key::ofRing).toList()));
+                  keys.stream().map(Key::toRingKey).toList()));
     }
 
     private DekId active(Purpose purpose) {
@@ -207,7 +207,7 @@ public final class Api {
       int epochsLeft,
       Optional<String> origin) {
 
-    private RingKey ofRing() {
+    private RingKey toRingKey() {
       return new RingKey(
           new DekId(id),
           purpose,
@@ -221,13 +221,13 @@ public final class Api {
   }
 
   /** A request to rotate the key for a purpose. */
-  public record Rotation(Purpose purpose) {}
+  public record RotateRequest(Purpose purpose) {}
 
   /** The id of the new active key, and the revision that added it. */
-  public record Rotated(long revision, long key) {}
+  public record RotateResponse(long revision, long key) {}
 
   /** The number of keys that were rewrapped, and the revision that stored them. */
-  public record Rewrapped(long revision, int keys) {}
+  public record RewrapResponse(long revision, int keys) {}
 
   /**
    * The result of re-encrypting one batch of values.
@@ -236,10 +236,10 @@ public final class Api {
    * @param damaged the names of the values that could not be decrypted
    * @param next the name to continue after; empty after the last batch
    */
-  public record Resealed(long resealed, List<String> damaged, Optional<String> next) {}
+  public record ReencryptResponse(long resealed, List<String> damaged, Optional<String> next) {}
 
   /** The writers registered under a key. */
-  public record Writers(List<Writer> writers) {}
+  public record WriterList(List<Writer> writers) {}
 
   /**
    * A row of the writer registry: the node that owns a slot under a key, and the first and last
@@ -248,17 +248,17 @@ public final class Api {
   public record Writer(
       long key, String slot, String node, int first, int last, Optional<String> incarnation) {
 
-    public WriterRow row() {
+    public WriterRow toRow() {
       return new WriterRow(
           new NodeId(HexFormat.fromHexDigitsToLong(node)),
           new LocalEpoch(first),
           new LocalEpoch(last),
-          incarnation.<Incarnation>map(Incarnation.Drawn::parse).orElse(Incarnation.ABSENT));
+          incarnation.<Incarnation>map(Incarnation.Present::parse).orElse(Incarnation.ABSENT));
     }
   }
 
   /** A request to register an epoch. */
-  public record Epoch(long key, int epoch, String incarnation) {}
+  public record RegisterRequest(long key, int epoch, String incarnation) {}
 
   /**
    * The response to an accepted registration.
@@ -266,10 +266,11 @@ public final class Api {
    * @param outcome {@code inserted}, {@code advanced} or {@code replayed}
    * @param writer the slot's row after the registration
    */
-  public record Registered(long revision, String outcome, Writer writer) {
+  public record RegisterResponse(long revision, String outcome, Writer writer) {
 
-    public static Registered of(Result.Done done, Writer writer) {
-      return new Registered(done.revision(), nameOf(done.registration().orElseThrow()), writer);
+    public static RegisterResponse of(Result.Done done, Writer writer) {
+      return new RegisterResponse(
+          done.revision(), nameOf(done.registration().orElseThrow()), writer);
     }
 
     public static String nameOf(Accepted outcome) {
@@ -282,9 +283,9 @@ public final class Api {
       return Result.Done.registered(
           revision,
           switch (outcome) {
-            case "inserted" -> new Inserted(writer.row());
-            case "advanced" -> new Advanced(writer.row());
-            case "replayed" -> new Replayed(writer.row());
+            case "inserted" -> new Inserted(writer.toRow());
+            case "advanced" -> new Advanced(writer.toRow());
+            case "replayed" -> new Replayed(writer.toRow());
             default ->
                 throw new Fault(
                     Sentinel.INPUT_MALFORMED, "Unknown outcome '%s'.".formatted(outcome));
@@ -293,7 +294,7 @@ public final class Api {
   }
 
   /** The members, as each one sees itself. */
-  public record Members(List<Member> members) {}
+  public record MemberList(List<Member> members) {}
 
   /**
    * The status of a member. For a member that is down, all optional fields except {@code detail}
@@ -325,7 +326,7 @@ public final class Api {
       Optional<Long> revision,
       Optional<String> engine,
       Optional<String> version,
-      Optional<Kek> kek,
+      Optional<KekInfo> kek,
       Optional<String> waiting,
       Optional<Instant> certificateExpiry,
       Optional<String> cluster) {
@@ -347,8 +348,8 @@ public final class Api {
           Optional.of(status.revision()),
           Optional.of(status.engine()),
           Optional.of(status.version()),
-          Optional.of(new Kek(status.kekKind(), status.kekIds())),
-          Optional.of(status.obstacle().orElse("")),
+          Optional.of(new KekInfo(status.kekKind(), status.kekIds())),
+          Optional.of(status.notReadyReason().orElse("")),
           status.certificateExpiry(),
           Optional.of(status.cluster().toString()));
     }
@@ -398,7 +399,7 @@ public final class Api {
     }
 
     /** Returns whether this member is the leader or a follower. */
-    public boolean takesPart() {
+    public boolean isLeaderOrFollower() {
       return role.equals(Optional.of("leader")) || role.equals(Optional.of("follower"));
     }
   }
@@ -410,7 +411,8 @@ public final class Api {
    * @param listen its address for Raft traffic
    * @param member whether the node has already been accepted as a member
    */
-  public record Joining(String cluster, String id, String address, String listen, boolean member) {}
+  public record JoinRequest(
+      String cluster, String id, String address, String listen, boolean member) {}
 
   /**
    * Confirms that the node is a member.
@@ -418,7 +420,7 @@ public final class Api {
    * @param acknowledged the index of the last log entry that the node has acknowledged to the
    *     leader
    */
-  public record Joined(long acknowledged) {}
+  public record JoinResponse(long acknowledged) {}
 
   /**
    * A request to create a token.
@@ -427,10 +429,10 @@ public final class Api {
    * @param operator whether the token grants all permissions
    * @param seconds the TTL; empty if the token never expires
    */
-  public record NewToken(String name, boolean operator, Optional<Long> seconds) {}
+  public record CreateTokenRequest(String name, boolean operator, Optional<Long> seconds) {}
 
   /** A newly created token. This is the only response that contains its secret. */
-  public record CreatedToken(String token, String id) {
+  public record CreateTokenResponse(String token, String id) {
     @Override
     public String toString() {
       return "token " + id;
@@ -438,26 +440,26 @@ public final class Api {
   }
 
   /** All tokens, without their secrets. */
-  public record Tokens(List<Token> tokens) {}
+  public record TokenList(List<TokenInfo> tokens) {}
 
   /** The metadata of a token, without its secret. */
-  public record Token(
+  public record TokenInfo(
       String id, String name, boolean operator, Instant created, Optional<Instant> expires) {}
 
   /** Grants a permission on all values under a prefix. */
-  public record Rule(Right right, String prefix) {}
+  public record Rule(Level right, String prefix) {}
 
   /** A principal's access rules, which add to the default access to its own prefix. */
-  public record Rights(String name, boolean denied, List<Rule> rules) {}
+  public record PrincipalRules(String name, boolean denied, List<Rule> rules) {}
 
   /** All principals that have access rules. */
-  public record Access(List<Rights> names) {}
+  public record RuleList(List<PrincipalRules> names) {}
 
   /** A member's state digest at a log index; empty if the member has no digest for that index. */
   public record Digest(Optional<Long> digest) {}
 
   /** The id of a newly initialized cluster. */
-  public record Founded(String cluster) {}
+  public record InitResponse(String cluster) {}
 
   /**
    * A backup that is ready to be downloaded, in chunks, from the member that wrote it.
@@ -471,5 +473,5 @@ public final class Api {
    *
    * @param ids their ids, starting with the KEK that wraps new keys
    */
-  public record Kek(String kind, List<String> ids) {}
+  public record KekInfo(String kind, List<String> ids) {}
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.client;
 
-import io.pawl.app.client.Exchange.Call;
+import io.pawl.app.client.HttpTransport.Call;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.file.DurableFile;
 import java.io.IOException;
@@ -15,27 +15,30 @@ import java.nio.file.StandardOpenOption;
 import java.util.Map;
 
 /** Uploads and downloads backups in chunks. */
-record BackupTransfer(Exchange exchange) {
-  private static final int PART = 1 << 20;
+record BackupTransfer(HttpTransport transport) {
+  private static final int CHUNK_SIZE = 1 << 20;
 
-  void send(Path backup) throws IOException {
+  void upload(Path backup) throws IOException {
     try (InputStream in = Files.newInputStream(backup)) {
-      long from = 0;
-      for (byte[] part = in.readNBytes(PART); part.length > 0; part = in.readNBytes(PART)) {
-        String target = "/v1/cluster/backup?from=" + from;
-        Call call = new Call("PUT", target, Bytes.owning(part), Map.of());
-        var unused = PawlClient.read(Api.Changed.class, exchange.sendOnce(call));
-        from += part.length;
+      long offset = 0;
+      for (byte[] chunk = in.readNBytes(CHUNK_SIZE);
+          chunk.length > 0;
+          chunk = in.readNBytes(CHUNK_SIZE)) {
+        String target = "/v1/cluster/backup?from=" + offset;
+        Call call = new Call("PUT", target, Bytes.wrap(chunk), Map.of());
+        var unused = PawlClient.read(Api.WriteResponse.class, transport.sendWithoutFailover(call));
+        offset += chunk.length;
       }
     }
   }
 
   /** Creates a backup and downloads it to a new file. A failed download leaves no file behind. */
-  Api.Backup receive(Path file) throws IOException {
+  Api.Backup download(Path file) throws IOException {
     Api.Backup backup =
-        PawlClient.read(Api.Backup.class, exchange.sendOnce(Call.of("POST", "/v1/backup")));
+        PawlClient.read(
+            Api.Backup.class, transport.sendWithoutFailover(Call.of("POST", "/v1/backup")));
     try (OutputStream out = Files.newOutputStream(file, StandardOpenOption.CREATE_NEW)) {
-      receive(backup, out);
+      download(backup, out);
     } catch (FileAlreadyExistsException e) {
       throw e;
     } catch (IOException | RuntimeException e) {
@@ -46,15 +49,16 @@ record BackupTransfer(Exchange exchange) {
     return backup;
   }
 
-  private void receive(Api.Backup backup, OutputStream out) throws IOException {
-    for (long from = 0; from < backup.length(); ) {
-      HttpResponse<byte[]> part =
-          exchange.sendOnce(Call.get("/v1/backup?id=%s&from=%s".formatted(backup.id(), from)));
-      if (part.statusCode() != 200) {
-        throw Failures.in(part);
+  private void download(Api.Backup backup, OutputStream out) throws IOException {
+    for (long offset = 0; offset < backup.length(); ) {
+      HttpResponse<byte[]> chunk =
+          transport.sendWithoutFailover(
+              Call.get("/v1/backup?id=%s&from=%s".formatted(backup.id(), offset)));
+      if (chunk.statusCode() != 200) {
+        throw Failures.fromResponse(chunk);
       }
-      out.write(part.body());
-      from += part.body().length;
+      out.write(chunk.body());
+      offset += chunk.body().length;
     }
   }
 }

@@ -25,7 +25,7 @@ import javax.net.ssl.SSLContext;
  */
 public record ClientSettings(
     List<URI> members, Optional<SSLContext> tls, Optional<String> token, Duration timeout) {
-  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
 
   public ClientSettings {
     members = List.copyOf(members);
@@ -41,8 +41,8 @@ public record ClientSettings(
   public static ClientSettings of(String addresses) {
     ClientSettings settings = insecure(addresses);
     for (URI member : settings.members) {
-      require(
-          isThisMachine(member.getHost()), member, "is not a loopback address, so it requires TLS");
+      checkTls(
+          isLoopback(member.getHost()), member, "is not a loopback address, so it requires TLS");
     }
     return settings;
   }
@@ -75,14 +75,14 @@ public record ClientSettings(
             .map(ClientSettings::parse)
             .toList();
     for (URI member : members) {
-      require(
+      checkTls(
           member.getScheme().equals(scheme),
           member,
           tls.isPresent()
               ? "uses plain HTTP, but TLS is configured (check PAWL_TLS_*)"
               : "uses HTTPS, but TLS is not configured");
     }
-    return new ClientSettings(members, tls, Optional.empty(), TIMEOUT);
+    return new ClientSettings(members, tls, Optional.empty(), DEFAULT_TIMEOUT);
   }
 
   private static URI parse(String address) {
@@ -99,15 +99,15 @@ public record ClientSettings(
   }
 
   /** Does not resolve the name, because a later lookup could return a different address. */
-  private static boolean isThisMachine(String host) {
+  private static boolean isLoopback(String host) {
     return host.equals("localhost")
         || (InetAddresses.isUriInetAddress(host)
             && InetAddresses.forUriString(host).isLoopbackAddress());
   }
 
-  private static void require(boolean holds, URI member, String otherwise) {
-    if (!holds) {
-      throw new Fault(Sentinel.TLS_REQUIRED, "%s %s.".formatted(member, otherwise));
+  private static void checkTls(boolean condition, URI member, String problem) {
+    if (!condition) {
+      throw new Fault(Sentinel.TLS_REQUIRED, "%s %s.".formatted(member, problem));
     }
   }
 
@@ -115,15 +115,15 @@ public record ClientSettings(
    * Returns whether the client may use an address that the cluster advertises. Without TLS, a
    * client that was given only loopback addresses never connects to a remote one.
    */
-  boolean accepts(URI member) {
+  boolean allows(URI member) {
     return tls.isPresent()
-        || isThisMachine(member.getHost())
-        || !members.stream().allMatch(given -> isThisMachine(given.getHost()));
+        || isLoopback(member.getHost())
+        || !members.stream().allMatch(configured -> isLoopback(configured.getHost()));
   }
 
   /** Returns a copy of these settings with the given timeout. */
-  public ClientSettings within(Duration other) {
-    return new ClientSettings(members, tls, token, other);
+  public ClientSettings withTimeout(Duration newTimeout) {
+    return new ClientSettings(members, tls, token, newTimeout);
   }
 
   /** Returns a copy of these settings that authenticates with the given token. */

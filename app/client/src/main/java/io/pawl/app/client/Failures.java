@@ -23,14 +23,14 @@ import javax.net.ssl.SSLSocketFactory;
 
 /** Translates error responses and I/O failures into {@link Fault}s. */
 public final class Failures {
-  private static final int PROBE_MILLIS = 500;
+  private static final int PROBE_TIMEOUT_MILLIS = 500;
 
   private Failures() {}
 
   /** Returns the fault that an error response describes. */
-  public static Fault in(HttpResponse<byte[]> response) {
+  public static Fault fromResponse(HttpResponse<byte[]> response) {
     try {
-      return of(Json.readAnswer(response.body(), Api.Problem.class));
+      return of(Json.readResponse(response.body(), Api.Problem.class));
     } catch (Fault malformed) {
       return new Fault(
           Sentinel.REQUEST_MALFORMED,
@@ -51,11 +51,12 @@ public final class Failures {
   /** Classifies a request that got no response. The member may still have received it. */
   static Fault of(URI member, IOException failure, boolean isRead) {
     // A connection that drops during the handshake does not mean that a certificate was rejected.
-    boolean hasEnded =
+    boolean isConnectionLost =
         cause(failure, EOFException.class)
             .or(() -> cause(failure, SocketException.class))
             .isPresent();
-    Optional<Throwable> tls = hasEnded ? Optional.empty() : cause(failure, SSLException.class);
+    Optional<Throwable> tls =
+        isConnectionLost ? Optional.empty() : cause(failure, SSLException.class);
     if (tls.isPresent()) {
       Throwable reason = cause(failure, CertificateException.class).orElse(tls.get());
       return new Fault(
@@ -79,7 +80,7 @@ public final class Failures {
   }
 
   /** Returns whether retrying is futile until someone fixes the certificates or addresses. */
-  static boolean isLasting(Fault failure) {
+  static boolean isPermanent(Fault failure) {
     return failure.sentinel() == Sentinel.NOT_AUTHENTICATED
         || failure.sentinel() == Sentinel.TLS_REQUIRED;
   }
@@ -88,15 +89,16 @@ public final class Failures {
    * Returns whether a plain HTTP request failed because the server requires TLS. Such a server just
    * closes the connection, so this probes it with a handshake.
    */
-  static boolean isForWantOfTls(URI server, IOException failure) {
+  static boolean serverRequiresTls(URI server, IOException failure) {
     if (!server.getScheme().equals("http")
         || failure instanceof ConnectException
         || failure instanceof HttpTimeoutException) {
       return false;
     }
     try (SSLSocket socket = (SSLSocket) SSLSocketFactory.getDefault().createSocket()) {
-      socket.connect(new InetSocketAddress(server.getHost(), server.getPort()), PROBE_MILLIS);
-      socket.setSoTimeout(PROBE_MILLIS);
+      socket.connect(
+          new InetSocketAddress(server.getHost(), server.getPort()), PROBE_TIMEOUT_MILLIS);
+      socket.setSoTimeout(PROBE_TIMEOUT_MILLIS);
       socket.startHandshake();
       return true;
     } catch (SSLHandshakeException e) {

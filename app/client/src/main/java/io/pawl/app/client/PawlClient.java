@@ -5,7 +5,7 @@ import com.google.common.base.CharMatcher;
 import com.google.common.primitives.Longs;
 import com.google.common.util.concurrent.Uninterruptibles;
 import com.google.errorprone.annotations.CheckReturnValue;
-import io.pawl.app.client.Exchange.Call;
+import io.pawl.app.client.HttpTransport.Call;
 import io.pawl.app.json.Json;
 import io.pawl.domain.LogPosition;
 import io.pawl.domain.Result;
@@ -59,22 +59,22 @@ public final class PawlClient implements AutoCloseable {
   private static final String ETAG = "ETag";
   private static final String VERSION = "Pawl-Version";
 
-  private static final Duration PAUSE = Duration.ofMillis(20);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
-  private final Exchange exchange;
+  private final HttpTransport transport;
   private final Set<Watch> watches = ConcurrentHashMap.newKeySet();
 
   private PawlClient(ClientSettings settings) {
-    this.exchange = new Exchange(settings);
+    this.transport = new HttpTransport(settings);
   }
 
   /**
    * One version of a value.
    *
-   * @param type the media type of the content
+   * @param mediaType the media type of the content
    * @param revision the revision that wrote this version; use it in a {@link Condition}
    */
-  public record Value(Bytes bytes, String type, long version, long revision) {
+  public record Value(Bytes bytes, String mediaType, long version, long revision) {
     /** Returns the content, decoded as UTF-8. */
     public String text() {
       return new String(bytes.toArray(), StandardCharsets.UTF_8);
@@ -99,23 +99,23 @@ public final class PawlClient implements AutoCloseable {
 
   /** Returns the current version of a value, or empty if it does not exist or was deleted. */
   public Optional<Value> get(String name) {
-    return value(Call.path(VALUES, name));
+    return getValue(Call.path(VALUES, name));
   }
 
   /** Returns the given version of a value, or empty if the value has no such version. */
   public Optional<Value> get(String name, long version) {
-    return value(Call.path(VALUES, name) + "?version=" + version);
+    return getValue(Call.path(VALUES, name) + "?version=" + version);
   }
 
-  private Optional<Value> value(String target) {
-    HttpResponse<byte[]> response = exchange.send(Call.get(target));
-    return found(response)
+  private Optional<Value> getValue(String target) {
+    HttpResponse<byte[]> response = transport.send(Call.get(target));
+    return exists(response)
         ? Optional.of(
             new Value(
-                Bytes.owning(response.body()),
+                Bytes.wrap(response.body()),
                 response.headers().firstValue("Content-Type").orElse(""),
-                number(response, VERSION),
-                number(response, ETAG)))
+                longHeader(response, VERSION),
+                longHeader(response, ETAG)))
         : Optional.empty();
   }
 
@@ -127,22 +127,23 @@ public final class PawlClient implements AutoCloseable {
   /**
    * Stores bytes as a new version if the condition holds.
    *
-   * @param type the media type that reads will report
+   * @param mediaType the media type that reads will report
    */
-  public Result put(String name, byte[] bytes, String type, Condition condition) {
-    return change(
-        new Call("PUT", Call.path(VALUES, name), Bytes.copyOf(bytes), Map.of("Content-Type", type)),
+  public Result put(String name, byte[] bytes, String mediaType, Condition condition) {
+    return writeValue(
+        new Call(
+            "PUT", Call.path(VALUES, name), Bytes.copyOf(bytes), Map.of("Content-Type", mediaType)),
         condition);
   }
 
   /** Soft-deletes a value. Use {@link #undo} to restore it. */
   public Result delete(String name, Condition condition) {
-    return change(Call.of("DELETE", Call.path(VALUES, name)), condition);
+    return writeValue(Call.of("DELETE", Call.path(VALUES, name)), condition);
   }
 
   /** Permanently deletes a value and all of its versions. */
   public Result deleteWithHistory(String name, Condition condition) {
-    return change(Call.of("DELETE", Call.path(VALUES, name) + "?history=true"), condition);
+    return writeValue(Call.of("DELETE", Call.path(VALUES, name) + "?history=true"), condition);
   }
 
   /**
@@ -150,47 +151,50 @@ public final class PawlClient implements AutoCloseable {
    * restores the deleted version.
    */
   public Result undo(String name, Condition condition) {
-    return change(Call.of("POST", Call.path(VALUES, name) + "?undo=true"), condition);
+    return writeValue(Call.of("POST", Call.path(VALUES, name) + "?undo=true"), condition);
   }
 
-  private Result change(Call call, Condition condition) {
-    return result(
-        call.onlyIf(condition), done -> new Result.Done(number(done, ETAG), number(done, VERSION)));
+  private Result writeValue(Call call, Condition condition) {
+    return write(
+        call.onlyIf(condition),
+        done -> new Result.Done(longHeader(done, ETAG), longHeader(done, VERSION)));
   }
 
   /** Applies the changes atomically: either all of them take effect, or none does. */
   public Result apply(List<Api.Change> changes) {
-    return result(
+    return write(
         Call.of("POST", "/v1/transactions", new Api.Transaction(changes)), PawlClient::revision);
   }
 
   private static Result.Done revision(HttpResponse<byte[]> done) {
-    return new Result.Done(Json.readAnswer(done.body(), Api.Changed.class).revision(), 0);
+    return new Result.Done(Json.readResponse(done.body(), Api.WriteResponse.class).revision(), 0);
   }
 
   /** Returns the retained versions of a value, oldest first, or an empty list if there are none. */
   public List<Api.Version> history(String name) {
     HttpResponse<byte[]> response =
-        exchange.send(Call.get(Call.path(VALUES, name) + "?history=true"));
-    return found(response)
-        ? Json.readAnswer(response.body(), Api.History.class).versions()
+        transport.send(Call.get(Call.path(VALUES, name) + "?history=true"));
+    return exists(response)
+        ? Json.readResponse(response.body(), Api.History.class).versions()
         : List.of();
   }
 
   /** Lists the values under a prefix, sorted by name. Pages are fetched lazily. */
   public Stream<Api.Version> list(String prefix) {
-    return pages(
+    return paginate(
             after ->
                 read(
                     Api.Page.class,
-                    Call.get("%s?prefix=%s&after=%s".formatted(VALUES, Call.query(prefix), after))),
+                    Call.get(
+                        "%s?prefix=%s&after=%s"
+                            .formatted(VALUES, Call.encodeQuery(prefix), after))),
             Api.Page::next)
         .flatMap(page -> page.values().stream());
   }
 
   /** Watches a prefix, starting at the current revision. See {@link #watch(String, long)}. */
   public Stream<Event> watch(String prefix) {
-    return watch(prefix, exchange.revision());
+    return watch(prefix, transport.revision());
   }
 
   /**
@@ -200,10 +204,10 @@ public final class PawlClient implements AutoCloseable {
    * <p>The stream fails with {@code CHANGES_FORGOTTEN} if the cluster no longer retains the
    * requested revisions. In that case, read the values again and start a new watch.
    *
-   * @param after only changes after this revision are reported
+   * @param afterRevision only changes after this revision are reported
    */
-  public Stream<Event> watch(String prefix, long after) {
-    Watch watch = new Watch(exchange, prefix, after);
+  public Stream<Event> watch(String prefix, long afterRevision) {
+    Watch watch = new Watch(transport, prefix, afterRevision);
     watches.add(watch);
     return Stream.generate(watch::next)
         .takeWhile(Objects::nonNull)
@@ -215,41 +219,42 @@ public final class PawlClient implements AutoCloseable {
   }
 
   /** Returns the cluster's data encryption keys, wrapped with the KEK. */
-  public Api.Keys keys() {
-    return read(Api.Keys.class, Call.get(KEYS));
+  public Api.KeyList keys() {
+    return read(Api.KeyList.class, Call.get(KEYS));
   }
 
   /** Generates a new key and makes it the active one for the given purpose. */
-  public Api.Rotated rotate(Purpose purpose) {
-    return read(Api.Rotated.class, Call.of("POST", KEYS, new Api.Rotation(purpose)));
+  public Api.RotateResponse rotateKey(Purpose purpose) {
+    return read(Api.RotateResponse.class, Call.of("POST", KEYS, new Api.RotateRequest(purpose)));
   }
 
   /** Rewraps all keys with the KEK of the member that serves the request. */
-  public Api.Rewrapped rewrap() {
-    return read(Api.Rewrapped.class, Call.of("POST", KEYS + "/rewrap"));
+  public Api.RewrapResponse rewrapKeys() {
+    return read(Api.RewrapResponse.class, Call.of("POST", KEYS + "/rewrap"));
   }
 
   /**
    * Re-encrypts the values that still use an old key, in batches. Each element reports one
    * completed batch. Consume the whole stream to finish the job.
    */
-  public Stream<Api.Resealed> reseal() {
-    return pages(
-        after -> read(Api.Resealed.class, Call.of("POST", KEYS + "/reseal?after=" + after)),
-        Api.Resealed::next);
+  public Stream<Api.ReencryptResponse> reencryptValues() {
+    return paginate(
+        after ->
+            read(Api.ReencryptResponse.class, Call.of("POST", KEYS + "/reseal?after=" + after)),
+        Api.ReencryptResponse::next);
   }
 
   /** Returns the writers that are registered under a key, sorted by slot. */
   public List<Api.Writer> writers(DekId key) {
-    return read(Api.Writers.class, Call.get(WRITERS + "?key=" + key)).writers();
+    return read(Api.WriterList.class, Call.get(WRITERS + "?key=" + key)).writers();
   }
 
   /** Returns the registry row for a writer's slot, which may be owned by a different writer. */
   public Optional<WriterRow> writer(NodeName name, DekId key) {
     HttpResponse<byte[]> response =
-        exchange.send(Call.get(Call.path(WRITERS, name.value()) + "?key=" + key));
-    return found(response)
-        ? Optional.of(Json.readAnswer(response.body(), Api.Writer.class).row())
+        transport.send(Call.get(Call.path(WRITERS, name.value()) + "?key=" + key));
+    return exists(response)
+        ? Optional.of(Json.readResponse(response.body(), Api.Writer.class).toRow())
         : Optional.empty();
   }
 
@@ -257,25 +262,25 @@ public final class PawlClient implements AutoCloseable {
    * Registers an epoch for a writer. The registration's node id must be derived from the name. If
    * it is accepted, {@link Result.Done#registration} holds the outcome.
    */
-  public Result register(NodeName name, Registration registration) {
-    Api.Epoch epoch =
-        new Api.Epoch(
+  public Result registerWriter(NodeName name, Registration registration) {
+    Api.RegisterRequest epoch =
+        new Api.RegisterRequest(
             registration.dek().value(),
             registration.epoch().value(),
             registration.incarnation().toString());
-    return result(
+    return write(
         Call.of("POST", Call.path(WRITERS, name.value()), epoch),
-        done -> Json.readAnswer(done.body(), Api.Registered.class).toResult());
+        done -> Json.readResponse(done.body(), Api.RegisterResponse.class).toResult());
   }
 
   /** Returns the client for tokens and access rules. */
-  public Access access() {
-    return new Access(this);
+  public AccessControl access() {
+    return new AccessControl(this);
   }
 
   /** Returns all members, each with the status that it reports. */
   public List<Api.Member> members() {
-    return read(Api.Members.class, Call.get("/v1/members")).members();
+    return read(Api.MemberList.class, Call.get("/v1/members")).members();
   }
 
   /** Returns the status of the member that serves the request. Works without a quorum. */
@@ -284,8 +289,8 @@ public final class PawlClient implements AutoCloseable {
   }
 
   /** Takes a snapshot on the member that serves the request, and compacts its log. */
-  public LogPosition snapshot() {
-    return read(LogPosition.class, exchange.sendOnce(Call.of("POST", "/v1/snapshot")));
+  public LogPosition takeSnapshot() {
+    return read(LogPosition.class, transport.sendWithoutFailover(Call.of("POST", "/v1/snapshot")));
   }
 
   /**
@@ -294,18 +299,18 @@ public final class PawlClient implements AutoCloseable {
    * @throws Fault {@code MEMBER_UNKNOWN} if no member has this name, or {@code MEMBERS_MISSING} if
    *     the remaining members would not have a quorum
    */
-  public void remove(String name) {
+  public void removeMember(String name) {
     Api.Member removed =
         members().stream()
             .filter(member -> member.name().equals(name))
             .findFirst()
             .orElseThrow(
                 () -> new Fault(Sentinel.MEMBER_UNKNOWN, "No member is named %s.".formatted(name)));
-    var unused = read(Api.Changed.class, Call.of("DELETE", "/v1/members/" + removed.id()));
+    var unused = read(Api.WriteResponse.class, Call.of("DELETE", "/v1/members/" + removed.id()));
   }
 
   /** Initializes a new cluster, with the node at the first address as its only member. */
-  public Api.Founded init() {
+  public Api.InitResponse init() {
     return initialize("new");
   }
 
@@ -313,8 +318,8 @@ public final class PawlClient implements AutoCloseable {
    * Initializes a new cluster from a backup. The node must have the KEK of the cluster that was
    * backed up.
    */
-  public Api.Founded init(Path backup) throws IOException {
-    new BackupTransfer(exchange).send(backup);
+  public Api.InitResponse init(Path backup) throws IOException {
+    new BackupTransfer(transport).upload(backup);
     return initialize("backup");
   }
 
@@ -322,18 +327,20 @@ public final class PawlClient implements AutoCloseable {
    * Recovers from a permanent loss of quorum by initializing a new cluster from the data of the
    * node at the first address.
    */
-  public Api.Founded recover() {
+  public Api.InitResponse recover() {
     return initialize("data");
   }
 
-  private Api.Founded initialize(String source) {
-    Api.Founded founded =
-        read(Api.Founded.class, exchange.sendOnce(Call.of("POST", "/v1/cluster?from=" + source)));
+  private Api.InitResponse initialize(String source) {
+    Api.InitResponse response =
+        read(
+            Api.InitResponse.class,
+            transport.sendWithoutFailover(Call.of("POST", "/v1/cluster?from=" + source)));
     while (keys().keys().stream().noneMatch(key -> key.origin().isEmpty())) {
       // Wait for the first leader to generate the new cluster's own keys.
-      Uninterruptibles.sleepUninterruptibly(PAUSE);
+      Uninterruptibles.sleepUninterruptibly(POLL_INTERVAL);
     }
-    return founded;
+    return response;
   }
 
   /**
@@ -342,31 +349,31 @@ public final class PawlClient implements AutoCloseable {
    * this call.
    */
   public Api.Backup backup(Path file) throws IOException {
-    return new BackupTransfer(exchange).receive(file);
+    return new BackupTransfer(transport).download(file);
   }
 
   /** Closes all watches. Subsequent requests throw {@link IllegalStateException}. */
   @Override
   public void close() {
     watches.forEach(Watch::close);
-    exchange.close();
+    transport.close();
   }
 
-  private static long number(HttpResponse<byte[]> response, String header) {
+  private static long longHeader(HttpResponse<byte[]> response, String header) {
     return response
         .headers()
         .firstValue(header)
         .map(CharMatcher.is('"')::trimFrom)
         .map(Longs::tryParse)
-        .orElseThrow(() -> Failures.in(response));
+        .orElseThrow(() -> Failures.fromResponse(response));
   }
 
   /** Returns whether the requested resource exists. Throws for any other error response. */
-  private static boolean found(HttpResponse<byte[]> response) {
+  private static boolean exists(HttpResponse<byte[]> response) {
     if (response.statusCode() == 200) {
       return true;
     }
-    Fault problem = Failures.in(response);
+    Fault problem = Failures.fromResponse(response);
     return switch (problem.sentinel()) {
       case VALUE_UNKNOWN, VERSION_UNKNOWN, WRITER_UNKNOWN -> false;
       default -> throw problem;
@@ -374,20 +381,20 @@ public final class PawlClient implements AutoCloseable {
   }
 
   <T extends Record> T read(Class<T> type, Call call) {
-    return read(type, exchange.send(call));
+    return read(type, transport.send(call));
   }
 
   static <T extends Record> T read(Class<T> type, HttpResponse<byte[]> response) {
     if (response.statusCode() != 200) {
-      throw Failures.in(response);
+      throw Failures.fromResponse(response);
     }
-    return Json.readAnswer(response.body(), type);
+    return Json.readResponse(response.body(), type);
   }
 
-  private Result result(Call call, Function<HttpResponse<byte[]>, Result.Done> done) {
+  private Result write(Call call, Function<HttpResponse<byte[]>, Result.Done> done) {
     HttpResponse<byte[]> response;
     try {
-      response = exchange.send(call);
+      response = transport.send(call);
     } catch (Fault fault) {
       if (fault.sentinel() == Sentinel.OUTCOME_UNKNOWN) {
         return new Result.Unknown();
@@ -397,7 +404,7 @@ public final class PawlClient implements AutoCloseable {
     if (response.statusCode() < 300) {
       return done.apply(response);
     }
-    Fault problem = Failures.in(response);
+    Fault problem = Failures.fromResponse(response);
     if (problem.sentinel() == Sentinel.REQUEST_FORGOTTEN) {
       return new Result.Unknown();
     }
@@ -405,11 +412,12 @@ public final class PawlClient implements AutoCloseable {
   }
 
   /** Follows the continuation tokens of a paginated endpoint, fetching later pages on demand. */
-  private static <P> Stream<P> pages(Function<String, P> read, Function<P, Optional<String>> next) {
+  private static <P> Stream<P> paginate(
+      Function<String, P> read, Function<P, Optional<String>> next) {
     return Stream.iterate(
             Optional.of(read.apply("")),
             Optional::isPresent,
-            (Optional<P> last) -> last.flatMap(next).map(Call::query).map(read))
+            (Optional<P> last) -> last.flatMap(next).map(Call::encodeQuery).map(read))
         .map(Optional::orElseThrow);
   }
 }

@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
  * without missing or duplicating an event.
  */
 final class Watch implements AutoCloseable {
-  private static final long PAUSE_MILLIS = 100;
+  private static final long RECONNECT_DELAY_MILLIS = 100;
 
-  private final Exchange exchange;
+  private final HttpTransport transport;
   private final String prefix;
 
   /** All events before this revision have been delivered. */
@@ -35,12 +35,12 @@ final class Watch implements AutoCloseable {
   private final Set<String> delivered = new HashSet<>();
 
   /** The current response, or null while disconnected. */
-  private volatile @Nullable Lines lines;
+  private volatile @Nullable LineReader lines;
 
   private volatile boolean closed;
 
-  Watch(Exchange exchange, String prefix, long after) {
-    this.exchange = exchange;
+  Watch(HttpTransport transport, String prefix, long after) {
+    this.transport = transport;
     this.prefix = UrlEscapers.urlFormParameterEscaper().escape(prefix);
     this.revision = after + 1;
   }
@@ -49,18 +49,18 @@ final class Watch implements AutoCloseable {
   @Nullable Event next() {
     try {
       while (!closed) {
-        Lines open = lines;
-        if (open == null) {
-          open = new Lines(exchange, prefix, revision - 1);
-          lines = open;
+        LineReader current = lines;
+        if (current == null) {
+          current = new LineReader(transport, prefix, revision - 1);
+          lines = current;
         } else {
-          String line = open.next();
-          if (line.equals(Lines.END) || Exchange.TEMPORARY.contains(open.status)) {
-            open.close();
+          String line = current.next();
+          if (line.equals(LineReader.END) || HttpTransport.RETRYABLE.contains(current.status)) {
+            current.close();
             lines = null;
-            Thread.sleep(PAUSE_MILLIS);
+            Thread.sleep(RECONNECT_DELAY_MILLIS);
           } else {
-            Event event = event(line.getBytes(StandardCharsets.UTF_8), open.status);
+            Event event = event(line.getBytes(StandardCharsets.UTF_8), current.status);
             if (event != null) {
               return event;
             }
@@ -76,9 +76,9 @@ final class Watch implements AutoCloseable {
 
   private @Nullable Event event(byte[] json, int status) {
     if (status != 200) {
-      throw Failures.of(Json.readAnswer(json, Api.Problem.class));
+      throw Failures.of(Json.readResponse(json, Api.Problem.class));
     }
-    Api.Line line = Json.readAnswer(json, Api.Line.class);
+    Api.ChangeEvent line = Json.readResponse(json, Api.ChangeEvent.class);
     if (line.revision() > revision) {
       revision = line.revision();
       delivered.clear();
@@ -96,62 +96,63 @@ final class Watch implements AutoCloseable {
   @Override
   public void close() {
     closed = true;
-    Lines open = lines;
-    if (open != null) {
-      open.close();
+    LineReader current = lines;
+    if (current != null) {
+      current.close();
     }
   }
 
   /** The lines of one response. Applies backpressure by requesting one line at a time. */
-  private static final class Lines
+  private static final class LineReader
       implements BodyHandler<Void>, Flow.Subscriber<String>, AutoCloseable {
     /** Marks the end of the response. */
     static final String END = "";
 
     /** A healthy member sends a heartbeat every second. */
-    private static final long SILENCE_SECONDS = 20;
+    private static final long IDLE_TIMEOUT_SECONDS = 20;
 
     /**
      * Reconnecting refreshes the member list, so that a watch survives the replacement of all of
      * its original endpoints.
      */
-    private static final long LONGEST_NANOS = TimeUnit.MINUTES.toNanos(10);
+    private static final long MAX_AGE_NANOS = TimeUnit.MINUTES.toNanos(10);
 
-    private final long begun = System.nanoTime();
+    private final long openedAt = System.nanoTime();
     private final BlockingQueue<String> received = new LinkedBlockingQueue<>();
-    private final Exchange exchange;
+    private final HttpTransport transport;
     private final CompletableFuture<?> response;
     private volatile int status;
     private volatile Flow.@Nullable Subscription subscription;
 
-    Lines(Exchange exchange, String prefix, long after) {
-      this.exchange = exchange;
-      response = exchange.receive("/v1/changes?prefix=%s&after=%s".formatted(prefix, after), this);
+    LineReader(HttpTransport transport, String prefix, long after) {
+      this.transport = transport;
+      response =
+          transport.openStream("/v1/changes?prefix=%s&after=%s".formatted(prefix, after), this);
       var unused = response.whenComplete((end, failure) -> received.add(END));
     }
 
     String next() throws InterruptedException {
-      String line = received.poll(SILENCE_SECONDS, TimeUnit.SECONDS);
-      Flow.Subscription more = subscription;
-      if (more != null) {
-        more.request(1);
+      String line = received.poll(IDLE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+      Flow.Subscription upstream = subscription;
+      if (upstream != null) {
+        upstream.request(1);
       }
-      return line == null || System.nanoTime() - begun > LONGEST_NANOS ? END : line;
+      return line == null || System.nanoTime() - openedAt > MAX_AGE_NANOS ? END : line;
     }
 
     @Override
-    public BodySubscriber<Void> apply(ResponseInfo head) {
-      status = head.statusCode();
-      if (!exchange.learn(head.headers())) {
+    public BodySubscriber<Void> apply(ResponseInfo info) {
+      status = info.statusCode();
+      if (!transport.updateEndpoints(info.headers())) {
         received.add(END);
       }
       return BodySubscribers.fromLineSubscriber(this);
     }
 
     @Override
-    public void onSubscribe(Flow.Subscription lines) {
-      subscription = lines;
-      lines.request(1);
+    public void onSubscribe(Flow.Subscription upstream) {
+      subscription = upstream;
+      upstream.request(1);
     }
 
     @Override

@@ -61,16 +61,16 @@ public final class Json {
   }
 
   public static <T extends Record> T read(byte[] utf8, Class<T> type) {
-    return read(text(utf8), type);
+    return read(decodeUtf8(utf8), type);
   }
 
   /** Parses a server's response. Ignores unknown fields, which a newer server may add. */
-  public static <T extends Record> T readAnswer(byte[] utf8, Class<T> type) {
-    return type.cast(JsonRecord.of(type).read(JsonReader.readResponse(text(utf8)), false));
+  public static <T extends Record> T readResponse(byte[] utf8, Class<T> type) {
+    return type.cast(JsonRecord.of(type).read(JsonReader.readResponse(decodeUtf8(utf8)), false));
   }
 
-  private static String text(byte[] utf8) {
-    return Bytes.owning(utf8).text().orElseThrow(() -> malformed("Invalid UTF-8."));
+  private static String decodeUtf8(byte[] utf8) {
+    return Bytes.wrap(utf8).decodeUtf8().orElseThrow(() -> malformed("Invalid UTF-8."));
   }
 
   static Fault malformed(String detail) {

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Binds one record class to JSON objects, using reflection. */
 final class JsonRecord {
-  private static final ClassValue<JsonRecord> KNOWN =
+  private static final ClassValue<JsonRecord> CACHE =
       new ClassValue<>() {
         @Override
         protected JsonRecord computeValue(Class<?> type) {
@@ -60,35 +60,35 @@ final class JsonRecord {
   }
 
   static JsonRecord of(Class<?> type) {
-    return KNOWN.get(type);
+    return CACHE.get(type);
   }
 
   Map<String, @Nullable Object> fields(Record object) {
-    Map<String, @Nullable Object> found = new LinkedHashMap<>();
+    Map<String, @Nullable Object> values = new LinkedHashMap<>();
     for (Field field : fields) {
       try {
         Object value = field.accessor().invoke(object);
         if (!Optional.empty().equals(value)) {
-          found.put(field.name(), value);
+          values.put(field.name(), value);
         }
       } catch (ReflectiveOperationException e) {
         throw new IllegalStateException(
             "Cannot read record component %s.".formatted(field.name()), e);
       }
     }
-    return found;
+    return values;
   }
 
   /**
    * Creates a record from a parsed JSON object.
    *
-   * @param exactly whether to reject unknown fields
+   * @param strict whether to reject unknown fields
    */
-  Object read(@Nullable Object json, boolean exactly) {
+  Object read(@Nullable Object json, boolean strict) {
     if (!(json instanceof Map<?, ?> object)) {
       throw Json.malformed("Expected an object.");
     }
-    for (Object name : exactly ? object.keySet() : List.of()) {
+    for (Object name : strict ? object.keySet() : List.of()) {
       if (fields.stream().noneMatch(field -> field.name().equals(name))) {
         throw Json.malformed(
             "Unknown field. Valid fields: %s."
@@ -97,10 +97,10 @@ final class JsonRecord {
     }
     try {
       return constructor.newInstance(
-          fields.stream().map(field -> value(object, field, exactly)).toArray());
+          fields.stream().map(field -> value(object, field, strict)).toArray());
     } catch (InvocationTargetException e) {
-      if (e.getCause() instanceof IllegalArgumentException refused) {
-        throw Json.malformed(String.valueOf(refused.getMessage()));
+      if (e.getCause() instanceof IllegalArgumentException invalid) {
+        throw Json.malformed(String.valueOf(invalid.getMessage()));
       }
       throw new IllegalStateException("Unexpected exception from " + constructor, e.getCause());
     } catch (ReflectiveOperationException e) {
@@ -108,51 +108,51 @@ final class JsonRecord {
     }
   }
 
-  private static Object value(Map<?, ?> object, Field field, boolean exactly) {
+  private static Object value(Map<?, ?> object, Field field, boolean strict) {
     try {
-      return value(object.get(field.name()), field.type(), exactly);
+      return value(object.get(field.name()), field.type(), strict);
     } catch (IllegalArgumentException | ArithmeticException | DateTimeException e) {
       throw Json.malformed("Field '%s' is missing or malformed.".formatted(field.name()));
     }
   }
 
-  private static Object value(@Nullable Object json, Type type, boolean exactly) {
+  private static Object value(@Nullable Object json, Type type, boolean strict) {
     if (type instanceof ParameterizedType generic) {
       Type element = generic.getActualTypeArguments()[0];
       if (generic.getRawType() == Optional.class) {
-        return Optional.ofNullable(json).map(present -> value(present, element, exactly));
+        return Optional.ofNullable(json).map(present -> value(present, element, strict));
       }
       if (generic.getRawType() == List.class && json instanceof List<?> array) {
-        return array.stream().map(each -> value(each, element, exactly)).toList();
+        return array.stream().map(item -> value(item, element, strict)).toList();
       }
     }
-    if (type instanceof Class<?> plain && json != null) {
-      if (plain.isRecord()) {
-        return of(plain).read(json, exactly);
+    if (type instanceof Class<?> rawType && json != null) {
+      if (rawType.isRecord()) {
+        return of(rawType).read(json, strict);
       }
-      if (plain.isInstance(json) || (plain == boolean.class && json instanceof Boolean)) {
+      if (rawType.isInstance(json) || (rawType == boolean.class && json instanceof Boolean)) {
         return json;
       }
-      if (json instanceof Number number && (plain == long.class || plain == int.class)) {
+      if (json instanceof Number number && (rawType == long.class || rawType == int.class)) {
         BigDecimal exact = new BigDecimal(number.toString());
-        return plain == long.class ? (Object) exact.longValueExact() : exact.intValueExact();
+        return rawType == long.class ? (Object) exact.longValueExact() : exact.intValueExact();
       }
-      if (json instanceof String text) {
-        return value(text, plain);
+      if (json instanceof String string) {
+        return value(string, rawType);
       }
     }
     throw new IllegalArgumentException("Type mismatch.");
   }
 
-  private static Object value(String text, Class<?> type) {
+  private static Object value(String string, Class<?> type) {
     if (type == Instant.class) {
-      return Instant.parse(text);
+      return Instant.parse(string);
     }
     if (type == Bytes.class) {
-      return Bytes.owning(Base64.getDecoder().decode(text));
+      return Bytes.wrap(Base64.getDecoder().decode(string));
     }
     return Arrays.stream(type.isEnum() ? type.getEnumConstants() : new Object[0])
-        .filter(constant -> ((Enum<?>) constant).name().toLowerCase(Locale.ROOT).equals(text))
+        .filter(constant -> ((Enum<?>) constant).name().toLowerCase(Locale.ROOT).equals(string))
         .findFirst()
         .orElseThrow(IllegalArgumentException::new);
   }

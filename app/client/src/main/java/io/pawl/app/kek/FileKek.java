@@ -32,13 +32,13 @@ record FileKek(SecretBytes kek) implements Kek {
     if (bytes.length == SecretBytes.LENGTH) {
       return SecretBytes.copyOf(bytes, SecretAccess.granted());
     }
-    String flaw =
+    String problem =
         bytes.length < SecretBytes.LENGTH
             ? "%s bytes".formatted(bytes.length)
             : bytes[SecretBytes.LENGTH] == '\n'
                 ? "a newline after the 32-byte key"
                 : "more than 32 bytes";
-    throw new Fault(Sentinel.KEK_MALFORMED, "%s has %s.".formatted(file, flaw));
+    throw new Fault(Sentinel.KEK_MALFORMED, "%s has %s.".formatted(file, problem));
   }
 
   static void generate(Path file) {
@@ -62,7 +62,7 @@ record FileKek(SecretBytes kek) implements Kek {
   static Bytes newNonce() {
     byte[] nonce = new byte[KeyWrap.NONCE_LENGTH];
     RANDOM.nextBytes(nonce);
-    return Bytes.owning(nonce);
+    return Bytes.wrap(nonce);
   }
 
   @Override

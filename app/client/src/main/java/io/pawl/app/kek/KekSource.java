@@ -25,7 +25,7 @@ public sealed interface KekSource {
   String toString();
 
   /** No KEK was configured. */
-  record NotGiven() implements KekSource {
+  record Unconfigured() implements KekSource {
     @Override
     public Kek open() {
       throw new Fault(Sentinel.KEK_REQUIRED, "No KEK is configured.");

@@ -12,33 +12,33 @@ import java.util.Arrays;
 /** The PIN of a PKCS#11 token. It is read on demand and never printed. */
 @FunctionalInterface
 public interface Pin {
-  int LENGTH_MAX = 256;
+  int MAX_LENGTH = 256;
 
   /** Returns a copy of the PIN, which the caller must zero. */
   char[] read();
 
   /** Returns a PIN with a fixed value. */
-  static Pin of(String text) {
-    return text::toCharArray;
+  static Pin of(String pin) {
+    return pin::toCharArray;
   }
 
   /** Returns a PIN that is read from a one-line file, which only its owner may access. */
   static Pin inFile(Path file) {
-    return () -> new PrivateFile(file).read(LENGTH_MAX + 1, bytes -> line(file, bytes));
+    return () -> new PrivateFile(file).read(MAX_LENGTH + 1, bytes -> parse(file, bytes));
   }
 
-  private static char[] line(Path file, byte[] bytes) {
-    CharBuffer text = StandardCharsets.UTF_8.decode(ByteBuffer.wrap(bytes));
-    int length = text.remaining();
-    if (length > 0 && text.get(length - 1) == '\n') {
+  private static char[] parse(Path file, byte[] bytes) {
+    CharBuffer chars = StandardCharsets.UTF_8.decode(ByteBuffer.wrap(bytes));
+    int length = chars.remaining();
+    if (length > 0 && chars.get(length - 1) == '\n') {
       length--;
     }
-    char[] pin = Arrays.copyOf(text.array(), length);
-    Arrays.fill(text.array(), '\0');
-    if (length == 0 || bytes.length > LENGTH_MAX) {
+    char[] pin = Arrays.copyOf(chars.array(), length);
+    Arrays.fill(chars.array(), '\0');
+    if (length == 0 || bytes.length > MAX_LENGTH) {
       throw new Fault(
           Sentinel.KEK_UNAVAILABLE,
-          "%s must contain a PIN of 1 to %s bytes on a single line.".formatted(file, LENGTH_MAX));
+          "%s must contain a PIN of 1 to %s bytes on a single line.".formatted(file, MAX_LENGTH));
     }
     return pin;
   }

@@ -25,18 +25,18 @@ import javax.crypto.spec.GCMParameterSpec;
 final class Pkcs11Kek implements Kek {
   private static final int TAG_BITS = 128;
 
-  private final Token token;
+  private final Pkcs11Token token;
   private volatile boolean closed;
 
-  private Pkcs11Kek(Token token) {
+  private Pkcs11Kek(Pkcs11Token token) {
     this.token = token;
   }
 
   /** Exercises both ciphers once, to fail fast if the token does not support one of them. */
   static Pkcs11Kek open(KekSource.InToken source) {
-    Pkcs11Kek kek = new Pkcs11Kek(Token.open(source));
-    byte[] text = new byte[SecretBytes.LENGTH];
-    kek.ask(() -> kek.gcm(Cipher.ENCRYPT_MODE, FileKek.newNonce(), Bytes.EMPTY).doFinal(text));
+    Pkcs11Kek kek = new Pkcs11Kek(Pkcs11Token.open(source));
+    byte[] probe = new byte[SecretBytes.LENGTH];
+    kek.execute(() -> kek.gcm(Cipher.ENCRYPT_MODE, FileKek.newNonce(), Bytes.EMPTY).doFinal(probe));
     kek.id();
     return kek;
   }
@@ -49,13 +49,14 @@ final class Pkcs11Kek implements Kek {
   @Override
   public WrappedDek wrap(KeyBinding binding, SecretBytes dek) {
     Bytes nonce = FileKek.newNonce();
-    byte[] text = dek.toArray(SecretAccess.granted());
+    byte[] plaintext = dek.toArray(SecretAccess.granted());
     try {
       byte[] sealed =
-          ask(() -> gcm(Cipher.ENCRYPT_MODE, nonce, binding.additionalBytes()).doFinal(text));
-      return new WrappedDek(nonce.and(Bytes.owning(sealed)));
+          execute(
+              () -> gcm(Cipher.ENCRYPT_MODE, nonce, binding.associatedData()).doFinal(plaintext));
+      return new WrappedDek(nonce.concat(Bytes.wrap(sealed)));
     } finally {
-      Arrays.fill(text, (byte) 0);
+      Arrays.fill(plaintext, (byte) 0);
     }
   }
 
@@ -68,10 +69,10 @@ final class Pkcs11Kek implements Kek {
     Bytes nonce = wrapped.bytes().prefix(KeyWrap.NONCE_LENGTH);
     byte[] sealed = wrapped.bytes().suffix(KeyWrap.NONCE_LENGTH).toArray();
     Optional<SecretBytes> dek =
-        ask(
+        execute(
             () -> {
               try {
-                Cipher cipher = gcm(Cipher.DECRYPT_MODE, nonce, binding.additionalBytes());
+                Cipher cipher = gcm(Cipher.DECRYPT_MODE, nonce, binding.associatedData());
                 return Optional.of(secret(cipher.doFinal(sealed)));
               } catch (AEADBadTagException mismatch) {
                 return Optional.empty();
@@ -86,14 +87,14 @@ final class Pkcs11Kek implements Kek {
 
   @Override
   public String id() {
-    return ask(
+    return execute(
         () -> KeyWrap.id(Cipher.getInstance("AES/ECB/NoPadding", token.provider()), token.key()));
   }
 
-  private Cipher gcm(int mode, Bytes nonce, Bytes additional) throws GeneralSecurityException {
+  private Cipher gcm(int mode, Bytes nonce, Bytes aad) throws GeneralSecurityException {
     Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding", token.provider());
     cipher.init(mode, token.key(), new GCMParameterSpec(TAG_BITS, nonce.toArray()));
-    cipher.updateAAD(additional.toArray());
+    cipher.updateAAD(aad.toArray());
     return cipher;
   }
 
@@ -108,16 +109,16 @@ final class Pkcs11Kek implements Kek {
 
   /** A cryptographic operation that runs in the token. */
   @FunctionalInterface
-  private interface Work<T> {
-    T done() throws GeneralSecurityException;
+  private interface TokenOperation<T> {
+    T run() throws GeneralSecurityException;
   }
 
-  private <T> T ask(Work<T> work) {
+  private <T> T execute(TokenOperation<T> operation) {
     requireOpen();
     try {
-      return work.done();
+      return operation.run();
     } catch (GeneralSecurityException | ProviderException e) {
-      throw Token.unavailable(token.name(), e);
+      throw Pkcs11Token.unavailable(token.source(), e);
     }
   }
 

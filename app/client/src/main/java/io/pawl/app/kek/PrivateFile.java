@@ -28,17 +28,17 @@ final class PrivateFile {
   /** Includes ctime, which changes even if a file is renamed and then renamed back. */
   private static final String ATTRIBUTES = "unix:mode,dev,ino,ctime";
 
-  private static final int KIND = 0170000;
-  private static final int REGULAR = 0100000;
-  private static final int PERMISSIONS = 07777;
-  private static final int OF_OTHERS = 077;
+  private static final int FILE_TYPE_MASK = 0170000;
+  private static final int REGULAR_FILE = 0100000;
+  private static final int PERMISSION_MASK = 07777;
+  private static final int GROUP_AND_OTHER_MASK = 077;
 
   private final Path path;
-  private final Opening opening;
+  private final ChannelOpener opener;
 
   /** Opens a file for reading. Lets tests swap the file between the check and the read. */
   @FunctionalInterface
-  interface Opening {
+  interface ChannelOpener {
     FileChannel open(Path file) throws IOException;
   }
 
@@ -46,9 +46,9 @@ final class PrivateFile {
     this(path, file -> FileChannel.open(file, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS));
   }
 
-  PrivateFile(Path path, Opening opening) {
+  PrivateFile(Path path, ChannelOpener opener) {
     this.path = path;
-    this.opening = opening;
+    this.opener = opener;
   }
 
   /**
@@ -58,12 +58,12 @@ final class PrivateFile {
    * @throws Fault {@code KEK_UNAVAILABLE} if the file is missing or unreadable, or {@code
    *     KEK_INSECURE} if other users could read or replace it
    */
-  <T> T read(int most, Function<byte[], T> reader) {
+  <T> T read(int maxBytes, Function<byte[], T> reader) {
     byte[] bytes = new byte[0];
     try {
       Map<String, Object> attributes = attributes();
       requirePrivate((Integer) requireNonNull(attributes.get("mode")));
-      bytes = firstBytes(most);
+      bytes = readPrefix(maxBytes);
       if (!attributes().equals(attributes)) {
         throw insecure("changed while it was being read");
       }
@@ -81,22 +81,22 @@ final class PrivateFile {
   }
 
   private void requirePrivate(int mode) {
-    if ((mode & KIND) != REGULAR) {
+    if ((mode & FILE_TYPE_MASK) != REGULAR_FILE) {
       throw insecure(Files.isSymbolicLink(path) ? "is a symbolic link" : "is not a regular file");
     }
-    if ((mode & OF_OTHERS) != 0) {
-      throw insecure("has mode %04o".formatted(mode & PERMISSIONS));
+    if ((mode & GROUP_AND_OTHER_MASK) != 0) {
+      throw insecure("has mode %04o".formatted(mode & PERMISSION_MASK));
     }
   }
 
-  private Fault insecure(String what) {
-    return new Fault(Sentinel.KEK_INSECURE, "%s %s.".formatted(path, what));
+  private Fault insecure(String problem) {
+    return new Fault(Sentinel.KEK_INSECURE, "%s %s.".formatted(path, problem));
   }
 
   /** Uses a direct buffer, because the JDK would leave a copy of a heap buffer in its own cache. */
-  private byte[] firstBytes(int most) throws IOException {
-    ByteBuffer buffer = ByteBuffer.allocateDirect(most);
-    try (FileChannel channel = opening.open(path)) {
+  private byte[] readPrefix(int maxBytes) throws IOException {
+    ByteBuffer buffer = ByteBuffer.allocateDirect(maxBytes);
+    try (FileChannel channel = opener.open(path)) {
       int read = 0;
       while (read >= 0 && buffer.hasRemaining()) {
         read = channel.read(buffer);
@@ -105,7 +105,7 @@ final class PrivateFile {
       buffer.get(bytes);
       return bytes;
     } finally {
-      buffer.clear().put(new byte[most]);
+      buffer.clear().put(new byte[maxBytes]);
     }
   }
 

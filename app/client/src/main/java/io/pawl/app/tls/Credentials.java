@@ -24,17 +24,17 @@ import javax.net.ssl.SSLSession;
  */
 public final class Credentials {
   private static final System.Logger LOG = System.getLogger(Credentials.class.getName());
-  private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long RELOAD_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final TlsFiles files;
   private HashCode fingerprint;
-  private long checkedNanoTime = System.nanoTime();
-  private volatile Identity identity;
+  private long lastCheckNanos = System.nanoTime();
+  private volatile TlsIdentity identity;
 
   private Credentials(TlsFiles files) {
     this.files = files;
-    this.fingerprint = Identity.fingerprint(files);
-    this.identity = Identity.read(files);
+    this.fingerprint = TlsIdentity.fingerprint(files);
+    this.identity = TlsIdentity.read(files);
   }
 
   /**
@@ -59,7 +59,7 @@ public final class Credentials {
   /**
    * Returns a context for mutual TLS. As a server, it requires a client certificate to have exactly
    * one common name, which identifies the principal. As a client, it requires the server's
-   * certificate to match the host in the URL. See {@link HostTrust}.
+   * certificate to match the host in the URL. See {@link StrictTrustManager}.
    */
   public SSLContext context() {
     return ReloadingContext.of(this);
@@ -71,11 +71,11 @@ public final class Credentials {
    * @param ca a PEM file with the CA that issued the servers' certificates
    */
   public static SSLContext trusting(Path ca) {
-    return ReloadingContext.trusting(Identity.certificates(ca));
+    return ReloadingContext.trusting(TlsIdentity.certificates(ca));
   }
 
   /** Returns whether the peer's certificate was issued by a trusted CA. */
-  public boolean accepts(SSLSession session) {
+  public boolean trustsPeer(SSLSession session) {
     try {
       X509Certificate[] chain =
           Arrays.stream(session.getPeerCertificates())
@@ -90,15 +90,15 @@ public final class Credentials {
   }
 
   /** Returns whether these credentials and {@code other} trust at least one CA in common. */
-  public boolean shareAuthority(Credentials other) {
+  public boolean sharesCaWith(Credentials other) {
     return !Collections.disjoint(current().authorities(), other.current().authorities());
   }
 
   /** Returns the common name in the peer's certificate, or empty if there is none. */
-  public static Optional<NodeName> nameOfPeer(SSLSession session) {
+  public static Optional<NodeName> peerName(SSLSession session) {
     try {
       return session.getPeerCertificates()[0] instanceof X509Certificate certificate
-          ? Identity.nameIn(certificate)
+          ? TlsIdentity.commonName(certificate)
           : Optional.empty();
     } catch (SSLPeerUnverifiedException e) {
       return Optional.empty();
@@ -106,7 +106,7 @@ public final class Credentials {
   }
 
   /** Returns the earliest expiry time in the peer's certificate chain, or empty if it sent none. */
-  public static Optional<Instant> expiryOfPeer(SSLSession session) {
+  public static Optional<Instant> peerExpiry(SSLSession session) {
     try {
       return Arrays.stream(session.getPeerCertificates())
           .map(certificate -> ((X509Certificate) certificate).getNotAfter().toInstant())
@@ -120,9 +120,9 @@ public final class Credentials {
    * Reloads the files if they have changed, checking at most once per second. While they are
    * invalid, for example halfway through a renewal, the previous certificate stays in use.
    */
-  synchronized Identity current() {
-    if (System.nanoTime() - checkedNanoTime >= CHECK_NANOS) {
-      checkedNanoTime = System.nanoTime();
+  synchronized TlsIdentity current() {
+    if (System.nanoTime() - lastCheckNanos >= RELOAD_INTERVAL_NANOS) {
+      lastCheckNanos = System.nanoTime();
       reload();
     }
     return identity;
@@ -130,10 +130,10 @@ public final class Credentials {
 
   private void reload() {
     try {
-      HashCode now = Identity.fingerprint(files);
-      if (!now.equals(fingerprint)) {
-        fingerprint = now;
-        identity = Identity.read(files);
+      HashCode latest = TlsIdentity.fingerprint(files);
+      if (!latest.equals(fingerprint)) {
+        fingerprint = latest;
+        identity = TlsIdentity.read(files);
         LOG.log(
             Level.INFO, "Reloaded the TLS certificate, which expires at {0}.", identity.expiry());
       }

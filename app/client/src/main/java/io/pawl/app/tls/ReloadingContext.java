@@ -33,10 +33,10 @@ final class ReloadingContext extends SSLContextSpi {
   private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
 
   /** Resumption skips certificate validation, so sessions must be short-lived. */
-  private static final int SESSION_SECONDS = 300;
+  private static final int SESSION_TIMEOUT_SECONDS = 300;
 
   private final Credentials credentials;
-  private @Nullable Identity identity;
+  private @Nullable TlsIdentity identity;
   private @Nullable SSLContext context;
 
   private ReloadingContext(Credentials credentials) {
@@ -50,41 +50,43 @@ final class ReloadingContext extends SSLContextSpi {
   }
 
   private synchronized SSLContext current() {
-    Identity now = credentials.current();
+    TlsIdentity latest = credentials.current();
     SSLContext last = context;
-    if (last == null || !now.equals(identity)) {
-      last = contextOf(now, now.authorities());
+    if (last == null || !latest.equals(identity)) {
+      last = createContext(latest, latest.authorities());
       context = last;
-      identity = now;
+      identity = latest;
     }
     return last;
   }
 
   /** Returns a context without a client certificate. */
   static SSLContext trusting(List<X509Certificate> authorities) {
-    return contextOf(null, authorities);
+    return createContext(null, authorities);
   }
 
-  private static SSLContext contextOf(@Nullable Identity own, List<X509Certificate> authorities) {
+  private static SSLContext createContext(
+      @Nullable TlsIdentity identity, List<X509Certificate> authorities) {
     try {
-      SSLContext made = SSLContext.getInstance("TLS");
-      made.init(
-          own == null ? null : keysOf(own),
-          new TrustManager[] {new HostTrust(authorities(authorities))},
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(
+          identity == null ? null : keyManagers(identity),
+          new TrustManager[] {new StrictTrustManager(authorities(authorities))},
           null);
-      made.getServerSessionContext().setSessionTimeout(SESSION_SECONDS);
-      made.getClientSessionContext().setSessionTimeout(SESSION_SECONDS);
-      return made;
+      context.getServerSessionContext().setSessionTimeout(SESSION_TIMEOUT_SECONDS);
+      context.getClientSessionContext().setSessionTimeout(SESSION_TIMEOUT_SECONDS);
+      return context;
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException(
           "Cannot create a TLS context from the loaded certificates.", e);
     }
   }
 
-  private static KeyManager[] keysOf(Identity own) throws GeneralSecurityException {
+  private static KeyManager[] keyManagers(TlsIdentity identity) throws GeneralSecurityException {
     char[] noPassword = {};
     KeyStore store = emptyStore();
-    store.setKeyEntry("own", own.key(), noPassword, own.chain().toArray(X509Certificate[]::new));
+    store.setKeyEntry(
+        "own", identity.key(), noPassword, identity.chain().toArray(X509Certificate[]::new));
     KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
     keys.init(store, noPassword);
     return keys.getKeyManagers();

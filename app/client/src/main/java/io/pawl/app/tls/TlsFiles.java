@@ -17,7 +17,7 @@ public record TlsFiles(Path certificate, Path key, List<Path> authorities) {
   }
 
   /** Returns a copy that trusts the given CAs instead. */
-  public TlsFiles accepting(Path... cas) {
+  public TlsFiles withAuthorities(Path... cas) {
     return new TlsFiles(certificate, key, List.of(cas));
   }
 }

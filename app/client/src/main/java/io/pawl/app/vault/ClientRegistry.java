@@ -20,7 +20,7 @@ record ClientRegistry(PawlClient client, NodeName writer) implements Vault.Clust
 
   @Override
   public WrappedKeys keys() {
-    Api.Keys keys = client.keys();
+    Api.KeyList keys = client.keys();
     return keys.ring()
         .map(ring -> new WrappedKeys(keys.clusterId(), ring))
         .orElseThrow(() -> new Fault(Sentinel.NOT_BOOTSTRAPPED, "The cluster has no keys yet."));
@@ -29,8 +29,8 @@ record ClientRegistry(PawlClient client, NodeName writer) implements Vault.Clust
   @Override
   public CompletableFuture<Optional<WriterRow>> row(WriterKey key) {
     NodeName name =
-        IntStream.range(0, NodeName.NAMES_MAX)
-            .mapToObj(writer::nameAfter)
+        IntStream.range(0, NodeName.MAX_NAMES)
+            .mapToObj(writer::afterCollisions)
             .filter(each -> NodeId.of(each).slot().equals(key.slot()))
             .findFirst()
             .orElseThrow();
@@ -40,6 +40,7 @@ record ClientRegistry(PawlClient client, NodeName writer) implements Vault.Clust
   @Override
   public CompletableFuture<Result> register(Registration registration) {
     NodeName name = writer.nameOf(registration.node()).orElseThrow();
-    return CompletableFuture.supplyAsync(() -> client.register(name, registration), Runnable::run);
+    return CompletableFuture.supplyAsync(
+        () -> client.registerWriter(name, registration), Runnable::run);
   }
 }

@@ -7,7 +7,7 @@ import io.pawl.app.client.PawlClient;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.seal.Sealer;
 import io.pawl.domain.writer.NodeName;
-import io.pawl.ports.Envelopes;
+import io.pawl.ports.EnvelopeCipher;
 import io.pawl.ports.Kek;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
  * Seals and opens the entries of another replicated log. Sealing never waits: sessions are opened
  * in the background.
  */
-public final class LogVault implements Envelopes, AutoCloseable {
+public final class LogVault implements EnvelopeCipher, AutoCloseable {
   private static final long RETRIED_EVERY = TimeUnit.SECONDS.toNanos(1);
   private static final long RENEWED_EVERY = TimeUnit.SECONDS.toNanos(10);
 

@@ -41,7 +41,7 @@ public final class Vault implements AutoCloseable {
   private static final long RENEWED_EVERY = TimeUnit.SECONDS.toNanos(10);
 
   private final VaultKeys keys;
-  private final Sessions sessions;
+  private final WriterSessions sessions;
   private final Opener opener;
 
   /** The last attempt to open a session under the newest key. */
@@ -58,7 +58,7 @@ public final class Vault implements AutoCloseable {
 
   Vault(Cluster cluster, NodeName writer, Kek kek, Purpose purpose, Optional<Path> file) {
     this.keys = new VaultKeys(cluster::keys, kek, purpose, file);
-    this.sessions = new Sessions(writer, keys.keystore(), cluster, new SystemRandom());
+    this.sessions = new WriterSessions(writer, keys.keystore(), cluster, new SystemEntropy());
     this.opener = new Opener(keys.keystore());
   }
 

@@ -59,7 +59,7 @@ final class VaultKeys implements AutoCloseable {
    * @throws Fault {@code KEY_UNKNOWN}: the cluster does not have it, or for another purpose
    */
   void load(DekId id) {
-    if (!keystore.holds(id)) {
+    if (!keystore.contains(id)) {
       unwrap(id);
     }
   }

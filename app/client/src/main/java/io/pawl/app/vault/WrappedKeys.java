@@ -7,7 +7,7 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.KeyRingCodec;
-import io.pawl.domain.wire.ByteTape;
+import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 import io.pawl.ports.file.DurableFile;
@@ -33,7 +33,7 @@ record WrappedKeys(ClusterId cluster, KeyRing ring) {
   /** The keys in a file; empty if there is none, or it is damaged. */
   static Optional<WrappedKeys> read(Path file) {
     try {
-      return Optional.of(decode(Bytes.owning(Files.readAllBytes(file))).orElseThrow());
+      return Optional.of(decode(Bytes.wrap(Files.readAllBytes(file))).orElseThrow());
     } catch (NoSuchFileException e) {
       return Optional.empty();
     } catch (IOException e) {
@@ -54,7 +54,7 @@ record WrappedKeys(ClusterId cluster, KeyRing ring) {
         Sentinel.KEY_RING_MALFORMED,
         cursor -> {
           ClusterId cluster = new ClusterId(cursor.u64("cluster_id"), cursor.u64("cluster_id"));
-          Bytes ring = cursor.take(cursor.remaining() - Integer.BYTES, "ring");
+          Bytes ring = cursor.bytes(cursor.remaining() - Integer.BYTES, "ring");
           cursor.require(
               cursor.u32("crc32c") == checksum(bytes.prefix(bytes.length() - Integer.BYTES)),
               "The checksum does not match.");
@@ -69,10 +69,10 @@ record WrappedKeys(ClusterId cluster, KeyRing ring) {
 
   void write(Path file) {
     Bytes keys = KeyRingCodec.encode(ring);
-    Bytes content = new ByteTape().u64(cluster.high()).u64(cluster.low()).run(keys).bytes();
-    Bytes checksum = new ByteTape().u32(checksum(content)).bytes();
+    Bytes content = new ByteWriter().u64(cluster.high()).u64(cluster.low()).bytes(keys).toBytes();
+    Bytes checksum = new ByteWriter().u32(checksum(content)).toBytes();
     try {
-      DurableFile.replace(file, content.and(checksum));
+      DurableFile.replace(file, content.concat(checksum));
     } catch (IOException e) {
       LOG.log(
           Level.WARNING,

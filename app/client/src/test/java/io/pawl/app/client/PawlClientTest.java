@@ -45,13 +45,13 @@ class PawlClientTest {
                     request.getResponseHeaders().set("Pawl-Version", "3");
                     ScriptedMember.json(request, 200, "s3cret");
                   } else {
-                    ScriptedMember.changed(request, 3);
+                    ScriptedMember.committed(request, 3);
                   }
                 });
         PawlClient pawl = PawlClient.connect(member.address())) {
       assertThat(pawl.put(NAME, "s3cret").orThrow()).isEqualTo(new Result.Done(18, 3));
-      Bytes text = Bytes.copyOf("s3cret".getBytes(StandardCharsets.UTF_8));
-      assertThat(pawl.get(NAME)).contains(new Value(text, "text/plain", 3, 18));
+      Bytes content = Bytes.copyOf("s3cret".getBytes(StandardCharsets.UTF_8));
+      assertThat(pawl.get(NAME)).contains(new Value(content, "text/plain", 3, 18));
       assertThat(member.requests())
           .containsExactly("PUT /v1/values/" + NAME + " s3cret", "GET /v1/values/" + NAME + " ");
     }
@@ -59,36 +59,36 @@ class PawlClientTest {
 
   @Test
   void a_lost_response_is_retried_on_another_member_with_the_same_idempotency_key() {
-    Queue<String> ids = new ConcurrentLinkedQueue<>();
+    Queue<String> keys = new ConcurrentLinkedQueue<>();
     try (ScriptedMember killed =
             ScriptedMember.start(
                 request -> {
-                  ids.add(id(request));
-                  ScriptedMember.hangUp(request);
+                  keys.add(idempotencyKey(request));
+                  ScriptedMember.disconnect(request);
                 });
         ScriptedMember other =
             ScriptedMember.start(
                 request -> {
-                  ids.add(id(request));
-                  ScriptedMember.changed(request, 1);
+                  keys.add(idempotencyKey(request));
+                  ScriptedMember.committed(request, 1);
                 });
         PawlClient pawl = PawlClient.connect(killed.address() + "," + other.address())) {
       assertThat(pawl.put(NAME, "a")).isEqualTo(new Result.Done(18, 1));
-      assertThat(ids).hasSize(2).containsOnly(ids.element());
-      assertThat(ids.element()).matches("17-[\\w-]{8,64}");
+      assertThat(keys).hasSize(2).containsOnly(keys.element());
+      assertThat(keys.element()).matches("17-[\\w-]{8,64}");
       assertThat(pawl.put(NAME, "b")).isInstanceOf(Result.Done.class);
       assertThat(killed.requests()).hasSize(1);
-      assertThat(Set.copyOf(ids)).hasSize(2);
+      assertThat(Set.copyOf(keys)).hasSize(2);
     }
   }
 
-  private static String id(HttpExchange request) {
+  private static String idempotencyKey(HttpExchange request) {
     return request.getRequestHeaders().getFirst("Idempotency-Key");
   }
 
   @Test
   void a_write_that_gets_no_response_has_an_unknown_outcome() {
-    try (ScriptedMember member = ScriptedMember.start(ScriptedMember::hangUp);
+    try (ScriptedMember member = ScriptedMember.start(ScriptedMember::disconnect);
         PawlClient pawl = connect(member.address())) {
       assertThat(pawl.put(NAME, "a")).isEqualTo(new Result.Unknown());
       assertThat(member.requests()).hasSizeGreaterThan(1);
@@ -98,7 +98,7 @@ class PawlClientTest {
 
   @Test
   void a_denial_after_a_lost_response_is_an_unknown_outcome() {
-    try (ScriptedMember killed = ScriptedMember.start(ScriptedMember::hangUp);
+    try (ScriptedMember killed = ScriptedMember.start(ScriptedMember::disconnect);
         ScriptedMember other =
             ScriptedMember.start(
                 request -> ScriptedMember.problem(request, 401, Sentinel.TOKEN_UNKNOWN));
@@ -119,7 +119,7 @@ class PawlClientTest {
   }
 
   private static PawlClient connect(String addresses) {
-    return PawlClient.connect(ClientSettings.of(addresses).within(Duration.ofMillis(300)));
+    return PawlClient.connect(ClientSettings.of(addresses).withTimeout(Duration.ofMillis(300)));
   }
 
   private static AbstractThrowableAssert<?, ?> assertFault(ThrowingCallable call) {
@@ -205,7 +205,7 @@ class PawlClientTest {
   }
 
   @Test
-  void a_failed_backup_download_leaves_no_file(@TempDir Path home) {
+  void a_failed_backup_download_leaves_no_file(@TempDir Path directory) {
     try (ScriptedMember member =
             ScriptedMember.start(
                 request -> {
@@ -218,8 +218,8 @@ class PawlClientTest {
                   }
                 });
         PawlClient pawl = PawlClient.connect(member.address())) {
-      assertFault(() -> pawl.backup(home.resolve("backup")));
-      assertThat(home).isEmptyDirectory();
+      assertFault(() -> pawl.backup(directory.resolve("backup")));
+      assertThat(directory).isEmptyDirectory();
     }
   }
 
@@ -240,19 +240,19 @@ class PawlClientTest {
     IOException reset = new SSLHandshakeException("Remote host terminated the handshake");
     reset.initCause(new SocketException("Connection reset"));
 
-    assertThat(Failures.isLasting(Failures.of(URI.create("https://127.0.0.1:1"), reset, true)))
+    assertThat(Failures.isPermanent(Failures.of(URI.create("https://127.0.0.1:1"), reset, true)))
         .isFalse();
   }
 
   @Test
   void a_tls_member_accepts_a_client_certificate_and_plain_http_fails_with_tls_required(
-      @TempDir Path home) {
-    TestCa ca = new TestCa(home, "ca");
+      @TempDir Path directory) {
+    TestCa ca = new TestCa(directory, "ca");
     SSLContext billing = Credentials.of(ca.issue("billing")).context();
     try (ScriptedMember member =
         ScriptedMember.start(
             Credentials.of(ca.issueForServer("alpha")).context(),
-            request -> ScriptedMember.changed(request, 1))) {
+            request -> ScriptedMember.committed(request, 1))) {
       try (PawlClient pawl = PawlClient.connect(ClientSettings.of(member.address(), billing))) {
         assertThat(pawl.put(NAME, "a")).isInstanceOf(Result.Done.class);
       }

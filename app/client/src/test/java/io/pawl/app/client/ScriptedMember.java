@@ -31,14 +31,14 @@ public final class ScriptedMember implements AutoCloseable {
 
   /** Handles every request except {@code /v1/status}. */
   public interface Script {
-    void answer(HttpExchange request) throws IOException;
+    void respond(HttpExchange request) throws IOException;
   }
 
   private ScriptedMember(HttpServer http, String scheme, Script script) {
     this.http = http;
     this.address = "%s://127.0.0.1:%s".formatted(scheme, http.getAddress().getPort());
     http.setExecutor(threads);
-    http.createContext("/", request -> answer(request, script));
+    http.createContext("/", request -> respond(request, script));
     http.start();
   }
 
@@ -72,7 +72,7 @@ public final class ScriptedMember implements AutoCloseable {
     return new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
   }
 
-  private void answer(HttpExchange request, Script script) throws IOException {
+  private void respond(HttpExchange request, Script script) throws IOException {
     request.getResponseHeaders().set("Pawl-Revision", Long.toString(REVISION));
     if (request.getRequestURI().getPath().equals("/v1/status")) {
       json(request, 200, "{}");
@@ -86,7 +86,7 @@ public final class ScriptedMember implements AutoCloseable {
                 request.getRequestURI(),
                 new String(body, StandardCharsets.UTF_8)));
     request.setStreams(new ByteArrayInputStream(body), null);
-    script.answer(request);
+    script.respond(request);
   }
 
   public static void json(HttpExchange request, int status, String document) throws IOException {
@@ -108,14 +108,14 @@ public final class ScriptedMember implements AutoCloseable {
   }
 
   /** Responds like a member that has committed a write. */
-  static void changed(HttpExchange request, long version) throws IOException {
+  static void committed(HttpExchange request, long version) throws IOException {
     request.getResponseHeaders().set("ETag", "\"" + (REVISION + 1) + "\"");
     request.getResponseHeaders().set("Pawl-Version", Long.toString(version));
     json(request, 204, "");
   }
 
   /** Closes the connection like a member that is killed before it responds. */
-  static void hangUp(HttpExchange request) {
+  static void disconnect(HttpExchange request) {
     request.close();
   }
 

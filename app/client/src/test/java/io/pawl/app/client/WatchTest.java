@@ -54,14 +54,14 @@ class WatchTest {
         ScriptedMember second =
             ScriptedMember.start(
                 request -> {
-                  request.getResponseHeaders().set(Addresses.HEADER, "other");
+                  request.getResponseHeaders().set(Endpoints.HEADER, "other");
                   stream(request, THIRD);
                 });
         ScriptedMember first =
             ScriptedMember.start(
                 request -> {
                   String all = "cluster %s,%s".formatted(second.address(), third.address());
-                  request.getResponseHeaders().set(Addresses.HEADER, all);
+                  request.getResponseHeaders().set(Endpoints.HEADER, all);
                   stream(request, FIRST);
                 });
         PawlClient pawl = PawlClient.connect(first.address());

@@ -27,25 +27,25 @@ class JsonTest {
     ACTIVE
   }
 
-  private record Part(String name, List<Long> numbers) {}
+  private record Inner(String name, List<Long> numbers) {}
 
-  private record Whole(
-      long id, int epochsLeft, boolean if_, State state, Instant at, Bytes bytes, Part part) {}
+  private record Outer(
+      long id, int epochsLeft, boolean if_, State state, Instant at, Bytes bytes, Inner part) {}
 
-  private record Page(List<Part> parts, Optional<String> next) {}
+  private record Page(List<Inner> parts, Optional<String> next) {}
 
   @Test
   void a_record_round_trips_as_an_object() {
-    Whole whole =
-        new Whole(
+    Outer outer =
+        new Outer(
             Long.MAX_VALUE,
             7,
             true,
             State.ACTIVE,
             Instant.parse("2026-12-23T12:00:00Z"),
             Bytes.ofHex("0001ff"),
-            new Part("\"\\\n\u0001\ud83d\ude00", List.of(-1L)));
-    String json = Json.write(whole);
+            new Inner("\"\\\n\u0001\ud83d\ude00", List.of(-1L)));
+    String json = Json.write(outer);
     assertThat(json)
         .isEqualTo(
             """
@@ -53,7 +53,7 @@ class JsonTest {
             "at":"2026-12-23T12:00:00Z","bytes":"AAH/",\
             "part":{"name":"\\"\\\\\\n\\u0001\ud83d\ude00","numbers":[-1]}}\
             """);
-    assertThat(Json.read(json.getBytes(StandardCharsets.UTF_8), Whole.class)).isEqualTo(whole);
+    assertThat(Json.read(json.getBytes(StandardCharsets.UTF_8), Outer.class)).isEqualTo(outer);
   }
 
   @Test
@@ -64,10 +64,10 @@ class JsonTest {
   }
 
   @Property
-  void any_string_and_long_round_trip(@ForAll String text, @ForAll long number) {
-    String sound = new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
+  void any_string_and_long_round_trip(@ForAll String input, @ForAll long number) {
+    String wellFormed = new String(input.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
     Map<String, @Nullable Object> object = new HashMap<>();
-    object.put(sound, Arrays.asList(sound, number, true, null, Map.of(), List.of()));
+    object.put(wellFormed, Arrays.asList(wellFormed, number, true, null, Map.of(), List.of()));
     assertThat(Json.read(Json.write(object))).isEqualTo(object);
   }
 
@@ -112,8 +112,8 @@ class JsonTest {
         "{} {}",
         "1\0"
       })
-  void invalid_json_is_rejected(String text) {
-    assertThatThrownBy(() -> Json.read(text)).isInstanceOf(Fault.class);
+  void invalid_json_is_rejected(String input) {
+    assertThatThrownBy(() -> Json.read(input)).isInstanceOf(Fault.class);
   }
 
   @Test
@@ -138,9 +138,9 @@ class JsonTest {
 
   @Test
   void a_response_may_have_more_tokens_than_a_request() {
-    Part listing = new Part("a", Collections.nCopies(300_000, 1L));
+    Inner listing = new Inner("a", Collections.nCopies(300_000, 1L));
     byte[] json = Json.write(listing).getBytes(StandardCharsets.UTF_8);
-    assertThat(Json.readAnswer(json, Part.class)).isEqualTo(listing);
+    assertThat(Json.readResponse(json, Inner.class)).isEqualTo(listing);
   }
 
   @ParameterizedTest
@@ -154,7 +154,7 @@ class JsonTest {
   @ValueSource(strings = {"7b22c080223a317d", "7b22eda080223a317d", "7b22e282223a317d", "007b007d"})
   void only_valid_utf8_is_accepted(String hex) {
     record Empty() {}
-    assertThatThrownBy(() -> Json.readAnswer(Bytes.ofHex(hex).toArray(), Empty.class))
+    assertThatThrownBy(() -> Json.readResponse(Bytes.ofHex(hex).toArray(), Empty.class))
         .isInstanceOf(Fault.class);
   }
 
@@ -181,8 +181,8 @@ class JsonTest {
         "{\"name\":\"s3cret",
         "[\"s3cret\"]"
       })
-  void an_invalid_record_is_rejected_without_quoting_the_input(String text) {
-    assertThatThrownBy(() -> Json.read(text, Part.class))
+  void an_invalid_record_is_rejected_without_quoting_the_input(String input) {
+    assertThatThrownBy(() -> Json.read(input, Inner.class))
         .isInstanceOf(Fault.class)
         .hasMessageNotContaining("s3cret")
         .hasNoCause();
@@ -191,6 +191,6 @@ class JsonTest {
   @Test
   void unknown_fields_in_a_response_are_ignored() {
     byte[] newer = "{\"name\":\"a\",\"numbers\":[],\"added\":1}".getBytes(StandardCharsets.UTF_8);
-    assertThat(Json.readAnswer(newer, Part.class)).isEqualTo(new Part("a", List.of()));
+    assertThat(Json.readResponse(newer, Inner.class)).isEqualTo(new Inner("a", List.of()));
   }
 }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Runs the KEK contract against a key file. */
 final class FileKekTest implements KekContract {
-  private static final Path FOLDER = temporaryFolder();
+  private static final Path DIRECTORY = temporaryDirectory();
   private static final Path ONE = generated("one");
   private static final Path ANOTHER = generated("another");
 
@@ -34,18 +34,18 @@ final class FileKekTest implements KekContract {
     }
   }
 
-  private static Path temporaryFolder() {
+  private static Path temporaryDirectory() {
     try {
-      Path folder = Files.createTempDirectory("pawl-kek");
-      folder.toFile().deleteOnExit();
-      return folder;
+      Path directory = Files.createTempDirectory("pawl-kek");
+      directory.toFile().deleteOnExit();
+      return directory;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
   private static Path generated(String name) {
-    Path file = FOLDER.resolve(name);
+    Path file = DIRECTORY.resolve(name);
     new KekSource.InFile(file).generate();
     file.toFile().deleteOnExit();
     return file;

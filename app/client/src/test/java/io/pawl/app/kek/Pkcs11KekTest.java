@@ -33,19 +33,19 @@ import org.junit.jupiter.api.io.TempDir;
     value = "io.pawl.app.kek.SoftToken#isInstalled",
     disabledReason = "Requires Debian's softhsm2 package.")
 final class Pkcs11KekTest implements KekContract {
-  private static final SoftToken TOKEN = filledToken();
+  private static final SoftToken TOKEN = createTokenWithKeys();
   private static final KeyBinding BINDING =
       new KeyBinding(new ClusterId(1, 2), new DekId(3), Purpose.RAFT);
 
-  private static SoftToken filledToken() {
+  private static SoftToken createTokenWithKeys() {
     try {
       SoftToken token = SoftToken.create();
-      token.put("kek", bytes(32, 1), Protection.CANNOT_LEAVE);
-      token.put("another", bytes(32, 2), Protection.CANNOT_LEAVE);
-      token.put("short", bytes(16, 3), Protection.CANNOT_LEAVE);
-      token.put("middle", bytes(24, 3), Protection.CANNOT_LEAVE);
-      token.put("wrappable", bytes(32, 4), Protection.CAN_BE_WRAPPED_OUT);
-      token.put("readable", bytes(32, 5), Protection.CAN_BE_READ);
+      token.put("kek", bytes(32, 1), Protection.NON_EXTRACTABLE);
+      token.put("another", bytes(32, 2), Protection.NON_EXTRACTABLE);
+      token.put("short", bytes(16, 3), Protection.NON_EXTRACTABLE);
+      token.put("middle", bytes(24, 3), Protection.NON_EXTRACTABLE);
+      token.put("wrappable", bytes(32, 4), Protection.EXTRACTABLE);
+      token.put("readable", bytes(32, 5), Protection.NOT_SENSITIVE);
       return token;
     } catch (IOException | GeneralSecurityException e) {
       throw new ExceptionInInitializerError(e);
@@ -76,39 +76,39 @@ final class Pkcs11KekTest implements KekContract {
   }
 
   @Test
-  void a_file_with_the_same_key_material_is_interchangeable(@TempDir Path folder)
+  void a_file_with_the_same_key_material_is_interchangeable(@TempDir Path directory)
       throws IOException {
-    Path file = new TestFiles(folder).file("kek", bytes(32, 1).toArray());
+    Path file = new TestFiles(directory).file("kek", bytes(32, 1).toArray());
     try (Kek inToken = open();
         Kek inFile = new KekSource.InFile(file).open();
         SecretBytes dek = SecretBytes.copyOf(bytes(32, 7).toArray(), SecretAccess.granted())) {
-      assertOpens(inFile, inToken.wrap(BINDING, dek), dek);
-      assertOpens(inToken, inFile.wrap(BINDING, dek), dek);
+      assertUnwraps(inFile, inToken.wrap(BINDING, dek), dek);
+      assertUnwraps(inToken, inFile.wrap(BINDING, dek), dek);
       assertThat(inToken.id()).isEqualTo(inFile.id());
     }
   }
 
-  private static void assertOpens(Kek kek, WrappedDek wrapped, SecretBytes dek) {
-    try (SecretBytes opened = kek.unwrap(BINDING, wrapped).orElseThrow()) {
-      assertThat(opened.isSameAs(dek)).isTrue();
+  private static void assertUnwraps(Kek kek, WrappedDek wrapped, SecretBytes dek) {
+    try (SecretBytes unwrapped = kek.unwrap(BINDING, wrapped).orElseThrow()) {
+      assertThat(unwrapped.isSameAs(dek)).isTrue();
     }
   }
 
   @Test
   void an_extractable_key_is_insecure() {
-    assertRefused(Sentinel.KEK_INSECURE, () -> TOKEN.source("wrappable").open());
-    assertRefused(Sentinel.KEK_INSECURE, () -> TOKEN.source("readable").open());
+    assertRejected(Sentinel.KEK_INSECURE, () -> TOKEN.source("wrappable").open());
+    assertRejected(Sentinel.KEK_INSECURE, () -> TOKEN.source("readable").open());
   }
 
   @Test
   void a_key_of_the_wrong_size_is_malformed() {
-    assertRefused(Sentinel.KEK_MALFORMED, () -> TOKEN.source("short").open());
-    assertRefused(Sentinel.KEK_MALFORMED, () -> TOKEN.source("middle").open());
+    assertRejected(Sentinel.KEK_MALFORMED, () -> TOKEN.source("short").open());
+    assertRejected(Sentinel.KEK_MALFORMED, () -> TOKEN.source("middle").open());
   }
 
   @Test
   void a_missing_key_is_unavailable() {
-    assertRefused(Sentinel.KEK_UNAVAILABLE, () -> TOKEN.source("missing").open());
+    assertRejected(Sentinel.KEK_UNAVAILABLE, () -> TOKEN.source("missing").open());
   }
 
   @Test
@@ -117,7 +117,7 @@ final class Pkcs11KekTest implements KekContract {
       KekSource source =
           new KekSource.InToken(SoftToken.LIBRARY, slot, "kek", Pin.of(SoftToken.PIN));
 
-      assertRefused(Sentinel.KEK_UNAVAILABLE, source::open);
+      assertRejected(Sentinel.KEK_UNAVAILABLE, source::open);
     }
   }
 
@@ -126,13 +126,13 @@ final class Pkcs11KekTest implements KekContract {
     String wrong = "7-wrong-PIN-7";
     TOKEN.logOut();
 
-    assertRefused(Sentinel.KEK_UNAVAILABLE, () -> TOKEN.source("kek", Pin.of(wrong)).open());
+    assertRejected(Sentinel.KEK_UNAVAILABLE, () -> TOKEN.source("kek", Pin.of(wrong)).open());
   }
 
   @Test
-  void the_pin_can_be_read_from_a_file(@TempDir Path folder) throws Exception {
+  void the_pin_can_be_read_from_a_file(@TempDir Path directory) throws Exception {
     byte[] line = (SoftToken.PIN + "\n").getBytes(StandardCharsets.UTF_8);
-    Path file = new TestFiles(folder).file("pin", line);
+    Path file = new TestFiles(directory).file("pin", line);
     TOKEN.logOut();
 
     TOKEN.source("kek", Pin.inFile(file)).open().close();
@@ -156,8 +156,8 @@ final class Pkcs11KekTest implements KekContract {
     }
   }
 
-  private static void assertRefused(Sentinel sentinel, ThrowingCallable opening) {
-    Fault fault = catchThrowableOfType(Fault.class, opening);
+  private static void assertRejected(Sentinel sentinel, ThrowingCallable open) {
+    Fault fault = catchThrowableOfType(Fault.class, open);
 
     assertThat(fault.sentinel()).as(fault.detail()).isEqualTo(sentinel);
     assertThat(fault.detail()).hasLineCount(1).contains(SoftToken.LIBRARY.toString());

@@ -21,31 +21,31 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A process with write access to the directory cannot substitute its own file for the secret. */
 final class PrivateFileTest {
-  @TempDir Path folder;
+  @TempDir Path directory;
   private TestFiles files = new TestFiles(Path.of(""));
 
   @BeforeEach
-  void useFolder() {
-    files = new TestFiles(folder);
+  void setUp() {
+    files = new TestFiles(directory);
   }
 
   private static FileChannel open(Path file) throws IOException {
     return FileChannel.open(file, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS);
   }
 
-  private static Fault refusal(Path file, PrivateFile.Opening opening) {
+  private static Fault readFailure(Path file, PrivateFile.ChannelOpener opener) {
     return catchThrowableOfType(
-        Fault.class, () -> new PrivateFile(file, opening).read(33, bytes -> bytes.length));
+        Fault.class, () -> new PrivateFile(file, opener).read(33, bytes -> bytes.length));
   }
 
   @Test
   void a_file_that_is_swapped_in_during_the_read_is_detected() throws IOException {
     Path file = files.file("kek", 32);
-    Path aside = folder.resolve("aside");
+    Path aside = directory.resolve("aside");
     Path other = TestFiles.withMode(files.file("other", 32), "rw-r--r--");
 
-    Fault refused =
-        refusal(
+    Fault fault =
+        readFailure(
             file,
             path -> {
               Files.move(path, aside);
@@ -55,8 +55,8 @@ final class PrivateFileTest {
               return opened;
             });
 
-    assertThat(refused.sentinel()).isEqualTo(Sentinel.KEK_INSECURE);
-    assertThat(refused.detail()).contains("changed while it was being read");
+    assertThat(fault.sentinel()).isEqualTo(Sentinel.KEK_INSECURE);
+    assertThat(fault.detail()).contains("changed while it was being read");
   }
 
   @Test
@@ -64,34 +64,34 @@ final class PrivateFileTest {
     Path file = files.file("kek", 32);
     Path other = files.file("other", 32);
 
-    Fault refused =
-        refusal(
+    Fault fault =
+        readFailure(
             file,
             path -> {
               Files.delete(path);
               return open(Files.createSymbolicLink(path, other));
             });
 
-    assertThat(refused.sentinel()).isEqualTo(Sentinel.KEK_UNAVAILABLE);
-    assertThat(refused.detail()).contains(file.toString());
+    assertThat(fault.sentinel()).isEqualTo(Sentinel.KEK_UNAVAILABLE);
+    assertThat(fault.detail()).contains(file.toString());
   }
 
   @Test
   void only_the_requested_bytes_are_read_and_they_are_zeroed() throws IOException {
     Path file = files.file("kek", 1000);
     byte[] first = Arrays.copyOf(Files.readAllBytes(file), 33);
-    List<byte[]> shown = new ArrayList<>();
+    List<byte[]> buffers = new ArrayList<>();
 
     byte[] read =
         new PrivateFile(file)
             .read(
                 33,
                 bytes -> {
-                  shown.add(bytes);
+                  buffers.add(bytes);
                   return bytes.clone();
                 });
 
     assertThat(read).isEqualTo(first);
-    assertThat(shown.get(0)).containsOnly(0);
+    assertThat(buffers.get(0)).containsOnly(0);
   }
 }

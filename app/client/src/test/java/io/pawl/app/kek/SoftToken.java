@@ -28,17 +28,17 @@ record SoftToken(long slot) {
 
   /** Requires {@code SOFTHSM2_CONF}, which the build sets to the path of the configuration file. */
   static SoftToken create() throws IOException {
-    Path settings = Path.of(System.getenv("SOFTHSM2_CONF"));
-    Path folder = Files.createDirectories(settings.getParent());
+    Path config = Path.of(System.getenv("SOFTHSM2_CONF"));
+    Path directory = Files.createDirectories(config.getParent());
     Files.writeString(
-        settings,
+        config,
         """
         directories.tokendir = %s
         objectstore.backend = file
         log.level = ERROR
         slots.removable = false
         """
-            .formatted(Files.createTempDirectory(folder, "tokens")));
+            .formatted(Files.createTempDirectory(directory, "tokens")));
     String output =
         TestFiles.run(
             "softhsm2-util",
@@ -50,11 +50,11 @@ record SoftToken(long slot) {
             OFFICER_PIN,
             "--pin",
             PIN);
-    Matcher found = SLOT.matcher(output);
-    if (!found.find()) {
+    Matcher matcher = SLOT.matcher(output);
+    if (!matcher.find()) {
       throw new IOException("No slot in: " + output);
     }
-    return new SoftToken(Long.parseLong(found.group(1)));
+    return new SoftToken(Long.parseLong(matcher.group(1)));
   }
 
   KekSource source(String label) {
@@ -67,9 +67,9 @@ record SoftToken(long slot) {
 
   /** Whether and how a key can be exported from the token. */
   enum Protection {
-    CANNOT_LEAVE("true", "false"),
-    CAN_BE_WRAPPED_OUT("true", "true"),
-    CAN_BE_READ("false", "true");
+    NON_EXTRACTABLE("true", "false"),
+    EXTRACTABLE("true", "true"),
+    NOT_SENSITIVE("false", "true");
 
     private final String sensitive;
     private final String extractable;
@@ -102,7 +102,7 @@ record SoftToken(long slot) {
 
   private Provider provider(String attributes) {
     return Security.getProvider("SunPKCS11")
-        .configure(Token.configuration(source("any", Pin.of(PIN))) + attributes);
+        .configure(Pkcs11Token.configuration(source("any", Pin.of(PIN))) + attributes);
   }
 
   private static KeyStore keys(Provider provider) throws GeneralSecurityException, IOException {

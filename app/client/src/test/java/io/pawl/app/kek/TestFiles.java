@@ -13,20 +13,20 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Creates test files in a directory. */
-record TestFiles(Path folder) {
+record TestFiles(Path directory) {
 
   /** Creates a file with mode 0600 that contains random bytes, but no newline. */
   Path file(String name, int length) throws IOException {
     byte[] bytes = new byte[length];
     new SecureRandom().nextBytes(bytes);
-    for (int at = 0; at < length; at++) {
-      bytes[at] = bytes[at] == '\n' || bytes[at] == '\r' ? 0 : bytes[at];
+    for (int i = 0; i < length; i++) {
+      bytes[i] = bytes[i] == '\n' || bytes[i] == '\r' ? 0 : bytes[i];
     }
     return file(name, bytes);
   }
 
   Path file(String name, byte[] bytes) throws IOException {
-    Path file = Files.write(folder.resolve(name), bytes);
+    Path file = Files.write(directory.resolve(name), bytes);
     return withMode(file, "rw-------");
   }
 
@@ -35,7 +35,7 @@ record TestFiles(Path folder) {
   }
 
   Path pipe(String name) throws IOException {
-    Path pipe = folder.resolve(name);
+    Path pipe = directory.resolve(name);
     run("mkfifo", "-m", "600", pipe.toString());
     return pipe;
   }
@@ -49,7 +49,7 @@ record TestFiles(Path folder) {
   }
 
   List<String> names() throws IOException {
-    try (Stream<Path> files = Files.list(folder)) {
+    try (Stream<Path> files = Files.list(directory)) {
       return files.map(file -> file.getFileName().toString()).sorted().toList();
     }
   }

@@ -33,14 +33,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class CredentialsTest {
-  private static final String REFUSED = "refused";
+  private static final String REJECTED = "refused";
 
-  @TempDir Path home;
+  @TempDir Path directory;
   private TestCa ca;
 
   @BeforeEach
-  void makeCa() {
-    ca = new TestCa(home, "ca");
+  void createCa() {
+    ca = new TestCa(directory, "ca");
   }
 
   @Test
@@ -52,13 +52,13 @@ class CredentialsTest {
       TestCa.write(
           files.key(),
           keys.getPublic().getAlgorithm() + " PRIVATE KEY",
-          olderForm(keys.getPrivate().getEncoded()));
+          unwrapPkcs8(keys.getPrivate().getEncoded()));
       assertThat(Credentials.of(files).name().value()).isEqualTo("alpha");
     }
   }
 
   /** Extracts the PKCS#1 or SEC 1 key from the octet string at the end of a PKCS#8 key. */
-  private static byte[] olderForm(byte[] pkcs8) {
+  private static byte[] unwrapPkcs8(byte[] pkcs8) {
     int algorithm = Bytes.indexOf(pkcs8, new byte[] {2, 1, 0, 0x30}) + 3;
     int octets = algorithm + 2 + pkcs8[algorithm + 1];
     int length = pkcs8[octets + 1] >= 0 ? 1 : 1 + (pkcs8[octets + 1] & 0x7f);
@@ -73,24 +73,24 @@ class CredentialsTest {
     TlsFiles expired = ca.issue("CN=old", keys, Duration.ofDays(-1));
     TlsFiles unnamed = ca.issue("O=Example", keys, TestCa.YEAR);
     TlsFiles ambiguous = ca.issue("CN=alpha,CN=beta", keys, TestCa.YEAR);
-    Path text = Files.writeString(home.resolve("text"), "no certificate");
-    Path missing = home.resolve("missing");
+    Path garbage = Files.writeString(directory.resolve("text"), "no certificate");
+    Path missing = directory.resolve("missing");
 
-    assertRefused(with(alpha, beta.key()), beta.key(), "does not match the certificate");
-    assertRefused(expired, expired.certificate(), "expired at");
-    assertRefused(unnamed, unnamed.certificate(), "must have exactly one common name");
-    assertRefused(ambiguous, ambiguous.certificate(), "must have exactly one common name");
-    assertRefused(with(alpha, text), text, "contains no unencrypted private key");
-    assertRefused(with(alpha, missing), missing, "cannot be read");
-    assertRefused(new TlsFiles(text, alpha.key(), alpha.authorities()), text, "contains");
-    assertRefused(alpha.accepting(text), text, "contains");
+    assertRejected(withKey(alpha, beta.key()), beta.key(), "does not match the certificate");
+    assertRejected(expired, expired.certificate(), "expired at");
+    assertRejected(unnamed, unnamed.certificate(), "must have exactly one common name");
+    assertRejected(ambiguous, ambiguous.certificate(), "must have exactly one common name");
+    assertRejected(withKey(alpha, garbage), garbage, "contains no unencrypted private key");
+    assertRejected(withKey(alpha, missing), missing, "cannot be read");
+    assertRejected(new TlsFiles(garbage, alpha.key(), alpha.authorities()), garbage, "contains");
+    assertRejected(alpha.withAuthorities(garbage), garbage, "contains");
   }
 
-  private static TlsFiles with(TlsFiles files, Path key) {
+  private static TlsFiles withKey(TlsFiles files, Path key) {
     return new TlsFiles(files.certificate(), key, files.authorities());
   }
 
-  private static void assertRefused(TlsFiles files, Path unusable, String reason) {
+  private static void assertRejected(TlsFiles files, Path unusable, String reason) {
     assertThatThrownBy(() -> Credentials.of(files))
         .hasMessageStartingWith(Sentinel.CERTIFICATE_UNUSABLE.name())
         .hasMessageContaining(unusable + " " + reason);
@@ -102,8 +102,8 @@ class CredentialsTest {
     SSLContext alpha = Credentials.of(ca.issueForServer("alpha")).context();
     try (Server server = new Server(alpha);
         Server impostor = new Server(billing)) {
-      assertThat(server.nameSeenFrom(billing)).isEqualTo("billing");
-      assertThat(impostor.nameSeenFrom(alpha)).isEqualTo(REFUSED);
+      assertThat(server.authenticate(billing)).isEqualTo("billing");
+      assertThat(impostor.authenticate(alpha)).isEqualTo(REJECTED);
     }
   }
 
@@ -111,35 +111,37 @@ class CredentialsTest {
   void a_server_needs_a_certificate_for_the_host_in_the_url() throws IOException {
     SSLContext billing = Credentials.of(ca.issue("billing")).context();
     try (Server server = new Server(Credentials.of(ca.issueForServer("localhost")).context())) {
-      assertThat(server.nameSeenFrom(billing, "127.0.0.1")).isEqualTo("billing");
-      assertThat(server.nameSeenFrom(billing, "localhost")).isEqualTo(REFUSED);
+      assertThat(server.authenticate(billing, "127.0.0.1")).isEqualTo("billing");
+      assertThat(server.authenticate(billing, "localhost")).isEqualTo(REJECTED);
     }
   }
 
   @Test
   void a_certificate_from_an_untrusted_ca_is_rejected() throws IOException {
-    Path elsewhere = Files.createDirectory(home.resolve("elsewhere"));
+    Path elsewhere = Files.createDirectory(directory.resolve("elsewhere"));
     TlsFiles foreign = new TestCa(elsewhere, "ca").issue("billing");
     TlsFiles alpha = ca.issueForServer("alpha");
     TlsFiles mixed = new TlsFiles(foreign.certificate(), foreign.key(), alpha.authorities());
     try (Server server = new Server(Credentials.of(alpha).context())) {
-      assertThat(server.nameSeenFrom(Credentials.of(mixed).context())).isEqualTo(REFUSED);
+      assertThat(server.authenticate(Credentials.of(mixed).context())).isEqualTo(REJECTED);
     }
   }
 
   @Test
   void members_are_distinguished_from_clients_by_their_ca() throws IOException {
-    TestCa members = new TestCa(home, "members");
+    TestCa members = new TestCa(directory, "members");
     Credentials alpha = Credentials.of(members.issueForServer("alpha"));
     TlsFiles billing = ca.issue("billing");
     try (Server server = new Server(alpha.context())) {
-      assertThat(server.nameSeenFrom(Credentials.of(members.issue("beta")).context()))
+      assertThat(server.authenticate(Credentials.of(members.issue("beta")).context()))
           .isEqualTo("beta");
-      assertThat(server.nameSeenFrom(Credentials.of(billing.accepting(members.file())).context()))
-          .isEqualTo(REFUSED);
+      assertThat(
+              server.authenticate(
+                  Credentials.of(billing.withAuthorities(members.file())).context()))
+          .isEqualTo(REJECTED);
     }
-    assertThat(alpha.shareAuthority(Credentials.of(members.issue("beta")))).isTrue();
-    assertThat(alpha.shareAuthority(Credentials.of(billing))).isFalse();
+    assertThat(alpha.sharesCaWith(Credentials.of(members.issue("beta")))).isTrue();
+    assertThat(alpha.sharesCaWith(Credentials.of(billing))).isFalse();
   }
 
   @Test
@@ -150,13 +152,13 @@ class CredentialsTest {
     Instant expiry = credentials.expiry();
     SSLContext context = credentials.context();
     try (Server server = new Server(Credentials.of(ca.issueForServer("beta")).context())) {
-      assertThat(server.nameSeenFrom(context)).isEqualTo("alpha");
+      assertThat(server.authenticate(context)).isEqualTo("alpha");
       Files.writeString(files.key(), "half written");
       ca.issue("CN=alpha", TestCa.keys("RSA", 2048), TestCa.YEAR);
       while (!credentials.expiry().isAfter(expiry)) {
         LockSupport.parkNanos(10_000_000);
       }
-      assertThat(server.nameSeenFrom(context)).isEqualTo("alpha");
+      assertThat(server.authenticate(context)).isEqualTo("alpha");
     }
   }
 
@@ -179,7 +181,7 @@ class CredentialsTest {
           "/",
           exchange -> {
             byte[] name =
-                Credentials.nameOfPeer(((HttpsExchange) exchange).getSSLSession())
+                Credentials.peerName(((HttpsExchange) exchange).getSSLSession())
                     .orElseThrow()
                     .value()
                     .getBytes(StandardCharsets.UTF_8);
@@ -190,11 +192,11 @@ class CredentialsTest {
       http.start();
     }
 
-    String nameSeenFrom(SSLContext client) {
-      return nameSeenFrom(client, "127.0.0.1");
+    String authenticate(SSLContext client) {
+      return authenticate(client, "127.0.0.1");
     }
 
-    String nameSeenFrom(SSLContext client, String host) {
+    String authenticate(SSLContext client, String host) {
       URI uri = URI.create("https://" + host + ":" + http.getAddress().getPort());
       try {
         return HttpClient.newBuilder()
@@ -204,7 +206,7 @@ class CredentialsTest {
             .send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString())
             .body();
       } catch (IOException e) {
-        return REFUSED;
+        return REJECTED;
       } catch (InterruptedException e) {
         throw new IllegalStateException(e);
       }

@@ -37,21 +37,21 @@ public final class TestCa {
 
   private static final int SEQUENCE = 0x30;
   private static final int INTEGER = 0x02;
-  private static final int OCTETS = 0x04;
+  private static final int OCTET_STRING = 0x04;
   private static final byte[] ECDSA_WITH_SHA256 = hex("300a06082a8648ce3d040302");
   private static final byte[] IS_CA = hex("300f0603551d130101ff040530030101ff");
-  private static final byte[] IS_NO_CA = hex("300c0603551d130101ff04023000");
-  private static final byte[] ALTERNATIVE_NAME = hex("0603551d11");
+  private static final byte[] IS_NOT_CA = hex("300c0603551d130101ff04023000");
+  private static final byte[] SUBJECT_ALT_NAME = hex("0603551d11");
 
-  private final Path folder;
+  private final Path directory;
   private final X500Principal name;
   private final KeyPair keys = keys("EC", 256);
   private final Path file;
 
-  public TestCa(Path folder, String name) {
-    this.folder = folder;
+  public TestCa(Path directory, String name) {
+    this.directory = directory;
     this.name = new X500Principal("CN=" + name);
-    this.file = folder.resolve(name + ".pem");
+    this.file = directory.resolve(name + ".pem");
     write(file, "CERTIFICATE", signed(this.name, keys.getPublic(), YEAR, IS_CA));
   }
 
@@ -75,34 +75,35 @@ public final class TestCa {
     return issueForServer(commonName, keys("EC", 256));
   }
 
-  public TlsFiles issueForServer(String commonName, KeyPair owner) {
+  public TlsFiles issueForServer(String commonName, KeyPair subjectKey) {
     byte[] address = der(0x87, InetAddresses.forString("127.0.0.1").getAddress());
     return issue(
         "CN=" + commonName,
-        owner,
+        subjectKey,
         YEAR,
         Bytes.concat(
-            IS_NO_CA, der(SEQUENCE, ALTERNATIVE_NAME, der(OCTETS, der(SEQUENCE, address)))));
+            IS_NOT_CA, der(SEQUENCE, SUBJECT_ALT_NAME, der(OCTET_STRING, der(SEQUENCE, address)))));
   }
 
   /**
    * Issues a client certificate, overwriting any earlier one for the same subject.
    *
-   * @param left the remaining lifetime; negative for an expired certificate
+   * @param validity the remaining lifetime; negative for an expired certificate
    */
-  TlsFiles issue(String subject, KeyPair owner, Duration left) {
-    return issue(subject, owner, left, IS_NO_CA);
+  TlsFiles issue(String subject, KeyPair subjectKey, Duration validity) {
+    return issue(subject, subjectKey, validity, IS_NOT_CA);
   }
 
-  private TlsFiles issue(String subject, KeyPair owner, Duration left, byte[] extensions) {
+  private TlsFiles issue(String subject, KeyPair subjectKey, Duration validity, byte[] extensions) {
     String base = subject.replaceAll("[^A-Za-z0-9]", "_");
     TlsFiles files =
-        new TlsFiles(folder.resolve(base + ".pem"), folder.resolve(base + ".key"), List.of(file));
-    write(files.key(), "PRIVATE KEY", owner.getPrivate().getEncoded());
+        new TlsFiles(
+            directory.resolve(base + ".pem"), directory.resolve(base + ".key"), List.of(file));
+    write(files.key(), "PRIVATE KEY", subjectKey.getPrivate().getEncoded());
     write(
         files.certificate(),
         "CERTIFICATE",
-        signed(new X500Principal(subject), owner.getPublic(), left, extensions));
+        signed(new X500Principal(subject), subjectKey.getPublic(), validity, extensions));
     return files;
   }
 
@@ -117,7 +118,8 @@ public final class TestCa {
   }
 
   /** Builds and signs a certificate as specified in RFC 5280, section 4.1. */
-  private byte[] signed(X500Principal subject, PublicKey owner, Duration left, byte[] extensions) {
+  private byte[] signed(
+      X500Principal subject, PublicKey subjectKey, Duration validity, byte[] extensions) {
     Instant now = Instant.now();
     byte[] content =
         der(
@@ -126,9 +128,9 @@ public final class TestCa {
             der(INTEGER, new byte[] {(byte) (SERIAL.getAndIncrement() & 0x7f)}),
             ECDSA_WITH_SHA256,
             name.getEncoded(),
-            der(SEQUENCE, time(now.minus(YEAR)), time(now.plus(left))),
+            der(SEQUENCE, time(now.minus(YEAR)), time(now.plus(validity))),
             subject.getEncoded(),
-            owner.getEncoded(),
+            subjectKey.getEncoded(),
             der(0xa3, der(SEQUENCE, extensions)));
     try {
       Signature signer = Signature.getInstance("SHA256withECDSA");
@@ -146,7 +148,7 @@ public final class TestCa {
   }
 
   private static byte[] der(int tag, byte[]... parts) {
-    return Identity.der(tag, Bytes.concat(parts));
+    return TlsIdentity.der(tag, Bytes.concat(parts));
   }
 
   private static byte[] hex(String der) {

@@ -56,7 +56,7 @@ final class ClientRegistryTest {
                   .writers()
                   .list(cluster.tables().keys().activeStorageKey().orElseThrow()))
           .extracting(row -> row.row().owner())
-          .containsExactlyInAnyOrder(NodeId.of(other), NodeId.of(NAME.nameAfter(1)));
+          .containsExactlyInAnyOrder(NodeId.of(other), NodeId.of(NAME.afterCollisions(1)));
     }
   }
 
@@ -69,16 +69,17 @@ final class ClientRegistryTest {
     }
     NodeId node = NodeId.of(new NodeName(path.substring(WRITERS.length())));
     if (request.getRequestMethod().equals("POST")) {
-      Api.Epoch asked = Json.read(request.getRequestBody().readAllBytes(), Api.Epoch.class);
+      Api.RegisterRequest asked =
+          Json.read(request.getRequestBody().readAllBytes(), Api.RegisterRequest.class);
       Registration registration =
           new Registration(
               new DekId(asked.key()),
               node,
               new LocalEpoch(asked.epoch()),
-              Incarnation.Drawn.parse(asked.incarnation()));
+              Incarnation.Present.parse(asked.incarnation()));
       Result.Done done = cluster.decide(new Command.Register(registration)).orThrow();
       Api.Writer writer = writer(asked.key(), done.registration().orElseThrow().row());
-      ScriptedMember.json(request, 200, Json.write(Api.Registered.of(done, writer)));
+      ScriptedMember.json(request, 200, Json.write(Api.RegisterResponse.of(done, writer)));
       return;
     }
     long key = Long.parseLong(request.getRequestURI().getQuery().substring("key=".length()));
@@ -101,8 +102,8 @@ final class ClientRegistryTest {
         Optional.of(row.incarnation().toString()));
   }
 
-  private static Api.Keys keys(KeyRing ring) {
-    return new Api.Keys(
+  private static Api.KeyList keys(KeyRing ring) {
+    return new Api.KeyList(
         TestCluster.ID.toString(),
         Lists.transform(
             ring.keys(),

@@ -39,7 +39,7 @@ final class TestCluster implements Vault.Cluster {
   static final ClusterId ID = new ClusterId(7, 8);
 
   private final InMemoryStore store = new InMemoryStore();
-  private final SystemRandom random = new SystemRandom();
+  private final SystemEntropy random = new SystemEntropy();
   private Kek kek;
   private long requests;
   private boolean isAway;

@@ -147,7 +147,7 @@ final class VaultTest {
     new Vault(cluster, other, kek, Purpose.STORAGE, Optional.empty()).seal(TEXT, CONTEXT);
     try (Vault vault = vault(kek)) {
       assertThat(envelope(vault.seal(TEXT, CONTEXT)).nonce().slot())
-          .isEqualTo(NodeId.of(NAME.nameAfter(1)).slot());
+          .isEqualTo(NodeId.of(NAME.afterCollisions(1)).slot());
     }
   }
 

@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.certs;
 
-import static io.pawl.app.cli.certs.CertificateFolder.CALLERS;
-import static io.pawl.app.cli.certs.CertificateFolder.MEMBERS;
+import static io.pawl.app.cli.certs.CertificateDirectory.CLIENTS_CA;
+import static io.pawl.app.cli.certs.CertificateDirectory.MEMBERS_CA;
 
 import com.google.common.base.Splitter;
 import com.google.common.net.HostAndPort;
 import com.google.common.net.InetAddresses;
-import io.pawl.app.cli.certs.CertificateFolder.Certificate;
+import io.pawl.app.cli.certs.CertificateDirectory.Certificate;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.PawlCommand;
-import io.pawl.app.cli.command.Table;
+import io.pawl.app.cli.command.TextTable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -38,25 +38,25 @@ import picocli.CommandLine.Parameters;
     footer = "pawl certs ./certs --members n1,n2,n3 --operator admin --writer billing")
 public final class CertsCommand extends PawlCommand {
   /** Names that are safe to use unquoted in a certificate subject, a shell and a file name. */
-  private static final Pattern NAME =
+  private static final Pattern VALID_NAME =
       Pattern.compile("(?!ca$|members-ca$)[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
 
-  private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_./-]+");
+  private static final Pattern SHELL_SAFE = Pattern.compile("[A-Za-z0-9_./-]+");
   private static final int FIRST_PORT = 7001;
 
   /** The offset from a member's {@code --listen} port to its {@code --http} port. */
-  private static final int TO_HTTP = 1000;
+  private static final int HTTP_PORT_OFFSET = 1000;
 
   private record Node(String name, HostAndPort listen) {
     HostAndPort http() {
-      return HostAndPort.fromParts(listen.getHost(), listen.getPort() + TO_HTTP);
+      return HostAndPort.fromParts(listen.getHost(), listen.getPort() + HTTP_PORT_OFFSET);
     }
   }
 
   @Parameters(
       paramLabel = "DIRECTORY",
       description = "Output directory. Created if it does not exist.")
-  private Path folder = Path.of("");
+  private Path directory = Path.of("");
 
   @Option(
       names = "--members",
@@ -88,15 +88,15 @@ public final class CertsCommand extends PawlCommand {
   private record Certificates(List<Certificate> certificates, String commands) {
     @Override
     public String toString() {
-      return Table.of(
+      return TextTable.format(
               "CERTIFICATE, KEY, EXPIRES, STATUS",
               certificates,
-              each ->
+              certificate ->
                   List.of(
-                      each.certificate(),
-                      each.key(),
-                      Instant.ofEpochMilli(each.expiresAtMs()),
-                      each.new_() ? "created" : "existing"))
+                      certificate.certificate(),
+                      certificate.key(),
+                      Instant.ofEpochMilli(certificate.expiresAtMs()),
+                      certificate.new_() ? "created" : "existing"))
           + "\n\n"
           + commands;
     }
@@ -104,26 +104,26 @@ public final class CertsCommand extends PawlCommand {
 
   @Override
   protected Stream<Certificates> run(Console console) throws IOException {
-    List<Node> nodes = argument(this::nodes);
+    List<Node> nodes = parseArgument(this::nodes);
     List<String> clients = Stream.concat(operators.stream(), writers.stream()).toList();
-    requireNames(Stream.concat(nodes.stream().map(Node::name), clients.stream()).toList());
-    CertificateFolder certificates = new CertificateFolder(folder);
+    validateNames(Stream.concat(nodes.stream().map(Node::name), clients.stream()).toList());
+    CertificateDirectory certificates = new CertificateDirectory(directory);
     List<Certificate> all = new ArrayList<>();
-    all.add(certificates.ca(MEMBERS));
-    all.add(certificates.ca(CALLERS));
+    all.add(certificates.ca(MEMBERS_CA));
+    all.add(certificates.ca(CLIENTS_CA));
     for (Node node : nodes) {
       String host = node.listen().getHost();
       String kind = InetAddresses.isInetAddress(host) ? "ip" : "dns";
       all.add(
           certificates.issue(
-              MEMBERS,
+              MEMBERS_CA,
               node.name(),
               "-ext eku=serverAuth,clientAuth -ext san=dns:localhost,ip:127.0.0.1,%s:%s"
                   .formatted(kind, host)));
     }
     for (String client : clients) {
       // Without a host name or serverAuth, a client certificate cannot impersonate a node.
-      all.add(certificates.issue(CALLERS, client, "-ext eku=clientAuth"));
+      all.add(certificates.issue(CLIENTS_CA, client, "-ext eku=clientAuth"));
     }
     return Stream.of(new Certificates(all, commands(nodes, clients)));
   }
@@ -143,10 +143,10 @@ public final class CertsCommand extends PawlCommand {
   }
 
   /** Validates all names up front, so that an invalid one leaves no files behind. */
-  private void requireNames(List<String> names) {
+  private void validateNames(List<String> names) {
     for (String name : names) {
-      if (!NAME.matcher(name).matches() || names.indexOf(name) != names.lastIndexOf(name)) {
-        throw unusable(
+      if (!VALID_NAME.matcher(name).matches() || names.indexOf(name) != names.lastIndexOf(name)) {
+        throw usageError(
             ("Invalid name '%s'. Names must be unique, must not be ca or members-ca, and must"
                     + " consist of up to 64 letters, digits, dots, hyphens and underscores,"
                     + " starting with a letter or digit.")
@@ -158,11 +158,11 @@ public final class CertsCommand extends PawlCommand {
   /** Returns the shell commands that start the nodes on this machine and connect to them. */
   private String commands(List<Node> nodes, List<String> clients) {
     // The launcher script sets PAWL_COMMAND to the path that it was invoked with.
-    String pawl = quoted(System.getenv().getOrDefault("PAWL_COMMAND", "pawl"));
-    String files = quoted(folder.toString()) + "/";
+    String pawl = shellQuote(System.getenv().getOrDefault("PAWL_COMMAND", "pawl"));
+    String pathPrefix = shellQuote(directory.toString()) + "/";
     List<String> lines = new ArrayList<>();
-    lines.add("%s kek generate %skek".formatted(pawl, files));
-    String all =
+    lines.add("%s kek generate %skek".formatted(pawl, pathPrefix));
+    String joinAddresses =
         nodes.stream().map(node -> node.http().toString()).collect(Collectors.joining(","));
     for (Node node : nodes) {
       lines.add(
@@ -176,15 +176,15 @@ public final class CertsCommand extends PawlCommand {
                   node.name(),
                   node.listen(),
                   node.http(),
-                  all,
-                  files,
+                  joinAddresses,
+                  pathPrefix,
                   operators.isEmpty() ? "" : " --operators " + String.join(",", operators)));
     }
-    String user = files + (clients.isEmpty() ? nodes.get(0).name() : clients.get(0));
+    String user = pathPrefix + (clients.isEmpty() ? nodes.get(0).name() : clients.get(0));
     lines.add(
         "export PAWL_TLS_CA=%smembers-ca.pem PAWL_TLS_CERT=%s.pem PAWL_TLS_KEY=%s.key PAWL_ADDR=%s"
             .formatted(
-                files,
+                pathPrefix,
                 user,
                 user,
                 nodes.stream()
@@ -195,7 +195,7 @@ public final class CertsCommand extends PawlCommand {
     return String.join("\n", lines);
   }
 
-  private static String quoted(String word) {
-    return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
+  private static String shellQuote(String word) {
+    return SHELL_SAFE.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 }

@@ -18,7 +18,7 @@ import java.nio.charset.StandardCharsets;
  */
 public record Console(InputStream in, OutputStream out, OutputStream err) {
 
-  public static Console ofThisProcess() {
+  public static Console system() {
     return new Console(
         System.in,
         new FileOutputStream(FileDescriptor.out),
@@ -54,10 +54,11 @@ public record Console(InputStream in, OutputStream out, OutputStream err) {
   }
 
   /** Prints a message to standard error, collapsed to a single line. */
-  public void warn(String text) {
-    CharMatcher gaps = CharMatcher.whitespace().or(CharMatcher.javaIsoControl());
+  public void warn(String message) {
+    CharMatcher separators = CharMatcher.whitespace().or(CharMatcher.javaIsoControl());
     try {
-      err.write((gaps.trimAndCollapseFrom(text, ' ') + "\n").getBytes(StandardCharsets.UTF_8));
+      err.write(
+          (separators.trimAndCollapseFrom(message, ' ') + "\n").getBytes(StandardCharsets.UTF_8));
       err.flush();
     } catch (IOException e) {
       // There is nowhere left to report this. The exit code still signals the original failure.

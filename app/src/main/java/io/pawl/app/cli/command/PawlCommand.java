@@ -40,7 +40,7 @@ public abstract class PawlCommand {
    * @throws IOException if a file cannot be read
    */
   protected Stream<? extends Record> run(Console console) throws IOException {
-    throw unusable(
+    throw usageError(
         "Missing subcommand. Available: " + String.join(", ", spec.subcommands().keySet()));
   }
 
@@ -48,14 +48,14 @@ public abstract class PawlCommand {
   public record Exit(int code) {}
 
   /** Returns a usage error, for missing or conflicting arguments that picocli cannot detect. */
-  protected final ParameterException unusable(String message) {
+  protected final ParameterException usageError(String message) {
     return new ParameterException(spec.commandLine(), message);
   }
 
   /** Runs a parser, converting an {@link IllegalArgumentException} into a usage error. */
-  protected final <T> T argument(Supplier<T> parsing) {
+  protected final <T> T parseArgument(Supplier<T> parser) {
     try {
-      return parsing.get();
+      return parser.get();
     } catch (IllegalArgumentException e) {
       throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
     }
@@ -97,7 +97,9 @@ public abstract class PawlCommand {
         console.print(text);
       }
     }
-    return result instanceof IExitCodeGenerator end ? end.getExitCode() : ExitClass.OK.code();
+    return result instanceof IExitCodeGenerator generator
+        ? generator.getExitCode()
+        : ExitClass.OK.code();
   }
 
   public final boolean isJson() {

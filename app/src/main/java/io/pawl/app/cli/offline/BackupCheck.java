@@ -32,15 +32,15 @@ public record BackupCheck(
    */
   public static BackupCheck of(Path file, @Nullable Kek kek) {
     ClusterId cluster = SnapshotFile.read(file, (key, row) -> {});
-    Reading reading = new Reading(cluster, kek);
-    SnapshotFile.read(file, reading::row);
+    RowVisitor visitor = new RowVisitor(cluster, kek);
+    SnapshotFile.read(file, visitor::row);
     return new BackupCheck(
         file.toString(),
         cluster.toString(),
-        reading.revision,
-        reading.values,
-        reading.texts,
-        reading.keys,
+        visitor.revision,
+        visitor.values,
+        visitor.ciphertexts,
+        visitor.keys,
         kek != null);
   }
 
@@ -59,15 +59,15 @@ public record BackupCheck(
                 : "Pass --kek-file to also check that they can be decrypted.");
   }
 
-  private static final class Reading {
+  private static final class RowVisitor {
     private final @Nullable Kek kek;
     private final Keystore keystore;
     private int keys;
     private long revision;
     private long values;
-    private long texts;
+    private long ciphertexts;
 
-    Reading(ClusterId cluster, @Nullable Kek kek) {
+    RowVisitor(ClusterId cluster, @Nullable Kek kek) {
       this.kek = kek;
       this.keystore = new Keystore(cluster);
     }
@@ -82,10 +82,10 @@ public record BackupCheck(
         }
       } else if (content instanceof Long number) {
         revision = number;
-      } else if (content instanceof ValueTable.StoredEnvelope text) {
-        texts++;
+      } else if (content instanceof ValueTable.StoredEnvelope ciphertext) {
+        ciphertexts++;
         if (kek != null) {
-          var unused = ValueCipher.decrypt(keystore, text.name(), text.envelope());
+          var unused = ValueCipher.decrypt(keystore, ciphertext.name(), ciphertext.envelope());
         }
       } else if (StoredFile.isValue(key)) {
         values++;

@@ -31,7 +31,7 @@ public final class CheckNoncesCommand extends PawlCommand {
   protected Stream<NonceReport> run(Console console) {
     for (Path path : paths) {
       if (!Files.exists(path)) {
-        throw unusable("%s does not exist.".formatted(path));
+        throw usageError("%s does not exist.".formatted(path));
       }
     }
     return Stream.of(NonceReport.of(paths));

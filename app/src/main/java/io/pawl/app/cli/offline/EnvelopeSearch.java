@@ -10,7 +10,7 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.value.ValueChange;
 import io.pawl.domain.value.ValueChange.Put;
-import io.pawl.domain.value.ValueChange.Reseal;
+import io.pawl.domain.value.ValueChange.Reencrypt;
 import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -31,20 +31,20 @@ import java.util.stream.Stream;
  * <p>Storage engine files are skipped. A node can rebuild its store from the latest snapshot and
  * the log that follows it, so those two contain every ciphertext in the store.
  *
- * @param found receives every occurrence of every envelope, with a description of its location
+ * @param onEnvelope receives every occurrence of every envelope, with a description of its location
  */
 record EnvelopeSearch(
-    BiConsumer<Envelope, String> found, Set<Path> visited, List<Problem> problems) {
+    BiConsumer<Envelope, String> onEnvelope, Set<Path> visited, List<Problem> problems) {
 
   /** The lock file in each log directory. Ratis holds it while the server is running. */
-  private static final String LOCK = "in_use.lock";
+  private static final String LOCK_FILE = "in_use.lock";
 
   /** The directory, next to the log, where Ratis stages incoming and possibly partial snapshots. */
-  private static final String RECEIVED = "tmp";
+  private static final String STAGING_DIRECTORY = "tmp";
 
   /** Searches the paths recursively and returns the problems encountered. */
-  static List<Problem> in(List<Path> paths, BiConsumer<Envelope, String> found) {
-    EnvelopeSearch search = new EnvelopeSearch(found, new HashSet<>(), new ArrayList<>());
+  static List<Problem> in(List<Path> paths, BiConsumer<Envelope, String> onEnvelope) {
+    EnvelopeSearch search = new EnvelopeSearch(onEnvelope, new HashSet<>(), new ArrayList<>());
     paths.forEach(search::search);
     return search.problems;
   }
@@ -55,9 +55,9 @@ record EnvelopeSearch(
       // Symbolic links can form cycles.
       if (visited.add(path.toRealPath())) {
         if (Files.isDirectory(path)) {
-          requireStopped(path.resolve(LOCK));
-          try (Stream<Path> content = Files.list(path)) {
-            content.sorted().filter(each -> !isReceived(each)).forEach(this::search);
+          requireStopped(path.resolve(LOCK_FILE));
+          try (Stream<Path> children = Files.list(path)) {
+            children.sorted().filter(child -> !isStagingDirectory(child)).forEach(this::search);
           }
         } else if (Files.isRegularFile(path)) {
           StoredFile.read(path, part -> search(part, path));
@@ -70,8 +70,9 @@ record EnvelopeSearch(
     }
   }
 
-  private static boolean isReceived(Path path) {
-    return path.endsWith(RECEIVED) && Files.exists(path.resolveSibling(StoredLog.SEGMENTS));
+  private static boolean isStagingDirectory(Path path) {
+    return path.endsWith(STAGING_DIRECTORY)
+        && Files.exists(path.resolveSibling(StoredLog.SEGMENT_DIRECTORY));
   }
 
   /** Rejects the log of a running server, which could purge entries before they are scanned. */
@@ -90,23 +91,23 @@ record EnvelopeSearch(
 
   private void search(StoredFile.Part part, Path file) {
     if (part.content() instanceof Envelope envelope) {
-      found.accept(envelope, "%s in %s".formatted(part.place(), file));
-    } else if (part.content() instanceof ValueTable.StoredEnvelope text) {
-      found(text.envelope(), "value %s in %s".formatted(text.name(), file));
-    } else if (part.content() instanceof Proposal request
-        && request.command() instanceof Write write) {
+      onEnvelope.accept(envelope, "%s in %s".formatted(part.location(), file));
+    } else if (part.content() instanceof ValueTable.StoredEnvelope ciphertext) {
+      onEnvelope(ciphertext.envelope(), "value %s in %s".formatted(ciphertext.name(), file));
+    } else if (part.content() instanceof Proposal proposal
+        && proposal.command() instanceof Write write) {
       for (ValueChange change : write.changes()) {
-        String place = "value %s, %s in %s".formatted(change.name(), part.place(), file);
+        String location = "value %s, %s in %s".formatted(change.name(), part.location(), file);
         if (change instanceof Put put) {
-          found(put.envelope(), place);
-        } else if (change instanceof Reseal reseal) {
-          found(reseal.envelope(), place);
+          onEnvelope(put.envelope(), location);
+        } else if (change instanceof Reencrypt reseal) {
+          onEnvelope(reseal.envelope(), location);
         }
       }
     }
   }
 
-  private void found(Bytes envelope, String place) {
-    found.accept(StoredFile.envelope(envelope), place);
+  private void onEnvelope(Bytes envelope, String location) {
+    onEnvelope.accept(StoredFile.envelope(envelope), location);
   }
 }

@@ -27,7 +27,7 @@ public final class InspectCommand extends PawlCommand {
 
   private record Inspected(String place, String content) {
     static Inspected of(StoredFile.Part part) {
-      return new Inspected(part.place(), part.content().toString());
+      return new Inspected(part.location(), part.content().toString());
     }
 
     @Override

@@ -5,7 +5,7 @@ import io.pawl.adapters.ratis.sealed.LogVisitor;
 import io.pawl.adapters.ratis.sealed.StoredLog;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.PawlCommand;
-import io.pawl.app.cli.command.Table;
+import io.pawl.app.cli.command.TextTable;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.wire.Bytes;
@@ -44,31 +44,32 @@ public final class LogCommand extends PawlCommand {
     @Option(
         names = "--require-sealed",
         description = "Exit with code 11 if any entry is in plaintext.")
-    private boolean sealedOnly;
+    private boolean requireSealed;
 
     @Parameters(
         arity = "1..*",
         paramLabel = "DIRECTORY",
         description = "Storage directory of a Ratis server, or of one of its Raft groups.")
-    private List<Path> folders = new ArrayList<>();
+    private List<Path> directories = new ArrayList<>();
 
     @Override
     protected Stream<Logs> run(Console console) throws IOException {
       List<Log> logs = new ArrayList<>();
       List<Problem> problems = new ArrayList<>();
-      for (Path folder : folders) {
-        List<StoredLog> found = Files.isDirectory(folder) ? StoredLog.in(folder) : List.of();
-        if (found.isEmpty()) {
-          throw unusable("No Ratis log found in %s.".formatted(folder));
+      for (Path directory : directories) {
+        List<StoredLog> storedLogs =
+            Files.isDirectory(directory) ? StoredLog.in(directory) : List.of();
+        if (storedLogs.isEmpty()) {
+          throw usageError("No Ratis log found in %s.".formatted(directory));
         }
-        for (StoredLog stored : found) {
-          Counter counter = new Counter(stored.folder(), problems);
+        for (StoredLog stored : storedLogs) {
+          Counter counter = new Counter(stored.directory(), problems);
           stored.read(counter);
           logs.add(counter.log());
         }
       }
       for (Log log : logs) {
-        if (sealedOnly && log.plain > 0) {
+        if (requireSealed && log.plain > 0) {
           problems.add(
               new Problem(
                   Sentinel.LOG_NOT_SEALED.name(),
@@ -120,7 +121,7 @@ public final class LogCommand extends PawlCommand {
     @Override
     public String toString() {
       String table =
-          Table.of(
+          TextTable.format(
               "GROUP, ENCRYPTED, PLAINTEXT, PLAINTEXT INDEXES, OTHER, ENCRYPTED PER KEY",
               groups,
               Log::cells);
@@ -131,22 +132,22 @@ public final class LogCommand extends PawlCommand {
   }
 
   private static final class Counter implements LogVisitor {
-    private final Path folder;
+    private final Path directory;
     private final List<Problem> problems;
     private final SortedMap<DekId, Long> sealed = new TreeMap<>();
     private final LongSummaryStatistics plain = new LongSummaryStatistics();
     private long other;
-    private String file = "";
+    private String segmentName = "";
 
-    private Counter(Path folder, List<Problem> problems) {
-      this.folder = folder;
+    private Counter(Path directory, List<Problem> problems) {
+      this.directory = directory;
       this.problems = problems;
     }
 
     private Log log() {
       boolean hasPlain = plain.getCount() > 0;
       return new Log(
-          String.valueOf(folder.toAbsolutePath().normalize().getFileName()),
+          String.valueOf(directory.toAbsolutePath().normalize().getFileName()),
           sealed.values().stream().mapToLong(Long::longValue).sum(),
           plain.getCount(),
           hasPlain ? plain.getMin() : null,
@@ -155,12 +156,12 @@ public final class LogCommand extends PawlCommand {
           sealed.entrySet().stream()
               .map(key -> new Key(key.getKey().value(), key.getValue()))
               .toList(),
-          folder.toString());
+          directory.toString());
     }
 
     @Override
     public void segment(String name) {
-      file = name;
+      segmentName = name;
     }
 
     @Override
@@ -183,7 +184,7 @@ public final class LogCommand extends PawlCommand {
       problems.add(
           new Problem(
               Sentinel.LOG_DAMAGED.name(),
-              "%s in %s, at offset %s: %s".formatted(file, folder, offset, reason)));
+              "%s in %s, at offset %s: %s".formatted(segmentName, directory, offset, reason)));
     }
   }
 }

@@ -2,7 +2,7 @@
 package io.pawl.app.cli.offline;
 
 import com.google.common.hash.Hashing;
-import io.pawl.app.cli.command.Table;
+import io.pawl.app.cli.command.TextTable;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.seal.Envelope;
@@ -36,7 +36,7 @@ public record NonceReport(
     List<Repetition> repetitions,
     List<Problem> problems)
     implements IExitCodeGenerator {
-  private static final int REPETITIONS_MAX = 5;
+  private static final int MAX_REPETITIONS = 5;
 
   /** The number of envelopes encrypted under one key. */
   public record Key(long id, long envelopes) {}
@@ -72,7 +72,7 @@ public record NonceReport(
     List<Problem> problems =
         EnvelopeSearch.in(
             paths,
-            (envelope, place) -> {
+            (envelope, location) -> {
               Envelope header = header(envelope);
               long digest = digest(envelope);
               Long first = digests.putIfAbsent(header.bytes(), digest);
@@ -100,20 +100,20 @@ public record NonceReport(
    * would take much more memory.
    */
   private static List<Repetition> locate(Set<Bytes> repeated, List<Path> paths) {
-    Map<Envelope, Map<Long, String>> found = new LinkedHashMap<>();
+    Map<Envelope, Map<Long, String>> locations = new LinkedHashMap<>();
     EnvelopeSearch.in(
         paths,
-        (envelope, place) -> {
+        (envelope, location) -> {
           Envelope header = header(envelope);
           if (repeated.contains(header.bytes())
-              && (found.size() < REPETITIONS_MAX || found.containsKey(header))) {
-            found
+              && (locations.size() < MAX_REPETITIONS || locations.containsKey(header))) {
+            locations
                 .computeIfAbsent(header, any -> new LinkedHashMap<>())
-                .putIfAbsent(digest(envelope), place);
+                .putIfAbsent(digest(envelope), location);
           }
         });
-    return found.entrySet().stream()
-        .map(each -> Repetition.of(each.getKey(), each.getValue()))
+    return locations.entrySet().stream()
+        .map(entry -> Repetition.of(entry.getKey(), entry.getValue()))
         .toList();
   }
 
@@ -122,7 +122,7 @@ public record NonceReport(
   }
 
   private static long digest(Envelope envelope) {
-    return Hashing.sha256().hashBytes(envelope.sealed().toArray()).asLong();
+    return Hashing.sha256().hashBytes(envelope.ciphertext().toArray()).asLong();
   }
 
   @Override
@@ -132,7 +132,8 @@ public record NonceReport(
 
   @Override
   public String toString() {
-    String table = Table.of("KEY, CIPHERTEXTS", keys, key -> List.of(key.id(), key.envelopes()));
+    String table =
+        TextTable.format("KEY, CIPHERTEXTS", keys, key -> List.of(key.id(), key.envelopes()));
     return Stream.of(Stream.of(table), repetitions.stream(), problems.stream())
         .flatMap(lines -> lines)
         .map(Object::toString)

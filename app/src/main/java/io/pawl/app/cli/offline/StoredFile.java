@@ -30,7 +30,7 @@ import java.util.function.Consumer;
 /** Decodes files written by Pawl nodes and other Ratis servers, using the node's own codecs. */
 final class StoredFile {
   /** The path of a node's identity file, relative to the directory of its log segments. */
-  private static final String NODE = "../../../../node";
+  private static final String NODE_FILE = "../../../../node";
 
   private StoredFile() {}
 
@@ -40,30 +40,30 @@ final class StoredFile {
    * @param content {@link Proposal}, {@link Envelope}, {@link ValueTable.StoredEnvelope}, or
    *     anything else
    */
-  record Part(String place, Object content) {}
+  record Part(String location, Object content) {}
 
   /**
    * Passes each item in a file to {@code parts}: the proposals and envelopes of a log segment, the
    * rows of a snapshot, or a standalone envelope. Files of any other type are ignored.
    */
   static void read(Path file, Consumer<Part> parts) throws IOException {
-    Bytes start;
+    Bytes prefix;
     try (InputStream in = Files.newInputStream(file)) {
-      start = Bytes.owning(in.readNBytes(Envelope.OVERHEAD));
+      prefix = Bytes.wrap(in.readNBytes(Envelope.OVERHEAD));
     }
-    if (start.startsWith(StoredLog.SEGMENT_HEADER)) {
-      if (!StoredLog.readSegment(file, new Entries(file, parts))) {
+    if (prefix.startsWith(StoredLog.SEGMENT_HEADER)) {
+      if (!StoredLog.readSegment(file, new EntryDecoder(file, parts))) {
         throw new Fault(
             Sentinel.FILE_UNREADABLE,
             "%s is a log segment that has been renamed. Restore its original file name."
                 .formatted(file));
       }
-    } else if (start.startsWith(SnapshotFile.MAGIC)) {
+    } else if (prefix.startsWith(SnapshotFile.MAGIC)) {
       // Verify the checksum first: a corrupted copy of a ciphertext would look like nonce reuse.
       SnapshotFile.read(file, (key, row) -> {});
       SnapshotFile.read(file, (key, row) -> parts.accept(row(key, row)));
-    } else if (isEnvelope(start)) {
-      parts.accept(new Part("file", envelope(Bytes.owning(Files.readAllBytes(file)))));
+    } else if (isEnvelope(prefix)) {
+      parts.accept(new Part("file", envelope(Bytes.wrap(Files.readAllBytes(file)))));
     }
   }
 
@@ -71,8 +71,8 @@ final class StoredFile {
    * An unrelated file can happen to start like an envelope, but is very unlikely to also have a
    * plausible write count.
    */
-  private static boolean isEnvelope(Bytes start) {
-    return Envelope.decode(start) instanceof Decoded.Value<Envelope> header
+  private static boolean isEnvelope(Bytes prefix) {
+    return Envelope.decode(prefix) instanceof Decoded.Value<Envelope> header
         && header.value().nonce().writeCount() > 0
         && header.value().nonce().writeCount() < 1L << 48;
   }
@@ -81,16 +81,16 @@ final class StoredFile {
     return Envelope.decode(bytes).orElseThrow();
   }
 
-  private static String name(Bytes key) {
+  private static String tableName(Bytes key) {
     return new String(key.toArray(), StandardCharsets.ISO_8859_1).replaceFirst("(?s)\\|.*", "");
   }
 
   /** Decodes a row with the node's own code, by presenting it as a store with only that row. */
   static Part row(Bytes key, Bytes row) {
-    State tables = new State(new OneRow(key, row));
-    String name = name(key);
+    State tables = new State(new SingleRowStore(key, row));
+    String tableName = tableName(key);
     Object content =
-        switch (name) {
+        switch (tableName) {
           case "!applied" -> tables.applied();
           case "!change" -> tables.changes().after(-1, 1);
           case "!count" -> tables.values().versionsByKey();
@@ -107,17 +107,17 @@ final class StoredFile {
           case "!value" -> tables.values().list("", "", 1);
           default -> row;
         };
-    return new Part(name, content);
+    return new Part(tableName, content);
   }
 
   static boolean isValue(Bytes key) {
-    return name(key).equals("!value");
+    return tableName(key).equals("!value");
   }
 
-  private record OneRow(Bytes key, Bytes row) implements OrderedBytes {
+  private record SingleRowStore(Bytes key, Bytes row) implements OrderedBytes {
     @Override
-    public Optional<Bytes> get(Bytes wanted) {
-      return wanted.equals(key) ? Optional.of(row) : Optional.empty();
+    public Optional<Bytes> get(Bytes requestedKey) {
+      return requestedKey.equals(key) ? Optional.of(row) : Optional.empty();
     }
 
     @Override
@@ -128,7 +128,7 @@ final class StoredFile {
     }
   }
 
-  private record Entries(Path file, Consumer<Part> parts) implements LogVisitor {
+  private record EntryDecoder(Path file, Consumer<Part> parts) implements LogVisitor {
     @Override
     public void sealed(long index, DekId key, Bytes envelope) {
       add(index, envelope(envelope));
@@ -140,8 +140,8 @@ final class StoredFile {
     @Override
     public void plain(long index, Bytes data) {
       Decoded<List<Proposal>> entry = Proposal.decode(data);
-      if (entry instanceof Decoded.Value || Files.exists(file.resolveSibling(NODE))) {
-        entry.orElseThrow().forEach(request -> add(index, request));
+      if (entry instanceof Decoded.Value || Files.exists(file.resolveSibling(NODE_FILE))) {
+        entry.orElseThrow().forEach(proposal -> add(index, proposal));
       } else {
         add(index, data);
       }

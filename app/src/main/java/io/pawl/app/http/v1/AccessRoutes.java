@@ -12,7 +12,7 @@ import io.pawl.app.pipeline.Operation;
 import io.pawl.app.service.auth.AccessService;
 import io.pawl.app.service.auth.TokenService;
 import io.pawl.domain.Result.Done;
-import io.pawl.domain.access.Rights;
+import io.pawl.domain.access.Grants;
 import io.pawl.domain.access.Rule;
 import io.pawl.domain.access.Token;
 import java.time.Duration;
@@ -39,12 +39,14 @@ record AccessRoutes(TokenService tokens, AccessService access) {
   }
 
   private Operation<Response> createToken(Call call) {
-    Api.NewToken spec = call.json(Api.NewToken.class);
+    Api.CreateTokenRequest spec = call.json(Api.CreateTokenRequest.class);
     checkArgument(
         spec.seconds().orElse(1L) > 0, "seconds must be positive. Omit it for no expiry.");
     return tokens
         .create(spec.name(), spec.operator(), Duration.ofSeconds(spec.seconds().orElse(0L)))
-        .map(issued -> Response.json(new Api.CreatedToken(issued.secret(), issued.token().id())));
+        .map(
+            issued ->
+                Response.json(new Api.CreateTokenResponse(issued.secret(), issued.token().id())));
   }
 
   private Operation<Response> allow(Call call) {
@@ -64,15 +66,15 @@ record AccessRoutes(TokenService tokens, AccessService access) {
   }
 
   private static Operation<Response> changed(Operation<Done> change) {
-    return change.map(done -> Response.json(new Api.Changed(done.revision())));
+    return change.map(done -> Response.json(new Api.WriteResponse(done.revision())));
   }
 
   private static Response tokenList(List<Token> all) {
-    return Response.json(new Api.Tokens(Lists.transform(all, AccessRoutes::token)));
+    return Response.json(new Api.TokenList(Lists.transform(all, AccessRoutes::token)));
   }
 
-  private static Api.Token token(Token token) {
-    return new Api.Token(
+  private static Api.TokenInfo token(Token token) {
+    return new Api.TokenInfo(
         token.id(),
         token.name(),
         token.operator(),
@@ -80,14 +82,14 @@ record AccessRoutes(TokenService tokens, AccessService access) {
         token.expiry().map(Instant::ofEpochMilli));
   }
 
-  private static Response ruleList(SortedMap<String, Rights> all) {
-    List<Api.Rights> principals = new ArrayList<>();
+  private static Response ruleList(SortedMap<String, Grants> all) {
+    List<Api.PrincipalRules> principals = new ArrayList<>();
     all.forEach(
-        (name, rights) -> {
+        (name, grants) -> {
           List<Api.Rule> rules =
-              Lists.transform(rights.rules(), rule -> new Api.Rule(rule.right(), rule.prefix()));
-          principals.add(new Api.Rights(name, rights.denied(), rules));
+              Lists.transform(grants.rules(), rule -> new Api.Rule(rule.level(), rule.prefix()));
+          principals.add(new Api.PrincipalRules(name, grants.denied(), rules));
         });
-    return Response.json(new Api.Access(principals));
+    return Response.json(new Api.RuleList(principals));
   }
 }

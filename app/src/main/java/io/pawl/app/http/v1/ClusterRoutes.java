@@ -60,11 +60,11 @@ record ClusterRoutes(StatusService status, MembershipService membership, BackupS
   }
 
   private static Response revision(long revision) {
-    return Response.json(new Api.Changed(revision));
+    return Response.json(new Api.WriteResponse(revision));
   }
 
   private static Response members(List<ClusterView.Report> reports) {
-    return Response.json(new Api.Members(Lists.transform(reports, ClusterRoutes::member)));
+    return Response.json(new Api.MemberList(Lists.transform(reports, ClusterRoutes::member)));
   }
 
   private static Api.Member member(ClusterView.Report report) {
@@ -72,10 +72,10 @@ record ClusterRoutes(StatusService status, MembershipService membership, BackupS
   }
 
   private Operation<Response> join(Call call) {
-    Api.Joining node = call.json(Api.Joining.class);
+    Api.JoinRequest node = call.json(Api.JoinRequest.class);
     return membership
         .join(new Member(node.id(), node.listen(), node.address()), node.cluster(), node.member())
-        .map(acknowledged -> Response.json(new Api.Joined(acknowledged)));
+        .map(acknowledged -> Response.json(new Api.JoinResponse(acknowledged)));
   }
 
   private static String memberId(Call call) {

@@ -18,10 +18,10 @@ record InitRoutes(InitService init) {
         "/v1/cluster/backup",
         call ->
             init.uploadBackup(call.number("from").orElse(0L), call.body())
-                .map(stored -> Response.json(new Api.Changed(0))));
+                .map(stored -> Response.json(new Api.WriteResponse(0))));
   }
 
   private static Response started(ClusterId cluster) {
-    return Response.json(new Api.Founded(cluster.toString()));
+    return Response.json(new Api.InitResponse(cluster.toString()));
   }
 }

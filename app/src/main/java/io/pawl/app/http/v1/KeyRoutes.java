@@ -34,26 +34,31 @@ record KeyRoutes(KeyService keys, WriterService writers, Reencryption reencrypti
     routes.post(
         "/v1/keys",
         call ->
-            keys.rotate(call.json(Api.Rotation.class).purpose())
-                .map(key -> Response.json(new Api.Rotated(key.revision(), key.id().value()))));
+            keys.rotate(call.json(Api.RotateRequest.class).purpose())
+                .map(
+                    key ->
+                        Response.json(new Api.RotateResponse(key.revision(), key.id().value()))));
     routes.post(
         "/v1/keys/rewrap",
         call ->
-            keys.rewrap().map(it -> Response.json(new Api.Rewrapped(it.revision(), it.keys()))));
+            keys.rewrap()
+                .map(it -> Response.json(new Api.RewrapResponse(it.revision(), it.keys()))));
     routes.post(
         "/v1/keys/reseal",
         call ->
             reencryption
                 .step(call.parameter("after").orElse(""))
                 .map(
-                    it -> Response.json(new Api.Resealed(it.versions(), it.damaged(), it.next()))));
+                    it ->
+                        Response.json(
+                            new Api.ReencryptResponse(it.versions(), it.damaged(), it.next()))));
 
     routes.get(
         "/v1/writers",
         call ->
             writers
                 .list(keyId(call))
-                .map(rows -> new Api.Writers(Lists.transform(rows, KeyRoutes::writer)))
+                .map(rows -> new Api.WriterList(Lists.transform(rows, KeyRoutes::writer)))
                 .map(Response::json));
     routes.get(
         "/v1/writers/*",
@@ -65,21 +70,21 @@ record KeyRoutes(KeyService keys, WriterService writers, Reencryption reencrypti
   }
 
   private Operation<Response> register(Call call) {
-    Api.Epoch epoch = call.json(Api.Epoch.class);
+    Api.RegisterRequest epoch = call.json(Api.RegisterRequest.class);
     DekId dek = new DekId(epoch.key());
     return writers
         .register(
             new NodeName(call.wildcard()),
             dek,
             new LocalEpoch(epoch.epoch()),
-            Incarnation.Drawn.parse(epoch.incarnation()))
+            Incarnation.Present.parse(epoch.incarnation()))
         .map(done -> registered(dek, done));
   }
 
   private static Response registered(DekId dek, Done done) {
     WriterRow row = done.registration().orElseThrow().row();
     StoredRow stored = new StoredRow(new WriterKey(dek, row.owner().slot()), row);
-    return Response.json(Api.Registered.of(done, writer(stored)));
+    return Response.json(Api.RegisterResponse.of(done, writer(stored)));
   }
 
   private static DekId keyId(Call call) {
@@ -90,7 +95,7 @@ record KeyRoutes(KeyService keys, WriterService writers, Reencryption reencrypti
 
   private static Response keyList(KeyService.Listing listing) {
     return Response.json(
-        new Api.Keys(
+        new Api.KeyList(
             listing.cluster().toString(), Lists.transform(listing.keys(), KeyRoutes::key)));
   }
 
@@ -120,7 +125,7 @@ record KeyRoutes(KeyService keys, WriterService writers, Reencryption reencrypti
         row.firstSeen().value(),
         row.lastSeen().value(),
         Optional.of(row.incarnation())
-            .filter(Incarnation.Drawn.class::isInstance)
+            .filter(Incarnation.Present.class::isInstance)
             .map(Incarnation::toString));
   }
 }

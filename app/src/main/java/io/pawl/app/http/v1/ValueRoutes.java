@@ -31,7 +31,7 @@ import java.util.Optional;
 record ValueRoutes(ValueReads reads, ValueWrites writes) {
   private static final String VERSION = "Pawl-Version";
   private static final String OCTET_STREAM = "application/octet-stream";
-  private static final int PAGE_MAX = 1000;
+  private static final int MAX_PAGE_SIZE = 1000;
 
   void addTo(Routes routes) {
     routes.get("/v1/values/*?history=true", this::history);
@@ -72,11 +72,12 @@ record ValueRoutes(ValueReads reads, ValueWrites writes) {
     return reads
         .history(name)
         .map(history -> Lists.transform(history.versions(), version -> describe(name, version)))
-        .map(versions -> Response.json(new Api.History(name.text(), versions)));
+        .map(versions -> Response.json(new Api.History(name.value(), versions)));
   }
 
   private Operation<Response> list(Call call) {
-    long limit = Longs.constrainToRange(call.number("limit").orElse(Long.MAX_VALUE), 1, PAGE_MAX);
+    long limit =
+        Longs.constrainToRange(call.number("limit").orElse(Long.MAX_VALUE), 1, MAX_PAGE_SIZE);
     return reads
         .list(call.parameter("prefix").orElse(""), call.parameter("after").orElse(""), (int) limit)
         .map(
@@ -105,7 +106,7 @@ record ValueRoutes(ValueReads reads, ValueWrites writes) {
     List<Api.Change> changes = call.json(Api.Transaction.class).changes();
     return writes
         .transact(changes.stream().map(ValueRoutes::edit).toList())
-        .map(written -> Response.json(new Api.Changed(written.revision())));
+        .map(written -> Response.json(new Api.WriteResponse(written.revision())));
   }
 
   private static Edit edit(Api.Change change) {
@@ -138,26 +139,26 @@ record ValueRoutes(ValueReads reads, ValueWrites writes) {
   }
 
   private static Bytes lines(ChangeFeed.Batch batch) {
-    List<Api.Line> lines =
+    List<Api.ChangeEvent> lines =
         batch.events().isEmpty()
             ? List.of(
-                new Api.Line(
+                new Api.ChangeEvent(
                     batch.revision(), Optional.empty(), Optional.empty(), Optional.empty()))
             : Lists.transform(batch.events(), ValueRoutes::line);
     return Bytes.utf8(lines.stream().map(Json::write).collect(joining("\n", "", "\n")));
   }
 
-  private static Api.Line line(ChangeFeed.Event event) {
-    return new Api.Line(
+  private static Api.ChangeEvent line(ChangeFeed.Event event) {
+    return new Api.ChangeEvent(
         event.revision(),
-        Optional.of(event.value().name().text()),
+        Optional.of(event.value().name().value()),
         Optional.of(event.value().version()),
         Optional.of(event.value().deleted() ? "deleted" : "stored"));
   }
 
   private static Api.Version describe(ValueName name, ValueVersion version) {
     return new Api.Version(
-        name.text(),
+        name.value(),
         version.number(),
         Long.toString(version.revision()),
         version.length(),

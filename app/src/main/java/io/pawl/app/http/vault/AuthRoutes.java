@@ -67,7 +67,7 @@ record AuthRoutes(TokenService tokens) {
             policies,
             policies,
             Map.of("cert_name", token.name()),
-            token.life() / 1000,
+            token.ttlMillis() / 1000,
             false);
     return VaultResponse.of(200, null, auth);
   }

@@ -168,10 +168,10 @@ record KvRoutes(ValueReads reads, ValueWrites writes) {
   private static Response history(ValueHistory history) {
     Map<Long, Version> versions = new TreeMap<>();
     for (ValueVersion version : history.versions()) {
-      Metadata known = Metadata.of(version);
+      Metadata metadata = Metadata.of(version);
       versions.put(
           version.number(),
-          new Version(known.createdTime(), known.deletionTime(), known.destroyed()));
+          new Version(metadata.createdTime(), metadata.deletionTime(), metadata.destroyed()));
     }
     ValueVersion oldest = history.versions().get(0);
     return VaultResponse.data(

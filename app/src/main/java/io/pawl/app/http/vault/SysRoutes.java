@@ -23,9 +23,10 @@ record SysRoutes(StatusService status, Function<Member, String> urlOf) {
   private static final String LEADER = "/v1/sys/leader";
   private static final String MOUNT = "/v1/sys/internal/ui/mounts/secret";
 
-  private record Health(boolean initialized, boolean sealed, boolean standby, String version) {}
+  private record HealthResponse(
+      boolean initialized, boolean sealed, boolean standby, String version) {}
 
-  private record Seal(
+  private record SealStatusResponse(
       boolean initialized,
       boolean sealed,
       int t,
@@ -36,7 +37,7 @@ record SysRoutes(StatusService status, Function<Member, String> urlOf) {
       String storageType,
       String clusterName) {}
 
-  private record Leader(boolean haEnabled, boolean isSelf, String leaderAddress) {}
+  private record LeaderResponse(boolean haEnabled, boolean isSelf, String leaderAddress) {}
 
   void addTo(Routes routes) {
     routes.get(HEALTH, call -> status.health().map(health -> health(health, call)));
@@ -48,7 +49,9 @@ record SysRoutes(StatusService status, Function<Member, String> urlOf) {
 
   static void addUninitializedTo(Routes routes) {
     for (String path : List.of(HEALTH, SEAL_STATUS, LEADER)) {
-      routes.get(path, call -> Routes.probe(Response.json(501, new Health(false, true, true, ""))));
+      routes.get(
+          path,
+          call -> Routes.probe(Response.json(501, new HealthResponse(false, true, true, ""))));
     }
   }
 
@@ -57,13 +60,13 @@ record SysRoutes(StatusService status, Function<Member, String> urlOf) {
         health.isLeader() || call.parameter("standbyok").equals(Optional.of("true"));
     return Response.json(
         !health.hasKeys() ? 503 : isAcceptable ? 200 : 429,
-        new Health(true, !health.hasKeys(), !health.isLeader(), health.status().version()));
+        new HealthResponse(true, !health.hasKeys(), !health.isLeader(), health.status().version()));
   }
 
   private static Response seal(StatusService.Health health) {
     MemberStatus self = health.status();
     return Response.json(
-        new Seal(
+        new SealStatusResponse(
             true,
             !health.hasKeys(),
             1,
@@ -77,7 +80,7 @@ record SysRoutes(StatusService status, Function<Member, String> urlOf) {
 
   private Response leader(StatusService.Health health) {
     return Response.json(
-        new Leader(true, health.isLeader(), health.leader().map(urlOf).orElse("")));
+        new LeaderResponse(true, health.isLeader(), health.leader().map(urlOf).orElse("")));
   }
 
   /** Tells a client that {@code secret/} is version 2 of the KV engine. */

@@ -20,15 +20,16 @@ import org.jspecify.annotations.Nullable;
 final class VaultSecret {
   private VaultSecret() {}
 
-  static Map<String, @Nullable Object> of(Bytes text) {
-    Optional<String> utf8 = text.text();
+  static Map<String, @Nullable Object> of(Bytes content) {
+    Optional<String> utf8 = content.decodeUtf8();
     return utf8.flatMap(VaultSecret::fields)
         .orElseGet(
             () ->
                 utf8.<Map<String, @Nullable Object>>map(value -> Map.of("value", value))
                     .orElseGet(
                         () ->
-                            Map.of("base64", Base64.getEncoder().encodeToString(text.toArray()))));
+                            Map.of(
+                                "base64", Base64.getEncoder().encodeToString(content.toArray()))));
   }
 
   private static Optional<Map<String, @Nullable Object>> fields(String json) {
@@ -36,7 +37,7 @@ final class VaultSecret {
       return json.startsWith("{") && Json.read(json) instanceof Map<?, ?> object
           ? Optional.of(copy(object))
           : Optional.empty();
-    } catch (Fault noJson) {
+    } catch (Fault notJson) {
       return Optional.empty();
     }
   }
@@ -49,7 +50,7 @@ final class VaultSecret {
 
   /** Reads the body of a request. */
   static Map<?, ?> object(Bytes body) {
-    if (Json.read(body.text().orElse("")) instanceof Map<?, ?> object) {
+    if (Json.read(body.decodeUtf8().orElse("")) instanceof Map<?, ?> object) {
       return object;
     }
     throw malformed("The body must be a JSON object.");
@@ -58,15 +59,15 @@ final class VaultSecret {
   /** The plaintext that is stored for the field {@code data} of a request. */
   static Bytes plaintext(@Nullable Object data) {
     if (data instanceof Map<?, ?> fields) {
-      return Bytes.owning(Json.write(fields).getBytes(StandardCharsets.UTF_8));
+      return Bytes.wrap(Json.write(fields).getBytes(StandardCharsets.UTF_8));
     }
     throw malformed("data must be an object with the fields of the secret.");
   }
 
   /** Applies a JSON merge patch (RFC 7396). */
-  static Bytes merge(Bytes text, @Nullable Object changes) {
+  static Bytes merge(Bytes content, @Nullable Object changes) {
     if (changes instanceof Map<?, ?> fields) {
-      return plaintext(merge(of(text), fields));
+      return plaintext(merge(of(content), fields));
     }
     throw malformed("data must be an object with the fields to change.");
   }
@@ -81,7 +82,7 @@ final class VaultSecret {
           } else if (change instanceof Map<?, ?> inner) {
             merged.put(
                 field,
-                merge(merged.get(field) instanceof Map<?, ?> known ? known : Map.of(), inner));
+                merge(merged.get(field) instanceof Map<?, ?> nested ? nested : Map.of(), inner));
           } else {
             merged.put(field, change);
           }

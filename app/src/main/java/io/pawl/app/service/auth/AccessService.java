@@ -9,8 +9,8 @@ import io.pawl.domain.Command;
 import io.pawl.domain.Result;
 import io.pawl.domain.Result.Done;
 import io.pawl.domain.access.AccessChange;
+import io.pawl.domain.access.Grants;
 import io.pawl.domain.access.Permission;
-import io.pawl.domain.access.Rights;
 import io.pawl.domain.access.Rule;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 public final class AccessService {
 
   /** The rules of every principal that has any. */
-  public Operation<SortedMap<String, Rights>> list() {
+  public Operation<SortedMap<String, Grants>> list() {
     return Operation.read(
         "access.list",
         Permission.OPERATOR,
@@ -28,12 +28,12 @@ public final class AccessService {
 
   public Operation<Done> allow(String principal, Rule rule) {
     return change("access.allow", new AccessChange.Allow(principal, rule))
-        .about(principal, rule.right().toString(), rule.prefix());
+        .about(principal, rule.level().toString(), rule.prefix());
   }
 
   /** Removes a principal's rules for exactly this prefix, which may be empty. */
   public Operation<Done> remove(String principal, String prefix) {
-    return change("access.remove", new AccessChange.Remove(principal, prefix))
+    return change("access.remove", new AccessChange.RemoveRules(principal, prefix))
         .about(principal, prefix);
   }
 

@@ -31,11 +31,11 @@ import java.util.stream.Stream;
 public record TokenService(Entropy entropy) {
   private static final String PREFIX = "pawl_";
   private static final int SECRET_BYTES = 24;
-  private static final Duration TTL_MAX = Duration.ofDays(36_525);
+  private static final Duration MAX_TTL = Duration.ofDays(36_525);
   private static final Duration LOGIN_TTL = Duration.ofHours(12);
 
   /** How many expiring tokens a principal keeps, so that logins cannot fill the disk. */
-  private static final int EXPIRING_MAX = 100;
+  private static final int MAX_EXPIRING_TOKENS = 100;
 
   /** A new token, and the only copy of its secret. */
   public record Issued(String secret, Token token) {
@@ -60,7 +60,7 @@ public record TokenService(Entropy entropy) {
    */
   public Operation<Issued> create(String name, boolean isOperator, Duration ttl) {
     checkArgument(
-        !ttl.isNegative() && ttl.compareTo(TTL_MAX) <= 0,
+        !ttl.isNegative() && ttl.compareTo(MAX_TTL) <= 0,
         "A token's TTL must not exceed 100 years.");
     String secret = generateSecret();
     return Operation.readThenWrite(
@@ -87,7 +87,7 @@ public record TokenService(Entropy entropy) {
 
   /** Generated once per request, so that every attempt stores the same digest. */
   private String generateSecret() {
-    return PREFIX + BaseEncoding.base64Url().encode(entropy.draw(SECRET_BYTES).array());
+    return PREFIX + BaseEncoding.base64Url().encode(entropy.nextBytes(SECRET_BYTES).array());
   }
 
   private static CompletableFuture<Issued> issue(
@@ -103,7 +103,8 @@ public record TokenService(Entropy entropy) {
     return context
         .blocking(
             () ->
-                new AccessChange.Create(token, replaced(context.state().access().tokens(), token)))
+                new AccessChange.CreateToken(
+                    token, toEvict(context.state().access().tokens(), token)))
         // The secret is never stored, so a client's retry must not replay an earlier result.
         .thenCompose(creation -> context.proposeFresh(new ChangeAccess(creation)))
         .thenApply(Result::orThrow)
@@ -114,19 +115,22 @@ public record TokenService(Entropy entropy) {
    * Selects the tokens to evict: all expired ones, and the principal's oldest if it is over its
    * limit. A token never evicts one with a longer TTL.
    */
-  private static List<Bytes> replaced(List<Token> all, Token added) {
-    List<Token> alike =
+  private static List<Bytes> toEvict(List<Token> all, Token added) {
+    List<Token> candidates =
         all.stream()
-            .filter(token -> token.name().equals(added.name()) && token.life() <= added.life())
+            .filter(
+                token ->
+                    token.name().equals(added.name()) && token.ttlMillis() <= added.ttlMillis())
             .sorted(Comparator.comparing(Token::createdAt))
             .toList();
-    int surplus = added.expiresAt() == 0 ? 0 : Math.max(0, alike.size() - EXPIRING_MAX + 1);
+    int surplus =
+        added.expiresAt() == 0 ? 0 : Math.max(0, candidates.size() - MAX_EXPIRING_TOKENS + 1);
     return Stream.concat(
             all.stream().filter(token -> token.isExpiredAt(added.createdAt())),
-            alike.stream().limit(surplus))
+            candidates.stream().limit(surplus))
         .map(Token::digest)
         .distinct()
-        .limit(AccessChange.REPLACED_MAX)
+        .limit(AccessChange.MAX_EVICTED)
         .toList();
   }
 
@@ -176,7 +180,7 @@ public record TokenService(Entropy entropy) {
   }
 
   private static Command revocation(Token token) {
-    return new ChangeAccess(new AccessChange.Revoke(token.digest()));
+    return new ChangeAccess(new AccessChange.RevokeToken(token.digest()));
   }
 
   public Operation<Self> lookupSelf() {

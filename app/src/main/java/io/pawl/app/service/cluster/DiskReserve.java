@@ -23,14 +23,15 @@ import java.util.function.LongSupplier;
  */
 public record DiskReserve(long bytes, LongSupplier free) {
   /** An engine can write a lot at once, and so can a snapshot. */
-  private static final long DEFAULT_MIN = 512L << 20;
+  private static final long MIN_DEFAULT_BYTES = 512L << 20;
 
-  private static final long DEFAULT_MAX = 4L << 30;
+  private static final long MAX_DEFAULT_BYTES = 4L << 30;
 
   /** A twentieth of the disk, between 512 MiB and 4 GiB, but at most half of a small disk. */
   public static long defaultFor(long diskBytes) {
     return Math.min(
-        diskBytes / 2, Longs.constrainToRange(diskBytes / 20, DEFAULT_MIN, DEFAULT_MAX));
+        diskBytes / 2,
+        Longs.constrainToRange(diskBytes / 20, MIN_DEFAULT_BYTES, MAX_DEFAULT_BYTES));
   }
 
   /** Runs on the leader, for every proposal. Returns a result if it must not be appended. */

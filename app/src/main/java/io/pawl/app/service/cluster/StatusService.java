@@ -26,7 +26,7 @@ public record StatusService(
     Metrics metrics) {
 
   /** A follower always learns of commits a little later than the leader. */
-  private static final long LAG_MAX = 1000;
+  private static final long MAX_LAG = 1000;
 
   /**
    * What anyone may know about this member.
@@ -84,14 +84,14 @@ public record StatusService(
     MemberStatus status = cluster.self().get();
     ReplicatedLog.Status log = status.log();
     List<String> problems = new ArrayList<>();
-    status.obstacle().ifPresent(problems::add);
+    status.notReadyReason().ifPresent(problems::add);
     if (status.leader().isEmpty()) {
       problems.add("No leader is known: see `pawl members`.");
     }
     if (new State(state).keys().activeStorageKey().isEmpty()) {
       problems.add("The cluster has no keys yet.");
     }
-    if (log.applied() + LAG_MAX < log.committed()) {
+    if (log.applied() + MAX_LAG < log.committed()) {
       problems.add("Applied %s of %s log entries.".formatted(log.applied(), log.committed()));
     }
     return new Health(status, cluster.log().leader(), canUnwrapKeys.getAsBoolean(), problems);

@@ -47,7 +47,7 @@ public record KeyGenerator(NodeName self, Keys keys, Entropy entropy, Scheduler 
   Optional<Rewrap> rewrap(State state) {
     List<RingKey> ring = state.keys().ring().map(KeyRing::keys).orElse(List.of());
     Kek current = keys.kek().all().get(0);
-    return ring.stream().allMatch(key -> current.unwraps(keys.binding(key), key.wrapped()))
+    return ring.stream().allMatch(key -> current.canUnwrap(keys.binding(key), key.wrapped()))
         ? Optional.empty()
         : Optional.of(new Rewrap(now(), ring.stream().map(this::rewrap).toList()));
   }
@@ -63,7 +63,7 @@ public record KeyGenerator(NodeName self, Keys keys, Entropy entropy, Scheduler 
     KeyBinding binding = new KeyBinding(keys.keystore().cluster(), id, purpose);
     try (SecretBytes dek = SecretBytes.filledBy(entropy::fill)) {
       WrappedDek wrapped = keys.kek().wrap(binding, dek);
-      if (!keys.kek().unwraps(binding, wrapped)) {
+      if (!keys.kek().canUnwrap(binding, wrapped)) {
         throw new Fault(
             Sentinel.KEK_MISMATCH, "The KEK cannot unwrap a key that it has just wrapped.");
       }
@@ -75,7 +75,7 @@ public record KeyGenerator(NodeName self, Keys keys, Entropy entropy, Scheduler 
   private DekId unusedId(State state) {
     long id;
     do {
-      id = Integer.toUnsignedLong(entropy.draw(Integer.BYTES).getInt());
+      id = Integer.toUnsignedLong(entropy.nextBytes(Integer.BYTES).getInt());
     } while (DekId.isReserved(id) || state.keys().get(new DekId(id)).isPresent());
     return new DekId(id);
   }

@@ -43,7 +43,7 @@ public record KeyService(KeyGenerator generator, ClusterView cluster) {
     /** The fewest epochs that any writer has left. */
     public int epochsLeft() {
       return writers.stream()
-          .mapToInt(writer -> writer.row().lastSeen().left())
+          .mapToInt(writer -> writer.row().lastSeen().remaining())
           .min()
           .orElse(LocalEpoch.MAX + 1);
     }

@@ -57,7 +57,7 @@ public record MemberRegistry(ReplicatedLog log, OrderedBytes state, Entropy entr
   }
 
   private CompletableFuture<Result> propose(Command command) {
-    ByteBuffer random = entropy.draw(2 * Long.BYTES);
+    ByteBuffer random = entropy.nextBytes(2 * Long.BYTES);
     RequestId id = new RequestId(new State(state).revision(), random.getLong(), random.getLong());
     return log.propose(new Proposal(id, command));
   }

@@ -55,7 +55,7 @@ public record WriterService(ReplicatedLog log) {
   }
 
   public Operation<Done> register(
-      NodeName writer, DekId key, LocalEpoch epoch, Incarnation.Drawn incarnation) {
+      NodeName writer, DekId key, LocalEpoch epoch, Incarnation.Present incarnation) {
     Command command =
         new Command.Register(new Registration(key, NodeId.of(writer), epoch, incarnation));
     // The registration scopes the idempotency key. Otherwise a reused key could replay the

@@ -91,7 +91,7 @@ public final class ChangeFeed {
     for (ChangeTable.ChangeSet change : changes) {
       last = change.revision();
       change.values().stream()
-          .filter(value -> value.name().text().startsWith(prefix))
+          .filter(value -> value.name().value().startsWith(prefix))
           .forEach(value -> events.add(new Event(change.revision(), value)));
     }
     return new Batch(

@@ -22,7 +22,7 @@ public sealed interface Edit {
   record Store(ValueName name, Condition condition, String type, Bytes plaintext) implements Edit {
     public Store {
       checkArgument(type.equals(type.strip()), "A media type must not start or end with a space.");
-      if (plaintext.length() > Put.LENGTH_MAX) {
+      if (plaintext.length() > Put.MAX_LENGTH) {
         throw new Fault(
             Sentinel.VALUE_TOO_LARGE, "The value is %s bytes long.".formatted(plaintext.length()));
       }

@@ -14,7 +14,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.value.ValueChange;
-import io.pawl.domain.value.ValueChange.Reseal;
+import io.pawl.domain.value.ValueChange.Reencrypt;
 import io.pawl.domain.value.ValueName;
 import io.pawl.domain.value.ValueVersion;
 import io.pawl.domain.wire.Bytes;
@@ -27,8 +27,8 @@ import java.util.concurrent.CompletableFuture;
 
 /** Re-encrypts values under the active key, one log entry at a time. */
 public record Reencryption(ValueCipher cipher) {
-  private static final int NAMES_MAX = 100;
-  private static final int BYTES_MAX = 1 << 20;
+  private static final int MAX_NAMES_PER_STEP = 100;
+  private static final int MAX_BYTES_PER_STEP = 1 << 20;
 
   /**
    * The result of one step.
@@ -67,14 +67,14 @@ public record Reencryption(ValueCipher cipher) {
     }
     return cipher
         .encryptor(context)
-        .thenApply(encryptor -> step.versions().stream().map(v -> reseal(v, encryptor)).toList())
+        .thenApply(encryptor -> step.versions().stream().map(v -> toChange(v, encryptor)).toList())
         .thenCompose(changes -> context.propose(new Command.Write(context.now(), changes)))
         .thenApply(Result::orThrow)
         .thenApply(done -> step.progress());
   }
 
-  private static ValueChange reseal(Outdated outdated, ValueCipher.Encryptor encryptor) {
-    return new Reseal(
+  private static ValueChange toChange(Outdated outdated, ValueCipher.Encryptor encryptor) {
+    return new Reencrypt(
         outdated.name(),
         outdated.version().number(),
         outdated.version().revision(),
@@ -88,13 +88,13 @@ public record Reencryption(ValueCipher cipher) {
     Set<String> damaged = new TreeSet<>();
     String done = after;
     int bytes = 0;
-    List<ValueTable.Listed> values = state.values().list("", after, NAMES_MAX);
+    List<ValueTable.Listed> values = state.values().list("", after, MAX_NAMES_PER_STEP);
     for (ValueTable.Listed value : values) {
       for (ValueVersion version : value.history().versions()) {
         if (Optional.of(version.key()).equals(active)) {
           continue;
         }
-        if (bytes > 0 && bytes + version.length() > BYTES_MAX) {
+        if (bytes > 0 && bytes + version.length() > MAX_BYTES_PER_STEP) {
           return new Step(outdated, damaged, Optional.of(done));
         }
         Optional<Bytes> plaintext =
@@ -108,10 +108,12 @@ public record Reencryption(ValueCipher cipher) {
           bytes += version.length() + 1;
         }
       }
-      done = value.name().text();
+      done = value.name().value();
     }
     return new Step(
-        outdated, damaged, values.size() < NAMES_MAX ? Optional.empty() : Optional.of(done));
+        outdated,
+        damaged,
+        values.size() < MAX_NAMES_PER_STEP ? Optional.empty() : Optional.of(done));
   }
 
   private Optional<Bytes> decrypt(ValueName name, Bytes envelope, Set<String> damaged) {
@@ -121,7 +123,7 @@ public record Reencryption(ValueCipher cipher) {
       if (fault.sentinel() != Sentinel.INTEGRITY) {
         throw fault;
       }
-      damaged.add(name.text());
+      damaged.add(name.value());
       return Optional.empty();
     }
   }

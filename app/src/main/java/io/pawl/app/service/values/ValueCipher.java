@@ -5,7 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.app.pipeline.Context;
 import io.pawl.app.service.keys.Keys;
-import io.pawl.app.vault.Sessions;
+import io.pawl.app.vault.WriterSessions;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
@@ -20,12 +20,12 @@ import java.util.concurrent.CompletableFuture;
  * Encrypts values under this member's own registered epoch, and decrypts them. An envelope is bound
  * to the name of its value.
  */
-public record ValueCipher(Keys keys, Sessions sessions) {
+public record ValueCipher(Keys keys, WriterSessions sessions) {
 
   /** Encrypts the plaintexts of one command under one key. */
   record Encryptor(Sealer sealer) {
     Bytes encrypt(ValueName name, Bytes plaintext) {
-      return Bytes.owning(sealer.seal(plaintext.toArray(), name.utf8().toArray()));
+      return Bytes.wrap(sealer.seal(plaintext.toArray(), name.utf8().toArray()));
     }
   }
 
@@ -48,12 +48,12 @@ public record ValueCipher(Keys keys, Sessions sessions) {
 
   /** Decrypts an envelope whose key is in the keystore. */
   public static Bytes decrypt(Keystore keystore, ValueName name, Bytes envelope) {
-    return Bytes.owning(new Opener(keystore).open(envelope.toArray(), name.utf8().toArray()));
+    return Bytes.wrap(new Opener(keystore).open(envelope.toArray(), name.utf8().toArray()));
   }
 
   /** Unwraps a key that was added since the last refresh. */
   private CompletableFuture<?> load(DekId key, Context context) {
-    return keys.keystore().holds(key)
+    return keys.keystore().contains(key)
         ? completedFuture(key)
         : context.blocking(
             () -> {

@@ -51,24 +51,24 @@ public record ValueReads(ValueCipher cipher, Supplier<CompletableFuture<?>> next
         version -> number == LATEST ? !version.deleted() : !version.destroyed();
     return Operation.read(
         "value.get",
-        Permission.readValues(name.text()),
+        Permission.readValues(name.value()),
         context ->
             read(name, number, isReadable, context)
                 .thenApply(
                     found ->
                         found
                             .filter(value -> value.plaintext().isPresent())
-                            .orElseThrow(() -> unknown(name, number))));
+                            .orElseThrow(() -> notFound(name, number))));
   }
 
   /** Reads a value, or only the metadata of a version that is deleted. */
   public Operation<Value> getUnlessDeleted(ValueName name, long number) {
     return Operation.read(
         "value.get",
-        Permission.readValues(name.text()),
+        Permission.readValues(name.value()),
         context ->
             read(name, number, version -> !version.deleted(), context)
-                .thenApply(found -> found.orElseThrow(() -> unknown(name, LATEST))));
+                .thenApply(found -> found.orElseThrow(() -> notFound(name, LATEST))));
   }
 
   CompletableFuture<Optional<Value>> read(
@@ -107,10 +107,10 @@ public record ValueReads(ValueCipher cipher, Supplier<CompletableFuture<?>> next
   public Operation<ValueHistory> history(ValueName name) {
     return Operation.read(
         "value.history",
-        Permission.readValues(name.text()),
+        Permission.readValues(name.value()),
         context ->
             completedFuture(
-                context.state().values().history(name).orElseThrow(() -> unknown(name, LATEST))));
+                context.state().values().history(name).orElseThrow(() -> notFound(name, LATEST))));
   }
 
   /** Lists the values whose names start with the prefix and follow {@code after}, in order. */
@@ -131,7 +131,7 @@ public record ValueReads(ValueCipher cipher, Supplier<CompletableFuture<?>> next
             .toList(),
         scanned.size() < limit
             ? Optional.empty()
-            : Optional.of(scanned.get(limit - 1).name().text()));
+            : Optional.of(scanned.get(limit - 1).name().value()));
   }
 
   /** Lists the direct children of a directory. Subdirectories have a trailing slash. */
@@ -168,7 +168,7 @@ public record ValueReads(ValueCipher cipher, Supplier<CompletableFuture<?>> next
         });
   }
 
-  static Fault unknown(ValueName name, long number) {
+  static Fault notFound(ValueName name, long number) {
     return number == LATEST
         ? new Fault(Sentinel.VALUE_UNKNOWN, "%s does not exist.".formatted(name))
         : new Fault(Sentinel.VERSION_UNKNOWN, "%s has no version %s.".formatted(name, number));

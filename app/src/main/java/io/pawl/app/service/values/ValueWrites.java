@@ -51,9 +51,9 @@ public record ValueWrites(ValueCipher cipher, ValueReads reads) {
   /** Applies all edits, or none. */
   public Operation<Written> transact(List<Edit> edits) {
     checkArgument(
-        !edits.isEmpty() && edits.size() <= Write.CHANGES_MAX,
+        !edits.isEmpty() && edits.size() <= Write.MAX_CHANGES,
         "A transaction must have 1 to %s changes.",
-        Write.CHANGES_MAX);
+        Write.MAX_CHANGES);
     return Operation.write(
         "value.transaction",
         edits.stream().map(edit -> Permission.writeValue(edit.name())).toList(),
@@ -142,7 +142,7 @@ public record ValueWrites(ValueCipher cipher, ValueReads reads) {
               Bytes plaintext =
                   found
                       .flatMap(ValueReads.Value::plaintext)
-                      .orElseThrow(() -> ValueReads.unknown(work.name(), ValueReads.LATEST));
+                      .orElseThrow(() -> ValueReads.notFound(work.name(), ValueReads.LATEST));
               Condition condition =
                   required.equals(Condition.NONE)
                       ? new Condition(found.orElseThrow().version().revision())

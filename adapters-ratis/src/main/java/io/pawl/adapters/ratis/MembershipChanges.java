@@ -1,0 +1,285 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis;
+
+import com.google.common.collect.ImmutableList;
+import io.pawl.adapters.ratis.patched.ReadConfirmation;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.writer.NodeId;
+import io.pawl.domain.writer.NodeName;
+import io.pawl.ports.Member;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.SetConfigurationRequest;
+import org.apache.ratis.protocol.TransferLeadershipRequest;
+import org.apache.ratis.rpc.CallId;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.RaftServer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Carries out membership changes on the leader (ADR 0049).
+ *
+ * <p>Each change adds one member, removes one member, or updates one member's addresses. Ratis does
+ * not complete a joint consensus that a failed leader left unfinished: the next leader drops the
+ * old configuration. If two members changed at once, two leaders could then be elected in the same
+ * term, and acknowledged entries could be lost.
+ */
+final class MembershipChanges {
+  private static final Logger LOG = LoggerFactory.getLogger(MembershipChanges.class);
+
+  /** A member that has not responded for this long is unreachable. Heartbeats are more frequent. */
+  private static final long UNREACHABLE_AFTER_MILLIS = 2_000;
+
+  /** How long to wait for a quorum to respond before refusing a change. */
+  private static final long QUORUM_TIMEOUT_MILLIS = 1_000;
+
+  private static final long TRANSFER_TIMEOUT_MILLIS = 3_000;
+
+  private final RaftServer server;
+  private final RaftServer.Division division;
+  private final ReadConfirmation confirmation;
+  private final ClientId clientId = ClientId.randomId();
+  private CompletableFuture<?> pending = CompletableFuture.completedFuture(null);
+
+  /** When each change that has yet to start was first requested, keyed by its target membership. */
+  private final Map<List<RaftPeer>, Long> requestedAtNanos = new HashMap<>();
+
+  MembershipChanges(
+      RaftServer server, RaftServer.Division division, ReadConfirmation confirmation) {
+    this.server = server;
+    this.division = division;
+    this.confirmation = confirmation;
+  }
+
+  /**
+   * Advances the process of adding a node by one step.
+   *
+   * @return the last index that the node has acknowledged, once it is a member
+   * @throws Fault if the change is still in progress or was refused
+   */
+  synchronized long join(Member node, boolean wasMember) {
+    List<RaftPeer> current = stableMembers();
+    RaftPeer joining = RatisSettings.peer(node);
+    for (RaftPeer existing : current) {
+      if (existing.getId().equals(joining.getId())) {
+        if (!hasSameAddresses(existing, joining)) {
+          throw startChange(current, withAddresses(current, joining));
+        }
+        return confirmation.matchIndex(existing.getId());
+      }
+    }
+    if (wasMember) {
+      throw new Fault(
+          Sentinel.MEMBER_REMOVED,
+          "Member %s has been removed from the cluster or replaced.".formatted(node.id()));
+    }
+    for (RaftPeer existing : current) {
+      NodeName name = RatisSettings.member(existing).name();
+      if (name.equals(node.name())) {
+        if (confirmation.millisAsLeader() < UNREACHABLE_AFTER_MILLIS) {
+          // A new leader cannot tell yet which members are unreachable.
+          throw changeInProgress(current);
+        }
+        if (isReachable(existing)) {
+          throw new Fault(
+              Sentinel.NAME_IN_USE,
+              "%s is running at %s.".formatted(existing.getId(), existing.getAddress()));
+        }
+        throw startChange(current, without(current, existing.getId()));
+      }
+      if (NodeId.of(name).slot().equals(NodeId.of(node.name()).slot())) {
+        throw new Fault(
+            Sentinel.SLOT_TAKEN,
+            "The node names %s and %s hash to the same slot."
+                .formatted(name.value(), node.name().value()));
+      }
+    }
+    throw startChange(
+        current, ImmutableList.<RaftPeer>builder().addAll(current).add(joining).build());
+  }
+
+  /**
+   * Advances the removal of a member by one step, and returns normally once it has been removed.
+   *
+   * @throws Fault if the change is still in progress or was refused
+   */
+  synchronized void remove(String member) {
+    List<RaftPeer> current = stableMembers();
+    RaftPeerId id = RaftPeerId.valueOf(member);
+    List<RaftPeer> remaining = without(current, id);
+    if (remaining.size() == current.size()) {
+      return;
+    }
+    if (remaining.isEmpty()) {
+      throw new Fault(
+          Sentinel.INPUT_MALFORMED,
+          "Cannot remove %s, the only member. To shut down the cluster, stop that node."
+              .formatted(member));
+    }
+    if (id.equals(division.getId())) {
+      requireQuorum(current, remaining);
+      throw transferLeadership(remaining);
+    }
+    throw startChange(current, remaining);
+  }
+
+  /**
+   * Returns the current members, provided that this member is the leader and no change is in
+   * progress.
+   */
+  private List<RaftPeer> stableMembers() {
+    if (!division.getInfo().isLeader() || !division.getInfo().isLeaderReady()) {
+      throw new Fault(Sentinel.NO_LEADER, "This member is not the leader.");
+    }
+    RaftConfiguration members = division.getRaftConf();
+    if (!pending.isDone() || !members.getPreviousPeers().isEmpty()) {
+      throw changeInProgress(members.getCurrentPeers());
+    }
+    return List.copyOf(members.getCurrentPeers());
+  }
+
+  private static Fault changeInProgress(Collection<RaftPeer> current) {
+    return new Fault(
+        Sentinel.MEMBERS_CHANGING,
+        "A membership change is in progress. The current members are %s."
+            .formatted(names(current, any -> true)));
+  }
+
+  private static String names(Collection<RaftPeer> members, Predicate<RaftPeer> filter) {
+    return members.stream()
+        .filter(filter)
+        .map(member -> member.getId().toString())
+        .sorted()
+        .collect(Collectors.joining(", "));
+  }
+
+  private boolean isReachable(RaftPeer member) {
+    return member.getId().equals(division.getId())
+        || confirmation.millisSinceLastReply(member.getId()) < UNREACHABLE_AFTER_MILLIS;
+  }
+
+  private static boolean hasSameAddresses(RaftPeer one, RaftPeer other) {
+    return one.getAddress().equals(other.getAddress())
+        && one.getClientAddress().equals(other.getClientAddress());
+  }
+
+  private static List<RaftPeer> without(List<RaftPeer> members, RaftPeerId removed) {
+    return members.stream().filter(member -> !member.getId().equals(removed)).toList();
+  }
+
+  /**
+   * Replaces a member's addresses. Ratis ignores a new configuration with the same ids and
+   * priorities, so this also toggles the priority of every member, which keeps them all equal.
+   */
+  private static List<RaftPeer> withAddresses(List<RaftPeer> members, RaftPeer moved) {
+    int priority = 1 - members.get(0).getPriority();
+    return members.stream()
+        .map(member -> member.getId().equals(moved.getId()) ? moved : member)
+        .map(member -> RaftPeer.newBuilder(member).setPriority(priority).build())
+        .toList();
+  }
+
+  /**
+   * Checks that the reachable members form a quorum of the new configuration. A joining node does
+   * not count, because it might fail immediately. A single-member cluster is exempt, since it could
+   * never grow otherwise.
+   *
+   * <p>Only responses received after the change was requested count. A member that has just crashed
+   * would otherwise still appear reachable.
+   */
+  private void requireQuorum(List<RaftPeer> current, List<RaftPeer> next) {
+    long nanos = System.nanoTime();
+    long waited = millis(nanos - requestedAtNanos.getOrDefault(next, nanos));
+    if (waited == 0 || waited > UNREACHABLE_AFTER_MILLIS) {
+      requestedAtNanos.put(next, nanos);
+      waited = 0;
+    }
+    long sinceRequest = waited;
+    Predicate<RaftPeer> hasResponded =
+        member ->
+            member.getId().equals(division.getId())
+                || confirmation.millisSinceLastReply(member.getId()) < sinceRequest;
+    if (current.size() == 1
+        || 2 * next.stream().filter(current::contains).filter(hasResponded).count() > next.size()) {
+      return;
+    }
+    if (waited < QUORUM_TIMEOUT_MILLIS) {
+      throw changeInProgress(current);
+    }
+    throw new Fault(
+        Sentinel.MEMBERS_MISSING,
+        "A membership change could lose the quorum while these members are unreachable: %s."
+            .formatted(names(current, hasResponded.negate())));
+  }
+
+  private static long millis(long nanos) {
+    return TimeUnit.NANOSECONDS.toMillis(nanos);
+  }
+
+  /** Starts a change, and returns the fault that tells the caller it is in progress. */
+  private Fault startChange(List<RaftPeer> current, List<RaftPeer> next) {
+    requireQuorum(current, next);
+    requestedAtNanos.clear();
+    LOG.info(
+        "Changing the membership from [{}] to [{}].",
+        names(current, any -> true),
+        names(next, any -> true));
+    try {
+      pending =
+          server.setConfigurationAsync(
+              new SetConfigurationRequest(
+                  clientId,
+                  division.getId(),
+                  division.getMemberId().getGroupId(),
+                  CallId.getAndIncrement(),
+                  SetConfigurationRequest.Arguments.newBuilder()
+                      .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
+                      .setServersInCurrentConf(current)
+                      .setServersInNewConf(next)
+                      .build()));
+    } catch (IOException e) {
+      LOG.info("Could not start the membership change.", e);
+    }
+    return changeInProgress(current);
+  }
+
+  /**
+   * Transfers leadership to the most up-to-date reachable member, which removes this one when the
+   * caller retries.
+   */
+  private Fault transferLeadership(List<RaftPeer> others) {
+    RaftPeerId next =
+        others.stream()
+            .filter(this::isReachable)
+            .map(RaftPeer::getId)
+            .max(Comparator.comparing(confirmation::matchIndex))
+            .orElseThrow();
+    try {
+      pending =
+          server.transferLeadershipAsync(
+              new TransferLeadershipRequest(
+                  clientId,
+                  division.getId(),
+                  division.getMemberId().getGroupId(),
+                  CallId.getAndIncrement(),
+                  next,
+                  TRANSFER_TIMEOUT_MILLIS));
+    } catch (IOException e) {
+      LOG.info("Could not start the leadership transfer.", e);
+    }
+    return new Fault(Sentinel.NO_LEADER, "Leadership is being transferred to %s.".formatted(next));
+  }
+}

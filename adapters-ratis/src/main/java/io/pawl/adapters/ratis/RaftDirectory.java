@@ -1,0 +1,191 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis;
+
+import io.pawl.adapters.ratis.sealed.LogVisitor;
+import io.pawl.adapters.ratis.sealed.StoredLog;
+import io.pawl.domain.LogPosition;
+import io.pawl.domain.Proposal;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.Applier;
+import io.pawl.ports.file.DurableFile;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A member's Raft log and snapshots, as found on disk before Ratis starts. They must be checked up
+ * front, because Ratis hangs silently on entries that are in neither the log nor a snapshot.
+ *
+ * @param directory the directory that contains the log and the snapshots
+ * @param firstIndex the index of the first log entry, or {@link #NONE} if the log is empty
+ * @param snapshotIndex the last index that the latest snapshot covers, or {@link #NONE} if there is
+ *     no snapshot
+ */
+record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
+  private static final long NONE = -1;
+  private static final Logger LOG = LoggerFactory.getLogger(RaftDirectory.class);
+
+  /**
+   * Determines the indexes from the file names, without modifying anything.
+   *
+   * @throws Fault {@code LOG_FAILED} if the directory cannot be read
+   */
+  static RaftDirectory of(Path storageDirectory, ClusterId cluster) {
+    Path directory = RatisSettings.groupDirectory(storageDirectory, cluster);
+    try {
+      return new RaftDirectory(
+          directory,
+          new StoredLog(directory).firstIndex().orElse(NONE),
+          new SnapshotDirectory(directory)
+              .newest()
+              .map(latest -> SnapshotDirectory.positionOf(latest).getIndex())
+              .orElse(NONE));
+    } catch (IOException e) {
+      throw new Fault(Sentinel.LOG_FAILED, "Cannot read %s.".formatted(directory), e);
+    }
+  }
+
+  /**
+   * Returns whether the store can be rebuilt from the latest snapshot and the log. This includes a
+   * member that was killed before its first entry, and so has neither.
+   *
+   * @throws Fault {@code LOG_FAILED} if the snapshot cannot be read
+   */
+  boolean canRebuildStore() {
+    try {
+      return firstIndex <= snapshotIndex + 1
+          && Files.exists(directory.resolve(StoredLog.SEGMENT_DIRECTORY))
+          && new SnapshotDirectory(directory).isNewestIntact();
+    } catch (IOException e) {
+      throw new Fault(Sentinel.LOG_FAILED, "Cannot read %s.".formatted(directory), e);
+    }
+  }
+
+  boolean isLogEmpty() {
+    return firstIndex == NONE;
+  }
+
+  /**
+   * Returns whether the latest Raft configuration has a single member. Ratis does not write the
+   * configuration file until the first entry.
+   */
+  boolean isOnlyMember() {
+    Path configuration = directory.resolve(StoredLog.SEGMENT_DIRECTORY).resolve("raft-meta.conf");
+    try (InputStream in = Files.newInputStream(configuration)) {
+      return LogEntryProto.parseFrom(in).getConfigurationEntry().getPeersCount() == 1;
+    } catch (NoSuchFileException e) {
+      return true;
+    } catch (IOException e) {
+      throw new Fault(Sentinel.LOG_FAILED, "Cannot read %s.".formatted(configuration), e);
+    }
+  }
+
+  /**
+   * Applies every entry that the store is missing, committed or not. A write that was never
+   * acknowledged may therefore take effect late.
+   */
+  void replay(Applier applier) {
+    try {
+      if (snapshotIndex > applier.applied().index()) {
+        applier.readSnapshot(new SnapshotDirectory(directory).newest().orElseThrow());
+      }
+      if (firstIndex > applier.applied().index() + 1) {
+        throw new Fault(Sentinel.STATE_MISMATCH, describe(applier.applied().index()));
+      }
+      new StoredLog(directory)
+          .read(
+              new LogVisitor() {
+                @Override
+                public void plain(long index, Bytes data) {
+                  var unused =
+                      applier.apply(
+                          new LogPosition(applier.applied().term(), index),
+                          Proposal.decode(data).orElseThrow());
+                }
+
+                @Override
+                public void sealed(long index, DekId key, Bytes envelope) {
+                  throw new Fault(
+                      Sentinel.LOG_DAMAGED, "Entry %s is unexpectedly encrypted.".formatted(index));
+                }
+
+                @Override
+                public void damaged(long offset, String reason) {
+                  throw new Fault(Sentinel.LOG_DAMAGED, "%s: %s".formatted(directory, reason));
+                }
+              });
+    } catch (IOException e) {
+      throw new Fault(Sentinel.LOG_FAILED, "Cannot read %s.".formatted(directory), e);
+    }
+  }
+
+  /**
+   * Checks that the log, the snapshots and the store fit together, and repairs what a crash may
+   * have left behind, so that Ratis can start.
+   *
+   * @param bootstrap whether this member bootstraps the cluster, in which case a store restored
+   *     from a backup may exist without a log
+   * @throws Fault {@code STATE_MISMATCH} if entries are missing from the log, the snapshots and the
+   *     store alike, {@code LOG_DAMAGED} if the log is corrupted at or before the last applied
+   *     entry, or {@code LOG_FAILED} if a file cannot be read or written
+   */
+  void prepare(LogStateMachine machine, Applier applier, boolean bootstrap) {
+    long applied = applier.applied().index();
+    boolean isLogLost = firstIndex == NONE && snapshotIndex == NONE && applied > 0 && !bootstrap;
+    if (isLogLost || firstIndex > Math.max(snapshotIndex, applied) + 1) {
+      // Never start a new log here: having lost its vote, the member could vote twice in a term.
+      throw new Fault(Sentinel.STATE_MISMATCH, describe(applied));
+    }
+    if (firstIndex == NONE) {
+      return;
+    }
+    try {
+      syncAll(directory.resolve(StoredLog.SEGMENT_DIRECTORY));
+      syncAll(new SnapshotDirectory(directory).path());
+      new StoredLog(directory).truncateTornWrite(snapshotIndex, Math.max(snapshotIndex, applied));
+      if (firstIndex > snapshotIndex + 1) {
+        LOG.warn("Writing a snapshot to cover the purged part of the log. {}", describe(applied));
+        machine.writeSnapshot();
+      }
+    } catch (IOException | UncheckedIOException e) {
+      throw new Fault(Sentinel.LOG_FAILED, "Cannot recover the log in %s.".formatted(directory), e);
+    }
+  }
+
+  /**
+   * Syncs a directory and the files in it. Ratis assumes that whatever it reads at startup is
+   * durable, but after the process was killed, some of it may only be in the page cache.
+   */
+  static void syncAll(Path directory) throws IOException {
+    if (Files.isDirectory(directory)) {
+      try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
+        for (Path file : files) {
+          DurableFile.sync(file);
+        }
+      }
+      DurableFile.sync(directory);
+    }
+  }
+
+  private String describe(long applied) {
+    return "In %s, %s and %s; %s."
+        .formatted(
+            directory,
+            firstIndex == NONE ? "there is no log" : "the log starts at index " + firstIndex,
+            snapshotIndex == NONE
+                ? "there is no snapshot"
+                : "the latest snapshot is at index " + snapshotIndex,
+            applied == 0 ? "the store is empty" : "the store is at index " + applied);
+  }
+}

@@ -1,0 +1,177 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis;
+
+import static io.pawl.adapters.ratis.TestCluster.await;
+import static io.pawl.adapters.ratis.TestCluster.outcome;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.Member;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** Membership changes on a real cluster. */
+@Execution(ExecutionMode.CONCURRENT)
+final class MembershipChangesTest {
+  @TempDir Path directory;
+
+  private static List<String> names(TestCluster cluster) {
+    return cluster.log(cluster.awaitLeader()).members().stream()
+        .map(member -> member.name().value())
+        .toList();
+  }
+
+  private static void remove(TestCluster cluster, Member member) {
+    await(
+        () -> {
+          try {
+            outcome(cluster.log(cluster.awaitLeader()).remove(member.id()));
+            return true;
+          } catch (Fault notYet) {
+            return false;
+          }
+        });
+  }
+
+  @Test
+  void a_wiped_node_replaces_its_old_member_and_catches_up() throws IOException {
+    try (TestCluster cluster = TestCluster.started(directory, 3)) {
+      cluster.append(1);
+      Member old = cluster.member("n3");
+      cluster.stop("n3");
+      cluster.wipe("n3");
+      cluster.start("n3");
+      cluster.join("n3");
+      cluster.append(2);
+      cluster.awaitSameState();
+
+      assertThat(cluster.applier("n3").proposals()).containsExactly(1L, 2L);
+      assertThat(cluster.log("n3").members())
+          .hasSize(3)
+          .contains(cluster.member("n3"))
+          .doesNotContain(old);
+    }
+  }
+
+  @Test
+  void a_leader_transfers_leadership_before_its_removal_and_cannot_rejoin() {
+    try (TestCluster cluster = TestCluster.started(directory, 3)) {
+      String leader = cluster.awaitLeader();
+      Member removed = cluster.member(leader);
+
+      remove(cluster, removed);
+
+      assertThat(names(cluster)).hasSize(2).doesNotContain(leader);
+      assertFault(
+          () -> cluster.log(cluster.awaitLeader()).join(removed, true), Sentinel.MEMBER_REMOVED);
+      cluster.append(1);
+    }
+  }
+
+  @Test
+  void a_node_cannot_take_the_name_of_a_running_member() {
+    try (TestCluster cluster = TestCluster.started(directory, 3)) {
+      Member member = cluster.member("n2");
+      String leader = cluster.awaitLeader();
+      Member other = new Member("n2-0", "127.0.0.1:1", "http");
+
+      await(() -> refusal(cluster.log(leader), other, false).sentinel() == Sentinel.NAME_IN_USE);
+
+      assertThat(cluster.log(leader).members()).contains(member);
+    }
+  }
+
+  /** The reachable members must form a quorum of the new configuration without the joining node. */
+  @Test
+  void a_membership_change_is_refused_without_a_reachable_quorum() {
+    try (TestCluster cluster = TestCluster.started(directory, 3)) {
+      String leader = cluster.awaitLeader();
+      List<String> others =
+          Stream.of("n1", "n2", "n3").filter(name -> !name.equals(leader)).toList();
+      cluster.stop(others.get(0));
+      Member fourth = new Member("n4-0", "127.0.0.1:1", "http");
+
+      for (String removed : List.of(leader, others.get(1))) {
+        awaitRefusal(() -> cluster.log(leader).remove(cluster.member(removed).id()));
+      }
+      awaitRefusal(() -> cluster.log(leader).join(fourth, false));
+
+      assertThat(cluster.log(leader).members()).hasSize(3);
+      assertThat(cluster.awaitLeader()).isEqualTo(leader);
+    }
+  }
+
+  @Test
+  void a_follower_relays_membership_changes_and_their_refusals() {
+    try (TestCluster cluster = TestCluster.started(directory, 3)) {
+      RatisLog follower = cluster.log(cluster.awaitFollowers().get(0));
+      cluster.add("n4");
+      cluster.start("n4");
+      Member added = cluster.member("n4");
+
+      await(() -> succeeds(follower.join(added, false)));
+      assertThat(names(cluster)).contains("n4");
+      await(() -> succeeds(follower.remove(added.id())));
+      assertThat(names(cluster)).doesNotContain("n4");
+
+      await(() -> refusal(follower, added, true).sentinel() == Sentinel.MEMBER_REMOVED);
+      assertThat(refusal(follower, added, true).detail())
+          .isEqualTo("Member %s has been removed from the cluster or replaced.", added.id());
+    }
+  }
+
+  private static boolean succeeds(CompletableFuture<?> step) {
+    return step.handle((value, failure) -> failure == null).join();
+  }
+
+  @Test
+  void the_only_member_cannot_be_removed() {
+    try (TestCluster cluster = TestCluster.started(directory, 1)) {
+      assertFault(
+          () -> cluster.log("n1").remove(cluster.member("n1").id()), Sentinel.INPUT_MALFORMED);
+    }
+  }
+
+  /**
+   * Waits for {@code MEMBERS_MISSING}. The leader reports {@code MEMBERS_CHANGING} at first, while
+   * it gives the members time to respond.
+   */
+  private static void awaitRefusal(Supplier<CompletableFuture<?>> change) {
+    await(
+        () -> {
+          try {
+            outcome(change.get());
+            throw new AssertionError("The membership change should have been refused.");
+          } catch (Fault refusal) {
+            assertThat(refusal.sentinel())
+                .isIn(Sentinel.MEMBERS_CHANGING, Sentinel.MEMBERS_MISSING);
+            return refusal.sentinel() == Sentinel.MEMBERS_MISSING;
+          }
+        });
+  }
+
+  private static Fault refusal(RatisLog member, Member node, boolean wasMember) {
+    try {
+      outcome(member.join(node, wasMember));
+      throw new AssertionError("%s should have been refused.".formatted(node));
+    } catch (Fault refusal) {
+      return refusal;
+    }
+  }
+
+  private static void assertFault(Supplier<CompletableFuture<?>> change, Sentinel expected) {
+    assertThatThrownBy(() -> outcome(change.get()))
+        .isInstanceOfSatisfying(
+            Fault.class, fault -> assertThat(fault.sentinel()).isEqualTo(expected));
+  }
+}

@@ -1,0 +1,146 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.domain.Command;
+import io.pawl.domain.Proposal;
+import io.pawl.domain.RequestId;
+import io.pawl.domain.Result;
+import io.pawl.domain.access.AccessChange;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.value.ValueChange;
+import io.pawl.domain.value.ValueChange.Condition;
+import io.pawl.domain.value.ValueChange.Delete;
+import io.pawl.domain.value.ValueChange.Undo;
+import io.pawl.domain.value.ValueName;
+import io.pawl.domain.wire.Bytes;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.junit.jupiter.api.Test;
+
+/** The test stands in for the log, and decides when each batch completes. */
+final class ProposalBatcherTest {
+  private final List<Entry> entries = new ArrayList<>();
+  private final ProposalBatcher batcher = new ProposalBatcher(this::append, Duration.ofHours(1));
+
+  private record Entry(List<Proposal> proposals, CompletableFuture<List<Result>> results) {
+
+    void complete() {
+      results.complete(
+          proposals.stream()
+              .<Result>map(proposal -> new Result.Done(proposal.id().low(), 0))
+              .toList());
+    }
+  }
+
+  private CompletableFuture<List<Result>> append(ByteString entry) {
+    List<Proposal> proposals = Proposal.decode(Bytes.wrap(entry.toByteArray())).orElseThrow();
+    entries.add(new Entry(proposals, new CompletableFuture<>()));
+    return entries.get(entries.size() - 1).results();
+  }
+
+  @Test
+  void queued_proposals_share_the_next_batch_and_get_their_own_results() {
+    List<CompletableFuture<Result>> results = submit(3);
+    assertThat(entries).hasSize(1);
+
+    entries.get(0).complete();
+    assertThat(entries).hasSize(2);
+    entries.get(1).complete();
+
+    assertThat(entries.get(1).proposals()).hasSize(2);
+    assertThat(results)
+        .extracting(CompletableFuture::join)
+        .containsExactly(new Result.Done(0, 0), new Result.Done(1, 0), new Result.Done(2, 0));
+  }
+
+  @Test
+  void a_failed_batch_has_an_unknown_outcome_and_does_not_block_the_next() {
+    List<CompletableFuture<Result>> results = submit(2);
+
+    entries.get(0).results().completeExceptionally(new IllegalStateException("The log is closed."));
+    entries.get(1).complete();
+
+    assertThat(results)
+        .extracting(CompletableFuture::join)
+        .containsExactly(new Result.Unknown(), new Result.Done(1, 0));
+  }
+
+  @Test
+  void proposals_added_before_a_flush_share_a_batch() {
+    var first = batcher.add(TestCluster.proposal(1));
+    var second = batcher.add(TestCluster.proposal(2));
+    batcher.flush();
+    entries.get(0).complete();
+
+    assertThat(List.of(first, second)).allMatch(CompletableFuture::isDone);
+  }
+
+  @Test
+  void a_stalled_batch_times_out_as_unknown_and_proposals_behind_it_are_refused_unsent() {
+    ProposalBatcher stalled = new ProposalBatcher(this::append, Duration.ofSeconds(1));
+    CompletableFuture<Result> sent = stalled.add(TestCluster.proposal(1));
+    stalled.flush();
+    CompletableFuture<Result> queued = stalled.add(TestCluster.proposal(2));
+    stalled.flush();
+
+    assertThat(sent.join()).isEqualTo(new Result.Unknown());
+    assertThat(((Result.Refused) queued.join()).sentinel()).isEqualTo(Sentinel.NO_LEADER);
+    entries.get(0).complete();
+    assertThat(entries).hasSize(1);
+  }
+
+  @Test
+  void a_proposal_is_refused_when_the_queue_is_full() {
+    submit(1 + ProposalBatcher.MAX_QUEUED_PROPOSALS);
+
+    assertThat(submit(TestCluster.proposal(0)).join())
+        .isInstanceOfSatisfying(
+            Result.Refused.class,
+            refused -> assertThat(refused.sentinel()).isEqualTo(Sentinel.OVERLOADED));
+  }
+
+  @Test
+  void proposals_that_are_expensive_to_apply_form_small_batches() {
+    List<ValueChange> deletions =
+        IntStream.range(0, Command.Write.MAX_CHANGES)
+            .<ValueChange>mapToObj(n -> new Delete(new ValueName("v" + n), Condition.NONE, true))
+            .toList();
+    List<ValueChange> undo = List.of(new Undo(new ValueName("name"), Condition.NONE));
+
+    assertThat(largestBatch(new Command.Write(0, undo))).isOne();
+    assertThat(largestBatch(new Command.Write(0, deletions))).isLessThan(5);
+    assertThat(largestBatch(new Command.ChangeAccess(new AccessChange.Deny("name"))))
+        .isLessThan(65);
+  }
+
+  /** Submits the command a hundred times, and returns the size of the largest batch. */
+  private long largestBatch(Command command) {
+    entries.clear();
+    for (int i = 0; i < 100; i++) {
+      var unused = submit(new Proposal(new RequestId(0, 0, i), command));
+    }
+    for (int i = 0; i < entries.size(); i++) {
+      entries.get(i).complete();
+    }
+    return entries.stream().mapToInt(entry -> entry.proposals().size()).max().orElseThrow();
+  }
+
+  private CompletableFuture<Result> submit(Proposal proposal) {
+    CompletableFuture<Result> result = batcher.add(proposal);
+    batcher.flush();
+    return result;
+  }
+
+  private List<CompletableFuture<Result>> submit(int count) {
+    return LongStream.range(0, count)
+        .mapToObj(number -> submit(TestCluster.proposal(number)))
+        .toList();
+  }
+}

@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.client;
+
+import io.pawl.app.client.HttpTransport.Call;
+import io.pawl.domain.access.Rule.Level;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Manages a cluster's tokens and access rules. All methods require operator permissions. */
+public final class AccessControl {
+  private static final String TOKENS = "/v1/tokens";
+  private static final String RULES = "/v1/access";
+
+  private final PawlClient pawl;
+
+  AccessControl(PawlClient pawl) {
+    this.pawl = pawl;
+  }
+
+  /**
+   * Creates a token. The cluster stores only its hash, so the secret cannot be retrieved later.
+   *
+   * @param principal the principal that the token authenticates
+   * @param operator whether the token grants all permissions
+   * @param ttl the TTL; empty if the token never expires
+   */
+  public Api.CreateTokenResponse createToken(
+      String principal, boolean operator, Optional<Duration> ttl) {
+    Api.CreateTokenRequest request =
+        new Api.CreateTokenRequest(principal, operator, ttl.map(Duration::toSeconds));
+    return pawl.read(Api.CreateTokenResponse.class, Call.of("POST", TOKENS, request));
+  }
+
+  /** Lists all tokens, without their secrets. */
+  public List<Api.TokenInfo> tokens() {
+    return pawl.read(Api.TokenList.class, Call.of("GET", TOKENS)).tokens();
+  }
+
+  /** Revokes a token, effective immediately. */
+  public void revokeToken(String id) {
+    write(Call.of("DELETE", Call.path(TOKENS, id)));
+  }
+
+  /** Grants a principal a permission on all values under a prefix. */
+  public void allow(String principal, Level right, String prefix) {
+    write(Call.of("POST", Call.path(RULES, principal), new Api.Rule(right, prefix)));
+  }
+
+  /** Removes a principal's rules for exactly this prefix. */
+  public void removeRules(String principal, String prefix) {
+    write(Call.of("DELETE", Call.path(RULES, principal) + "?prefix=" + Call.encodeQuery(prefix)));
+  }
+
+  /** Lifts a {@link #deny denial}, restoring the principal's access to its own prefix. */
+  public void restore(String principal) {
+    write(Call.of("POST", Call.path(RULES, principal) + "?restore=true"));
+  }
+
+  /** Revokes all of a principal's permissions, effective immediately. */
+  public void deny(String principal) {
+    write(Call.of("DELETE", Call.path(RULES, principal)));
+  }
+
+  /** Lists the rules of every principal that has any. */
+  public List<Api.PrincipalRules> rules() {
+    return pawl.read(Api.RuleList.class, Call.of("GET", RULES)).names();
+  }
+
+  private void write(Call call) {
+    var unused = pawl.read(Api.WriteResponse.class, call);
+  }
+}

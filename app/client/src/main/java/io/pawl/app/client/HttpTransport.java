@@ -1,0 +1,316 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.client;
+
+import static com.google.common.base.Preconditions.checkState;
+
+import com.google.common.net.UrlEscapers;
+import com.google.common.primitives.Longs;
+import io.pawl.app.json.Json;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.value.ValueChange.Condition;
+import io.pawl.domain.wire.Bytes;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpHeaders;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends requests to the cluster, failing over between members until one responds or the timeout
+ * expires. Writes are safe to retry because all attempts carry the same idempotency key.
+ */
+final class HttpTransport implements AutoCloseable {
+  /** Status codes after which a retry may succeed, later or on another member. */
+  static final Set<Integer> RETRYABLE = Set.of(429, 502, 503, 504);
+
+  /** A member can respond with these before it checks whether an earlier attempt took effect. */
+  private static final Set<Integer> INCONCLUSIVE = Set.of(401, 403, 500, 507);
+
+  private static final String IDEMPOTENCY_KEY = "Idempotency-Key";
+  private static final String REVISION = "Pawl-Revision";
+
+  /** Failures which guarantee that the attempt has not taken effect, and never will. */
+  private static final Set<Sentinel> NO_EFFECT =
+      Set.of(
+          Sentinel.NO_LEADER,
+          Sentinel.OVERLOADED,
+          Sentinel.AUTHORIZATION_STALE,
+          Sentinel.KEY_REPLACED,
+          Sentinel.KEK_UNAVAILABLE,
+          Sentinel.KEK_MISMATCH,
+          Sentinel.NOT_AUTHENTICATED,
+          Sentinel.TLS_REQUIRED);
+
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
+
+  /** The timeout of the first attempt, in case the member is paused. It doubles with each retry. */
+  private static final long INITIAL_ATTEMPT_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+  private static final long INITIAL_BACKOFF_MILLIS = 20;
+  private static final int MAX_DOUBLINGS = 5;
+
+  /**
+   * How long an observed revision is reused in idempotency keys. The cluster remembers the result
+   * of a write for at least a minute after the revision in its key.
+   */
+  private static final long MAX_REVISION_AGE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  private final ClientSettings settings;
+  private final Endpoints endpoints;
+  private volatile @Nullable HttpClient http;
+  private volatile @Nullable ObservedRevision observed;
+
+  /** The revision in the latest response, and when it was received. */
+  private record ObservedRevision(long revision, long nanoTime) {}
+
+  /** A request that is not bound to a particular member. */
+  record Call(String method, String target, Bytes body, Map<String, String> headers) {
+
+    static Call get(String target) {
+      return of("GET", target);
+    }
+
+    static Call of(String method, String target) {
+      return new Call(method, target, Bytes.EMPTY, Map.of());
+    }
+
+    static Call of(String method, String target, Record document) {
+      return new Call(
+          method,
+          target,
+          Bytes.wrap(Json.write(document).getBytes(StandardCharsets.UTF_8)),
+          Map.of("Content-Type", "application/json"));
+    }
+
+    static String path(String base, String name) {
+      return base + "/" + UrlEscapers.urlPathSegmentEscaper().escape(name).replace("%2F", "/");
+    }
+
+    static String encodeQuery(String value) {
+      return UrlEscapers.urlFormParameterEscaper().escape(value);
+    }
+
+    Call with(String name, String value) {
+      Map<String, String> copy = new HashMap<>(headers);
+      copy.put(name, value);
+      return new Call(method, target, body, copy);
+    }
+
+    Call onlyIf(Condition condition) {
+      if (condition.equals(Condition.NONE)) {
+        return this;
+      }
+      return condition.equals(Condition.ABSENT)
+          ? with("If-None-Match", "*")
+          : with("If-Match", "\"" + condition.revision() + "\"");
+    }
+
+    boolean isRead() {
+      return method.equals("GET");
+    }
+
+    private HttpRequest.Builder toRequest(URI member, long timeoutNanos) {
+      HttpRequest.Builder request =
+          HttpRequest.newBuilder(URI.create(member + target))
+              .timeout(Duration.ofNanos(timeoutNanos))
+              .method(method, BodyPublishers.ofByteArray(body.toArray()));
+      headers.forEach(request::header);
+      return request;
+    }
+  }
+
+  HttpTransport(ClientSettings settings) {
+    this.settings = settings;
+    this.endpoints = new Endpoints(settings);
+    this.http =
+        HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .connectTimeout(CONNECT_TIMEOUT)
+            .sslContext(settings.tls().orElseGet(DisabledSslContext::context))
+            .build();
+  }
+
+  /**
+   * Sends a request with retries, and returns the response, which may be an error.
+   *
+   * @throws Fault if no member gave a definitive response; {@code OUTCOME_UNKNOWN} if the request
+   *     may still have taken effect
+   */
+  HttpResponse<byte[]> send(Call call) {
+    return sendWithRetries(call.isRead() ? call : call.with(IDEMPOTENCY_KEY, newIdempotencyKey()));
+  }
+
+  /**
+   * Sends a request to the current member without failing over, and waits up to the full timeout
+   * for the response. A write is retried only if no connection could be established. It carries no
+   * idempotency key, so do not use this to modify replicated state.
+   */
+  HttpResponse<byte[]> sendWithoutFailover(Call call) {
+    URI member = endpoints.current();
+    long deadline = System.nanoTime() + settings.timeout().toNanos();
+    for (int attempt = 0; ; attempt++) {
+      try {
+        return attempt(call.toRequest(member, settings.timeout().toNanos()));
+      } catch (IOException e) {
+        Fault failure = Failures.of(member, e, call.isRead());
+        if (failure.sentinel() != Sentinel.NO_LEADER || !backOff(attempt, deadline)) {
+          throw failure;
+        }
+      }
+    }
+  }
+
+  private String newIdempotencyKey() {
+    ObservedRevision last = observed;
+    long revision =
+        last != null && System.nanoTime() - last.nanoTime() < MAX_REVISION_AGE_NANOS
+            ? last.revision()
+            : revision();
+    return revision + "-" + UUID.randomUUID();
+  }
+
+  /** Returns the latest revision known to the member that responds. */
+  long revision() {
+    HttpResponse<byte[]> status = sendWithRetries(Call.get("/v1/status"));
+    return revisionOf(status).orElseThrow(() -> Failures.fromResponse(status));
+  }
+
+  private static Optional<Long> revisionOf(HttpResponse<?> response) {
+    return response.headers().firstValue(REVISION).map(Longs::tryParse);
+  }
+
+  private HttpResponse<byte[]> sendWithRetries(Call call) {
+    long deadline = System.nanoTime() + settings.timeout().toNanos();
+    boolean mayHaveCommitted = false;
+    int permanentFailures = 0;
+    for (int attempt = 0; ; attempt++) {
+      URI member = endpoints.current();
+      long attemptTimeout = INITIAL_ATTEMPT_TIMEOUT_NANOS << Math.min(attempt, MAX_DOUBLINGS);
+      long remaining = Math.max(1, deadline - System.nanoTime());
+      Fault failure;
+      try {
+        HttpResponse<byte[]> response =
+            attempt(call.toRequest(member, Math.min(remaining, attemptTimeout)));
+        boolean isSameCluster = endpoints.update(response.headers());
+        if (isSameCluster && mayHaveCommitted && INCONCLUSIVE.contains(response.statusCode())) {
+          throw new Fault(
+              Sentinel.OUTCOME_UNKNOWN,
+              "The response was lost, and a retry was refused.",
+              Failures.fromResponse(response));
+        }
+        if (isSameCluster && !RETRYABLE.contains(response.statusCode())) {
+          return response;
+        }
+        failure =
+            isSameCluster
+                ? Failures.fromResponse(response)
+                : new Fault(
+                    Sentinel.NO_LEADER, "%s now belongs to a different cluster.".formatted(member));
+      } catch (IOException e) {
+        failure =
+            observed == null && Failures.serverRequiresTls(member, e)
+                ? new Fault(Sentinel.TLS_REQUIRED, "%s requires TLS.".formatted(member), e)
+                : Failures.of(member, e, call.isRead());
+      }
+      mayHaveCommitted |= !call.isRead() && !NO_EFFECT.contains(failure.sentinel());
+      permanentFailures = Failures.isPermanent(failure) ? permanentFailures + 1 : 0;
+      if (permanentFailures == endpoints.count() || !backOff(attempt, deadline)) {
+        throw mayHaveCommitted
+            ? new Fault(Sentinel.OUTCOME_UNKNOWN, failure.detail(), failure)
+            : failure;
+      }
+      endpoints.failOver(member);
+    }
+  }
+
+  private HttpRequest build(HttpRequest.Builder request) {
+    settings.token().ifPresent(token -> request.header("Authorization", "Bearer " + token));
+    return request.build();
+  }
+
+  private HttpResponse<byte[]> attempt(HttpRequest.Builder request) throws IOException {
+    try {
+      HttpResponse<byte[]> response = http().send(build(request), BodyHandlers.ofByteArray());
+      revisionOf(response)
+          .ifPresent(revision -> observed = new ObservedRevision(revision, System.nanoTime()));
+      return response;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new Fault(Sentinel.OUTCOME_UNKNOWN, "The request was interrupted.", e);
+    }
+  }
+
+  private HttpClient http() {
+    HttpClient client = http;
+    checkState(client != null, "The client is closed.");
+    return client;
+  }
+
+  /**
+   * Backs off exponentially once every member has been tried. Returns false if the next attempt
+   * would start after the deadline.
+   */
+  private boolean backOff(int attempt, long deadline) {
+    int backoffs = attempt + 1 - endpoints.count();
+    long millis = backoffs < 0 ? 0 : INITIAL_BACKOFF_MILLIS << Math.min(backoffs, MAX_DOUBLINGS);
+    if (System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis) >= deadline) {
+      return false;
+    }
+    try {
+      Thread.sleep(millis);
+    } catch (InterruptedException e) {
+      // The next attempt will fail immediately.
+      Thread.currentThread().interrupt();
+    }
+    return true;
+  }
+
+  /** Opens a streaming response. Cancel the returned future to close the connection. */
+  CompletableFuture<?> openStream(String target, HttpResponse.BodyHandler<Void> handler) {
+    HttpClient client = http;
+    if (client == null) {
+      return CompletableFuture.failedFuture(new IOException("The client is closed."));
+    }
+    URI member = endpoints.current();
+    CompletableFuture<HttpResponse<Void>> response =
+        client.sendAsync(build(HttpRequest.newBuilder(URI.create(member + target))), handler);
+    var unused = response.whenComplete((end, failure) -> endpoints.failOver(member));
+    return response;
+  }
+
+  /**
+   * Updates the endpoints from the headers of a streaming response. Returns false if it came from a
+   * different cluster.
+   */
+  boolean updateEndpoints(HttpHeaders headers) {
+    return endpoints.update(headers);
+  }
+
+  @Override
+  public void close() {
+    Object client = http;
+    http = null;
+    // HttpClient is AutoCloseable only since Java 21. Before that, it shuts down once unreferenced.
+    if (client instanceof AutoCloseable closeable) {
+      try {
+        closeable.close();
+      } catch (Exception e) {
+        throw new IllegalStateException("Failed to close the HTTP client.", e);
+      }
+    }
+  }
+}

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.vault;
+
+import io.pawl.ports.Entropy;
+import java.security.NoSuchAlgorithmException;
+import java.security.SecureRandom;
+
+/**
+ * Reads salts and incarnations directly from the operating system. The state of an in-process
+ * generator would be cloned along with the process, and the clones would produce the same values.
+ */
+public final class SystemEntropy implements Entropy {
+  private final SecureRandom random;
+
+  public SystemEntropy() {
+    try {
+      // Its generateSeed reads /dev/urandom unbuffered, and never blocks.
+      random = SecureRandom.getInstance("NativePRNGNonBlocking");
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException(
+          "NativePRNGNonBlocking is unavailable. Run on a Unix JDK.", e);
+    }
+  }
+
+  @Override
+  public void fill(byte[] bytes) {
+    System.arraycopy(random.generateSeed(bytes.length), 0, bytes, 0, bytes.length);
+  }
+
+  @Override
+  public long nanos() {
+    return System.nanoTime();
+  }
+}

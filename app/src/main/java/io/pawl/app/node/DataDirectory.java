@@ -1,0 +1,371 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.node;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
+import io.pawl.adapters.ratis.RatisLog;
+import io.pawl.app.json.Json;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.Member;
+import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.WriterRegistryStore.Engine;
+import io.pawl.ports.file.DirectoryLock;
+import io.pawl.ports.file.DurableFile;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A node's data directory.
+ *
+ * <pre>
+ * ID/log/                     the Raft log, votes and snapshots of member ID
+ * ID/store-ENGINE/            the storage engine's files
+ * pawl.internal/node          the current member, see {@link MemberIdentity}
+ * pawl.internal/place         an empty file, whose inode reveals a copied directory
+ * pawl.internal/created/ID    an empty file for each member directory that Pawl created
+ * pawl.internal/backup        a backup that is being uploaded or downloaded
+ * pawl.internal/lock          excludes other processes
+ * </pre>
+ *
+ * <p>Pawl overwrites and deletes only the paths above. Operators keep their own files here too, so
+ * a name that looks like a member id is no proof of ownership; an entry in {@code created} is.
+ *
+ * <p>Raft is safe only if no member forgets its log or its votes. An empty directory therefore
+ * joins as a new member, and so does a copy. A copy keeps its old data until the cluster has
+ * accepted the new member.
+ *
+ * <p>The store can be rebuilt from the latest snapshot and the log. This is how a node replaces a
+ * corrupted store, and how it switches storage engines.
+ */
+final class DataDirectory implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
+
+  // Not hidden: `rm -r *` must not keep a member's identity while it deletes its log and votes.
+  private static final String INTERNAL = "pawl.internal";
+  private static final String CREATED = INTERNAL + "/created";
+  private static final String NODE = INTERNAL + "/node";
+  private static final String COPY_MARKER = INTERNAL + "/place";
+  private static final String BACKUP = INTERNAL + "/backup";
+
+  private final NodeSettings settings;
+  private final Path root;
+  private final DirectoryLock lock;
+  private Optional<MemberIdentity> identity = Optional.empty();
+
+  /**
+   * The member that is stored in a data directory.
+   *
+   * @param founder whether it bootstraps the cluster as its only member
+   * @param accepted whether the cluster has accepted it as a member
+   * @param listen the Raft address that the other members know it by
+   * @param place a fingerprint that distinguishes the directory from its copies
+   */
+  record MemberIdentity(
+      String id, String cluster, boolean founder, boolean accepted, String listen, String place) {
+    ClusterId clusterId() {
+      return ClusterId.parse(cluster);
+    }
+  }
+
+  private DataDirectory(NodeSettings settings, Path root, DirectoryLock lock) {
+    this.settings = settings;
+    this.root = root;
+    this.lock = lock;
+  }
+
+  /**
+   * Creates the directory if necessary, and locks it. Call this after all other startup checks, so
+   * that a failed start leaves no directory behind.
+   *
+   * @throws Fault {@code STORE_LOCKED}, {@code STATE_MISMATCH} or {@code FILESYSTEM_UNSUPPORTED}
+   */
+  static DataDirectory open(NodeSettings settings) {
+    Path root = settings.data();
+    try {
+      requireDurableRename(root.toAbsolutePath());
+      DurableFile.createDirectories(root.resolve(CREATED));
+      // Ratis names the files of a snapshot relative to its storage directory. The transfer fails
+      // unless that path is absolute and normalized.
+      Path real = root.toRealPath();
+      DataDirectory opened =
+          new DataDirectory(settings, real, DirectoryLock.acquire(real.resolve(INTERNAL), "lock"));
+      try {
+        opened.readIdentity();
+        Files.deleteIfExists(opened.backup()); // No transfer survives a restart.
+      } catch (Fault | IOException e) {
+        opened.close();
+        throw e;
+      }
+      return opened;
+    } catch (IOException e) {
+      throw failure(root, e);
+    }
+  }
+
+  private static Fault failure(Path file, IOException cause) {
+    return new Fault(Sentinel.STORE_UNAVAILABLE, "%s: %s.".formatted(file, cause), cause);
+  }
+
+  private void readIdentity() throws IOException {
+    Path file = root.resolve(NODE);
+    if (!Files.exists(file)) {
+      return;
+    }
+    MemberIdentity stored = Json.read(Files.readAllBytes(file), MemberIdentity.class);
+    if (!settings.self(stored.id()).name().equals(settings.name())) {
+      throw new Fault(
+          Sentinel.STATE_MISMATCH,
+          "%s belongs to %s, not to %s.".formatted(root, stored.id(), settings.name().value()));
+    }
+    identity = Optional.of(stored);
+  }
+
+  /** Returns the member stored here, even in a copied directory, or empty if there is none. */
+  Optional<MemberIdentity> identity() {
+    return identity;
+  }
+
+  /**
+   * Returns whether this directory may be a copy of the member's original one. A changed {@code
+   * --listen} address also counts, because the other members know only the old one. The sole member
+   * of a cluster may change its address.
+   */
+  boolean isCopy() {
+    return identity
+        .filter(
+            stored ->
+                !stored.place().equals(fingerprint())
+                    || (!stored.listen().equals(settings.listen().toString())
+                        && !RatisLog.isOnlyMember(log(stored), stored.clusterId())))
+        .isPresent();
+  }
+
+  /**
+   * Returns the marker file's inode and modification time, at least one of which differs in a copy.
+   * The device number is left out because it can change on reboot.
+   */
+  private String fingerprint() {
+    Path marker = root.resolve(COPY_MARKER);
+    try {
+      if (!Files.exists(marker)) {
+        Files.createFile(marker);
+      }
+      return "%s at %s"
+          .formatted(Files.getAttribute(marker, "unix:ino"), Files.getLastModifiedTime(marker));
+    } catch (IOException e) {
+      throw failure(marker, e);
+    }
+  }
+
+  /** Allocates a new member identity, which takes effect once it is passed to {@link #adopt}. */
+  MemberIdentity allocateMember(ClusterId cluster, boolean isFirstMember) {
+    String id = Member.id(settings.name(), new SecureRandom().nextInt());
+    try {
+      // Recorded before the directory exists, so that a crash cannot leave an unrecorded one.
+      DurableFile.create(root.resolve(CREATED).resolve(id), Bytes.EMPTY);
+    } catch (IOException e) {
+      throw failure(root, e);
+    }
+    return new MemberIdentity(
+        id, cluster.toString(), isFirstMember, false, settings.listen().toString(), fingerprint());
+  }
+
+  /** Durably makes this the directory's current member. */
+  void adopt(MemberIdentity member) {
+    try {
+      DurableFile.replace(
+          root.resolve(NODE), Bytes.wrap(Json.write(member).getBytes(StandardCharsets.UTF_8)));
+      identity = Optional.of(member);
+    } catch (IOException e) {
+      throw failure(root, e);
+    }
+  }
+
+  /** Removes the current identity, so that the directory counts as empty. */
+  void clearIdentity() {
+    try {
+      Files.delete(root.resolve(NODE));
+      identity = Optional.empty();
+    } catch (IOException e) {
+      throw failure(root, e);
+    }
+  }
+
+  /** Records that the cluster has accepted this member, and deletes its predecessors' data. */
+  void markAccepted(MemberIdentity member) {
+    if (!member.accepted() || !member.listen().equals(settings.listen().toString())) {
+      deleteOtherMembers(member);
+      adopt(
+          new MemberIdentity(
+              member.id(),
+              member.cluster(),
+              false,
+              true,
+              settings.listen().toString(),
+              member.place()));
+    }
+  }
+
+  private void deleteOtherMembers(MemberIdentity kept) {
+    try {
+      for (Path entry : MoreFiles.listFiles(root.resolve(CREATED))) {
+        String id = String.valueOf(entry.getFileName());
+        if (!id.equals(kept.id())) {
+          deleteMember(id);
+        }
+      }
+    } catch (IOException e) {
+      throw failure(root, e);
+    }
+  }
+
+  /** Deletes a member from {@link #allocateMember} that was never adopted. */
+  void discard(MemberIdentity unadopted) {
+    try {
+      deleteMember(unadopted.id());
+    } catch (IOException e) {
+      throw failure(root, e);
+    }
+  }
+
+  private void deleteMember(String id) throws IOException {
+    // Pawl never creates symbolic links, and following one could delete anything.
+    if (Files.isDirectory(root.resolve(id), LinkOption.NOFOLLOW_LINKS)) {
+      deleteTree(log(id));
+      for (Engine engine : installedEngines()) {
+        deleteTree(store(id, engine));
+      }
+      try {
+        Files.delete(root.resolve(id));
+      } catch (DirectoryNotEmptyException e) {
+        LOG.info("Keeping {}: it contains files that Pawl did not create.", root.resolve(id));
+      }
+    }
+    Files.delete(root.resolve(CREATED).resolve(id));
+  }
+
+  /** Probes the file system in the directory, or in its nearest existing ancestor. */
+  private static void requireDurableRename(Path root) {
+    Path existing = root;
+    while (!Files.isDirectory(existing) && existing.getParent() != null) {
+      existing = existing.getParent();
+    }
+    try {
+      Path file = existing.resolve(".pawl-probe-" + UUID.randomUUID());
+      DurableFile.replace(file, Bytes.EMPTY);
+      Files.delete(file);
+    } catch (IOException e) {
+      throw new Fault(
+          Sentinel.FILESYSTEM_UNSUPPORTED,
+          "A test write in %s failed: %s.".formatted(existing, e),
+          e);
+    }
+  }
+
+  Path log(MemberIdentity member) {
+    return log(member.id());
+  }
+
+  private Path log(String id) {
+    return root.resolve(id).resolve("log");
+  }
+
+  private Path store(String id, Engine engine) {
+    return root.resolve(id).resolve("store-" + engine.name());
+  }
+
+  Path backup() {
+    return root.resolve(BACKUP);
+  }
+
+  /** Looks up an installed storage engine by name. */
+  static Engine engine(String name) {
+    List<Engine> installed = installedEngines();
+    return installed.stream()
+        .filter(engine -> engine.name().equals(name))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new Fault(
+                    Sentinel.STORE_UNSUPPORTED,
+                    "Unknown storage engine '%s'. Available: %s."
+                        .formatted(
+                            name,
+                            installed.stream()
+                                .map(Engine::name)
+                                .sorted()
+                                .collect(Collectors.joining(", ")))));
+  }
+
+  private static List<Engine> installedEngines() {
+    return ImmutableList.copyOf(ServiceLoader.load(Engine.class));
+  }
+
+  /** Opens the store. A corrupted store is replaced by an empty one if the log can rebuild it. */
+  WriterRegistryStore openStore(MemberIdentity member, Engine engine) {
+    Path store = store(member.id(), engine);
+    try {
+      DurableFile.createDirectories(store);
+      return engine.open(store);
+    } catch (Fault fault) {
+      if (fault.sentinel() != Sentinel.STORE_CORRUPTED
+          || !RatisLog.canRebuildStore(log(member), member.clusterId())) {
+        throw fault;
+      }
+      LOG.warn("Rebuilding the corrupted store from the log: {}", fault.getMessage());
+      return recreateStore(store, engine);
+    } catch (IOException e) {
+      throw failure(store, e);
+    }
+  }
+
+  private static WriterRegistryStore recreateStore(Path store, Engine engine) {
+    try {
+      deleteTree(store);
+      DurableFile.createDirectories(store);
+      return engine.open(store);
+    } catch (IOException e) {
+      throw failure(store, e);
+    }
+  }
+
+  /** Deletes the stores of other engines, which would otherwise retain deleted values forever. */
+  void deleteOtherStores(MemberIdentity member, Engine engine) {
+    try {
+      for (Engine other : installedEngines()) {
+        if (!other.name().equals(engine.name())) {
+          deleteTree(store(member.id(), other));
+        }
+      }
+    } catch (IOException e) {
+      throw failure(root, e);
+    }
+  }
+
+  private static void deleteTree(Path directory) throws IOException {
+    if (Files.exists(directory)) {
+      MoreFiles.deleteRecursively(directory, RecursiveDeleteOption.ALLOW_INSECURE);
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    lock.close();
+  }
+}

@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.net.HostAndPort;
+import io.pawl.app.kek.KekSource;
+import io.pawl.app.node.DataDirectory.MemberIdentity;
+import io.pawl.app.node.NodeSettings.Limits;
+import io.pawl.app.node.NodeSettings.Security;
+import io.pawl.app.serve.TestDirectories;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.writer.NodeName;
+import io.pawl.ports.WriterRegistryStore.Engine;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Pawl deletes and overwrites only what it created. */
+final class DataDirectoryTest {
+  private static final ClusterId CLUSTER = new ClusterId(1, 2);
+  private static final Engine ENGINE = DataDirectory.engine("mvstore");
+  private static final String CONTENT = "not written by Pawl";
+
+  @TempDir Path data;
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "pawl-kek",
+        "old-backups/monday",
+        "n1-deadbeef/log/segment",
+        "backup",
+        "lock",
+        "node",
+        "node.new",
+        "place"
+      })
+  void a_users_file_survives_a_restore(String name) throws IOException {
+    Path file = write(data.resolve(name));
+
+    try (DataDirectory directory = open()) {
+      Files.writeString(directory.backup(), "uploaded");
+      directory.markAccepted(createMember(directory));
+      Files.delete(directory.backup());
+    }
+    open().close();
+
+    assertThat(file).hasContent(CONTENT);
+  }
+
+  @Test
+  void joining_deletes_the_previous_member_but_not_copies_of_it() throws IOException {
+    try (DataDirectory directory = open()) {
+      MemberIdentity previous = createMember(directory);
+      directory.markAccepted(previous);
+      List<Path> copies =
+          List.of(data.resolve("n1-deadbeef"), data.resolve(previous.id() + ".bak"));
+      for (Path copy : copies) {
+        TestDirectories.copy(directoryOf(previous), copy);
+      }
+
+      MemberIdentity current = createMember(directory);
+      assertThat(directory.log(previous)).as("until the cluster accepts its successor").exists();
+      directory.markAccepted(current);
+
+      assertThat(directoryOf(previous)).doesNotExist();
+      assertThat(directory.log(current)).isNotEmptyDirectory();
+      assertThat(copies).allSatisfy(copy -> assertThat(copy.resolve("log")).isNotEmptyDirectory());
+    }
+  }
+
+  @Test
+  void a_users_files_inside_a_member_directory_survive() throws IOException {
+    try (DataDirectory directory = open()) {
+      MemberIdentity previous = createMember(directory);
+      Path copy = write(directoryOf(previous).resolve("store-mvstore.bak/rows.mv"));
+
+      directory.deleteOtherStores(previous, DataDirectory.engine("rocksdb"));
+      assertThat(directoryOf(previous).resolve("store-mvstore")).doesNotExist();
+      directory.markAccepted(createMember(directory));
+
+      assertThat(directory.log(previous)).doesNotExist();
+      assertThat(copy).hasContent(CONTENT);
+    }
+  }
+
+  @Test
+  void a_link_in_place_of_a_previous_member_is_not_followed() throws IOException {
+    Path victim = write(data.resolve("elsewhere/log/syslog"));
+    try (DataDirectory directory = open()) {
+      Files.createSymbolicLink(
+          directoryOf(directory.allocateMember(CLUSTER, false)), data.resolve("elsewhere"));
+
+      directory.markAccepted(createMember(directory));
+    }
+
+    assertThat(victim).hasContent(CONTENT);
+  }
+
+  @Test
+  void leftovers_of_failed_joins_and_restores_are_deleted_after_a_restart() throws IOException {
+    MemberIdentity failedJoin;
+    MemberIdentity failedRestore;
+    try (DataDirectory directory = open()) {
+      failedJoin = createMember(directory);
+      directory.clearIdentity();
+      Files.writeString(directory.backup(), "uploaded");
+      failedRestore = directory.allocateMember(CLUSTER, true);
+      directory.openStore(failedRestore, ENGINE).close();
+      var unused = directory.allocateMember(CLUSTER, true); // Fails before it has a directory.
+    }
+
+    try (DataDirectory directory = open()) {
+      directory.markAccepted(createMember(directory));
+
+      assertThat(directoryOf(failedJoin)).doesNotExist();
+      assertThat(directoryOf(failedRestore)).doesNotExist();
+      assertThat(directory.backup()).doesNotExist();
+    }
+  }
+
+  private DataDirectory open() {
+    return DataDirectory.open(
+        new NodeSettings(
+            new NodeName("n1"),
+            data,
+            ENGINE.name(),
+            HostAndPort.fromParts("127.0.0.1", 7001),
+            HostAndPort.fromParts("127.0.0.1", 8001),
+            List.of(),
+            new KekSource.Unconfigured(),
+            Security.LOCAL,
+            Limits.DEFAULT,
+            null));
+  }
+
+  /** Creates a member with a store and a log, which the cluster has not accepted yet. */
+  private static MemberIdentity createMember(DataDirectory directory) throws IOException {
+    MemberIdentity member = directory.allocateMember(CLUSTER, false);
+    directory.adopt(member);
+    directory.openStore(member, ENGINE).close();
+    Files.createFile(Files.createDirectory(directory.log(member)).resolve("segment"));
+    return member;
+  }
+
+  private Path directoryOf(MemberIdentity member) {
+    return data.resolve(member.id());
+  }
+
+  private static Path write(Path file) throws IOException {
+    Files.createDirectories(file.getParent());
+    return Files.writeString(file, CONTENT);
+  }
+}

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.sealed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The code snippets in the documentation are quoted verbatim from programs that are tested. */
+final class DocumentationSnippetsTest {
+  private static final Path ROOT = Path.of("..");
+  private static final Pattern CODE_BLOCK = Pattern.compile("(?s)```(?:java|xml)\\n(.*?)```");
+
+  @ParameterizedTest
+  @CsvSource({
+    "docs/sealing-a-ratis-log.md, app/src/test/java/io/pawl/app/sealed/SealedCalculator.java,"
+        + " app/src/test/java/io/pawl/app/sealed/CalculatorMain.java",
+    "docs/key-lifecycle.md, docs/example/pom.xml, docs/example/src/main/java/example/Example.java",
+  })
+  void every_snippet_appears_in_its_source_file(Path page, Path first, Path second)
+      throws IOException {
+    String sources = Files.readString(ROOT.resolve(first)) + Files.readString(ROOT.resolve(second));
+
+    assertThat(CODE_BLOCK.matcher(Files.readString(ROOT.resolve(page))).results())
+        .hasSize(2)
+        .allSatisfy(block -> assertThat(sources).contains(block.group(1)));
+  }
+}

@@ -1,0 +1,228 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.serve;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Timeout.ThreadMode.SEPARATE_THREAD;
+
+import io.pawl.app.client.Api;
+import io.pawl.app.client.PawlClient;
+import io.pawl.app.serve.TestCluster.Kind;
+import io.pawl.domain.access.Rule.Level;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Every member enforces tokens and access rules. */
+// Heartbeats keep a stream that should have ended from ever hitting the socket timeout.
+@Timeout(value = 60, threadMode = SEPARATE_THREAD)
+final class AccessControlTest {
+  @TempDir static Path directory;
+  private static TestCluster cluster;
+  private static PawlClient operator;
+
+  private final List<ChangeStream> streams = new ArrayList<>();
+
+  @BeforeAll
+  static void start() throws IOException {
+    cluster = new TestCluster(directory, Kind.IN_PROCESS, "rocksdb", "mvstore", "rocksdb");
+    operator = cluster.client(0);
+  }
+
+  @AfterEach
+  void closeStreams() throws IOException {
+    for (ChangeStream stream : streams) {
+      stream.socket.close();
+    }
+  }
+
+  @AfterAll
+  static void close() throws IOException {
+    operator.close();
+    cluster.close();
+  }
+
+  private static Api.CreateTokenResponse token(String principal) {
+    return operator.access().createToken(principal, false, Optional.empty());
+  }
+
+  private static List<Integer> read(Api.CreateTokenResponse token, String target) {
+    return IntStream.range(0, cluster.size())
+        .map(
+            i ->
+                cluster
+                    .member(i)
+                    .send("GET", target, "", "X-Vault-Token", token.token())
+                    .statusCode())
+        .boxed()
+        .toList();
+  }
+
+  /** A change stream on one member, read from a raw socket so that no client reconnects it. */
+  private static final class ChangeStream {
+    private final Socket socket;
+    private final BufferedReader response;
+
+    ChangeStream(TestHttpClient member, Api.CreateTokenResponse token, String prefix)
+        throws IOException {
+      socket = member.connect();
+      response = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
+      String request =
+          "GET /v1/changes?prefix=%s HTTP/1.1\r\nAuthorization: Bearer %s\r\n\r\n"
+              .formatted(prefix, token.token());
+      socket.getOutputStream().write(request.getBytes(UTF_8));
+      assertThat(response.readLine()).startsWith("HTTP/1.1 200");
+    }
+
+    /** Reads until a change to the value arrives (true) or the member ends the stream (false). */
+    boolean delivers(String name) {
+      return response.lines().anyMatch(line -> line.contains(name));
+    }
+  }
+
+  /** Opens a change stream on every member, and confirms that each one delivers changes. */
+  private void openStreams(Api.CreateTokenResponse token, String prefix) throws IOException {
+    for (int i = 0; i < cluster.size(); i++) {
+      streams.add(new ChangeStream(cluster.member(i), token, prefix));
+    }
+    operator.put(prefix + "before", "text").orThrow();
+    assertThat(streams).allMatch(stream -> stream.delivers(prefix + "before"));
+  }
+
+  private void assertStreamsEndBeforeTheNextChange(String prefix) {
+    operator.put(prefix + "after", "text").orThrow();
+    assertThat(streams).isNotEmpty().noneMatch(stream -> stream.delivers(prefix + "after"));
+  }
+
+  @Test
+  void a_revoked_token_loses_access_immediately_even_on_open_connections_and_streams()
+      throws IOException {
+    operator.put("alice/a", "text").orThrow();
+    Api.CreateTokenResponse token = token("alice");
+    Api.CreateTokenResponse other = token("alice");
+    assertThat(read(token, "/v1/values/alice/a")).containsOnly(200);
+    assertThat(read(token, "/v1/values/bob/a")).containsOnly(403);
+    openStreams(token, "alice/");
+
+    operator.access().revokeToken(token.id());
+
+    assertThat(read(token, "/v1/values/alice/a")).containsOnly(401);
+    assertStreamsEndBeforeTheNextChange("alice/");
+    assertThat(read(other, "/v1/values/alice/a")).containsOnly(200);
+  }
+
+  @Test
+  void a_denied_principal_loses_access_immediately() throws IOException {
+    operator.put("shared/a", "text").orThrow();
+    Api.CreateTokenResponse token = token("bob");
+    operator.access().allow("bob", Level.READ, "shared/");
+    assertThat(read(token, "/v1/values/shared/a")).containsOnly(200);
+    assertThat(cluster.member(0).put("shared/a", "text", "X-Vault-Token", token.token()).body())
+        .contains("pawl allow bob write shared/");
+    openStreams(token, "shared/");
+
+    operator.access().deny("bob");
+
+    assertThat(read(token, "/v1/values/shared/a")).containsOnly(403);
+    assertThat(read(token, "/v1/values/bob/a")).containsOnly(403);
+    assertStreamsEndBeforeTheNextChange("shared/");
+  }
+
+  @Test
+  void a_token_expires_after_its_ttl() {
+    operator.put("carol/a", "text").orThrow();
+    Api.CreateTokenResponse longLived =
+        operator.access().createToken("carol", false, Optional.of(Duration.ofHours(1)));
+    Api.CreateTokenResponse shortLived =
+        operator.access().createToken("carol", false, Optional.of(Duration.ofSeconds(1)));
+
+    TestHttpClient.await(
+        () -> "every member rejects the expired token",
+        () -> read(shortLived, "/v1/values/carol/a").stream().allMatch(status -> status == 401));
+
+    assertThat(read(longLived, "/v1/values/carol/a")).containsOnly(200);
+    assertThat(operator.access().tokens())
+        .filteredOn(listed -> listed.id().equals(longLived.id()))
+        .singleElement()
+        .satisfies(listed -> assertThat(listed.expires()).isPresent());
+  }
+
+  /** Otherwise, a client could fill the disk by logging in repeatedly. */
+  @Test
+  void a_principal_keeps_at_most_a_hundred_expiring_tokens() {
+    Api.CreateTokenResponse nonExpiring = token("erin");
+    for (int i = 0; i < 102; i++) {
+      var unused = operator.access().createToken("erin", false, Optional.of(Duration.ofHours(1)));
+    }
+
+    assertThat(operator.access().tokens())
+        .filteredOn(listed -> listed.name().equals("erin"))
+        .hasSize(101)
+        .extracting(Api.TokenInfo::id)
+        .contains(nonExpiring.id());
+  }
+
+  /** Members store only a digest of each token. */
+  @Test
+  void a_token_is_never_written_to_disk() throws IOException {
+    Api.CreateTokenResponse token = token("dave");
+
+    assertThat(TestDirectories.filesContaining("dave", directory))
+        .as("files with the token's record")
+        .isNotEmpty();
+    assertThat(TestDirectories.filesContaining(token.token(), directory)).isEmpty();
+    assertThat(token.toString()).doesNotContain(token.token());
+  }
+
+  @Test
+  void removing_the_rule_with_the_empty_prefix_removes_only_that_rule() {
+    operator.put("frank/a", "text").orThrow();
+    Api.CreateTokenResponse token = token("frank");
+    operator.access().allow("frank", Level.READ, "");
+
+    operator.access().removeRules("frank", "");
+    assertThat(cluster.member(0).send("DELETE", "/v1/access/frank?prefx=a", "").statusCode())
+        .isEqualTo(400);
+
+    assertThat(read(token, "/v1/values/other/a")).containsOnly(403);
+    assertThat(read(token, "/v1/values/frank/a")).containsOnly(200);
+  }
+
+  @Test
+  void a_get_neither_issues_nor_revokes_a_token() {
+    Api.CreateTokenResponse token = token("grace");
+
+    assertThat(read(token, "/v1/auth/token/revoke-self")).containsOnly(405);
+    assertThat(read(token, "/v1/auth/cert/login")).containsOnly(405);
+    assertThat(read(token, "/v1/auth/token/lookup-self")).containsOnly(200);
+  }
+
+  /**
+   * Without TLS, a request with no token acts as an operator, so ignoring the header would escalate
+   * privileges.
+   */
+  @Test
+  void a_malformed_authorization_header_is_an_invalid_token_on_every_member() throws IOException {
+    for (String header : List.of("Bearer\r\n \r\n ", "Bearer", "Basic b3BzOg==", "")) {
+      for (int i = 0; i < cluster.size(); i++) {
+        String request =
+            "GET /v1/keys HTTP/1.1\r\nAuthorization: %s\r\nConnection: close\r\n\r\n"
+                .formatted(header);
+        assertThat(cluster.member(i).sendRaw(request)).matches("(?s)HTTP/1.1 40[01] .*");
+      }
+    }
+  }
+}

@@ -1,0 +1,128 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.serve;
+
+import static io.pawl.app.serve.TestCluster.SECRET;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.pawl.app.client.Api;
+import io.pawl.app.client.PawlClient;
+import io.pawl.app.serve.TestCluster.Kind;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.WriterRegistryStore.Engine;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** Restoring a backup, recovering from the loss of a quorum, and detecting diverged state. */
+@Execution(ExecutionMode.CONCURRENT)
+final class DisasterRecoveryTest {
+  @TempDir Path directory;
+  private TestCluster cluster;
+
+  @BeforeEach
+  void start() throws IOException {
+    cluster = new TestCluster(directory, Kind.IN_PROCESS, "rocksdb", "mvstore", "rocksdb");
+    for (int version = 1; version <= 2; version++) {
+      assertThat(cluster.member(0).put("a", SECRET + version).statusCode()).isEqualTo(204);
+    }
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    cluster.close();
+  }
+
+  private static void assertFullyRestored(PawlClient pawl) {
+    assertThat(pawl.get("a").orElseThrow().text()).isEqualTo(SECRET + 2);
+    assertThat(pawl.get("a", 1).orElseThrow().text()).isEqualTo(SECRET + 1);
+    assertThat(pawl.keys().keys())
+        .filteredOn(key -> key.origin().isEmpty())
+        .extracting(Api.Key::purpose)
+        .containsExactlyInAnyOrder(Purpose.STORAGE, Purpose.RAFT);
+    assertThat(pawl.put("a", SECRET + 3).orThrow().version()).isEqualTo(3);
+    assertThat(pawl.reencryptValues().mapToLong(Api.ReencryptResponse::resealed).sum())
+        .isEqualTo(2);
+    assertThat(pawl.get("a", 1).orElseThrow().text()).isEqualTo(SECRET + 1);
+  }
+
+  @Test
+  void restoring_a_backup_creates_a_cluster_that_is_independent_of_the_original()
+      throws IOException {
+    Path backup = directory.resolve("backup");
+    try (PawlClient old = cluster.client(0);
+        TestNode other = new TestNode(Files.createDirectories(directory.resolve("other")))) {
+      assertThat(old.backup(backup).length()).isEqualTo(Files.size(backup));
+      other.name = "m1";
+      other.kek = cluster.node(0).kek;
+      other.launch();
+      try (PawlClient restored = PawlClient.connect(other.http().url())) {
+        assertThat(restored.init(backup).cluster()).isNotEqualTo(old.keys().cluster());
+        assertFullyRestored(restored);
+        assertThatThrownBy(restored::init).hasMessageContaining("ALREADY_INITIALIZED");
+      }
+      assertThat(old.get("a").orElseThrow().text()).isEqualTo(SECRET + 2);
+    }
+  }
+
+  @Test
+  void a_surviving_member_recovers_into_a_new_cluster_after_the_quorum_is_lost()
+      throws IOException {
+    assertThat(cluster.member(0).send("POST", "/v1/cluster?from=data", "").body())
+        .contains("RECOVERY_REFUSED");
+    cluster.stop(0);
+    cluster.stop(1);
+    TestDirectories.delete(cluster.node(0).data);
+    cluster.start(0);
+    TestHttpClient.await(
+        () -> "there is no leader", () -> cluster.member(2).status().leader().orElse("").isEmpty());
+
+    try (PawlClient survivor = PawlClient.connect(cluster.member(2).url())) {
+      assertThat(survivor.recover().cluster()).hasSize(32);
+      assertFullyRestored(survivor);
+      // The wiped node has been waiting for a cluster with a leader, and joins the new one.
+      cluster.awaitMembers(0, 2);
+    }
+    // This node still belongs to the old cluster, and must stay out of the new one.
+    cluster.start(1);
+    TestHttpClient.await(
+        () -> "the old member reports no leader: " + cluster.member(1).notReadyReason(),
+        () -> cluster.member(1).notReadyReason().contains("No leader is known"));
+    assertThat(cluster.member(2).members()).hasSize(2);
+  }
+
+  @Test
+  void a_member_whose_state_has_diverged_halts() throws IOException {
+    int diverged = (cluster.leader() + 1) % 3;
+    TestNode node = cluster.node(diverged);
+    node.stop();
+    for (Engine engine : ServiceLoader.load(Engine.class)) {
+      if (engine.name().equals(node.engine)) {
+        try (WriterRegistryStore store =
+            engine.open(node.memberDirectory().resolve("store-" + engine.name()))) {
+          store.commit(
+              Map.of(
+                  Bytes.copyOf("!revision".getBytes(StandardCharsets.US_ASCII)),
+                  Optional.of(Bytes.ofHex("0000000000000063"))));
+        }
+      }
+    }
+    node.launch();
+    assertThat(cluster.member(cluster.leader()).put("b", SECRET).statusCode()).isEqualTo(204);
+
+    assertThat(node.awaitHalt().sentinel()).isEqualTo(Sentinel.HISTORY_DIVERGED);
+  }
+}

@@ -1,0 +1,191 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.serve;
+
+import io.pawl.app.client.Api;
+import io.pawl.app.json.Json;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+
+/** An HTTP client for a single node. Unlike {@code PawlClient}, it never retries or fails over. */
+public final class TestHttpClient {
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
+  private static final long AWAIT_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
+
+  /** Stays below the ephemeral range, where a port could be taken while its node is stopped. */
+  private static final int MIN_PORT = 10_000;
+
+  /** Each of the two Surefire forks allocates ports sequentially from its own range. */
+  private static final int PORTS_PER_FORK = 10_000;
+
+  private static final int FORK = Integer.getInteger("pawl.fork", 0) % 2;
+  private static final AtomicInteger NEXT_PORT =
+      new AtomicInteger(ThreadLocalRandom.current().nextInt(PORTS_PER_FORK));
+
+  private final int port;
+  private final String url;
+  private final HttpClient client;
+
+  /**
+   * @param tls null to connect without TLS
+   */
+  public TestHttpClient(int port, @Nullable SSLContext tls) {
+    this.port = port;
+    this.url = "%s://127.0.0.1:%s".formatted(tls == null ? "http" : "https", port);
+    HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
+    this.client = tls == null ? builder.build() : builder.sslContext(tls).build();
+  }
+
+  /** Returns an unused local port. */
+  public static int freePort() {
+    while (true) {
+      int port = MIN_PORT + FORK * PORTS_PER_FORK + NEXT_PORT.incrementAndGet() % PORTS_PER_FORK;
+      try (ServerSocket free = new ServerSocket(port)) {
+        return free.getLocalPort();
+      } catch (IOException taken) {
+        // Try another one.
+      }
+    }
+  }
+
+  public static void await(Supplier<String> description, BooleanSupplier condition) {
+    long deadline = System.nanoTime() + AWAIT_TIMEOUT_NANOS;
+    while (!condition.getAsBoolean()) {
+      if (System.nanoTime() > deadline) {
+        throw new AssertionError("Timed out after one minute waiting until " + description.get());
+      }
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
+    }
+  }
+
+  public int port() {
+    return port;
+  }
+
+  public String url() {
+    return url;
+  }
+
+  /**
+   * Sends a request once.
+   *
+   * @param headers alternating names and values
+   */
+  public HttpResponse<String> send(String method, String target, String body, String... headers) {
+    return send(method, target, body, BodyHandlers.ofString(), headers);
+  }
+
+  /** Sends a request once. If the response is a stream, closes it after the headers. */
+  public HttpResponse<?> open(String method, String target, String body, String... headers)
+      throws IOException {
+    HttpResponse<InputStream> response =
+        send(method, target, body, BodyHandlers.ofInputStream(), headers);
+    try (InputStream in = response.body()) {
+
+      if (response.headers().firstValue("Transfer-Encoding").isEmpty()) {
+        in.readAllBytes();
+      }
+    }
+    return response;
+  }
+
+  private <T> HttpResponse<T> send(
+      String method,
+      String target,
+      String body,
+      HttpResponse.BodyHandler<T> handler,
+      String... headers) {
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(URI.create(url + target))
+            .timeout(TIMEOUT)
+            .method(method, BodyPublishers.ofString(body));
+    if (headers.length > 0) {
+      request.headers(headers);
+    }
+    try {
+      return client.send(request.build(), handler);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } catch (InterruptedException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  public HttpResponse<String> get(String target) {
+    return send("GET", target, "");
+  }
+
+  public HttpResponse<String> put(String name, String content, String... headers) {
+    return send("PUT", "/v1/values/" + name, content, headers);
+  }
+
+  /** Returns the status that the node reports for itself. */
+  public Api.Member status() {
+    return Json.readResponse(
+        get("/v1/status").body().getBytes(StandardCharsets.UTF_8), Api.Member.class);
+  }
+
+  /** Returns the member list as this node sees it. */
+  List<Api.Member> members() {
+    return Json.readResponse(
+            get("/v1/members").body().getBytes(StandardCharsets.UTF_8), Api.MemberList.class)
+        .members();
+  }
+
+  /** Returns why the node is not ready, or an empty string if it is ready. */
+  public String notReadyReason() {
+    try {
+      HttpResponse<String> ready = get("/readyz");
+      return ready.statusCode() == 200 ? "" : ready.body();
+    } catch (UncheckedIOException unreachable) {
+      return unreachable.toString();
+    }
+  }
+
+  /** Returns whether the node passes its liveness probe. */
+  boolean isUp() {
+    try {
+      return get("/healthz").statusCode() == 200;
+    } catch (UncheckedIOException unreachable) {
+      return false;
+    }
+  }
+
+  public void awaitReady() {
+    await(() -> url + " is ready: " + notReadyReason(), () -> notReadyReason().isEmpty());
+  }
+
+  public Socket connect() throws IOException {
+    Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
+    socket.setSoTimeout((int) TIMEOUT.toMillis());
+    return socket;
+  }
+
+  /** Sends a request verbatim, and returns all that the node sends until it disconnects. */
+  public String sendRaw(String request) throws IOException {
+    try (Socket socket = connect()) {
+      socket.getOutputStream().write(request.getBytes(StandardCharsets.ISO_8859_1));
+      return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    }
+  }
+}

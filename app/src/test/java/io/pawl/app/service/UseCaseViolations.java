@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.service;
+
+import io.pawl.domain.access.Grants;
+import io.pawl.domain.access.Permission;
+import io.pawl.domain.access.Policy;
+import io.pawl.domain.access.Principal;
+import io.pawl.ports.AuditLog;
+import io.pawl.ports.AuditRecord;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Violates every rule for use cases: it reads a file and the clock, authorizes and audits. */
+public final class UseCaseViolations {
+  private UseCaseViolations() {}
+
+  static long read(Path file) throws IOException {
+    return Files.size(file) + System.currentTimeMillis();
+  }
+
+  static boolean authorize(Principal principal, AuditLog log, AuditRecord record) {
+    log.append(record, Runnable::run);
+    return Policy.permits(principal, Grants.NONE, Permission.OPERATOR);
+  }
+}

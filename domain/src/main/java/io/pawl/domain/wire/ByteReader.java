@@ -1,0 +1,153 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.wire;
+
+import com.google.common.primitives.Ints;
+import com.google.common.primitives.Longs;
+import com.google.errorprone.annotations.FormatMethod;
+import com.google.errorprone.annotations.FormatString;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * Reads unsigned big-endian integers and byte sequences. Reading past the end or a failed {@link
+ * #require} aborts the parse with a sentinel. Lengths are checked before memory is allocated.
+ */
+public final class ByteReader {
+  private final Bytes bytes;
+  private final Sentinel malformed;
+  private int offset;
+
+  ByteReader(Bytes bytes, Sentinel malformed) {
+    this.bytes = bytes;
+    this.malformed = malformed;
+  }
+
+  public int remaining() {
+    return bytes.length() - offset;
+  }
+
+  public int u8(String field) {
+    int at = advance(1, field);
+    return Byte.toUnsignedInt(bytes.at(at));
+  }
+
+  public int u16(String field) {
+    int at = advance(2, field);
+    return Byte.toUnsignedInt(bytes.at(at)) << 8 | Byte.toUnsignedInt(bytes.at(at + 1));
+  }
+
+  public long u32(String field) {
+    int at = advance(4, field);
+    return Integer.toUnsignedLong(
+        Ints.fromBytes(bytes.at(at), bytes.at(at + 1), bytes.at(at + 2), bytes.at(at + 3)));
+  }
+
+  /** Returns 64 bits. The caller decides whether they are signed. */
+  public long u64(String field) {
+    int at = advance(8, field);
+    return Longs.fromBytes(
+        bytes.at(at),
+        bytes.at(at + 1),
+        bytes.at(at + 2),
+        bytes.at(at + 3),
+        bytes.at(at + 4),
+        bytes.at(at + 5),
+        bytes.at(at + 6),
+        bytes.at(at + 7));
+  }
+
+  /** Reads a byte that is 0 or 1. */
+  public boolean flag(String field) {
+    int value = u8(field);
+    require(value <= 1, "Field %s must be 0 or 1, not %02x.", field, value);
+    return value == 1;
+  }
+
+  /** Reads a byte sequence. The length is validated first, so it may come from untrusted input. */
+  public Bytes bytes(long length, String field) {
+    int at = advance(length, field);
+    return bytes.slice(at, offset);
+  }
+
+  /** Reads a string, and rejects bytes that are malformed in the charset. */
+  public String string(int length, Charset charset, String field) {
+    Bytes bytes = bytes(length, field);
+    String string = bytes.decode(charset);
+    // Malformed bytes decode to U+FFFD, so only a string that contains it needs the round trip.
+    if (string.indexOf('\uFFFD') >= 0) {
+      require(
+          Bytes.wrap(string.getBytes(charset)).equals(bytes),
+          "Field %s is not valid %s.",
+          field,
+          charset);
+    }
+    return string;
+  }
+
+  /** Reads a UTF-8 string with a u16 length prefix. */
+  public String string(String field) {
+    return string(u16(field), StandardCharsets.UTF_8, field);
+  }
+
+  /** Reads all remaining bytes as a UTF-8 string. */
+  public String remainingString(String field) {
+    return string(remaining(), StandardCharsets.UTF_8, field);
+  }
+
+  /** Reads {@code count} elements. Nothing is preallocated, so the count may be untrusted. */
+  public <T> List<T> list(long count, Function<ByteReader, T> element) {
+    List<T> elements = new ArrayList<>();
+    for (long i = 0; i < count; i++) {
+      elements.add(element.apply(this));
+    }
+    return elements;
+  }
+
+  /** Reads elements until the input ends. */
+  public <T> List<T> listToEnd(Function<ByteReader, T> element) {
+    List<T> elements = new ArrayList<>();
+    while (remaining() > 0) {
+      elements.add(element.apply(this));
+    }
+    return elements;
+  }
+
+  /** Returns an exception that aborts the parse with this sentinel. */
+  @FormatMethod
+  public Fault malformed(Sentinel sentinel, @FormatString String template, Object... values) {
+    return new Fault(sentinel, String.format(template, values));
+  }
+
+  /** Aborts the parse as malformed unless the condition holds. */
+  @FormatMethod
+  public void require(boolean condition, @FormatString String template, Object... values) {
+    require(condition, malformed, template, values);
+  }
+
+  /** Aborts the parse with this sentinel unless the condition holds. */
+  @FormatMethod
+  public void require(
+      boolean condition, Sentinel sentinel, @FormatString String template, Object... values) {
+    if (!condition) {
+      throw malformed(sentinel, template, values);
+    }
+  }
+
+  void expectEnd() {
+    require(remaining() == 0, "%s unexpected bytes follow the last field.", remaining());
+  }
+
+  private int advance(long length, String field) {
+    if (length < 0 || length > remaining()) {
+      require(false, "Field %s needs %s bytes, but only %s remain.", field, length, remaining());
+    }
+    int at = offset;
+    offset += (int) length;
+    return at;
+  }
+}

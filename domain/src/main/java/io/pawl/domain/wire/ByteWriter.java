@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.wire;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+
+/** The counterpart of {@link ByteReader}. Rejects numbers that overflow their fields. */
+public final class ByteWriter {
+  private ByteBuffer buffer;
+
+  public ByteWriter() {
+    this(64);
+  }
+
+  /** Starts with room for this many bytes, and grows as needed. */
+  public ByteWriter(int capacity) {
+    buffer = ByteBuffer.allocate(capacity);
+  }
+
+  public ByteWriter u8(int value) {
+    reserve(1).put((byte) checkRange(value, 0xFF));
+    return this;
+  }
+
+  public ByteWriter u16(int value) {
+    reserve(2).putShort((short) checkRange(value, 0xFFFF));
+    return this;
+  }
+
+  public ByteWriter u32(long value) {
+    reserve(4).putInt((int) checkRange(value, 0xFFFF_FFFFL));
+    return this;
+  }
+
+  public ByteWriter u64(long value) {
+    reserve(8).putLong(value);
+    return this;
+  }
+
+  public ByteWriter flag(boolean value) {
+    return u8(value ? 1 : 0);
+  }
+
+  public ByteWriter bytes(Bytes bytes) {
+    bytes.writeTo(reserve(bytes.length()));
+    return this;
+  }
+
+  /** Writes a UTF-8 string with a u16 length prefix. */
+  public ByteWriter string(String string) {
+    Bytes utf8 = Bytes.utf8(string);
+    return u16(utf8.length()).bytes(utf8);
+  }
+
+  public Bytes toBytes() {
+    // A full buffer is replaced before the next write, so its array can be shared.
+    return Bytes.wrap(
+        buffer.hasRemaining() ? Arrays.copyOf(buffer.array(), buffer.position()) : buffer.array());
+  }
+
+  /** Grows the buffer if needed. A large final field fills it exactly, which saves a copy. */
+  private ByteBuffer reserve(int length) {
+    if (buffer.remaining() < length) {
+      int capacity = Math.max(2 * buffer.capacity(), buffer.position() + length);
+      buffer = ByteBuffer.allocate(capacity).put(buffer.flip());
+    }
+    return buffer;
+  }
+
+  private static long checkRange(long value, long max) {
+    checkArgument(
+        value >= 0 && value <= max, "The field must be between 0 and %s, not %s.", max, value);
+    return value;
+  }
+}

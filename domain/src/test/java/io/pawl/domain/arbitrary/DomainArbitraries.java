@@ -1,0 +1,273 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.arbitrary;
+
+import io.pawl.domain.Command;
+import io.pawl.domain.Command.Bootstrap;
+import io.pawl.domain.Command.ChangeAccess;
+import io.pawl.domain.Command.Register;
+import io.pawl.domain.Command.Rewrap;
+import io.pawl.domain.Command.Rotate;
+import io.pawl.domain.Command.Write;
+import io.pawl.domain.access.AccessChange;
+import io.pawl.domain.access.Rule;
+import io.pawl.domain.access.Rule.Level;
+import io.pawl.domain.access.Token;
+import io.pawl.domain.key.CreatedAt;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.key.WrappedDek;
+import io.pawl.domain.key.WrappedKey;
+import io.pawl.domain.value.ValueChange;
+import io.pawl.domain.value.ValueChange.Condition;
+import io.pawl.domain.value.ValueChange.Delete;
+import io.pawl.domain.value.ValueChange.Mark;
+import io.pawl.domain.value.ValueChange.Put;
+import io.pawl.domain.value.ValueChange.Reencrypt;
+import io.pawl.domain.value.ValueChange.Undo;
+import io.pawl.domain.value.ValueName;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.domain.writer.Incarnation;
+import io.pawl.domain.writer.LocalEpoch;
+import io.pawl.domain.writer.NodeId;
+import io.pawl.domain.writer.NodeSlot;
+import io.pawl.domain.writer.Registration;
+import java.util.List;
+import java.util.Random;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Combinators;
+import net.jqwik.api.Provide;
+import net.jqwik.api.Tuple;
+import net.jqwik.api.domains.Domain;
+import net.jqwik.api.domains.DomainContext;
+import net.jqwik.api.domains.DomainContextBase;
+
+/**
+ * Generates values from small pools, so that writers and values often collide: three keys, three
+ * nodes per slot, adjacent epochs and a few names. Boundary values are listed explicitly and mixed
+ * in at a low rate, because jqwik's own edge cases would crowd out the collisions.
+ */
+@Domain(DomainContext.Global.class)
+public class DomainArbitraries extends DomainContextBase {
+  private static final int COMMON_WEIGHT = 20;
+
+  @Provide
+  public Arbitrary<DekId> dekIds() {
+    return mostly(Arbitraries.of(7L, 0x1234_5678L, 0x9abc_def0L), Arbitraries.of(1L, DekId.MAX))
+        .map(DekId::new);
+  }
+
+  @Provide
+  public Arbitrary<NodeSlot> nodeSlots() {
+    return choice(0x0000, 0x00ff, 0x7cff, NodeSlot.MAX).map(NodeSlot::new);
+  }
+
+  /** Three nodes compete for each slot. */
+  @Provide
+  public Arbitrary<NodeId> nodeIds() {
+    return Combinators.combine(nodeSlots(), choice(0x08b3L, 0x7fff_ffff_ffffL, 0xffff_ffff_ffffL))
+        .as((slot, owner) -> new NodeId(owner << 16 | slot.value()));
+  }
+
+  @Provide
+  public Arbitrary<LocalEpoch> localEpochs() {
+    return mostly(
+            Arbitraries.integers().between(0, 5), Arbitraries.of(0x00ff, 0x0100, LocalEpoch.MAX))
+        .map(LocalEpoch::new);
+  }
+
+  @Provide
+  public Arbitrary<Incarnation> incarnations() {
+    return Arbitraries.oneOf(
+        presentIncarnations(), presentIncarnations(), Arbitraries.just(Incarnation.ABSENT));
+  }
+
+  /** Includes pairs that differ in only one half, to catch a partial comparison. */
+  private static Arbitrary<Incarnation> presentIncarnations() {
+    return choice(
+        new Incarnation.Present(1, 1),
+        new Incarnation.Present(1, 2),
+        new Incarnation.Present(2, 1),
+        new Incarnation.Present(-1, Long.MIN_VALUE));
+  }
+
+  @Provide
+  public Arbitrary<Registration> registrations() {
+    return registrations(incarnations());
+  }
+
+  private Arbitrary<Registration> registrations(Arbitrary<Incarnation> incarnations) {
+    return Combinators.combine(dekIds(), nodeIds(), localEpochs(), incarnations)
+        .as(Registration::new);
+  }
+
+  /** Every kind of command, in each of its format versions. */
+  @Provide
+  public Arbitrary<Command> commands() {
+    return Arbitraries.frequencyOf(
+        Tuple.of(12, writes()),
+        Tuple.of(4, registrations().map(Register::new)),
+        Tuple.of(3, accessChanges()),
+        Tuple.of(1, bootstraps(Arbitraries.just(Incarnation.ABSENT), unrecorded())),
+        Tuple.of(1, bootstraps(presentIncarnations(), recorded())),
+        Tuple.of(1, rotations(Arbitraries.just(Incarnation.ABSENT), unrecorded())),
+        Tuple.of(3, rotations(presentIncarnations(), recorded())),
+        Tuple.of(1, keyChangesWithoutBytes()),
+        Tuple.of(
+            1,
+            wrappedKeys()
+                .list()
+                .ofMinSize(2)
+                .ofMaxSize(3)
+                .map(keys -> new Rewrap(new CreatedAt.Recorded(5), keys))));
+  }
+
+  /** Tries oversized strings too. A constructor that accepted one would break the round trip. */
+  private static Arbitrary<ChangeAccess> accessChanges() {
+    Arbitrary<String> names =
+        mostly(choice("", "a", "ü"), choice("~".repeat(ValueName.MAX_LENGTH), "a".repeat(1 << 16)));
+    Arbitrary<AccessChange> creations =
+        Combinators.combine(
+                choice(1L, 2L, 3L), choice("a", "ü"), choice(true, false), choice(0L, 9L))
+            .as(
+                (seed, name, operator, expiry) ->
+                    new AccessChange.CreateToken(
+                        new Token(digest(seed), name, operator, 5, expiry),
+                        List.of(digest(seed + 1))));
+    Arbitrary<AccessChange> permissions =
+        Combinators.combine(names, Arbitraries.of(Level.class), names)
+            .as((name, right, prefix) -> new AccessChange.Allow(name, new Rule(right, prefix)));
+    return Arbitraries.oneOf(
+            creations,
+            permissions,
+            names.map(AccessChange.Deny::new),
+            names.map(AccessChange.Restore::new),
+            Combinators.combine(names, names).as(AccessChange.RemoveRules::new),
+            choice(1L, 2L, 3L).map(seed -> new AccessChange.RevokeToken(digest(seed))))
+        .map(ChangeAccess::new)
+        .ignoreException(IllegalArgumentException.class);
+  }
+
+  private static Bytes digest(long seed) {
+    return randomBytes(Token.DIGEST_LENGTH, seed);
+  }
+
+  private Arbitrary<Bootstrap> bootstraps(
+      Arbitrary<Incarnation> incarnations, Arbitrary<CreatedAt> times) {
+    return Combinators.combine(
+            times, wrappedKeys(), wrappedKeys(), registrations(incarnations).list().ofMaxSize(3))
+        .as(Bootstrap::new);
+  }
+
+  /** A rotation must register its proposer under the new key. */
+  private Arbitrary<Rotate> rotations(
+      Arbitrary<Incarnation> incarnations, Arbitrary<CreatedAt> times) {
+    return Combinators.combine(
+            times, Arbitraries.of(Purpose.class), wrappedDeks(), registrations(incarnations))
+        .as(
+            (at, purpose, wrapped, proposer) ->
+                new Rotate(
+                    at,
+                    Rotate.Kind.ROTATE,
+                    purpose,
+                    new WrappedKey(proposer.dek(), wrapped),
+                    proposer));
+  }
+
+  private Arbitrary<Rotate> keyChangesWithoutBytes() {
+    return Combinators.combine(Arbitraries.of(Purpose.class), registrations(presentIncarnations()))
+        .as(
+            (purpose, proposer) ->
+                new Rotate(
+                    new CreatedAt.Recorded(5),
+                    purpose == Purpose.RAFT
+                        ? Rotate.Kind.ENABLE_RAFT_ENVELOPE
+                        : Rotate.Kind.ENABLE_STORAGE_ENVELOPE,
+                    purpose,
+                    new WrappedKey(proposer.dek(), WrappedDek.EMPTY),
+                    proposer));
+  }
+
+  private static Arbitrary<CreatedAt> unrecorded() {
+    return Arbitraries.just(CreatedAt.UNRECORDED);
+  }
+
+  private static Arbitrary<CreatedAt> recorded() {
+    return choice(0L, 1_802_350_870_283L, -1L).map(CreatedAt.Recorded::new);
+  }
+
+  private Arbitrary<WrappedKey> wrappedKeys() {
+    return Combinators.combine(dekIds(), mostly(wrappedDeks(), Arbitraries.just(WrappedDek.EMPTY)))
+        .as(WrappedKey::new);
+  }
+
+  private static Arbitrary<WrappedDek> wrappedDeks() {
+    return Combinators.combine(choice(1, 60), Arbitraries.longs())
+        .as((length, seed) -> new WrappedDek(randomBytes(length, seed)));
+  }
+
+  private Arbitrary<Write> writes() {
+    Arbitrary<Condition> conditions =
+        Arbitraries.frequencyOf(
+                Tuple.of(3, Arbitraries.just(-1L)),
+                Tuple.of(1, Arbitraries.longs().between(0, 20).withoutEdgeCases()))
+            .map(Condition::new);
+    Arbitrary<ValueChange> puts =
+        Combinators.combine(valueNames(), conditions, choice("", "text/plain"), envelopes())
+            .as(Put::new);
+    Arbitrary<ValueChange> deletes =
+        Combinators.combine(valueNames(), conditions, choice(true, false)).as(Delete::new);
+    Arbitrary<ValueChange> undos = Combinators.combine(valueNames(), conditions).as(Undo::new);
+    Arbitrary<ValueChange> reseals =
+        Combinators.combine(valueNames(), choice(1L, 2L), choice(1L, 2L, 3L), envelopes())
+            .as(Reencrypt::new);
+    Arbitrary<ValueChange> marks =
+        Combinators.combine(valueNames(), Arbitraries.of(Mark.Kind.class), choice(1L, 2L))
+            .as((name, kind, version) -> new Mark(name, kind, List.of(version)));
+    Arbitrary<List<ValueChange>> batches =
+        Arbitraries.oneOf(puts, puts, deletes, marks, reseals)
+            .list()
+            .uniqueElements(ValueChange::name)
+            .ofMinSize(1)
+            .ofMaxSize(3);
+    return Combinators.combine(
+            choice(0L, 1_802_350_870_283L, -1L),
+            Arbitraries.frequencyOf(Tuple.of(1, undos.map(List::of)), Tuple.of(5, batches)))
+        .as(Write::new);
+  }
+
+  /** Some names are prefixes of others, and some sort differently by bytes than by characters. */
+  @Provide
+  public Arbitrary<ValueName> valueNames() {
+    return mostly(
+            Arbitraries.of("a", "a/b", "aa", "\uffff", "\ud800\udc00"),
+            Arbitraries.of("~".repeat(ValueName.MAX_LENGTH), "ÿ"))
+        .map(ValueName::new);
+  }
+
+  /** Biased toward key 7, which is the active storage key in {@code TestState}. */
+  private Arbitrary<Bytes> envelopes() {
+    return Combinators.combine(
+            Arbitraries.oneOf(Arbitraries.just(new DekId(7)), dekIds()),
+            choice(0, 1, 20),
+            Arbitraries.longs())
+        .as((key, length, seed) -> UnencryptedEnvelope.of(key, randomBytes(length, seed)));
+  }
+
+  private static Bytes randomBytes(int length, long seed) {
+    byte[] bytes = new byte[length];
+    new Random(seed).nextBytes(bytes);
+    return Bytes.copyOf(bytes);
+  }
+
+  @SafeVarargs
+  @SuppressWarnings("varargs")
+  private static <T> Arbitrary<T> choice(T... values) {
+    return Arbitraries.of(values).withoutEdgeCases();
+  }
+
+  private static <T> Arbitrary<T> mostly(Arbitrary<T> common, Arbitrary<T> rare) {
+    return Arbitraries.frequencyOf(Tuple.of(COMMON_WEIGHT, common), Tuple.of(1, rare))
+        .withoutEdgeCases();
+  }
+}

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.seal;
+
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.domain.writer.Incarnation;
+import io.pawl.domain.writer.LocalEpoch;
+import io.pawl.domain.writer.NodeId;
+import io.pawl.domain.writer.Registration;
+import java.security.SecureRandom;
+import java.util.Arrays;
+
+/** Creates registrations, nonce sequences and keys for tests. */
+public final class SealFixtures {
+  public static final ClusterId CLUSTER = new ClusterId(1, 2);
+  public static final DekId DEK = new DekId(7);
+  static final Incarnation.Present INCARNATION = new Incarnation.Present(3, 4);
+  static final NodeId NODE = new NodeId(0xabcd);
+
+  /** Random salts, as in production. */
+  public static final SaltSource SALTS = new RandomSalts(new SecureRandom());
+
+  private record RandomSalts(SecureRandom random) implements SaltSource {
+    @Override
+    public void fill(byte[] bytes) {
+      System.arraycopy(random.generateSeed(bytes.length), 0, bytes, 0, bytes.length);
+    }
+
+    @Override
+    public long nanos() {
+      return System.nanoTime();
+    }
+  }
+
+  private SealFixtures() {}
+
+  static Registration registration(int epoch) {
+    return new Registration(DEK, NODE, new LocalEpoch(epoch), INCARNATION);
+  }
+
+  /** Returns a new nonce sequence for epoch 7. */
+  static NonceSequence sequence() {
+    return new Receipts(CLUSTER).redeem(registration(7), 1);
+  }
+
+  /** Returns a sequence that starts at an arbitrary nonce, which production code cannot do. */
+  public static NonceSequence sequenceAt(ClusterId cluster, DekId dek, Nonce first) {
+    Registration registration =
+        new Registration(
+            dek, new NodeId(1L << 16 | first.slot().value()), first.epoch(), INCARNATION);
+    return new NonceSequence(cluster, registration, first.writeCount());
+  }
+
+  public static Keystore keystore(ClusterId cluster, DekId dek, SecretBytes key) {
+    Keystore keys = new Keystore(cluster);
+    keys.add(new KeyBinding(cluster, dek, Purpose.STORAGE), key);
+    return keys;
+  }
+
+  static SecretBytes secret(int fill) {
+    byte[] bytes = new byte[SecretBytes.LENGTH];
+    Arrays.fill(bytes, (byte) fill);
+    return SecretBytes.copyOf(bytes, SecretAccess.granted());
+  }
+
+  static Envelope decode(byte[] envelope) {
+    return Envelope.decode(Bytes.copyOf(envelope)).orElseThrow();
+  }
+}

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.ports;
+
+/** Encrypts and decrypts the entries of a replicated log. Thread-safe. */
+public interface EnvelopeCipher {
+
+  /**
+   * Returns whether {@link #seal} may be called. This is false while a writer session is being
+   * opened, and then true until the implementation is closed.
+   */
+  boolean canSeal();
+
+  /**
+   * Encrypts a plaintext into an envelope that is bound to {@code context}. Never blocks, because
+   * that would stall every append to the log.
+   *
+   * @throws IllegalStateException if {@link #canSeal} is false
+   */
+  byte[] seal(byte[] plaintext, byte[] context);
+
+  /**
+   * Decrypts an envelope. May block while its key is fetched.
+   *
+   * @throws io.pawl.domain.fault.Fault {@code INTEGRITY} if the envelope or the context fails
+   *     authentication, an {@code ENVELOPE_*} sentinel if the bytes are not an envelope, or another
+   *     sentinel if the key is unavailable
+   */
+  byte[] open(byte[] envelope, byte[] context);
+}

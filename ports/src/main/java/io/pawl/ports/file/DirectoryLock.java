@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.ports.file;
+
+import com.google.common.collect.Sets;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An exclusive lock on a directory, held until it is closed or the process exits.
+ *
+ * <p>A file lock only excludes other processes, and POSIX releases it as soon as the process closes
+ * any descriptor for the file. This class therefore also tracks the directories that this process
+ * has locked, and rejects a second attempt before opening the file.
+ */
+public final class DirectoryLock implements AutoCloseable {
+  private static final Set<Path> LOCKED_BY_THIS_PROCESS = Sets.newConcurrentHashSet();
+
+  private final Path directory;
+  private final FileChannel channel;
+
+  private DirectoryLock(Path directory, FileChannel channel) {
+    this.directory = directory;
+    this.channel = channel;
+  }
+
+  /**
+   * Locks a directory by locking the named file in it, which is created if necessary.
+   *
+   * @throws Fault {@code STORE_LOCKED} if the directory is already locked
+   */
+  public static DirectoryLock acquire(Path directory, String fileName) throws IOException {
+    Path realPath = directory.toRealPath();
+    if (!LOCKED_BY_THIS_PROCESS.add(realPath)) {
+      throw locked(realPath, "this process");
+    }
+    try {
+      return new DirectoryLock(realPath, lockedChannel(realPath, fileName));
+    } catch (IOException | RuntimeException | Error e) {
+      LOCKED_BY_THIS_PROCESS.remove(realPath);
+      throw e;
+    }
+  }
+
+  private static FileChannel lockedChannel(Path directory, String fileName) throws IOException {
+    FileChannel channel =
+        FileChannel.open(
+            directory.resolve(fileName), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    try {
+      @Nullable FileLock lock = Uninterrupted.<@Nullable FileLock>run(channel::tryLock);
+      if (lock == null) {
+        throw locked(directory, "another process");
+      }
+      return channel;
+    } catch (OverlappingFileLockException e) {
+      ResourceStack.closeAfter(e, channel);
+      throw locked(directory, "another part of this process");
+    } catch (IOException | RuntimeException | Error e) {
+      ResourceStack.closeAfter(e, channel);
+      throw e;
+    }
+  }
+
+  private static Fault locked(Path directory, String holder) {
+    return new Fault(Sentinel.STORE_LOCKED, "%s is locked by %s.".formatted(directory, holder));
+  }
+
+  /** Releases the lock. */
+  @Override
+  public void close() throws IOException {
+    try {
+      channel.close();
+    } finally {
+      LOCKED_BY_THIS_PROCESS.remove(directory);
+    }
+  }
+}

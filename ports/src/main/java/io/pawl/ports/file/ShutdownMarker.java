@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.ports.file;
+
+import com.google.common.collect.Sets;
+import io.pawl.domain.wire.Bytes;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedInputStream;
+
+/**
+ * Detects files that were modified while a store was closed, for storage engines that cannot detect
+ * this themselves. A clean shutdown records the files' checksum in a marker file, and the next open
+ * verifies and deletes it.
+ */
+public final class ShutdownMarker {
+  private static final String MARKER_FILE = "pawl.closed";
+
+  private final Path directory;
+  private final String glob;
+
+  /** The result of verifying the files against the marker. */
+  public enum Verdict {
+    UNCHANGED,
+    CHANGED,
+    /** There is no marker: the files are new, or were not closed cleanly. */
+    NOT_CLOSED
+  }
+
+  /**
+   * @param glob selects the files in the directory that the checksum covers
+   */
+  public ShutdownMarker(Path directory, String glob) {
+    this.directory = directory;
+    this.glob = glob;
+  }
+
+  /** Verifies the files against the marker. This reads them in full. */
+  public Verdict verify() throws IOException {
+    Path marker = directory.resolve(MARKER_FILE);
+    if (Files.notExists(marker)) {
+      return Verdict.NOT_CLOSED;
+    }
+    return Files.readString(marker, StandardCharsets.ISO_8859_1).equals(checksum())
+        ? Verdict.UNCHANGED
+        : Verdict.CHANGED;
+  }
+
+  /** Deletes the marker. Call this before modifying the files. */
+  public void markOpen() throws IOException {
+    Files.deleteIfExists(directory.resolve(MARKER_FILE));
+    DurableFile.sync(directory);
+  }
+
+  /** Records the checksum. Call this after closing the files and before releasing their lock. */
+  public void markClosed() throws IOException {
+    writeMarker(checksum());
+  }
+
+  /** Makes the next verification fail. Call this on finding corruption while the files are open. */
+  public void markCorrupted() throws IOException {
+    writeMarker("damaged");
+  }
+
+  private void writeMarker(String content) throws IOException {
+    DurableFile.replace(
+        directory.resolve(MARKER_FILE), Bytes.wrap(content.getBytes(StandardCharsets.ISO_8859_1)));
+  }
+
+  private String checksum() throws IOException {
+    CRC32C checksum = new CRC32C();
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, glob)) {
+      for (Path file : Sets.newTreeSet(files)) {
+        try (FileInputStream in = new FileInputStream(file.toFile())) {
+          new CheckedInputStream(in, checksum).transferTo(OutputStream.nullOutputStream());
+        }
+      }
+    }
+    return Long.toHexString(checksum.getValue());
+  }
+}

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.ports.file;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Covers locking within one process. {@code StoreFilesContract} covers locking across processes.
+ */
+final class DirectoryLockTest {
+  private static final String NAME = "lock";
+
+  @TempDir private Path directory;
+
+  @Test
+  void a_directory_cannot_be_locked_again_until_it_is_released() throws IOException {
+    DirectoryLock lock = DirectoryLock.acquire(directory, NAME);
+
+    assertLocked(directory);
+    assertLocked(directory);
+
+    lock.close();
+    DirectoryLock.acquire(directory, NAME).close();
+  }
+
+  @Test
+  void the_lock_covers_every_path_to_the_directory() throws IOException {
+    Path other =
+        Files.createSymbolicLink(
+            directory.resolveSibling(directory.getFileName() + "-link"), directory);
+    try (DirectoryLock lock = DirectoryLock.acquire(directory, NAME)) {
+      assertThat(lock).isNotNull();
+      assertLocked(other);
+      assertLocked(
+          directory.resolve(".").resolve("..").resolve(String.valueOf(directory.getFileName())));
+    } finally {
+      Files.delete(other);
+    }
+  }
+
+  @Test
+  void a_failed_attempt_does_not_leave_the_directory_locked() throws IOException {
+    Path obstacle = Files.createDirectory(directory.resolve(NAME));
+    assertThatThrownBy(() -> DirectoryLock.acquire(directory, NAME))
+        .isInstanceOf(IOException.class);
+    Files.delete(obstacle);
+
+    DirectoryLock.acquire(directory, NAME).close();
+  }
+
+  /** A copy of the class in another class loader would share nothing but the file lock. */
+  @Test
+  void a_lock_held_by_another_class_loader_is_respected() throws IOException {
+    try (FileChannel channel =
+            FileChannel.open(
+                directory.resolve(NAME), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        FileLock lock = channel.lock()) {
+      assertThat(lock.isValid()).isTrue();
+      assertLocked(directory);
+    }
+    DirectoryLock.acquire(directory, NAME).close();
+  }
+
+  private static void assertLocked(Path path) {
+    assertThatThrownBy(() -> DirectoryLock.acquire(path, NAME))
+        .isInstanceOfSatisfying(
+            Fault.class,
+            refused -> assertThat(refused.sentinel()).isEqualTo(Sentinel.STORE_LOCKED));
+  }
+}

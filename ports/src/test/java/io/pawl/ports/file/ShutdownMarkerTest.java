@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.ports.file;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.ports.file.ShutdownMarker.Verdict;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class ShutdownMarkerTest {
+  @TempDir Path directory;
+
+  @Test
+  void modified_and_deleted_files_are_detected() throws IOException {
+    ShutdownMarker marker = new ShutdownMarker(directory, "*.data");
+    Path file = Files.writeString(directory.resolve("a.data"), "old");
+    assertThat(marker.verify()).isEqualTo(Verdict.NOT_CLOSED);
+
+    marker.markClosed();
+    Files.writeString(directory.resolve("other"), "new");
+    assertThat(marker.verify()).isEqualTo(Verdict.UNCHANGED);
+    Files.writeString(file, "new");
+    assertThat(marker.verify()).isEqualTo(Verdict.CHANGED);
+    Files.delete(file);
+    assertThat(marker.verify()).isEqualTo(Verdict.CHANGED);
+
+    marker.markOpen();
+    assertThat(marker.verify()).isEqualTo(Verdict.NOT_CLOSED);
+    marker.markCorrupted();
+    assertThat(marker.verify()).isEqualTo(Verdict.CHANGED);
+  }
+}
