@@ -3,11 +3,11 @@ package io.pawl.adapters.mvstore;
 
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.ports.GuardedStore;
 import io.pawl.ports.WriterRegistryStore;
-import io.pawl.ports.file.DirectoryLock;
-import io.pawl.ports.file.ResourceStack;
-import io.pawl.ports.file.ShutdownMarker;
+import io.pawl.ports.support.DirectoryLock;
+import io.pawl.ports.support.GuardedStore;
+import io.pawl.ports.support.ResourceStack;
+import io.pawl.ports.support.ShutdownMarker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -14,7 +14,7 @@ import io.pawl.domain.key.ClusterId;
 import io.pawl.ports.Applier;
 import io.pawl.ports.Member;
 import io.pawl.ports.ReplicatedLog;
-import io.pawl.ports.file.ResourceStack;
+import io.pawl.ports.support.ResourceStack;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;

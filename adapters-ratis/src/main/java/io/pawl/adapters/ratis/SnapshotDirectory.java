@@ -2,7 +2,7 @@
 package io.pawl.adapters.ratis;
 
 import io.pawl.domain.LogPosition;
-import io.pawl.ports.file.DurableFile;
+import io.pawl.ports.support.DurableFile;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

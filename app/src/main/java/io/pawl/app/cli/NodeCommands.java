@@ -18,7 +18,7 @@ import io.pawl.app.tls.TlsFiles;
 import io.pawl.domain.fault.ExitClass;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.writer.NodeName;
-import io.pawl.ports.file.ResourceStack;
+import io.pawl.ports.support.ResourceStack;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

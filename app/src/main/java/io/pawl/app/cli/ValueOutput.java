@@ -5,7 +5,7 @@ import io.pawl.app.cli.command.Console;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.file.DurableFile;
+import io.pawl.ports.support.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -15,7 +15,7 @@ import io.pawl.domain.OrderedBytes;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.AuditLog;
-import io.pawl.ports.file.ResourceStack;
+import io.pawl.ports.support.ResourceStack;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;

@@ -42,7 +42,7 @@ import io.pawl.ports.Member;
 import io.pawl.ports.MemberStatus;
 import io.pawl.ports.ReplicatedLog;
 import io.pawl.ports.WriterRegistryStore;
-import io.pawl.ports.file.ResourceStack;
+import io.pawl.ports.support.ResourceStack;
 import java.io.File;
 import java.time.Duration;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.pawl.app.client;
 
 import io.pawl.app.client.HttpTransport.Call;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.file.DurableFile;
+import io.pawl.ports.support.DurableFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -4,7 +4,7 @@ package io.pawl.app.cli.certs;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.file.DurableFile;
+import io.pawl.ports.support.DurableFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

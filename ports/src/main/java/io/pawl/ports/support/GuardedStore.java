@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.ports;
+package io.pawl.ports.support;
 
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.WriterRegistryStore;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.ReadWriteLock;

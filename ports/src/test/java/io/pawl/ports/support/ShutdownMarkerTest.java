@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.ports.file;
+package io.pawl.ports.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.ports.file.ShutdownMarker.Verdict;
+import io.pawl.ports.support.ShutdownMarker.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

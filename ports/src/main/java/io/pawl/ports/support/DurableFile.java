@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.ports.file;
+package io.pawl.ports.support;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
