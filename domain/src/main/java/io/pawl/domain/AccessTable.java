@@ -15,13 +15,13 @@ import java.util.SortedMap;
  * Tokens and access rules, encoded by {@link AccessCodec}.
  *
  * <pre>
- * "!rights|" principal    the principal's grants
+ * "!grants|" principal    the principal's grants
  * "!rules-version"        u64, the revision that last changed any grants
  * "!token|" digest 32     a token's owner and expiry
  * </pre>
  */
 public final class AccessTable {
-  private static final Bytes GRANTS = Bytes.utf8("!rights|");
+  private static final Bytes GRANTS = Bytes.utf8("!grants|");
   private static final Bytes RULES_VERSION = Bytes.utf8("!rules-version");
   private static final Bytes TOKENS = Bytes.utf8("!token|");
 

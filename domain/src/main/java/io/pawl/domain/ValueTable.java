@@ -20,14 +20,14 @@ import java.util.SortedMap;
  * adding a version does not read the ciphertext of the others.
  *
  * <pre>
- * "!count|" dek_id u32                  u64, the number of envelopes under the key
- * "!text|" name | 00 | revision u64     the envelope that the revision stored
- * "!value|" name                        the value's history, see {@link ValueCodec}
+ * "!count|" dek_id u32                      u64, the number of envelopes under the key
+ * "!envelope|" name | 00 | revision u64     the envelope that the revision stored
+ * "!value|" name                            the value's history, see {@link ValueCodec}
  * </pre>
  */
 public final class ValueTable {
   private static final Bytes COUNTS = Bytes.utf8("!count|");
-  private static final Bytes ENVELOPES = Bytes.utf8("!text|");
+  private static final Bytes ENVELOPES = Bytes.utf8("!envelope|");
   private static final Bytes HISTORIES = Bytes.utf8("!value|");
   private static final Bytes ZERO = Bytes.ofHex("00");
 

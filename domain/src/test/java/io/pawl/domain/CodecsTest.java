@@ -150,7 +150,7 @@ class CodecsTest {
       case "!value" -> ValueCodec.encode(view.values().history(name(key.suffix(7))).orElseThrow());
       case "!change" ->
           ValueCodec.encode(view.changes().after(number(key.suffix(8)) - 1, 1).get(0).values());
-      case "!rights" ->
+      case "!grants" ->
           AccessCodec.write(new ByteWriter(), view.access().grants(text(key.suffix(8)))).toBytes();
       case "!token" ->
           AccessCodec.write(new ByteWriter(), view.access().token(key.suffix(7)).orElseThrow())

@@ -72,7 +72,7 @@ class ValueTableTest {
     ValueChange.Put put = put("a/b");
     state.write(put);
 
-    assertThat(state.rows("!text|").entrySet())
+    assertThat(state.rows("!envelope|").entrySet())
         .map(row -> ValueTable.decodeEnvelopeRow(row.getKey(), row.getValue()))
         .containsExactly(new ValueTable.StoredEnvelope(put.name(), put.envelope()));
   }

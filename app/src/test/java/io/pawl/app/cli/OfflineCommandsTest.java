@@ -106,7 +106,7 @@ final class OfflineCommandsTest {
             "!encryption",
             "!result",
             "!revision",
-            "!text",
+            "!envelope",
             "!value");
     assertThat(log.out()).contains("entry ", "Bootstrap", "name=app/a");
     for (Output each : List.of(snapshot, log)) {
@@ -169,8 +169,8 @@ final class OfflineCommandsTest {
   /** Returns the first envelope in the snapshot, in hex. */
   private static String envelope() throws IOException {
     String snapshot = HexFormat.of().formatHex(Files.readAllBytes(snapshot()));
-    int key = snapshot.indexOf(hex("!text|"));
-    int length = key + 2 * ("!text|app/a".length() + 1 + Long.BYTES);
+    int key = snapshot.indexOf(hex("!envelope|"));
+    int length = key + 2 * ("!envelope|app/a".length() + 1 + Long.BYTES);
     int from = length + 2 * Integer.BYTES;
     return snapshot.substring(
         from, from + 2 * HexFormat.fromHexDigits(snapshot.substring(length, from)));

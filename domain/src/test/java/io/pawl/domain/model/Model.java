@@ -127,7 +127,7 @@ final class Model {
     State state = new State(rows);
     assertThat(state.revision()).as("revision").isEqualTo(revision);
     keys.verify(state);
-    values.verify(state, keySuffixes(rows, "!text|").size());
+    values.verify(state, keySuffixes(rows, "!envelope|").size());
     access.verify(state);
 
     // Forgotten results are garbage-collected lazily, so they may or may not still be stored.

@@ -100,10 +100,10 @@ final class StoredFile {
                   : StoredRowCodec.decode(key, row).orElseThrow();
           case "!forgotten" -> "last evicted result " + row.suffix("!result|".length()).toHex();
           case "!result" -> StoredResult.decode(row).orElseThrow().toResult();
-          case "!rights" -> tables.access().grants();
+          case "!grants" -> tables.access().grants();
           case "!token" -> tables.access().tokens();
           case "!revision" -> tables.revision();
-          case "!text" -> ValueTable.decodeEnvelopeRow(key, row);
+          case "!envelope" -> ValueTable.decodeEnvelopeRow(key, row);
           case "!value" -> tables.values().list("", "", 1);
           default -> row;
         };
