@@ -57,9 +57,7 @@ public record Envelope(DekId dek, Salt salt, Nonce nonce, Bytes ciphertext) {
   public static Decoded<DekId> key(Bytes envelope) {
     int length = envelope.length();
     return Decoded.parse(
-        envelope.prefix(Math.min(length, PREFIX_LENGTH)),
-        Sentinel.ENVELOPE_SHORT,
-        in -> readKey(in, length));
+        envelope.prefix(PREFIX_LENGTH), Sentinel.ENVELOPE_SHORT, in -> readKey(in, length));
   }
 
   /** Parses an envelope without authenticating it. */

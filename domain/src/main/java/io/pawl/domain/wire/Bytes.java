@@ -69,9 +69,9 @@ public final class Bytes implements Comparable<Bytes> {
     }
   }
 
-  /** The first {@code length} bytes. */
+  /** The first {@code length} bytes, or all of them if there are fewer. */
   public Bytes prefix(int length) {
-    return slice(0, length);
+    return slice(0, Math.min(length, array.length));
   }
 
   /** The bytes from this index onward. */

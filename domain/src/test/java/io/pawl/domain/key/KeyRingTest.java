@@ -3,6 +3,7 @@ package io.pawl.domain.key;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
@@ -158,5 +159,11 @@ class KeyRingTest {
   private static RingKey key(long id, Purpose purpose) {
     WrappedDek wrapped = new WrappedDek(Bytes.ofHex("%016x".formatted(id)));
     return new RingKey(new WrappedKey(new DekId(id), wrapped), purpose, CreatedAt.UNRECORDED, 3);
+  }
+
+  @Test
+  void a_truncated_ring_has_no_active_key() {
+    assertThatThrownBy(() -> KeyRingCodec.activeStorage(Bytes.ofHex("0107")))
+        .hasMessageStartingWith("KEY_RING_MALFORMED");
   }
 }
