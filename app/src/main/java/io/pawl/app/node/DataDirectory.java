@@ -71,13 +71,18 @@ final class DataDirectory implements AutoCloseable {
   /**
    * The member that is stored in a data directory.
    *
-   * @param founder whether it bootstraps the cluster as its only member
+   * @param bootstrapper whether it bootstraps the cluster as its only member
    * @param accepted whether the cluster has accepted it as a member
    * @param listen the Raft address that the other members know it by
-   * @param place a fingerprint that distinguishes the directory from its copies
+   * @param fingerprint a fingerprint that distinguishes the directory from its copies
    */
   record MemberIdentity(
-      String id, String cluster, boolean founder, boolean accepted, String listen, String place) {
+      String id,
+      String cluster,
+      boolean bootstrapper,
+      boolean accepted,
+      String listen,
+      String fingerprint) {
     ClusterId clusterId() {
       return ClusterId.parse(cluster);
     }
@@ -150,7 +155,7 @@ final class DataDirectory implements AutoCloseable {
     return identity
         .filter(
             stored ->
-                !stored.place().equals(fingerprint())
+                !stored.fingerprint().equals(fingerprint())
                     || (!stored.listen().equals(settings.listen().toString())
                         && !RatisLog.isOnlyMember(log(stored), stored.clusterId())))
         .isPresent();
@@ -218,7 +223,7 @@ final class DataDirectory implements AutoCloseable {
               false,
               true,
               settings.listen().toString(),
-              member.place()));
+              member.fingerprint()));
     }
   }
 

@@ -112,7 +112,7 @@ final class Replica implements AutoCloseable {
     RatisSettings ratis =
         new RatisSettings(
             self,
-            identity.founder(),
+            identity.bootstrapper(),
             node.directory().log(identity),
             identity.clusterId(),
             settings.limits().snapshotEvery(),

@@ -56,7 +56,7 @@ class ModelCheckerTest {
 
   @ParameterizedTest
   @CsvSource({
-    "joining_gap_founding, OneLeaderPerTerm, 2",
+    "joining_gap_init, OneLeaderPerTerm, 2",
     "joining_gap_id, AcknowledgedIsNeverLost, 5",
     "joining_gap_replace, OneLeaderPerTerm, 8",
     "joining_limit_revert, OneLeaderPerTerm, 3"
@@ -72,7 +72,7 @@ class ModelCheckerTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"joining_safe_founding", "joining_safe_grow", "joining_safe_writes"})
+  @ValueSource(strings = {"joining_safe_init", "joining_safe_grow", "joining_safe_writes"})
   void the_membership_invariants_hold_in_other_scenarios(String configuration) {
     assertThat(check("Joining", configuration)).hasSize(2);
   }

@@ -74,7 +74,7 @@ public final class LogCommand extends PawlCommand {
               new Problem(
                   Sentinel.LOG_NOT_SEALED.name(),
                   "%s has %s plaintext entries, at indexes %s."
-                      .formatted(log.folder, log.plain, log.plainIndexes())));
+                      .formatted(log.directory, log.plain, log.plainIndexes())));
         }
       }
       return Stream.of(new Logs(logs, problems));
@@ -97,7 +97,7 @@ public final class LogCommand extends PawlCommand {
       @Nullable Long lastPlain,
       long other,
       List<Key> keys,
-      String folder) {
+      String directory) {
 
     @Nullable String plainIndexes() {
       return plain == 0 ? null : "%s to %s".formatted(firstPlain, lastPlain);
