@@ -104,9 +104,9 @@ final class OfflineCommandsTest {
             "!change",
             "!count",
             "!encryption",
+            "!envelope",
             "!result",
             "!revision",
-            "!envelope",
             "!value");
     assertThat(log.out()).contains("entry ", "Bootstrap", "name=app/a");
     for (Output each : List.of(snapshot, log)) {

@@ -28,8 +28,7 @@ final class CounterHistoryTest {
   void detects_a_stale_read() {
     history.add(Outcome.READ, 1, 41, 50);
 
-    assertThat(history.findViolation(2).orElseThrow())
-        .contains("number=1", "stale: 2 was observed");
+    assertThat(history.findViolation(2).orElseThrow()).contains("value=1", "stale: 2 was observed");
   }
 
   @Test
@@ -37,8 +36,7 @@ final class CounterHistoryTest {
     history.add(Outcome.READ, 2, 30, 32);
     history.add(Outcome.READ, 1, 33, 39);
 
-    assertThat(history.findViolation(2).orElseThrow())
-        .contains("number=1", "stale: 2 was observed");
+    assertThat(history.findViolation(2).orElseThrow()).contains("value=1", "stale: 2 was observed");
   }
 
   @Test
