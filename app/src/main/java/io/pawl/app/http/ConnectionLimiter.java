@@ -2,16 +2,15 @@
 package io.pawl.app.http;
 
 import static java.util.Comparator.comparing;
-import static java.util.stream.Collectors.counting;
-import static java.util.stream.Collectors.groupingBy;
 
+import com.google.common.primitives.Ints;
+import com.sun.management.UnixOperatingSystemMXBean;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.socket.SocketChannel;
+import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
-import java.util.Comparator;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -22,12 +21,18 @@ import java.util.concurrent.atomic.AtomicLong;
  * existing connection is closed, so that new clients can still get through.
  */
 final class ConnectionLimiter {
-  static final int MAX_CONNECTIONS = 1024;
+  /** The heap that allows one connection. Connections take about a third of it. */
+  private static final long HEAP_PER_CONNECTION = 48 << 10;
+
+  /** Left to the store, the log and the other members. */
+  private static final long RESERVED_DESCRIPTORS = 1024;
+
   private static final long MIN_MEMORY_LIMIT = 32L << 20;
 
   private final long memoryLimit = Math.max(MIN_MEMORY_LIMIT, Runtime.getRuntime().maxMemory() / 8);
   private final AtomicLong bytes = new AtomicLong();
   private final Set<Tracked> open = ConcurrentHashMap.newKeySet();
+  private final FairSet<InetAddress, Tracked> byHost = new FairSet<>(maxConnections());
 
   /** The phase of a connection, and its timeout in seconds. */
   private enum Phase {
@@ -50,33 +55,29 @@ final class ConnectionLimiter {
   /** Tracks a connection. The returned handler must come before TLS, so that it sees every byte. */
   Tracked track(SocketChannel channel) {
     Tracked added = new Tracked(channel);
+    InetAddress host = added.host();
     open.add(added);
+    byHost.add(host, added).ifPresent(Tracked::close);
     channel
         .closeFuture()
         .addListener(
             closed -> {
               open.remove(added);
+              byHost.remove(host, added);
               added.setUsed(0);
             });
-    if (open.size() > MAX_CONNECTIONS) {
-      closeOldest(added);
-    }
     return added;
   }
 
-  /**
-   * Evicts the least recently used connection of the host that has the most, preferring one that is
-   * not waiting for a response.
-   */
-  private void closeOldest(Tracked added) {
-    Map<InetAddress, Long> perHost = open.stream().collect(groupingBy(Tracked::host, counting()));
-    open.stream()
-        .filter(each -> each != added)
-        .min(
-            Comparator.<Tracked, Long>comparing(each -> -perHost.getOrDefault(each.host(), 0L))
-                .thenComparing(each -> each.phase == Phase.PROCESSING)
-                .thenComparing(each -> each.sinceNanos))
-        .ifPresent(Tracked::close);
+  private static int maxConnections() {
+    long descriptors =
+        ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
+            ? unix.getMaxFileDescriptorCount()
+            : Long.MAX_VALUE;
+    return Ints.saturatedCast(
+        Math.min(
+            Runtime.getRuntime().maxMemory() / HEAP_PER_CONNECTION,
+            Math.max(descriptors / 2, descriptors - RESERVED_DESCRIPTORS)));
   }
 
   private void closeLargest() {

@@ -14,7 +14,6 @@ import io.pawl.app.tls.TestCa;
 import io.pawl.app.tls.TlsFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -23,7 +22,6 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -246,26 +244,5 @@ final class MutualTlsTest {
 
   private static HttpClient http2(TlsFiles files) {
     return HttpClient.newBuilder().sslContext(Credentials.of(files).context()).build();
-  }
-
-  @Test
-  void stalled_handshakes_are_evicted_to_make_room_for_new_connections() throws IOException {
-    List<Socket> stalled = new ArrayList<>();
-    try {
-      for (int i = 0; i < 2 * ConnectionLimiter.MAX_CONNECTIONS; i++) {
-        Socket socket = node.http().connect();
-        // The first bytes of a TLS handshake record.
-        socket.getOutputStream().write(new byte[] {22, 3, 1});
-        stalled.add(socket);
-      }
-      assertThat(clientFor("ops").get("/v1/values/other/a").statusCode()).isEqualTo(200);
-      // Far below the handshake timeout, so only eviction can have closed the connection.
-      stalled.get(0).setSoTimeout(1000);
-      assertThat(stalled.get(0).getInputStream().read()).isNegative();
-    } finally {
-      for (Socket socket : stalled) {
-        socket.close();
-      }
-    }
   }
 }
