@@ -203,6 +203,8 @@ class ArchitectureTest {
       noClasses()
           .that()
           .resideOutsideOfPackages("io.pawl.app.pipeline..", "io.pawl.domain.access..")
+          .and()
+          .areNotAssignableTo(AuditLog.class)
           .should()
           .accessTargetWhere(
               JavaAccess.Predicates.target(
@@ -258,7 +260,7 @@ class ArchitectureTest {
     JavaClass owner = target.getOwner();
     return owner.isEquivalentTo(Policy.class)
         || (owner.isEquivalentTo(Grants.class) && target.getName().equals("permit"))
-        || (owner.isAssignableTo(AuditLog.class) && target.getName().equals("append"))
+        || (owner.isAssignableTo(AuditLog.class) && target.getName().startsWith("append"))
         || (owner.isEquivalentTo(Context.class)
             && target.getName().equals(JavaConstructor.CONSTRUCTOR_NAME));
   }

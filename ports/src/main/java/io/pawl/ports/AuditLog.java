@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports;
 
+import io.pawl.domain.fault.Fault;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
@@ -17,4 +19,17 @@ public interface AuditLog {
    *     their records to the same write
    */
   CompletableFuture<Void> append(AuditRecord record, Executor executor);
+
+  /**
+   * Like {@link #append}, for a request that was rejected before it could read or change anything.
+   * Anyone can send these, so the log may count the record in a later summary instead.
+   */
+  default CompletableFuture<Void> appendRejection(AuditRecord record, Executor executor) {
+    return append(record, executor);
+  }
+
+  /** Why the last write failed. Becomes empty by itself once the log can be written again. */
+  default Optional<Fault> problem() {
+    return Optional.empty();
+  }
 }

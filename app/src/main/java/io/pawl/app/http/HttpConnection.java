@@ -65,6 +65,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
     context.channel().config().setAutoRead(false);
     if (request.decoderResult().isFailure()) {
       // Netty delivers what it could read, which may be half a value without its conditions.
+      router.get().pipeline().rejected(address, Sentinel.INPUT_MALFORMED);
       waiting.add(HttpConnection::malformed);
     } else {
       Bytes body = Bytes.wrap(ByteBufUtil.getBytes(request.content()));

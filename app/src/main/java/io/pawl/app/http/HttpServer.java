@@ -142,7 +142,8 @@ public final class HttpServer implements AutoCloseable {
             .addLast(
                 new HttpServerCodec(MAX_LINE_BYTES, MAX_HEADER_BYTES, 8 << 10),
                 new HttpServerKeepAliveHandler(),
-                new TooLarge(),
+                new TooLarge(
+                    () -> router.get().pipeline().rejected(address, Sentinel.VALUE_TOO_LARGE)),
                 new HttpObjectAggregator(MAX_BODY_BYTES),
                 new HttpConnection(tracked, router, address, certificate));
       }
@@ -151,12 +152,21 @@ public final class HttpServer implements AutoCloseable {
 
   /** Adds a problem document to the empty 413 response of {@link HttpObjectAggregator}. */
   private static final class TooLarge extends ChannelOutboundHandlerAdapter {
+    private final Runnable audit;
+
+    TooLarge(Runnable audit) {
+      this.audit = audit;
+    }
+
     @Override
     public void write(ChannelHandlerContext context, Object message, ChannelPromise written) {
       boolean isEmpty =
           message instanceof FullHttpResponse response
               && response.status().equals(HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE)
               && !response.content().isReadable();
+      if (isEmpty) {
+        audit.run();
+      }
       context.write(
           isEmpty
               ? HttpConnection.message(

@@ -87,9 +87,10 @@ public record Response(
           KEY_REPLACED,
           KEK_UNAVAILABLE,
           KEK_MISMATCH,
+          TRAIL_FAILED,
           STORE_CLOSED ->
           503;
-      case DISK_SPACE_LOW, TRAIL_FAILED -> 507;
+      case DISK_SPACE_LOW -> 507;
       default -> 409;
     };
   }

@@ -3,8 +3,9 @@ package io.pawl.app.infra;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.joining;
 
-import com.google.common.collect.Lists;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.app.json.Json;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
@@ -21,13 +22,13 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,12 +37,8 @@ import org.jspecify.annotations.Nullable;
  * file by moving it: a new one is created within moments.
  */
 public final class FileAuditLog implements AuditLog, AutoCloseable {
-  /** Longer than any valid name. */
-  private static final int MAX_FIELD_LENGTH = 600;
-
   private static final long ROTATION_CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-  private static final String TOKEN_PREFIX = "pawl_";
-  private static final Pattern TOKEN = Pattern.compile(TOKEN_PREFIX + "[\\w-]{32}");
+  private static final long SUMMARY_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   private static final FileAttribute<?> OWNER_ONLY =
       PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
@@ -51,6 +48,9 @@ public final class FileAuditLog implements AuditLog, AutoCloseable {
   private Optional<Object> fileKey = Optional.empty();
   private long checkedNanos;
   private @Nullable PendingLines pending;
+  private Rejections rejections = new Rejections();
+  private long summarizedNanos = System.nanoTime();
+  private volatile Optional<Fault> problem = Optional.empty();
 
   private record PendingLines(StringBuilder lines, CompletableFuture<Void> written) {}
 
@@ -70,7 +70,10 @@ public final class FileAuditLog implements AuditLog, AutoCloseable {
 
   @Override
   public CompletableFuture<Void> append(AuditRecord record, Executor executor) {
-    String line = Json.write(sanitize(record));
+    return append(lineOf(record), executor);
+  }
+
+  private CompletableFuture<Void> append(String line, Executor executor) {
     PendingLines batch;
     boolean isFirst;
     synchronized (this) {
@@ -79,7 +82,7 @@ public final class FileAuditLog implements AuditLog, AutoCloseable {
           pending == null
               ? new PendingLines(new StringBuilder(), new CompletableFuture<>())
               : pending;
-      batch.lines().append(line).append('\n');
+      batch.lines().append(line);
       pending = batch;
     }
     if (isFirst) {
@@ -92,45 +95,78 @@ public final class FileAuditLog implements AuditLog, AutoCloseable {
     return batch.written();
   }
 
-  private static AuditRecord sanitize(AuditRecord record) {
-    return new AuditRecord(
-        record.time(),
-        record.principal(),
-        record.address(),
-        record.operation(),
-        sanitize(record.request()),
-        Lists.transform(record.resources(), FileAuditLog::sanitize),
-        record.outcome(),
-        record.version());
+  @Override
+  public CompletableFuture<Void> appendRejection(AuditRecord record, Executor executor) {
+    String line = lineOf(record);
+    int bytes = line.getBytes(UTF_8).length;
+    synchronized (this) {
+      if (!rejections.admit(record, bytes)) {
+        return CompletableFuture.completedFuture(null);
+      }
+    }
+    return append(line, executor);
   }
 
-  /** Clients choose these fields. Someone may have pasted a token where its id belongs. */
-  private static String sanitize(String field) {
-    String masked =
-        field.contains(TOKEN_PREFIX) ? TOKEN.matcher(field).replaceAll("pawl_...") : field;
-    return masked.codePointCount(0, masked.length()) <= MAX_FIELD_LENGTH
-        ? masked
-        : masked.substring(0, masked.offsetByCodePoints(0, MAX_FIELD_LENGTH));
+  private static String lineOf(AuditRecord record) {
+    return Json.write(record) + "\n";
+  }
+
+  @Override
+  public Optional<Fault> problem() {
+    return problem;
+  }
+
+  /**
+   * Writes the summaries when they are due. After a failure, it also tries to write a record,
+   * because a member that is not ready may get no request that would. Call this periodically.
+   *
+   * @param nowNanos the time on the {@link System#nanoTime} clock
+   */
+  public synchronized void maintain(long nowNanos) {
+    if (problem.isPresent()) {
+      write(lineOf(AuditRecord.of(Instant.now(), "", "", "audit.resume", AuditRecord.OK)));
+    }
+    if (nowNanos - summarizedNanos >= SUMMARY_INTERVAL_NANOS) {
+      summarizedNanos = nowNanos;
+      summarize();
+    }
+  }
+
+  /** If the write fails, the counts carry over to the next interval. */
+  private void summarize() {
+    String lines =
+        rejections.summaries(Instant.now()).stream().map(FileAuditLog::lineOf).collect(joining());
+    if (lines.isEmpty() || write(lines).isEmpty()) {
+      rejections = new Rejections();
+    }
   }
 
   private void flush(PendingLines batch) {
-    try {
-      write(batch);
-      batch.written().complete(null);
-    } catch (IOException e) {
-      batch.written().completeExceptionally(failure(e));
+    Optional<Fault> failure;
+    synchronized (this) {
+      pending = null;
+      failure = write(batch.lines().toString());
     }
+    failure.ifPresentOrElse(
+        batch.written()::completeExceptionally, () -> batch.written().complete(null));
   }
 
-  private synchronized void write(PendingLines batch) throws IOException {
-    pending = null;
+  /** Returns the failure, if any. The caller must hold the lock. */
+  @CanIgnoreReturnValue
+  private Optional<Fault> write(String lines) {
     try {
-      writeFully(channel(), batch.lines().toString());
+      writeFully(channel(), lines);
+      problem = Optional.empty();
     } catch (IOException e) {
       // Reopening ends a torn line, and finds the file that an operator may have put in its place.
-      close();
-      throw e;
+      try {
+        closeChannel();
+      } catch (IOException alsoFailed) {
+        e.addSuppressed(alsoFailed);
+      }
+      problem = Optional.of(failure(e));
     }
+    return problem;
   }
 
   private static void writeFully(FileChannel channel, String text) throws IOException {
@@ -145,7 +181,7 @@ public final class FileAuditLog implements AuditLog, AutoCloseable {
     if (channel != null && now - checkedNanos >= ROTATION_CHECK_NANOS) {
       checkedNanos = now;
       if (fileKey.isEmpty() || !fileKey.equals(currentFileKey())) {
-        close();
+        closeChannel();
       }
     }
     if (channel == null) {
@@ -186,6 +222,11 @@ public final class FileAuditLog implements AuditLog, AutoCloseable {
 
   @Override
   public synchronized void close() throws IOException {
+    summarize();
+    closeChannel();
+  }
+
+  private void closeChannel() throws IOException {
     FileChannel open = channel;
     channel = null;
     if (open != null) {

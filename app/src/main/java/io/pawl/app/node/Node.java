@@ -17,6 +17,7 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.AuditLog;
 import io.pawl.ports.support.ResourceStack;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -25,6 +26,7 @@ import java.util.function.Consumer;
  * initialized a cluster. See {@link Membership}.
  */
 public final class Node implements AutoCloseable {
+  private static final Duration AUDIT_CHECK_INTERVAL = Duration.ofMillis(250);
 
   private final NodeSettings settings;
   private final ResourceStack closeables = new ResourceStack();
@@ -67,13 +69,12 @@ public final class Node implements AutoCloseable {
     var kek = closeables.add(settings.kek().open());
     DataDirectory directory = closeables.add(DataDirectory.open(settings));
     SystemScheduler scheduler = closeables.add(new SystemScheduler());
-    Path auditFile = settings.auditLog();
     Environment environment =
         new Environment(
             Optional.empty(),
             OrderedBytes.EMPTY,
             new Authenticator(memberCredentials != null, settings.security().operators()),
-            auditFile == null ? AuditLog.DISABLED : closeables.add(new FileAuditLog(auditFile)),
+            openAuditLog(scheduler),
             new PrometheusMetrics(),
             scheduler,
             new SystemEntropy());
@@ -90,6 +91,17 @@ public final class Node implements AutoCloseable {
     }
     closeables.add(HttpServer.start(settings.httpAddress(), tls, membership::router));
     membership.start();
+  }
+
+  private AuditLog openAuditLog(SystemScheduler scheduler) {
+    Path file = settings.auditLog();
+    if (file == null) {
+      return AuditLog.DISABLED;
+    }
+    FileAuditLog auditLog = closeables.add(new FileAuditLog(file));
+    closeables.add(
+        scheduler.repeat(() -> auditLog.maintain(scheduler.nanos()), AUDIT_CHECK_INTERVAL));
+    return auditLog;
   }
 
   /** Loads and validates the credentials for traffic between members, which trust only their CA. */

@@ -165,7 +165,12 @@ final class Replica implements AutoCloseable {
         new AccessService(),
         // The raw store: probes must respond while a snapshot is being installed.
         new StatusService(
-            cluster, store, () -> keys.problem().isEmpty(), disk, environment.metrics()),
+            cluster,
+            store,
+            () -> keys.problem().isEmpty(),
+            disk,
+            environment.auditLog(),
+            environment.metrics()),
         new MembershipService(keys.keystore().cluster(), log),
         new BackupService(log, new BackupSpool(node.directory().backup(), applier)));
   }

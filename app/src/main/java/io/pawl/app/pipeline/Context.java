@@ -29,6 +29,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * One operation in progress, and its only access to the replicated state. The futures complete on a
@@ -36,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * run one after another.
  */
 public final class Context {
+  private static final Logger LOG = LoggerFactory.getLogger(Context.class);
   private static final int KEY_RANDOM_BYTES = 16;
 
   /** These refusals are not stored, so they say nothing about earlier attempts with the same id. */
@@ -61,7 +64,7 @@ public final class Context {
   private Optional<Long> version = Optional.empty();
 
   private boolean isConfirmed;
-  private boolean isIntentAudited;
+  private boolean hasStarted;
   private boolean mayHaveApplied;
 
   /** The proposals that may still commit. */
@@ -253,13 +256,13 @@ public final class Context {
     authorization.checkConnection(now());
   }
 
-  /** Audits that a write is about to start, once for all attempts. */
+  /** Notes that the request is authorized. Audits the intent of a write, once for all attempts. */
   CompletableFuture<Void> auditIntent() {
-    if (isIntentAudited || !operation.writes()) {
-      return completedFuture(null);
-    }
-    isIntentAudited = true;
-    return audit(AuditRecord.STARTED);
+    boolean isFirstAttempt = !hasStarted;
+    hasStarted = true;
+    return isFirstAttempt && operation.writes()
+        ? audit(AuditRecord.STARTED)
+        : completedFuture(null);
   }
 
   CompletableFuture<Void> audit(String outcome) {
@@ -275,8 +278,19 @@ public final class Context {
             request.line(),
             operation.resources(),
             outcome,
-            version);
-    return environment.auditLog().append(record, request.executor());
+            version,
+            Optional.empty());
+    if (!hasStarted || operation.is(Trait.REFUSES)) {
+      return environment.auditLog().appendRejection(record, request.executor());
+    }
+    CompletableFuture<Void> written = environment.auditLog().append(record, request.executor());
+    return operation.is(Trait.OUTLASTS_AUDIT_LOG)
+        ? written.exceptionally(
+            failure -> {
+              LOG.warn("The audit log cannot be written, so its record follows: {}", record);
+              return null;
+            })
+        : written;
   }
 
   /** Whether the last authorization failed. */

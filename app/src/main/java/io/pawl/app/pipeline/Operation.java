@@ -36,6 +36,8 @@ public final class Operation<T> {
     BARRIER_FIRST,
     LOCAL,
     ROUTINE,
+    REFUSES,
+    OUTLASTS_AUDIT_LOG,
     CERTIFICATE_ONLY
   }
 
@@ -97,7 +99,11 @@ public final class Operation<T> {
    * Refuses a request that names no use case, so that it is audited and measured like any other.
    */
   public static <T> Operation<T> refused(Permission permission, Fault reason) {
-    return localRead("refused", permission, context -> failedFuture(reason));
+    return of(
+        "refused",
+        List.of(permission),
+        EnumSet.of(Trait.LOCAL, Trait.REFUSES),
+        context -> failedFuture(reason));
   }
 
   /**
@@ -111,6 +117,14 @@ public final class Operation<T> {
   /** Marks monitoring and cluster traffic, which is only audited when it is denied. */
   public Operation<T> routine() {
     return with(Trait.ROUTINE);
+  }
+
+  /**
+   * Marks what an operator needs in order to revoke access. If the audit log cannot be written, the
+   * operation runs anyway, and its records go to the server log.
+   */
+  public Operation<T> evenIfAuditFails() {
+    return with(Trait.OUTLASTS_AUDIT_LOG);
   }
 
   /** Ignores a bearer token, so that only the client certificate counts. */

@@ -11,6 +11,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.AuditRecord;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
@@ -69,6 +70,13 @@ public final class Pipeline {
         .thenCompose(authenticated -> run(request, parse(parser), start))
         .exceptionallyCompose(
             denial -> finish(context, AUTHENTICATION, failure(context, denial), start));
+  }
+
+  /** Audits a request that the server rejected before it knew its credentials. */
+  public void rejected(String address, Sentinel reason) {
+    Instant now = Instant.ofEpochMilli(environment.scheduler().millis());
+    AuditRecord record = AuditRecord.of(now, "", address, "refused", reason.name());
+    var unused = environment.auditLog().appendRejection(record, Runnable::run);
   }
 
   /** Anonymous callers learn nothing from the parser: they are denied before the refusal runs. */

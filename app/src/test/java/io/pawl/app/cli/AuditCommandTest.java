@@ -65,6 +65,17 @@ final class AuditCommandTest {
     assertThat(Output.of("audit", file, "--name", "other/").out()).isEmpty();
   }
 
+  @Test
+  void a_summary_shows_its_count() throws IOException {
+    String summary =
+        """
+        {"time":"2026-12-24T08:00:00Z","principal":"","address":"10.0.0.7","operation":"audit.summary","request":"","resources":[],"outcome":"TOKEN_UNKNOWN","count":9}\
+        """;
+
+    assertThat(Output.of("audit", auditLog("one", summary).toString()).out())
+        .isEqualTo("2026-12-24T08:00:00Z  TOKEN_UNKNOWN  -  10.0.0.7  audit.summary  count 9\n");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "today, 2026-12-23T23:00:00Z",

@@ -201,7 +201,8 @@ final class RouteAccessTest {
     if (isAuthorized && expected.audit().equals("write")) {
       outcomes.add("started");
     }
-    if (!isAuthorized || !expected.audit().equals("denials")) {
+    // Unauthenticated requests are only counted.
+    if (isAuthorized ? !expected.audit().equals("denials") : !principal.isEmpty()) {
       outcomes.add(result.get(1));
     }
     String description = "%s as %s on member %s".formatted(expected.route(), sender, member);
@@ -297,6 +298,7 @@ final class RouteAccessTest {
         .map(line -> Json.read(line, AuditRecord.class))
         // The second node may still be completing its join.
         .filter(record -> !record.principal().equals("n2"))
+        .filter(record -> record.count().isEmpty())
         .toList();
   }
 }

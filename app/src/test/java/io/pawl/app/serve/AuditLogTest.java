@@ -1,9 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.serve;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import com.google.common.base.Strings;
+import io.pawl.app.client.Api;
+import io.pawl.app.client.PawlClient;
 import io.pawl.app.json.Json;
 import io.pawl.ports.AuditRecord;
 import java.io.IOException;
@@ -11,8 +19,10 @@ import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -24,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.slf4j.LoggerFactory;
 
 /** No value is read or written without a record in the audit log. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -70,7 +81,6 @@ final class AuditLogTest {
               "PUT /v1/values/app/a [app/a] ok 1",
               "GET /v1/values/app/a [app/a] ok 1",
               "GET /v1/values/app/none [app/none] VALUE_UNKNOWN",
-              "GET /v1/values/app/a [app/a] TOKEN_UNKNOWN",
               "POST /v1/transactions [app/b] started",
               "POST /v1/transactions [app/b] ok 1",
               "GET /v1/changes [] CHANGES_FORGOTTEN");
@@ -97,6 +107,7 @@ final class AuditLogTest {
   void a_request_cannot_inject_a_token_or_a_forged_record_into_the_audit_log() throws IOException {
     try (TestNode node = newNode().start()) {
       node.http().send("DELETE", "/v1/tokens/pawl_" + Strings.padEnd(SECRET, 32, 'x'), "");
+      node.http().send("DELETE", "/v1/tokens/%70awl%5F" + Strings.padEnd(SECRET, 32, 'x'), "");
       node.http().get("/v1/values?prefix=x%0a2026-12-24T01:00:00Z%20%20200%20%20admin");
     }
 
@@ -117,23 +128,91 @@ final class AuditLogTest {
   }
 
   @Test
-  void reads_and_writes_are_refused_while_the_audit_log_disk_is_full() throws IOException {
+  void unauthenticated_and_unparsable_requests_are_counted_instead_of_logged() throws IOException {
     try (TestNode node = newNode().start()) {
-      node.http().put("a", "one");
-      Path auditLog = directory.resolve("audit.log");
-      Files.delete(auditLog);
-      Files.createSymbolicLink(auditLog, Path.of("/dev/full"));
+      for (int i = 0; i < 20; i++) {
+        node.http().send("GET", "/v1/values/guess/" + i, "", "X-Vault-Token", "guess" + i);
+      }
+      node.http().sendRaw("not HTTP\r\n\r\n");
+      node.http()
+          .sendRaw(
+              "PUT /v1/values/a HTTP/1.1\r\nContent-Length: 9999999\r\nConnection: close\r\n\r\n");
+    }
 
+    assertThat(Files.readString(directory.resolve("audit.log"))).doesNotContain("guess");
+    assertThat(records().stream().filter(line -> line.count().isPresent()))
+        .map(line -> line.toString().replaceFirst("\\S+ +", ""))
+        .containsExactlyInAnyOrder(
+            "TOKEN_UNKNOWN  -  127.0.0.1  audit.summary  count 20",
+            "INPUT_MALFORMED  -  127.0.0.1  audit.summary  count 1",
+            "VALUE_TOO_LARGE  -  127.0.0.1  audit.summary  count 1");
+  }
+
+  @Test
+  void a_denied_principal_cannot_fill_the_audit_log() throws IOException {
+    try (TestNode node = newNode().start()) {
+      TestHttpClient http = node.http();
+      String created =
+          http.send("POST", "/v1/tokens", "{\"name\": \"eve\", \"operator\": false}").body();
+      String token =
+          Json.readResponse(created.getBytes(UTF_8), Api.CreateTokenResponse.class).token();
+      http.send("DELETE", "/v1/access/eve", "");
+      for (int i = 0; i < 70; i++) {
+        http.send("GET", "/v1/values/eve/" + "x".repeat(500), "", "X-Vault-Token", token);
+        http.send("GET", "/no/such/path/" + "x".repeat(500), "", "X-Vault-Token", token);
+      }
+    }
+
+    assertThat(Files.size(directory.resolve("audit.log"))).isLessThan(70_000);
+    assertThat(records().stream().filter(line -> line.count().isPresent()))
+        .filteredOn(line -> line.principal().equals("eve"))
+        .map(AuditRecord::outcome)
+        .containsExactlyInAnyOrder("NOT_PERMITTED", "REQUEST_MALFORMED");
+  }
+
+  @Test
+  void a_member_with_a_full_audit_disk_steps_aside_but_still_revokes_access() throws IOException {
+    ListAppender<ILoggingEvent> serverLog = new ListAppender<>();
+    Logger logger = (Logger) LoggerFactory.getLogger("io.pawl.app.pipeline");
+    logger.setLevel(Level.WARN);
+    logger.addAppender(serverLog);
+    serverLog.start();
+    try (TestCluster cluster =
+            new TestCluster(directory, TestCluster.Kind.AUDITED, "mvstore", "mvstore");
+        PawlClient client = cluster.client(0)) {
+      TestHttpClient http = cluster.node(0).http();
+      client.put("a", SECRET).orThrow();
+      String token = client.access().createToken("eve", false, Optional.empty()).id();
+      Path auditLog = requireNonNull(cluster.node(0).auditLog);
+      Files.move(
+          Files.createSymbolicLink(directory.resolve("full"), Path.of("/dev/full")),
+          auditLog,
+          StandardCopyOption.ATOMIC_MOVE);
       TestHttpClient.await(
           () -> "the node reopens the audit log",
-          () -> node.http().get("/v1/values/a").statusCode() != 200);
-      HttpResponse<String> read = node.http().get("/v1/values/a");
-      assertThat(read.statusCode()).isEqualTo(507);
-      assertThat(read.body()).contains("TRAIL_FAILED").doesNotContain("one");
-      assertThat(node.http().put("a", "two").statusCode()).isEqualTo(507);
+          () -> http.get("/v1/values/a").statusCode() != 200);
+
+      HttpResponse<String> read = http.get("/v1/values/a");
+      assertThat(read.statusCode()).isEqualTo(503);
+      assertThat(read.body()).contains("TRAIL_FAILED").doesNotContain(SECRET);
+      assertThat(http.put("a", "two").statusCode()).isEqualTo(503);
+      assertThat(http.get("/readyz").body()).contains("The audit log cannot be written");
+      assertThat(client.get("a").orElseThrow().text()).as("after failover").isEqualTo(SECRET);
+
+      assertThat(http.get("/v1/tokens").body()).contains(token);
+      assertThat(http.send("DELETE", "/v1/tokens/" + token, "").statusCode()).isEqualTo(200);
+      assertThat(http.send("DELETE", "/v1/access/eve", "").statusCode()).isEqualTo(200);
+      assertThat(http.send("POST", "/v1/access/eve?restore=true", "").statusCode()).isEqualTo(503);
+      assertThat(serverLog.list)
+          .map(ILoggingEvent::getFormattedMessage)
+          .anyMatch(line -> line.endsWith("ok  ops  127.0.0.1  token.revoke  " + token))
+          .anyMatch(line -> line.endsWith("ok  ops  127.0.0.1  access.deny  eve"));
 
       Files.delete(auditLog);
-      assertThat(node.http().get("/v1/values/a").body()).isEqualTo("one");
+      http.awaitReady();
+      assertThat(http.get("/v1/values/a").body()).isEqualTo(SECRET);
+    } finally {
+      logger.detachAppender(serverLog);
     }
   }
 

@@ -94,8 +94,8 @@ public enum Sentinel {
   TRAIL_FAILED(
       ExitClass.REFUSED,
       "The audit log cannot be written.",
-      "This member refuses requests until it can write its audit log. Check the `pawl serve"
-          + " --audit-log` file and the free space on its disk."),
+      "Use another member: this one only revokes access until it can write its audit log. Check the"
+          + " `pawl serve --audit-log` file and the free space on its disk."),
   REQUEST_MALFORMED(
       ExitClass.INTEGRITY,
       "The node does not support this request.",

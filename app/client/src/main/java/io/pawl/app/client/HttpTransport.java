@@ -52,6 +52,7 @@ final class HttpTransport implements AutoCloseable {
           Sentinel.KEY_REPLACED,
           Sentinel.KEK_UNAVAILABLE,
           Sentinel.KEK_MISMATCH,
+          Sentinel.TRAIL_FAILED,
           Sentinel.NOT_AUTHENTICATED,
           Sentinel.TLS_REQUIRED);
 

@@ -21,9 +21,10 @@ public final class AccessService {
   /** The rules of every principal that has any. */
   public Operation<SortedMap<String, Grants>> list() {
     return Operation.read(
-        "access.list",
-        Permission.OPERATOR,
-        context -> context.blocking(() -> context.state().access().grants()));
+            "access.list",
+            Permission.OPERATOR,
+            context -> context.blocking(() -> context.state().access().grants()))
+        .evenIfAuditFails();
   }
 
   public Operation<Done> allow(String principal, Rule rule) {
@@ -34,7 +35,8 @@ public final class AccessService {
   /** Removes a principal's rules for exactly this prefix, which may be empty. */
   public Operation<Done> remove(String principal, String prefix) {
     return change("access.remove", new AccessChange.RemoveRules(principal, prefix))
-        .about(principal, prefix);
+        .about(principal, prefix)
+        .evenIfAuditFails();
   }
 
   /** Revokes all of a principal's permissions. */
@@ -50,7 +52,8 @@ public final class AccessService {
                   principal);
               return propose(change, context);
             })
-        .about(principal);
+        .about(principal)
+        .evenIfAuditFails();
   }
 
   /** Lifts a denial. */

@@ -136,9 +136,10 @@ public record TokenService(Entropy entropy) {
 
   public Operation<List<Token>> list() {
     return Operation.read(
-        "token.list",
-        Permission.OPERATOR,
-        context -> context.blocking(context.state().access()::tokens));
+            "token.list",
+            Permission.OPERATOR,
+            context -> context.blocking(context.state().access()::tokens))
+        .evenIfAuditFails();
   }
 
   public Operation<Done> revoke(String id) {
@@ -149,7 +150,8 @@ public record TokenService(Entropy entropy) {
                 context
                     .blocking(() -> find(id, context.state()))
                     .thenCompose(token -> revoke(token, context)))
-        .about(id);
+        .about(id)
+        .evenIfAuditFails();
   }
 
   private static Optional<Token> find(String id, State state) {

@@ -7,6 +7,7 @@ import io.pawl.app.pipeline.Operation;
 import io.pawl.domain.OrderedBytes;
 import io.pawl.domain.State;
 import io.pawl.domain.access.Permission;
+import io.pawl.ports.AuditLog;
 import io.pawl.ports.Member;
 import io.pawl.ports.MemberStatus;
 import io.pawl.ports.Metrics;
@@ -23,6 +24,7 @@ public record StatusService(
     OrderedBytes state,
     BooleanSupplier canUnwrapKeys,
     DiskReserve disk,
+    AuditLog auditLog,
     Metrics metrics) {
 
   /** A follower always learns of commits a little later than the leader. */
@@ -85,6 +87,8 @@ public record StatusService(
     ReplicatedLog.Status log = status.log();
     List<String> problems = new ArrayList<>();
     status.notReadyReason().ifPresent(problems::add);
+    // Without the detail, because anyone may ask.
+    auditLog.problem().ifPresent(fault -> problems.add(fault.sentinel().description()));
     if (status.leader().isEmpty()) {
       problems.add("No leader is known: see `pawl members`.");
     }
