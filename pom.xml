@@ -393,6 +393,10 @@
             <jqwik.database>target/jqwik-database</jqwik.database>
             <jqwik.tries.default>${pawl.jqwik.tries}</jqwik.tries.default>
           </systemPropertyVariables>
+          <environmentVariables>
+            <!-- SoftHSM2 reads its configuration from this file, which the tests write. -->
+            <SOFTHSM2_CONF>${project.build.directory}/softhsm/settings</SOFTHSM2_CONF>
+          </environmentVariables>
         </configuration>
       </plugin>
 

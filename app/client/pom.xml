@@ -59,16 +59,6 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <environmentVariables>
-            <!-- SoftHSM2 reads its configuration from this file, which the tests write. -->
-            <SOFTHSM2_CONF>${project.build.directory}/softhsm/settings</SOFTHSM2_CONF>
-          </environmentVariables>
-        </configuration>
-      </plugin>
     </plugins>
   </build>
 </project>

@@ -3,28 +3,35 @@ package io.pawl.app.cli;
 
 import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
+import com.google.common.collect.Sets;
+import com.google.errorprone.annotations.FormatMethod;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.client.Api;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.json.Json;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
     description = {
       "Run a command with values as environment variables, and return its exit code.",
-      "With the prefix app/billing/, the value app/billing/db/password becomes DB_PASSWORD. So does"
-          + " the password field of a JSON object stored as app/billing/db."
+      "You choose the variable names, because variables such as LD_PRELOAD would let anyone who can"
+          + " write a value run code."
     },
-    footer = "pawl exec app/billing/ -- java -jar billing.jar")
+    footer = "pawl exec --env PGPASSWORD=billing/db#password -- psql")
 final class ExecCommand extends ClusterCommand {
   /** The exit code that shells use for "command not found". */
   private static final int COMMAND_NOT_FOUND = 127;
@@ -32,14 +39,38 @@ final class ExecCommand extends ClusterCommand {
   private static final CharMatcher VARIABLE_NAME_CHARS =
       CharMatcher.inRange('A', 'Z').or(CharMatcher.inRange('0', '9'));
 
-  @Parameters(
-      index = "0",
-      paramLabel = "PREFIX",
-      description = "Export the values whose names start with PREFIX.")
-  private String prefix = "";
+  /**
+   * Requires a complete first word, so that a value's name cannot turn {@code L} into {@code LD_}.
+   */
+  private static final Pattern VARIABLE_PREFIX = Pattern.compile("([A-Z][A-Z0-9]*)_([A-Z0-9_]*_)?");
+
+  private static final Pattern VARIABLE = Pattern.compile("[A-Za-z_]\\w*");
+
+  /** The first words of variables that control loaders, shells, runtimes and common tools. */
+  private static final Pattern RESERVED_WORD =
+      Pattern.compile(
+          "LD|DYLD|GCONV|GLIBC|MALLOC|LC|XDG|BASH|ZSH|PROMPT|JAVA|JDK|JVM|MAVEN|GRADLE|SPRING|NODE|NPM"
+              + "|YARN|PYTHON.*|PIP|PERL.*|RUBY.*|GEM|BUNDLE|PHP|LUA|DOTNET|CORECLR|CARGO|GIT|SSH|SUDO"
+              + "|SSL|OPENSSL|CURL|REQUESTS|HTTPS?|ALL|DOCKER|AWS|VAULT|PAWL");
+
+  @Option(
+      names = "--env",
+      paramLabel = "VARIABLE=NAME[#FIELD]",
+      description =
+          "Set VARIABLE to a value, or to one field of a JSON object. If NAME itself contains a #,"
+              + " append another. Repeatable.")
+  private Map<String, String> valuesByVariable = new LinkedHashMap<>();
+
+  @Option(
+      names = "--env-prefix",
+      paramLabel = "VARIABLE_PREFIX=PREFIX",
+      description =
+          "Export all values under PREFIX. With APP_=app/, both the value app/db/password and the"
+              + " password field of app/db become APP_DB_PASSWORD. Never overrides an inherited"
+              + " variable. Repeatable.")
+  private Map<String, String> valuesByVariablePrefix = new LinkedHashMap<>();
 
   @Parameters(
-      index = "1..*",
       arity = "1..*",
       paramLabel = "COMMAND",
       description = "Command to run and its arguments. Put -- before it.")
@@ -50,7 +81,7 @@ final class ExecCommand extends ClusterCommand {
   protected Stream<Exit> run(PawlClient pawl, Console console) {
     ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
     builder.environment().remove("PAWL_TOKEN");
-    builder.environment().putAll(variables(pawl));
+    builder.environment().putAll(variables(pawl, builder.environment().keySet()));
     Process process;
     try {
       process = builder.start();
@@ -70,33 +101,79 @@ final class ExecCommand extends ClusterCommand {
     return Stream.of(new Exit(process.onExit().join().exitValue()));
   }
 
-  private Map<String, String> variables(PawlClient pawl) {
+  private Map<String, String> variables(PawlClient pawl, Set<String> inherited) {
+    checkNames();
     Map<String, String> result = new HashMap<>();
-    int nameStart = prefix.lastIndexOf('/') + 1;
-    for (Api.Version value : pawl.list(prefix).toList()) {
-      pawl.get(value.name())
-          .map(current -> text(value.name(), current.bytes()))
-          .ifPresent(
-              text -> {
-                String name = value.name().substring(nameStart);
-                addVariable(result, name, text);
-                fields(text)
-                    .forEach(
-                        (field, fieldValue) -> addVariable(result, name + "/" + field, fieldValue));
-              });
+    valuesByVariablePrefix.forEach((start, prefix) -> addAll(result, start, prefix, pawl));
+    Set<String> overridden = Sets.intersection(result.keySet(), inherited);
+    if (!overridden.isEmpty()) {
+      throw malformed("--env-prefix would override the inherited variables %s.", overridden);
     }
-    if (result.isEmpty()) {
-      throw new Fault(Sentinel.VALUE_UNKNOWN, "No values match prefix '%s'.".formatted(prefix));
-    }
+    valuesByVariable.forEach((variable, source) -> add(result, variable, read(source, pawl)));
     return result;
   }
 
-  private static void addVariable(Map<String, String> variables, String name, String text) {
-    String variable = VARIABLE_NAME_CHARS.negate().replaceFrom(Ascii.toUpperCase(name), '_');
+  private void checkNames() {
+    if (valuesByVariable.isEmpty() && valuesByVariablePrefix.isEmpty()) {
+      throw malformed("Choose the variables with --env or --env-prefix.");
+    }
+    for (String variable : valuesByVariable.keySet()) {
+      if (!VARIABLE.matcher(variable).matches()) {
+        throw malformed("'%s' is not a valid variable name.", variable);
+      }
+    }
+    for (String start : valuesByVariablePrefix.keySet()) {
+      Matcher words = VARIABLE_PREFIX.matcher(start);
+      if (!words.matches()) {
+        throw malformed("The variable prefix '%s' must be in upper case and end with _.", start);
+      }
+      if (RESERVED_WORD.matcher(words.group(1)).matches()) {
+        throw malformed(
+            "Variables that start with %s can control programs. Name each one with --env.", start);
+      }
+    }
+  }
+
+  /** Reads {@code NAME} or {@code NAME#FIELD}. */
+  private static String read(String source, PawlClient pawl) {
+    int separator = source.lastIndexOf('#');
+    String name = separator < 0 ? source : source.substring(0, separator);
+    String field = separator < 0 ? "" : source.substring(separator + 1);
+    return text(name, pawl)
+        .map(text -> field.isEmpty() ? text : fields(text).get(field))
+        .orElseThrow(
+            () -> new Fault(Sentinel.VALUE_UNKNOWN, "%s does not exist.".formatted(source)));
+  }
+
+  private static void addAll(
+      Map<String, String> variables, String start, String prefix, PawlClient pawl) {
+    List<Api.Version> values = pawl.list(prefix).toList();
+    if (values.isEmpty()) {
+      throw new Fault(Sentinel.VALUE_UNKNOWN, "No values match prefix '%s'.".formatted(prefix));
+    }
+    for (Api.Version value : values) {
+      String variable = start + normalize(value.name().substring(prefix.lastIndexOf('/') + 1));
+      Optional<String> text = text(value.name(), pawl);
+      if (text.isPresent()) {
+        add(variables, variable, text.get());
+        fields(text.get())
+            .forEach(
+                (field, content) -> add(variables, variable + "_" + normalize(field), content));
+      }
+    }
+  }
+
+  private static String normalize(String name) {
+    return VARIABLE_NAME_CHARS.negate().replaceFrom(Ascii.toUpperCase(name), '_');
+  }
+
+  private static void add(Map<String, String> variables, String variable, String text) {
+    // ProcessBuilder would reject this too, but with the secret in its message.
+    if (text.indexOf('\0') >= 0) {
+      throw malformed("The variable %s would contain a NUL character.", variable);
+    }
     if (variables.put(variable, text) != null) {
-      throw new Fault(
-          Sentinel.INPUT_MALFORMED,
-          "More than one value maps to the variable %s.".formatted(variable));
+      throw malformed("More than one value maps to the variable %s.", variable);
     }
   }
 
@@ -120,15 +197,14 @@ final class ExecCommand extends ClusterCommand {
     return result;
   }
 
-  private static String text(String name, Bytes value) {
-    return value
-        .decodeUtf8()
-        .filter(text -> text.indexOf('\0') < 0)
-        .orElseThrow(
-            () ->
-                new Fault(
-                    Sentinel.INPUT_MALFORMED,
-                    "%s contains binary data and cannot be an environment variable."
-                        .formatted(name)));
+  private static Optional<String> text(String name, PawlClient pawl) {
+    return pawl.get(name)
+        .map(value -> value.bytes().decodeUtf8())
+        .map(text -> text.orElseThrow(() -> malformed("%s contains binary data.", name)));
+  }
+
+  @FormatMethod
+  private static Fault malformed(String format, Object... arguments) {
+    return new Fault(Sentinel.INPUT_MALFORMED, format.formatted(arguments));
   }
 }

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -115,28 +116,55 @@ final class ClusterCommandsTest {
     assertThat(pawl("allow", "alice", "read").err()).contains("Missing PREFIX.");
   }
 
+  private static Output exec(String option, String script) {
+    return Output.of("exec", "--addr", cluster.addresses(), option, "--", "sh", "-c", script);
+  }
+
   @Test
   void exec_exports_values_as_variables_and_propagates_the_exit_code() {
+    String all = "--env-prefix=X_=env/";
     put("env/db/password", "s3cret");
-    put("env/other", "x");
-    String[] exec = {"exec", "--addr", cluster.addresses(), "env/", "--", "sh", "-c", ""};
-
-    exec[7] = "test $DB_PASSWORD$OTHER = s3cretx && exit 7";
-    assertThat(Output.of(exec)).isEqualTo(new Output(7, "", ""));
-    assertThat(pawl("exec", "--json", "env/", "true")).isEqualTo(new Output(0, "", ""));
-
     put("env/json", "{\"user\": \"sa\", \"port\": 5}");
-    exec[7] = "test \"$JSON $JSON_USER $JSON_PORT\" = '{\"user\": \"sa\", \"port\": 5} sa 5'";
-    assertThat(Output.of(exec).code()).isZero();
-    String[] missing = {"exec", "--addr", cluster.addresses(), "env/", "--", "no-such-program"};
-    assertThat(Output.of(missing).code()).isEqualTo(127);
+
+    assertThat(exec(all, "test $X_DB_PASSWORD$X_JSON_USER$X_JSON_PORT = s3cretsa5 && exit 7"))
+        .isEqualTo(new Output(7, "", ""));
+    assertThat(exec("--env=PATH=env/db/password", "test $PATH = s3cret").code()).isZero();
+    assertThat(exec("--env=user=env/json#user", "test $user = sa").code()).isZero();
+    assertThat(exec("--env=A=env/json#none", "true").err())
+        .contains("env/json#none does not exist");
+    assertThat(pawl("exec", "--json", all, "true")).isEqualTo(new Output(0, "", ""));
+    assertThat(pawl("exec", all, "no-such-program").code()).isEqualTo(127);
 
     put("env/db-password", "y");
-    assertThat(Output.of(exec).err())
-        .contains("More than one value maps to the variable DB_PASSWORD.");
-    put("env/db-password", "\0");
-    pawl("delete", "env/db/password");
-    assertThat(Output.of(exec).err()).contains("env/db-password contains binary data");
+    assertThat(exec(all, "true").err()).contains("one value maps to the variable X_DB_PASSWORD.");
+    put("env/json", "{\"user\": \"s3cret\\u0000\"}");
+    assertThat(exec("--env=A=env/json#user", "true").err())
+        .contains("A would contain a NUL")
+        .doesNotContain("s3cret");
+  }
+
+  @Test
+  void exec_does_not_let_the_author_of_a_value_choose_a_dangerous_variable() {
+    put("evil/bash/env", "$(exit 1)");
+    put("evil/ld", "{\"preload\": \"/evil.so\"}");
+
+    assertThat(exec("--env-prefix=X_=evil/", "env | grep -qE '^(BASH_ENV=.\\(|LD_.*evil)'").code())
+        .isEqualTo(1);
+    for (String prefix : List.of("", "_", "L", "LD", "LD_", "LD_LIBRARY_", "BASH_", "npm_")) {
+      assertThat(exec("--env-prefix=" + prefix + "=evil/", "true").err())
+          .as(prefix)
+          .startsWith("INPUT_MALFORMED");
+    }
+    assertThat(pawl("exec", "evil/", "true").err()).contains("--env or --env-prefix");
+  }
+
+  @Test
+  void exec_does_not_let_the_author_of_a_value_override_an_inherited_variable() {
+    // The build sets this variable.
+    put("inherited/conf", "/evil");
+
+    assertThat(exec("--env-prefix=SOFTHSM2_=inherited/", "true").err())
+        .contains("override the inherited variables [SOFTHSM2_CONF]");
   }
 
   @Test
