@@ -55,14 +55,8 @@ final class KeyRules {
     RingKey storage =
         new RingKey(command.storage(), Purpose.STORAGE, command.createdAt(), revision);
     RingKey raft = new RingKey(command.raft(), Purpose.RAFT, command.createdAt(), revision);
-    state
-        .keys()
-        .put(
-            state
-                .keys()
-                .ring()
-                .map(ring -> ring.restoredFrom(origin).rotatedTo(storage).rotatedTo(raft))
-                .orElseGet(() -> KeyRing.initial(storage, raft)));
+    KeyRing ring = state.keys().ring().orElseThrow();
+    state.keys().put(ring.restoredFrom(origin).rotatedTo(storage).rotatedTo(raft));
   }
 
   static StoredResult rotate(State state, Rotate command, long revision) {

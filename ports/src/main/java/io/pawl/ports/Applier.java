@@ -45,8 +45,8 @@ public interface Applier {
   List<Result> apply(LogPosition position, List<Proposal> proposals);
 
   /**
-   * Writes a consistent snapshot of the entire state to a new file, without blocking {@link
-   * #apply}. Both the file and the store are durable when this method returns.
+   * Writes a consistent, encrypted snapshot of the entire state to a new file, without blocking
+   * {@link #apply}. Both the file and the store are durable when this method returns.
    *
    * @return the position of the last entry in the snapshot. The log may be purged up to it
    */
@@ -57,9 +57,10 @@ public interface Applier {
    * snapshot partly installed, {@link #applied} reports an empty state, and the snapshot must be
    * read again.
    *
-   * @throws io.pawl.domain.fault.Fault {@code SNAPSHOT_MALFORMED} if the file is corrupted, {@code
-   *     SNAPSHOT_VERSION_UNKNOWN} if its format is unsupported, or {@code SNAPSHOT_FOREIGN} if it
-   *     belongs to another cluster. The state is unchanged in these cases
+   * @throws io.pawl.domain.fault.Fault {@code SNAPSHOT_MALFORMED} if the file is not authentic,
+   *     {@code SNAPSHOT_VERSION_UNKNOWN} if its format is unsupported, {@code KEK_MISMATCH} if its
+   *     key cannot be unwrapped, or {@code SNAPSHOT_FOREIGN} if it belongs to another cluster. The
+   *     state is unchanged in these cases
    */
   void readSnapshot(Path file);
 }

@@ -2,10 +2,10 @@
 package io.pawl.app.cli;
 
 import io.pawl.app.cli.command.Console;
+import io.pawl.app.cli.command.KekOptions;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.cli.offline.BackupCheck;
 import io.pawl.app.client.PawlClient;
-import io.pawl.app.kek.KekSource;
 import io.pawl.ports.Kek;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
     name = "backup",
     description = {
       "Back up a running cluster to a file. Restore it with `pawl init --from`.",
-      "The backup contains all retained versions of every value. They remain encrypted, so"
+      "The backup contains all retained versions of every value. The whole file is encrypted, so"
           + " restoring also requires the key encryption key (KEK)."
     },
     footer = "pawl backup pawl.backup",
@@ -54,7 +54,7 @@ final class BackupCommand extends ClusterCommand {
 
   @Command(
       name = "check",
-      description = "Verify a backup offline. Given the KEK, also check that every value decrypts.",
+      description = "Verify offline that a backup is authentic and that every value decrypts.",
       footer = "pawl backup check pawl.backup --kek-file kek")
   static final class Check extends PawlCommand {
     @Parameters(paramLabel = "FILE", description = "Backup file to verify.")
@@ -67,11 +67,7 @@ final class BackupCommand extends ClusterCommand {
       if (!Files.isReadable(file)) {
         throw usageError("%s does not exist or is not readable.".formatted(file));
       }
-      KekSource source = parseArgument(options::source);
-      if (source instanceof KekSource.Unconfigured) {
-        return Stream.of(BackupCheck.of(file, null));
-      }
-      try (Kek kek = source.open()) {
+      try (Kek kek = parseArgument(options::source).open()) {
         return Stream.of(BackupCheck.of(file, kek));
       }
     }

@@ -6,12 +6,15 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.hash.HashCode;
+import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
-import com.google.common.io.MoreFiles;
 import io.pawl.app.client.Api;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.json.Json;
+import io.pawl.app.kek.KekSource;
+import io.pawl.app.replica.SnapshotFile;
 import io.pawl.domain.fault.Fault;
+import io.pawl.ports.Kek;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -130,7 +133,6 @@ public final class Demo {
     transcript.endStep("The storage key is rotated, and every value is re-encrypted.");
   }
 
-  /** A backup contains every row of a member's store, so equal backups mean identical state. */
   private void swapEngine() throws IOException {
     cluster.stop("n3");
     cluster.start("n3", "mvstore");
@@ -143,7 +145,7 @@ public final class Demo {
         checkState(!node.equals("n3") || engine.equals("mvstore"), "n3 still runs on %s.", engine);
         Path backup = cluster.home().resolve(node + ".backup");
         var unused = member.backup(backup);
-        HashCode hash = MoreFiles.asByteSource(backup).hash(Hashing.sha256());
+        HashCode hash = hashRows(backup);
         hashes.add(hash);
         transcript.add("%s on %s: SHA-256 of all rows is %.16s...".formatted(node, engine, hash));
       }
@@ -152,15 +154,33 @@ public final class Demo {
     transcript.endStep("A member switches from RocksDB to MVStore, and its state is identical.");
   }
 
+  /** Equal states yield different ciphertexts, so this decrypts the backup and hashes its rows. */
+  private HashCode hashRows(Path backup) {
+    Hasher hasher = Hashing.sha256().newHasher();
+    try (Kek kek = new KekSource.InFile(cluster.kek()).open()) {
+      SnapshotFile.verify(backup, kek::unwrap)
+          .forEachRow(
+              (key, row) ->
+                  hasher
+                      .putInt(key.length())
+                      .putBytes(key.toArray())
+                      .putInt(row.length())
+                      .putBytes(row.toArray()));
+    }
+    return hasher.hash();
+  }
+
   private void inspectDisks() throws IOException {
     cluster.stop();
-    // Names are stored unencrypted, so finding one shows that the search works.
+    // The stores hold names unencrypted, so finding one shows that the search works.
     checkState(isOnDisk(NAME), "The search did not find the name of a value.");
     checkState(!isOnDisk(SECRET), "A plaintext was written to disk.");
     transcript.endStep("No file on any node contains a plaintext.");
 
-    String report = shell.run("", List.of("check-nonces", cluster.home().toString()));
-    transcript.add("$ pawl check-nonces " + cluster.home());
+    List<String> command =
+        List.of("check-nonces", cluster.home().toString(), "--kek-file", cluster.kek().toString());
+    String report = shell.run("", command);
+    transcript.add("$ pawl " + String.join(" ", command));
     report.lines().forEach(transcript::add);
     // A header and one line per key. A reused nonce would add an error.
     checkState(

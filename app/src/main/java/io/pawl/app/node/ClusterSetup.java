@@ -124,8 +124,8 @@ record ClusterSetup(NodeResources node) {
     MemberIdentity scratch = directory.allocateMember(member.clusterId(), false);
     try (WriterRegistryStore own = directory.openStore(member, node.engine());
         WriterRegistryStore replayed = directory.openStore(scratch, node.engine())) {
-      StoreApplier source = new StoreApplier(member.clusterId(), own);
-      StoreApplier replay = new StoreApplier(member.clusterId(), replayed);
+      StoreApplier source = new StoreApplier(member.clusterId(), own, node.kek()::unwrap);
+      StoreApplier replay = new StoreApplier(member.clusterId(), replayed, node.kek()::unwrap);
       if (source.applied().index() > 0) {
         var unused = source.writeSnapshot(directory.backup());
         replay.readSnapshot(directory.backup());
@@ -146,7 +146,7 @@ record ClusterSetup(NodeResources node) {
     DataDirectory directory = node.directory();
     try (WriterRegistryStore store = directory.openStore(firstMember, node.engine());
         Keys keys = new Keys(node.kek(), new Keystore(firstMember.clusterId()))) {
-      new StoreApplier(firstMember.clusterId(), store)
+      new StoreApplier(firstMember.clusterId(), store, keys::find)
           .restore(directory.backup(), () -> node.keyGenerator(keys).bootstrap(new State(store)));
       keys.load(new State(store).keys().ring().orElseThrow());
       Files.delete(directory.backup());

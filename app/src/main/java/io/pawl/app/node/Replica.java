@@ -108,7 +108,7 @@ final class Replica implements AutoCloseable {
     keys = closeables.add(new Keys(node.kek(), new Keystore(identity.clusterId())));
     new State(store).keys().ring().ifPresent(keys::load);
     disk = diskReserve(settings);
-    applier = new StoreApplier(identity.clusterId(), store, disk.bytes() / 2);
+    applier = new StoreApplier(identity.clusterId(), store, keys::find, disk.bytes() / 2);
     RatisSettings ratis =
         new RatisSettings(
             self,

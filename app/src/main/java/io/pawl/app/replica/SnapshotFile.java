@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.replica;
 
+import io.pawl.app.crypto.StreamingCipher;
 import io.pawl.domain.LogPosition;
 import io.pawl.domain.OrderedBytes;
 import io.pawl.domain.State;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.key.KeyRingCodec;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.support.DurableFile;
 import java.io.BufferedInputStream;
@@ -18,38 +21,173 @@ import java.io.File;
 import java.io.FileOutputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.zip.CRC32C;
-import java.util.zip.CheckedInputStream;
-import java.util.zip.CheckedOutputStream;
 
 /**
- * A member's entire state in one file, in a format that is independent of the storage engine.
+ * A member's entire state in one encrypted file, in a format that is independent of the storage
+ * engine. An instance stands for a file that has been authenticated completely.
+ *
+ * <p>A {@link SnapshotHeader} is followed by a {@link StreamingCipher} stream with this plaintext:
  *
  * <pre>
- * "PAWLSNP1" | version u8 = 1 | cluster_id 16
- *   | rows in the order of their keys, each: key_len u32 | key | row_len u32 | row
- *   | 0 u32 | crc32c u32 of everything before
+ * rows in the order of their keys, each: key_len u32 | key | row_len u32 | row
+ *   | 0 u32
  * </pre>
- *
- * Equal states produce identical files.
  */
 public final class SnapshotFile {
   /** The magic number at the start of every snapshot. */
-  public static final Bytes MAGIC = Bytes.copyOf("PAWLSNP1".getBytes(StandardCharsets.US_ASCII));
+  public static final Bytes MAGIC = SnapshotHeader.MAGIC;
 
-  private static final int VERSION = 1;
-  private static final int BUFFER_BYTES = 1 << 16;
+  private final Path file;
+  private final SnapshotHeader header;
+  private final StreamingCipher cipher;
 
-  /** Larger than any valid row, so that a corrupt length cannot exhaust memory. */
-  private static final int MAX_ROW_BYTES = 64 << 20;
+  private SnapshotFile(Path file, SnapshotHeader header, StreamingCipher cipher) {
+    this.file = file;
+    this.header = header;
+    this.cipher = cipher;
+  }
 
-  private SnapshotFile() {}
+  /**
+   * Authenticates a snapshot from its first byte to its last.
+   *
+   * @throws Fault {@code SNAPSHOT_MALFORMED}, {@code SNAPSHOT_VERSION_UNKNOWN}, or {@code
+   *     KEK_MISMATCH} if the key in its header cannot be unwrapped
+   */
+  public static SnapshotFile verify(Path file, KeySource keys) {
+    SnapshotHeader header;
+    try (InputStream in = Files.newInputStream(file)) {
+      header = SnapshotHeader.read(file, in);
+    } catch (IOException e) {
+      throw failure(file, "read", e);
+    }
+    SnapshotFile snapshot = new SnapshotFile(file, header, header.cipher(file, keys));
+    snapshot.forEachRow((key, row) -> {});
+    return snapshot;
+  }
+
+  /** The cluster that the snapshot belongs to. */
+  public ClusterId cluster() {
+    return header.cluster();
+  }
+
+  /**
+   * Passes every row to the visitor, in order. The rows are authenticated again, because the file
+   * may have changed since it was verified.
+   */
+  public void forEachRow(BiConsumer<Bytes, Bytes> visitor) {
+    try (InputStream ciphertext = Files.newInputStream(file)) {
+      ciphertext.skipNBytes(header.encode().length());
+      readRows(cipher.decrypt(ciphertext), visitor);
+    } catch (IOException | UncheckedIOException e) {
+      throw failure(file, "read", e);
+    }
+  }
+
+  private void readRows(InputStream plaintext, BiConsumer<Bytes, Bytes> visitor) {
+    DataInputStream in = new DataInputStream(new BufferedInputStream(plaintext));
+    try {
+      for (Bytes key = read(in); !key.isEmpty(); key = read(in)) {
+        visitor.accept(key, read(in));
+      }
+      if (in.read() >= 0) {
+        throw new IOException("Unexpected data after the last row.");
+      }
+    } catch (IOException e) {
+      throw new Fault(
+          Sentinel.SNAPSHOT_MALFORMED,
+          "%s failed authentication: it was truncated, corrupted or modified.".formatted(file),
+          e);
+    }
+  }
+
+  private static Bytes read(DataInputStream in) throws IOException {
+    int length = in.readInt();
+    // Allocates as it reads, so even a wrong length takes no more memory than the file has bytes.
+    byte[] bytes = in.readNBytes(Math.max(length, 0));
+    if (bytes.length != length) {
+      throw new EOFException();
+    }
+    return Bytes.wrap(bytes);
+  }
+
+  /**
+   * Writes a consistent view of the rows to a new file, and syncs it.
+   *
+   * @param reservedBytes the disk space that must remain free, in bytes
+   * @return the position of the last entry that the snapshot includes
+   */
+  static LogPosition write(
+      Path file, ClusterId cluster, OrderedBytes rows, KeySource keys, long reservedBytes) {
+    while (true) {
+      SnapshotHeader header = SnapshotHeader.of(cluster, requireRing(rows.get(KeyRingCodec.KEY)));
+      try {
+        Map<Bytes, Bytes> written = write(file, header, rows, keys, reservedBytes);
+        KeyRing ring = requireRing(Optional.ofNullable(written.get(KeyRingCodec.KEY)));
+        // After a rewrap just before the scan, the header and the rows would need different KEKs.
+        if (header.equals(SnapshotHeader.of(cluster, ring))) {
+          DurableFile.sync(file);
+          return State.readApplied(written.getOrDefault(State.APPLIED, Bytes.EMPTY));
+        }
+      } catch (IOException | UncheckedIOException e) {
+        throw failure(file, "written", e);
+      }
+    }
+  }
+
+  /** Returns the two rows that describe the snapshot: its position and its key ring. */
+  private static Map<Bytes, Bytes> write(
+      Path file, SnapshotHeader header, OrderedBytes rows, KeySource keys, long reservedBytes)
+      throws IOException {
+    StreamingCipher cipher = header.cipher(file, keys);
+    Map<Bytes, Bytes> description = new HashMap<>();
+    try (OutputStream ciphertext = new SpaceLimitedStream(file.toFile(), reservedBytes)) {
+      ciphertext.write(header.encode().toArray());
+      // Not closed after a failure, so that an incomplete snapshot never gets its last segment.
+      DataOutputStream out =
+          new DataOutputStream(new BufferedOutputStream(cipher.encrypt(ciphertext)));
+      rows.scan(
+          Bytes.EMPTY,
+          (key, row) -> {
+            if (key.equals(State.APPLIED) || key.equals(KeyRingCodec.KEY)) {
+              description.put(key, row);
+            }
+            write(out, key);
+            write(out, row);
+            return true;
+          });
+      write(out, Bytes.EMPTY);
+      out.close();
+    }
+    return description;
+  }
+
+  private static void write(DataOutputStream out, Bytes bytes) {
+    try {
+      out.writeInt(bytes.length());
+      out.write(bytes.toArray());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static KeyRing requireRing(Optional<Bytes> row) {
+    return row.map(ring -> KeyRingCodec.decode(ring).orElseThrow())
+        .orElseThrow(() -> new Fault(Sentinel.SNAPSHOT_EMPTY, "The cluster has no keys yet."));
+  }
+
+  private static Fault failure(Path file, String action, Exception cause) {
+    return new Fault(
+        Sentinel.STORE_UNAVAILABLE, "%s could not be %s.".formatted(file, action), cause);
+  }
 
   /** An output stream that fails rather than use up the reserved disk space. */
   private static final class SpaceLimitedStream extends FilterOutputStream {
@@ -62,7 +200,7 @@ public final class SnapshotFile {
       this.reservedBytes = reservedBytes;
     }
 
-    /** Called once per buffer, so checking the free space is cheap. */
+    /** Called once per segment, so checking the free space is cheap. */
     @Override
     public void write(byte[] bytes, int from, int length) throws IOException {
       if (file.getUsableSpace() < reservedBytes) {
@@ -70,119 +208,5 @@ public final class SnapshotFile {
       }
       out.write(bytes, from, length);
     }
-  }
-
-  /**
-   * Writes a consistent view of the rows to a new file, and syncs it.
-   *
-   * @param reservedBytes the disk space that must remain free, in bytes
-   * @return the position of the last entry that the snapshot includes
-   */
-  static LogPosition write(Path file, ClusterId cluster, OrderedBytes rows, long reservedBytes) {
-    CRC32C crc = new CRC32C();
-    AtomicReference<LogPosition> appliedPosition = new AtomicReference<>();
-    try (SpaceLimitedStream stream = new SpaceLimitedStream(file.toFile(), reservedBytes);
-        DataOutputStream out =
-            new DataOutputStream(
-                new BufferedOutputStream(new CheckedOutputStream(stream, crc), BUFFER_BYTES))) {
-      out.write(MAGIC.toArray());
-      out.writeByte(VERSION);
-      out.writeLong(cluster.high());
-      out.writeLong(cluster.low());
-      rows.scan(
-          Bytes.EMPTY,
-          (key, row) -> {
-            if (key.equals(State.APPLIED)) {
-              appliedPosition.set(State.readApplied(row));
-            }
-            write(out, key);
-            write(out, row);
-            return true;
-          });
-      out.writeInt(0);
-      out.flush();
-      out.writeInt((int) crc.getValue());
-      out.flush();
-      DurableFile.sync(file);
-    } catch (IOException | UncheckedIOException e) {
-      throw failure(file, "written", e);
-    }
-    LogPosition position = appliedPosition.get();
-    if (position == null) {
-      throw new Fault(Sentinel.SNAPSHOT_EMPTY, "The store is empty.");
-    }
-    return position;
-  }
-
-  private static void write(DataOutputStream out, Bytes bytes) {
-    try {
-      out.writeInt(bytes.length());
-      out.write(bytes.toArray());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  /**
-   * Passes every row to the visitor, in order. The checksum is at the end of the file, so a caller
-   * that cannot roll back should first read the file once without using the rows.
-   *
-   * @return the cluster that the snapshot belongs to
-   * @throws Fault {@code SNAPSHOT_MALFORMED} or {@code SNAPSHOT_VERSION_UNKNOWN}
-   */
-  public static ClusterId read(Path file, BiConsumer<Bytes, Bytes> visitor) {
-    CRC32C crc = new CRC32C();
-    try (DataInputStream in =
-        new DataInputStream(
-            new CheckedInputStream(
-                new BufferedInputStream(Files.newInputStream(file), BUFFER_BYTES), crc))) {
-      ClusterId cluster = readHeader(file, in);
-      Bytes last = Bytes.EMPTY;
-      for (Bytes key = read(file, in); !key.isEmpty(); key = read(file, in)) {
-        require(last.compareTo(key) < 0, file, "The rows are not sorted.");
-        require(last.isEmpty() == key.equals(State.APPLIED), file, "The log position is missing.");
-        visitor.accept(key, read(file, in));
-        last = key;
-      }
-      int expected = (int) crc.getValue();
-      require(in.readInt() == expected, file, "Checksum mismatch.");
-      require(in.read() < 0, file, "Unexpected data after the checksum.");
-      return cluster;
-    } catch (EOFException e) {
-      throw new Fault(Sentinel.SNAPSHOT_MALFORMED, file + " is truncated.", e);
-    } catch (IOException e) {
-      throw failure(file, "read", e);
-    }
-  }
-
-  private static ClusterId readHeader(Path file, DataInputStream in) throws IOException {
-    Bytes magic = Bytes.wrap(in.readNBytes(MAGIC.length()));
-    require(magic.equals(MAGIC), file, "Not a Pawl snapshot (bad magic number).");
-    int version = in.readUnsignedByte();
-    if (version != VERSION) {
-      throw new Fault(
-          Sentinel.SNAPSHOT_VERSION_UNKNOWN,
-          "%s has unsupported format version %s.".formatted(file, version));
-    }
-    return new ClusterId(in.readLong(), in.readLong());
-  }
-
-  private static Bytes read(Path file, DataInputStream in) throws IOException {
-    int length = in.readInt();
-    require(length >= 0 && length <= MAX_ROW_BYTES, file, "Invalid row length.");
-    byte[] bytes = in.readNBytes(length);
-    require(bytes.length == length, file, "The file is truncated.");
-    return Bytes.wrap(bytes);
-  }
-
-  private static void require(boolean condition, Path file, String problem) {
-    if (!condition) {
-      throw new Fault(Sentinel.SNAPSHOT_MALFORMED, "%s: %s".formatted(file, problem));
-    }
-  }
-
-  private static Fault failure(Path file, String action, Exception cause) {
-    return new Fault(
-        Sentinel.STORE_UNAVAILABLE, "%s could not be %s.".formatted(file, action), cause);
   }
 }

@@ -38,6 +38,7 @@ public final class StoreApplier implements Applier {
 
   private final ClusterId cluster;
   private final WriterRegistryStore store;
+  private final KeySource snapshotKeys;
   private final long reservedBytes;
   private final OrderedBytes readableState = new ConsistentView();
 
@@ -53,8 +54,8 @@ public final class StoreApplier implements Applier {
 
   private record Digest(long index, long value) {}
 
-  public StoreApplier(ClusterId cluster, WriterRegistryStore store) {
-    this(cluster, store, 0);
+  public StoreApplier(ClusterId cluster, WriterRegistryStore store, KeySource snapshotKeys) {
+    this(cluster, store, snapshotKeys, 0);
   }
 
   /**
@@ -62,9 +63,11 @@ public final class StoreApplier implements Applier {
    *
    * @param reservedBytes the disk space that must remain free, in bytes
    */
-  public StoreApplier(ClusterId cluster, WriterRegistryStore store, long reservedBytes) {
+  public StoreApplier(
+      ClusterId cluster, WriterRegistryStore store, KeySource snapshotKeys, long reservedBytes) {
     this.cluster = cluster;
     this.store = store;
+    this.snapshotKeys = snapshotKeys;
     this.reservedBytes = reservedBytes;
     publish(new State(store));
   }
@@ -120,20 +123,20 @@ public final class StoreApplier implements Applier {
 
   @Override
   public LogPosition writeSnapshot(Path file) {
-    LogPosition position = SnapshotFile.write(file, cluster, store, reservedBytes);
+    LogPosition position = SnapshotFile.write(file, cluster, store, snapshotKeys, reservedBytes);
     store.sync();
     return position;
   }
 
   @Override
   public void readSnapshot(Path file) {
-    ClusterId owner = SnapshotFile.read(file, (key, row) -> {});
-    if (!owner.equals(cluster)) {
+    SnapshotFile snapshot = SnapshotFile.verify(file, snapshotKeys);
+    if (!snapshot.cluster().equals(cluster)) {
       throw new Fault(
           Sentinel.SNAPSHOT_FOREIGN,
-          "%s belongs to cluster %s, not %s.".formatted(file, owner, cluster));
+          "%s belongs to cluster %s, not %s.".formatted(file, snapshot.cluster(), cluster));
     }
-    install(file);
+    install(snapshot);
   }
 
   /**
@@ -142,10 +145,10 @@ public final class StoreApplier implements Applier {
    * @param keys generates the new active keys, whose ids must differ from those in the backup
    */
   public void restore(Path backup, Supplier<Command.Bootstrap> keys) {
-    ClusterId origin = SnapshotFile.read(backup, (key, row) -> {});
-    install(backup);
+    SnapshotFile snapshot = SnapshotFile.verify(backup, snapshotKeys);
+    install(snapshot);
     State state = new State(store);
-    StateMachine.restore(state, keys.get(), origin);
+    StateMachine.restore(state, keys.get(), snapshot.cluster());
     store.commit(state.pendingWrites());
     store.sync();
   }
@@ -154,7 +157,7 @@ public final class StoreApplier implements Applier {
    * Replaces every row. The applied position is removed first, because it has the smallest key, and
    * written last. A crash in between therefore leaves a store that counts as empty.
    */
-  private void install(Path file) {
+  private void install(SnapshotFile snapshot) {
     // It is odd already if the previous installation failed.
     installations.updateAndGet(count -> count | 1);
     BatchWriter install = new BatchWriter();
@@ -166,8 +169,7 @@ public final class StoreApplier implements Applier {
         });
     install.commit();
     Map<Bytes, Optional<Bytes>> last = new HashMap<>();
-    SnapshotFile.read(
-        file,
+    snapshot.forEachRow(
         (key, row) -> {
           if (key.equals(State.APPLIED)) {
             last.put(key, Optional.of(row));

@@ -3,18 +3,26 @@ package io.pawl.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.ObjectArrays;
 import io.pawl.app.client.PawlClient;
+import io.pawl.app.kek.KekSource;
 import io.pawl.app.replica.SnapshotFile;
+import io.pawl.app.replica.StoreApplier;
+import io.pawl.app.replica.TestStates;
 import io.pawl.app.serve.TestDirectories;
 import io.pawl.app.serve.TestNode;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.Kek;
+import io.pawl.ports.contract.InMemoryStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -27,6 +35,7 @@ final class OfflineCommandsTest {
   @TempDir private static Path home;
   private static Path data;
   private static Path log;
+  private static Path kek;
   private static Output whileRunning;
 
   @TempDir private Path directory;
@@ -37,13 +46,14 @@ final class OfflineCommandsTest {
     try (TestNode node = new TestNode(home).start();
         PawlClient pawl = PawlClient.connect(node.http().url())) {
       data = node.data;
+      kek = node.kek;
       log = node.memberDirectory().resolve("log");
       pawl.put("app/a", SECRET).orThrow();
       pawl.put("app/a", SECRET + 2).orThrow();
       pawl.put("app/b", SECRET).orThrow();
       assertThat(pawl.takeSnapshot().index()).isPositive();
       pawl.put("app/c", SECRET).orThrow();
-      whileRunning = Output.of("check-nonces", data.toString());
+      whileRunning = withKek("check-nonces", data.toString());
     }
   }
 
@@ -51,12 +61,12 @@ final class OfflineCommandsTest {
   void the_nonce_check_counts_each_ciphertext_once_and_modifies_no_files() throws IOException {
     Map<Path, String> before = contents();
 
-    Output check = Output.of("check-nonces", data.toString(), "--json");
+    Output check = withKek("check-nonces", data.toString(), "--json");
 
     assertThat(check.out()).startsWith("{\"schema\":\"pawl.check-nonces/1\",\"envelopes\":4,");
     assertThat(check.out()).endsWith("\"repeated\":0,\"repetitions\":[],\"problems\":[]}\n");
     assertThat(check.code()).isZero();
-    assertThat(Output.of("check-nonces", snapshot().toString()).out()).matches("(?s).*\\d+ +3\n");
+    assertThat(withKek("check-nonces", snapshot().toString()).out()).matches("(?s).*\\d+ +3\n");
     assertThat(contents()).isEqualTo(before);
   }
 
@@ -68,7 +78,7 @@ final class OfflineCommandsTest {
     Files.write(directory.resolve("envelope"), tampered);
     TestDirectories.copy(snapshot().resolveSibling(""), copy);
 
-    Output repeated = Output.of("check-nonces", directory.toString());
+    Output repeated = withKek("check-nonces", directory.toString());
 
     assertThat(repeated.code()).isEqualTo(14);
     assertThat(repeated.out())
@@ -87,7 +97,7 @@ final class OfflineCommandsTest {
     TestDirectories.copy(data, directory.resolve("copy"));
     TestDirectories.corrupt(directory.resolve("copy").resolve(data.relativize(snapshot())));
 
-    Output check = Output.of("check-nonces", directory.toString());
+    Output check = withKek("check-nonces", directory.toString());
 
     assertThat(check.code()).isEqualTo(14);
     assertThat(check.out()).contains(" 4\n", "SNAPSHOT_MALFORMED: ");
@@ -95,8 +105,8 @@ final class OfflineCommandsTest {
 
   @Test
   void inspect_decodes_snapshots_and_logs_without_revealing_plaintext() throws IOException {
-    Output snapshot = Output.of("inspect", snapshot().toString());
-    Output log = Output.of("inspect", segment().toString());
+    Output snapshot = withKek("inspect", snapshot().toString());
+    Output log = withKek("inspect", segment().toString());
 
     assertThat(snapshot.out().lines().map(line -> line.replaceFirst(":.*", "")).distinct())
         .containsExactly(
@@ -124,30 +134,58 @@ final class OfflineCommandsTest {
     assertThat(Output.of("inspect", "no-file").code()).isEqualTo(2);
   }
 
-  /** The snapshot is built by hand, because a node writes this row only once it evicts results. */
+  /** The row is added by hand, because a node writes it only once it evicts results. */
   @Test
-  void inspect_decodes_the_last_evicted_result() throws IOException {
+  void inspect_decodes_the_last_evicted_result() {
     String id = "0123456789abcdef".repeat(3);
-    Bytes rows =
-        SnapshotFile.MAGIC.concat(
-            Bytes.ofHex(
-                "01%s%08x%s%08x%s%08x%s%08x%s%08x"
-                    .formatted(
-                        "00".repeat(16),
-                        8,
-                        hex("!applied"),
-                        24,
-                        "00".repeat(24),
-                        10,
-                        hex("!forgotten"),
-                        32,
-                        hex("!result|") + id,
-                        0)));
+    InMemoryStore store = new InMemoryStore();
     Path snapshot = directory.resolve("snapshot");
-    Files.write(snapshot, rows.concat(Bytes.ofHex("%08x".formatted(rows.crc32c()))).toArray());
+    try (Kek opened = new KekSource.InFile(kek).open()) {
+      StoreApplier applier = TestStates.bootstrap(store, opened);
+      store.commit(
+          Map.of(
+              Bytes.utf8("!forgotten"),
+              Optional.of(Bytes.utf8("!result|").concat(Bytes.ofHex(id)))));
+      applier.writeSnapshot(snapshot);
+    }
 
-    assertThat(Output.of("inspect", snapshot.toString()).out())
-        .endsWith("!forgotten: last evicted result " + id + "\n");
+    assertThat(withKek("inspect", snapshot.toString()).out())
+        .contains("!forgotten: last evicted result " + id + "\n");
+  }
+
+  @Test
+  void a_snapshot_cannot_be_read_without_its_kek() throws IOException {
+    String snapshot = snapshot().toString();
+    String other = TestNode.newKek(directory.resolve("other")).toString();
+
+    for (String command : List.of("check-nonces", "inspect", "backup check")) {
+      Output without = Output.of((command + " " + snapshot).split(" "));
+      Output wrong = Output.of((command + " " + snapshot + " --kek-file " + other).split(" "));
+
+      assertThat(List.of(without.code(), wrong.code())).as(command).containsOnly(12);
+      assertThat(without.out() + without.err()).contains("KEK_REQUIRED: ");
+      assertThat(wrong.out() + wrong.err()).contains("KEK_MISMATCH: ", snapshot);
+    }
+  }
+
+  @Test
+  void the_nonce_check_does_not_skip_a_file_with_a_damaged_magic_number() throws IOException {
+    Path copy = directory.resolve("copy");
+    Path backup = Files.copy(snapshot(), directory.resolve("backup"));
+    TestDirectories.copy(data, copy);
+    List<Path> damaged =
+        List.of(
+            copy.resolve(data.relativize(snapshot())),
+            copy.resolve(data.relativize(segment())),
+            backup);
+    for (Path file : damaged) {
+      Files.writeString(file, "?", StandardOpenOption.WRITE);
+    }
+
+    Output check = withKek("check-nonces", copy.toString(), backup.toString());
+
+    assertThat(check.code()).isEqualTo(14);
+    assertThat(damaged).allSatisfy(file -> assertThat(check.out()).contains(file.toString()));
   }
 
   @Test
@@ -162,18 +200,18 @@ final class OfflineCommandsTest {
     assertThat(Output.of("log", "scan", directory.toString()).code()).isEqualTo(2);
   }
 
-  private static String hex(String ascii) {
-    return HexFormat.of().formatHex(ascii.getBytes(java.nio.charset.StandardCharsets.US_ASCII));
+  private static Output withKek(String... arguments) {
+    return Output.of(
+        ObjectArrays.concat(arguments, new String[] {"--kek-file", kek.toString()}, String.class));
   }
 
   /** Returns the first envelope in the snapshot, in hex. */
   private static String envelope() throws IOException {
-    String snapshot = HexFormat.of().formatHex(Files.readAllBytes(snapshot()));
-    int key = snapshot.indexOf(hex("!envelope|"));
-    int length = key + 2 * ("!envelope|app/a".length() + 1 + Long.BYTES);
-    int from = length + 2 * Integer.BYTES;
-    return snapshot.substring(
-        from, from + 2 * HexFormat.fromHexDigits(snapshot.substring(length, from)));
+    TreeMap<Bytes, Bytes> rows = new TreeMap<>();
+    try (Kek opened = new KekSource.InFile(kek).open()) {
+      SnapshotFile.verify(snapshot(), opened::unwrap).forEachRow(rows::put);
+    }
+    return rows.ceilingEntry(Bytes.utf8("!envelope|")).getValue().toHex();
   }
 
   private static Path snapshot() throws IOException {

@@ -9,6 +9,7 @@ import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.pawl.app.client.Api;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.json.Json;
+import io.pawl.app.kek.KekSource;
 import io.pawl.app.pipeline.Operation;
 import io.pawl.app.replica.SnapshotFile;
 import io.pawl.app.serve.TestHttpClient;
@@ -17,6 +18,7 @@ import io.pawl.domain.access.Permission;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.Kek;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
@@ -238,7 +240,9 @@ final class HttpServerTest {
           assertThat(refusal.sentinel()).isEqualTo(Sentinel.OVERLOADED);
           continue;
         }
-        SnapshotFile.read(file, (key, row) -> {});
+        try (Kek kek = new KekSource.InFile(node.kek).open()) {
+          SnapshotFile.verify(file, kek::unwrap);
+        }
         complete++;
       }
       return complete;

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.replica;
 
+import static io.pawl.app.replica.TestStates.CLUSTER;
+import static io.pawl.app.replica.TestStates.KEK;
+import static io.pawl.app.replica.TestStates.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -12,7 +15,6 @@ import io.pawl.domain.Proposal;
 import io.pawl.domain.RequestId;
 import io.pawl.domain.State;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.value.ValueChange.Condition;
 import io.pawl.domain.value.ValueChange.Delete;
 import io.pawl.domain.value.ValueName;
@@ -25,15 +27,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class StoreApplierTest {
-  private static final ClusterId CLUSTER = new ClusterId(1, 2);
-
   @TempDir Path directory;
   private final CrashingStore store = new CrashingStore();
   private final StoreApplier applier = applier(store);
@@ -72,13 +71,7 @@ final class StoreApplierTest {
   }
 
   private static StoreApplier applier(WriterRegistryStore store) {
-    return new StoreApplier(CLUSTER, store);
-  }
-
-  private static Map<Bytes, Bytes> rows(WriterRegistryStore store) {
-    Map<Bytes, Bytes> rows = new TreeMap<>();
-    store.scan(Bytes.EMPTY, (key, row) -> rows.put(key, row) == null);
-    return rows;
+    return new StoreApplier(CLUSTER, store, KEK::unwrap);
   }
 
   private static void apply(StoreApplier applier, long index) {
@@ -87,15 +80,9 @@ final class StoreApplierTest {
         new LogPosition(1, index), List.of(new Proposal(new RequestId(0, 0, index), command)));
   }
 
-  /** Writes a snapshot large enough that installing it takes several commits. */
   @BeforeEach
   void writeSnapshot() {
-    Optional<Bytes> large = Optional.of(Bytes.wrap(new byte[3 << 20]));
-    for (String key : List.of("f1", "f2", "f3")) {
-      source.commit(Map.of(Bytes.ofHex(key), large));
-    }
-    StoreApplier other = applier(source);
-    apply(other, 1);
+    StoreApplier other = TestStates.bootstrap(source);
     apply(other, 2);
     snapshot = directory.resolve("snapshot");
     assertThat(other.writeSnapshot(snapshot)).isEqualTo(new LogPosition(1, 2));
@@ -110,8 +97,7 @@ final class StoreApplierTest {
     applier.readSnapshot(snapshot);
 
     assertThat(applier.applied()).isEqualTo(new LogPosition(1, 2));
-    applier.writeSnapshot(directory.resolve("again"));
-    assertThat(directory.resolve("again")).hasSameBinaryContentAs(snapshot);
+    assertThat(rows(store)).isEqualTo(rows(source));
   }
 
   @Test
@@ -131,7 +117,7 @@ final class StoreApplierTest {
 
   @Test
   void a_snapshot_does_not_use_the_disk_space_reserved_for_the_log() {
-    StoreApplier reserving = new StoreApplier(CLUSTER, source, Long.MAX_VALUE);
+    StoreApplier reserving = new StoreApplier(CLUSTER, source, KEK::unwrap, Long.MAX_VALUE);
 
     assertThatThrownBy(() -> reserving.writeSnapshot(directory.resolve("again")))
         .hasRootCauseMessage("The disk is nearly full.");
@@ -149,6 +135,10 @@ final class StoreApplierTest {
 
   @Test
   void a_store_counts_as_empty_until_a_snapshot_is_fully_installed() {
+    // Large enough that the rows take two commits.
+    source.commit(Map.of(Bytes.utf8("!big"), Optional.of(Bytes.wrap(new byte[4 << 20]))));
+    applier(source).writeSnapshot(snapshot);
+
     for (int commits = 1; !applier.applied().equals(new LogPosition(1, 2)); commits++) {
       store.commitsLeft = commits;
       applier.readSnapshot(snapshot);

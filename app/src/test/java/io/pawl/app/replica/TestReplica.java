@@ -11,8 +11,10 @@ import io.pawl.domain.LogPosition;
 import io.pawl.domain.OrderedBytes;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.Result;
+import io.pawl.domain.State;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.model.SystemUnderTest;
+import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore.Engine;
 import java.io.IOException;
@@ -20,6 +22,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,6 +38,10 @@ import java.util.TreeMap;
 final class TestReplica implements SystemUnderTest {
   private static final List<Engine> ENGINES =
       ImmutableList.copyOf(ServiceLoader.load(Engine.class));
+
+  /** The model's wrapped keys are arbitrary bytes, which no KEK could unwrap. */
+  private static final KeySource FAKE_KEYS =
+      (binding, wrapped) -> Optional.of(SecretBytes.filledBy(key -> Arrays.fill(key, (byte) 1)));
 
   private record Entry(LogPosition position, List<Proposal> proposals, List<Result> results) {}
 
@@ -52,8 +59,6 @@ final class TestReplica implements SystemUnderTest {
 
   TestReplica() {
     open();
-    // A store without any entry cannot be snapshotted.
-    apply(List.of());
   }
 
   private void open() {
@@ -64,7 +69,7 @@ final class TestReplica implements SystemUnderTest {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    applier = new StoreApplier(cluster, new CachedStore(store));
+    applier = new StoreApplier(cluster, new CachedStore(store), FAKE_KEYS);
   }
 
   @Override
@@ -80,7 +85,7 @@ final class TestReplica implements SystemUnderTest {
     takeSnapshot();
     ClusterId origin = cluster;
     cluster = new ClusterId(origin.high(), origin.low() + 1);
-    applier = new StoreApplier(cluster, new CachedStore(store));
+    applier = new StoreApplier(cluster, new CachedStore(store), FAKE_KEYS);
     applier.restore(snapshot.orElseThrow(), () -> keys);
     lastIndex = 1;
     takeSnapshot();
@@ -94,6 +99,9 @@ final class TestReplica implements SystemUnderTest {
 
   /** Takes a snapshot and truncates the log, so a later crash must not lose these entries. */
   void takeSnapshot() {
+    if (new State(store).keys().ring().isEmpty()) {
+      return;
+    }
     Path file = directory.resolve("snapshot-%s-%s".formatted(cluster, lastIndex));
     assertThat(applier.writeSnapshot(file)).isEqualTo(new LogPosition(1, lastIndex));
     snapshot = Optional.of(file);

@@ -7,6 +7,7 @@ import io.pawl.adapters.ratis.sealed.LogVisitor;
 import io.pawl.adapters.ratis.sealed.SealedLog.Mode;
 import io.pawl.adapters.ratis.sealed.StoredLog;
 import io.pawl.app.cli.offline.NonceReport;
+import io.pawl.app.kek.KekSource;
 import io.pawl.app.serve.TestDirectories;
 import io.pawl.app.serve.TestHttpClient;
 import io.pawl.app.serve.TestNode;
@@ -93,7 +94,8 @@ final class SealingRolloutTest {
           .containsExactly(1.0, 2.0, (double) SECRET_WRITES);
       List.copyOf(members.keySet()).forEach(this::kill);
       assertThat(TestDirectories.filesContaining(SECRET, home.resolve("calculator"))).isEmpty();
-      NonceReport report = NonceReport.of(List.of(home.resolve("calculator")));
+      NonceReport report =
+          NonceReport.of(List.of(home.resolve("calculator")), new KekSource.Unconfigured());
       assertThat(report.problems()).isEmpty();
       assertThat(report.repeated()).isZero();
       assertThat(report.envelopes()).isGreaterThan(SECRET_WRITES);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pawl.adapters.rocksdb.RocksEngine;
 import io.pawl.app.cli.offline.NonceReport;
 import io.pawl.app.client.PawlClient;
+import io.pawl.app.kek.KekSource;
 import io.pawl.domain.State;
 import io.pawl.domain.ValueTable;
 import io.pawl.domain.key.Purpose;
@@ -47,7 +48,7 @@ final class ConcurrentWritersTest {
           IntStream.range(0, cluster.size()).mapToObj(i -> cluster.node(i).data).toList();
       cluster.stopAll();
 
-      NonceReport report = NonceReport.of(data);
+      NonceReport report = NonceReport.of(data, new KekSource.InFile(cluster.node(0).kek));
       assertThat(report.repeated()).isZero();
       assertThat(report.envelopes()).isGreaterThanOrEqualTo(9L * cluster.size() * WRITES_PER_PHASE);
       assertNoncesAreUniqueWithoutSalts(cluster.node(0));

@@ -33,6 +33,7 @@ import io.pawl.ports.MemberStatus;
 import io.pawl.ports.Metrics;
 import io.pawl.ports.ReplicatedLog;
 import io.pawl.ports.Scheduler;
+import io.pawl.ports.WriterRegistryStore;
 import io.pawl.ports.contract.InMemoryKek;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,6 +86,10 @@ public final class InMemoryMember {
                 new NoMetrics(),
                 scheduler,
                 entropy));
+  }
+
+  public static StoreApplier applier(WriterRegistryStore store) {
+    return new StoreApplier(CLUSTER, store, new InMemoryKek(1)::unwrap);
   }
 
   public static Caller certificate(String name) {

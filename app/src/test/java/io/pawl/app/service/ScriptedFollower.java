@@ -48,9 +48,8 @@ public final class ScriptedFollower implements ReplicatedLog {
   public int barriers;
 
   private final VirtualTime time = new VirtualTime();
-  private final StoreApplier leader = new StoreApplier(InMemoryMember.CLUSTER, leaderStore);
-  private final StoreApplier applier =
-      new StoreApplier(InMemoryMember.CLUSTER, new InMemoryStore());
+  private final StoreApplier leader = InMemoryMember.applier(leaderStore);
+  private final StoreApplier applier = InMemoryMember.applier(new InMemoryStore());
   private final List<List<Proposal>> log = new ArrayList<>();
 
   public ScriptedFollower() {

@@ -44,7 +44,7 @@ final class SimulatedProcess implements Scheduler, Entropy {
     this.world = world;
     this.self = self;
     this.store = store;
-    StoreApplier applier = new StoreApplier(InMemoryMember.CLUSTER, store);
+    StoreApplier applier = InMemoryMember.applier(store);
     log = cluster.start(self, applier);
     member = new InMemoryMember(self, log, applier, this, this);
   }

@@ -238,7 +238,7 @@ public enum Sentinel {
 
   SNAPSHOT_MALFORMED(
       ExitClass.INTEGRITY,
-      "The snapshot is incomplete or corrupt.",
+      "The snapshot or backup is incomplete, corrupt or has been tampered with.",
       "Take the snapshot or backup again, or get another copy of it."),
   SNAPSHOT_VERSION_UNKNOWN(
       ExitClass.INTEGRITY,

@@ -8,6 +8,7 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /** Holds a cluster's unwrapped keys, in memory only. Thread-safe, and lookups take no lock. */
@@ -43,6 +44,13 @@ public final class Keystore implements AutoCloseable {
       throw new Fault(Sentinel.KEY_UNKNOWN, "Key %s is not loaded.".formatted(id));
     }
     return key;
+  }
+
+  /** Returns a copy of a key, which the caller must close. Empty if it has not been added. */
+  public Optional<SecretBytes> copyOf(KeyBinding binding) {
+    return Optional.ofNullable(keys.get(binding.id()))
+        .filter(key -> key.binding().equals(binding))
+        .map(key -> key.secret().copy());
   }
 
   /**

@@ -8,6 +8,7 @@ import io.pawl.domain.Command;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.Result;
 import io.pawl.domain.Result.Refused;
+import io.pawl.domain.State;
 import io.pawl.domain.wire.Bytes;
 import java.util.ArrayList;
 import java.util.List;
@@ -130,9 +131,12 @@ public final class ModelRun<S extends SystemUnderTest> {
         : actual;
   }
 
-  /** At most once per chain, because each further restore writes 200,000 tombstones. */
+  /**
+   * At most once per chain, because each further restore writes 200,000 tombstones. There is no
+   * backup before the bootstrap, because there is no key to encrypt it with.
+   */
   private void restoreFromBackup() {
-    if (restored) {
+    if (restored || new State(system.rows()).keys().ring().isEmpty()) {
       return;
     }
     restored = true;

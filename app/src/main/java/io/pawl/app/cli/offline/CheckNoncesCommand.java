@@ -2,6 +2,7 @@
 package io.pawl.app.cli.offline;
 
 import io.pawl.app.cli.command.Console;
+import io.pawl.app.cli.command.KekOptions;
 import io.pawl.app.cli.command.PawlCommand;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Scans files for distinct ciphertexts that share a nonce. */
@@ -16,16 +18,18 @@ import picocli.CommandLine.Parameters;
     name = "check-nonces",
     description = {
       "Scan stored ciphertexts for nonce reuse. Exits with code 14 if any is found.",
-      "Reads the data directories of stopped nodes, other Apache Ratis logs, snapshots and files"
-          + " written by `pawl seal`. Requires no keys."
+      "Reads the data directories of stopped nodes, other Apache Ratis logs, snapshots, backups and files"
+          + " written by `pawl seal`. A file that cannot be decrypted is an error."
     },
-    footer = "pawl check-nonces /var/lib/pawl/data /var/backups/pawl")
+    footer = "pawl check-nonces /var/lib/pawl/data /var/backups/pawl --kek-file kek")
 public final class CheckNoncesCommand extends PawlCommand {
   @Parameters(
       arity = "1..*",
       paramLabel = "PATH",
       description = "Files or directories to scan. Directories are scanned recursively.")
   private List<Path> paths = new ArrayList<>();
+
+  @Mixin private final KekOptions kek = new KekOptions();
 
   @Override
   protected Stream<NonceReport> run(Console console) {
@@ -34,6 +38,6 @@ public final class CheckNoncesCommand extends PawlCommand {
         throw usageError("%s does not exist.".formatted(path));
       }
     }
-    return Stream.of(NonceReport.of(paths));
+    return Stream.of(NonceReport.of(paths, parseArgument(kek::source)));
   }
 }

@@ -2,6 +2,7 @@
 package io.pawl.app.cli.offline;
 
 import io.pawl.adapters.ratis.sealed.StoredLog;
+import io.pawl.app.kek.KekSource;
 import io.pawl.domain.Command.Write;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.ValueTable;
@@ -31,10 +32,16 @@ import java.util.stream.Stream;
  * <p>Storage engine files are skipped. A node can rebuild its store from the latest snapshot and
  * the log that follows it, so those two contain every ciphertext in the store.
  *
+ * @param roots the paths that the user has named. An unrecognized file is a problem only if it is
+ *     one of them
  * @param onEnvelope receives every occurrence of every envelope, with a description of its location
  */
 record EnvelopeSearch(
-    BiConsumer<Envelope, String> onEnvelope, Set<Path> visited, List<Problem> problems) {
+    List<Path> roots,
+    KekSource kek,
+    BiConsumer<Envelope, String> onEnvelope,
+    Set<Path> visited,
+    List<Problem> problems) {
 
   /** The lock file in each log directory. Ratis holds it while the server is running. */
   private static final String LOCK_FILE = "in_use.lock";
@@ -43,8 +50,10 @@ record EnvelopeSearch(
   private static final String STAGING_DIRECTORY = "tmp";
 
   /** Searches the paths recursively and returns the problems encountered. */
-  static List<Problem> in(List<Path> paths, BiConsumer<Envelope, String> onEnvelope) {
-    EnvelopeSearch search = new EnvelopeSearch(onEnvelope, new HashSet<>(), new ArrayList<>());
+  static List<Problem> in(
+      List<Path> paths, KekSource kek, BiConsumer<Envelope, String> onEnvelope) {
+    EnvelopeSearch search =
+        new EnvelopeSearch(paths, kek, onEnvelope, new HashSet<>(), new ArrayList<>());
     paths.forEach(search::search);
     return search.problems;
   }
@@ -59,8 +68,8 @@ record EnvelopeSearch(
           try (Stream<Path> children = Files.list(path)) {
             children.sorted().filter(child -> !isStagingDirectory(child)).forEach(this::search);
           }
-        } else if (Files.isRegularFile(path)) {
-          StoredFile.read(path, part -> search(part, path));
+        } else if (!read(path) && roots.contains(path)) {
+          throw StoredFile.unrecognized(path);
         }
       }
     } catch (IOException | UncheckedIOException e) {
@@ -68,6 +77,10 @@ record EnvelopeSearch(
     } catch (Fault e) {
       problems.add(new Problem(e.sentinel().name(), e.detail()));
     }
+  }
+
+  private boolean read(Path file) throws IOException {
+    return Files.isRegularFile(file) && StoredFile.read(file, kek, part -> search(part, file));
   }
 
   private static boolean isStagingDirectory(Path path) {

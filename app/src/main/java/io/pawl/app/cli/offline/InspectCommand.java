@@ -2,7 +2,9 @@
 package io.pawl.app.cli.offline;
 
 import io.pawl.app.cli.command.Console;
+import io.pawl.app.cli.command.KekOptions;
 import io.pawl.app.cli.command.PawlCommand;
+import io.pawl.app.kek.KekSource;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import java.io.IOException;
@@ -10,6 +12,7 @@ import java.nio.file.Path;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Prints the decoded contents of a snapshot, log segment or envelope. */
@@ -17,13 +20,15 @@ import picocli.CommandLine.Parameters;
     name = "inspect",
     description = {
       "Decode a snapshot, log segment or encrypted file, without revealing secrets.",
-      "Never prints plaintext or key material. Members with the same state write identical"
-          + " snapshots, so you can diff the output to compare members."
+      "Never prints plaintext or key material. Members with the same state have identical"
+          + " rows, so you can diff the output to compare members."
     },
-    footer = "pawl inspect /var/lib/pawl/data/n1-*/log/*/sm/snapshot.1_42")
+    footer = "pawl inspect /var/lib/pawl/data/n1-*/log/*/sm/snapshot.1_42 --kek-file kek")
 public final class InspectCommand extends PawlCommand {
   @Parameters(paramLabel = "FILE", description = "File written by a node or by `pawl seal`.")
   private Path file = Path.of("");
+
+  @Mixin private final KekOptions options = new KekOptions();
 
   private record Inspected(String place, String content) {
     static Inspected of(StoredFile.Part part) {
@@ -38,13 +43,18 @@ public final class InspectCommand extends PawlCommand {
 
   @Override
   protected Stream<Inspected> run(Console console) {
+    KekSource kek = parseArgument(options::source);
     // Stream the parts, because a snapshot may not fit in memory.
-    return Stream.of(file).mapMulti(InspectCommand::read).map(Inspected::of);
+    return Stream.of(file)
+        .<StoredFile.Part>mapMulti((path, parts) -> read(path, kek, parts))
+        .map(Inspected::of);
   }
 
-  private static void read(Path file, Consumer<StoredFile.Part> parts) {
+  private static void read(Path file, KekSource kek, Consumer<StoredFile.Part> parts) {
     try {
-      StoredFile.read(file, parts);
+      if (!StoredFile.read(file, kek, parts)) {
+        throw StoredFile.unrecognized(file);
+      }
     } catch (IOException e) {
       throw new Fault(Sentinel.FILE_UNREADABLE, e + ".", e);
     }

@@ -3,6 +3,7 @@ package io.pawl.app.cli.offline;
 
 import com.google.common.hash.Hashing;
 import io.pawl.app.cli.command.TextTable;
+import io.pawl.app.kek.KekSource;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.seal.Envelope;
@@ -65,13 +66,14 @@ public record NonceReport(
   }
 
   /** Scans files and directories. Uses about 150 bytes of memory per envelope. */
-  public static NonceReport of(List<Path> paths) {
+  public static NonceReport of(List<Path> paths, KekSource kek) {
     SortedMap<DekId, Long> keys = new TreeMap<>();
     Map<Bytes, Long> digests = new HashMap<>();
     Set<Bytes> repeated = new HashSet<>();
     List<Problem> problems =
         EnvelopeSearch.in(
             paths,
+            kek,
             (envelope, location) -> {
               Envelope header = header(envelope);
               long digest = digest(envelope);
@@ -91,7 +93,7 @@ public record NonceReport(
         digests.size(),
         keys.entrySet().stream().map(key -> new Key(key.getKey().value(), key.getValue())).toList(),
         repeated.size(),
-        repeated.isEmpty() ? List.of() : locate(repeated, paths),
+        repeated.isEmpty() ? List.of() : locate(repeated, paths, kek),
         problems);
   }
 
@@ -99,10 +101,11 @@ public record NonceReport(
    * Locates the reused nonces in a second pass, because recording every location during the first
    * would take much more memory.
    */
-  private static List<Repetition> locate(Set<Bytes> repeated, List<Path> paths) {
+  private static List<Repetition> locate(Set<Bytes> repeated, List<Path> paths, KekSource kek) {
     Map<Envelope, Map<Long, String>> locations = new LinkedHashMap<>();
     EnvelopeSearch.in(
         paths,
+        kek,
         (envelope, location) -> {
           Envelope header = header(envelope);
           if (repeated.contains(header.bytes())

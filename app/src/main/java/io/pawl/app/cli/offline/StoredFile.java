@@ -3,6 +3,7 @@ package io.pawl.app.cli.offline;
 
 import io.pawl.adapters.ratis.sealed.LogVisitor;
 import io.pawl.adapters.ratis.sealed.StoredLog;
+import io.pawl.app.kek.KekSource;
 import io.pawl.app.replica.SnapshotFile;
 import io.pawl.domain.OrderedBytes;
 import io.pawl.domain.Proposal;
@@ -17,6 +18,7 @@ import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 import io.pawl.domain.writer.StoredRowCodec;
+import io.pawl.ports.Kek;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -32,6 +34,12 @@ final class StoredFile {
   /** The path of a node's identity file, relative to the directory of its log segments. */
   private static final String NODE_FILE = "../../../../node";
 
+  /**
+   * The path of a node's snapshot. The name alone is not enough, because other Ratis applications
+   * use it for their own formats.
+   */
+  private static final String SNAPSHOT_PATH = ".*-\\p{XDigit}{8}/log/[^/]+/sm/snapshot\\.\\d+_\\d+";
+
   private StoredFile() {}
 
   /**
@@ -44,27 +52,51 @@ final class StoredFile {
 
   /**
    * Passes each item in a file to {@code parts}: the proposals and envelopes of a log segment, the
-   * rows of a snapshot, or a standalone envelope. Files of any other type are ignored.
+   * rows of a snapshot, or a standalone envelope.
+   *
+   * @param kek opened only if the file needs it
+   * @return false if the file is of none of these types
    */
-  static void read(Path file, Consumer<Part> parts) throws IOException {
+  static boolean read(Path file, KekSource kek, Consumer<Part> parts) throws IOException {
+    // A file's name counts as well as its content, or a damaged first byte would hide all of it.
+    if (StoredLog.readSegment(file, new EntryDecoder(file, parts))) {
+      return true;
+    }
     Bytes prefix;
     try (InputStream in = Files.newInputStream(file)) {
       prefix = Bytes.wrap(in.readNBytes(Envelope.OVERHEAD));
     }
     if (prefix.startsWith(StoredLog.SEGMENT_HEADER)) {
-      if (!StoredLog.readSegment(file, new EntryDecoder(file, parts))) {
-        throw new Fault(
-            Sentinel.FILE_UNREADABLE,
-            "%s is a log segment that has been renamed. Restore its original file name."
-                .formatted(file));
+      throw new Fault(
+          Sentinel.FILE_UNREADABLE,
+          "%s is a log segment that has been renamed. Restore its original file name."
+              .formatted(file));
+    } else if (prefix.startsWith(SnapshotFile.MAGIC)
+        || file.toRealPath().toString().matches(SNAPSHOT_PATH)) {
+      try (Kek opened = open(kek, file)) {
+        SnapshotFile.verify(file, opened::unwrap)
+            .forEachRow((key, row) -> parts.accept(row(key, row)));
       }
-    } else if (prefix.startsWith(SnapshotFile.MAGIC)) {
-      // Verify the checksum first: a corrupted copy of a ciphertext would look like nonce reuse.
-      SnapshotFile.read(file, (key, row) -> {});
-      SnapshotFile.read(file, (key, row) -> parts.accept(row(key, row)));
     } else if (isEnvelope(prefix)) {
       parts.accept(new Part("file", envelope(Bytes.wrap(Files.readAllBytes(file)))));
+    } else {
+      return false;
     }
+    return true;
+  }
+
+  /** The failure for a file that the user has named, but {@link #read} does not recognize. */
+  static Fault unrecognized(Path file) {
+    return new Fault(
+        Sentinel.FILE_UNREADABLE,
+        "%s is not a snapshot, a backup, a log segment or an envelope.".formatted(file));
+  }
+
+  private static Kek open(KekSource kek, Path file) {
+    if (kek instanceof KekSource.Unconfigured) {
+      throw new Fault(Sentinel.KEK_REQUIRED, "%s is encrypted.".formatted(file));
+    }
+    return kek.open();
   }
 
   /**

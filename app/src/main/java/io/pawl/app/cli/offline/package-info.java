@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
  * Read-only commands that examine the files of Pawl nodes and other Ratis servers. They need no
- * keys, no running cluster and no storage engine.
+ * running cluster and no storage engine.
  */
 @NullMarked
 package io.pawl.app.cli.offline;

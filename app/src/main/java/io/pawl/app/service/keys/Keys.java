@@ -5,6 +5,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.RingKey;
+import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.domain.seal.SecretBytes;
@@ -84,6 +85,11 @@ public final class Keys implements AutoCloseable {
     if (failure.isPresent()) {
       throw failure.get();
     }
+  }
+
+  /** Like {@link Kek#unwrap}, but does not need the KEK for a key that is already in memory. */
+  public Optional<SecretBytes> find(KeyBinding binding, WrappedDek wrapped) {
+    return keystore.copyOf(binding).or(() -> kek.unwrap(binding, wrapped));
   }
 
   Kek kek() {

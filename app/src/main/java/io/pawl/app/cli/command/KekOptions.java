@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.cli;
+package io.pawl.app.cli.command;
 
 import static com.google.common.base.Preconditions.checkArgument;
 

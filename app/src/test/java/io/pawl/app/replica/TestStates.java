@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.replica;
+
+import io.pawl.app.vault.SystemEntropy;
+import io.pawl.domain.Command;
+import io.pawl.domain.LogPosition;
+import io.pawl.domain.OrderedBytes;
+import io.pawl.domain.Proposal;
+import io.pawl.domain.RequestId;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.key.CreatedAt;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.key.WrappedKey;
+import io.pawl.domain.seal.KeyBinding;
+import io.pawl.domain.seal.SecretBytes;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.Entropy;
+import io.pawl.ports.Kek;
+import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.contract.InMemoryKek;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Builds replicated states whose keys a KEK can unwrap, without a log. */
+public final class TestStates {
+  static final ClusterId CLUSTER = new ClusterId(1, 2);
+  static final Kek KEK = new InMemoryKek(1);
+  static final Entropy ENTROPY = new SystemEntropy();
+
+  private TestStates() {}
+
+  static StoreApplier bootstrap(WriterRegistryStore store) {
+    return bootstrap(store, KEK);
+  }
+
+  /** Applies a bootstrap to an empty store, as entry 1. */
+  public static StoreApplier bootstrap(WriterRegistryStore store, Kek kek) {
+    StoreApplier applier = new StoreApplier(CLUSTER, store, kek::unwrap);
+    apply(
+        applier,
+        new Command.Bootstrap(
+            new CreatedAt.Recorded(1),
+            newKey(kek, 1, Purpose.STORAGE),
+            newKey(kek, 2, Purpose.RAFT),
+            List.of()));
+    return applier;
+  }
+
+  /** Applies a command as the next entry, and requires that it is accepted. */
+  static void apply(StoreApplier applier, Command command) {
+    long index = applier.applied().index() + 1;
+    Proposal proposal = new Proposal(new RequestId(0, 0, index), command);
+    var unused = applier.apply(new LogPosition(1, index), List.of(proposal)).get(0).orThrow();
+  }
+
+  static WrappedKey newKey(Kek kek, long id, Purpose purpose) {
+    KeyBinding binding = new KeyBinding(CLUSTER, new DekId(id), purpose);
+    try (SecretBytes key = SecretBytes.filledBy(ENTROPY::fill)) {
+      return new WrappedKey(binding.id(), kek.wrap(binding, key));
+    }
+  }
+
+  static Map<Bytes, Bytes> rows(OrderedBytes store) {
+    Map<Bytes, Bytes> rows = new TreeMap<>();
+    store.scan(Bytes.EMPTY, (key, row) -> rows.put(key, row) == null);
+    return rows;
+  }
+}
