@@ -21,6 +21,9 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.pawl.app.pipeline.Context;
+import io.pawl.app.replica.AuthenticatedEngine;
+import io.pawl.app.replica.AuthenticatedStore;
+import io.pawl.app.replica.BatchWriter;
 import io.pawl.app.replica.CachedStore;
 import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.vault.SystemEntropy;
@@ -118,7 +121,13 @@ class ArchitectureTest {
   static final ArchRule only_the_applier_writes_to_the_store =
       noClasses()
           .that()
-          .doNotBelongToAnyOf(StoreApplier.class, GuardedStore.class, CachedStore.class)
+          .doNotBelongToAnyOf(
+              StoreApplier.class,
+              BatchWriter.class,
+              GuardedStore.class,
+              CachedStore.class,
+              AuthenticatedStore.class,
+              AuthenticatedEngine.class)
           .should()
           .callMethodWhere(
               describe(
@@ -224,6 +233,16 @@ class ArchitectureTest {
               "org.apache.ratis.server.impl..",
               "org.apache.ratis.server.leader..",
               "org.apache.ratis.grpc.server..");
+
+  /** Keeps Tink out of the client library, and out of the startup time of most commands. */
+  @ArchTest
+  static final ArchRule only_the_streaming_cipher_uses_tink =
+      noClasses()
+          .that()
+          .resideOutsideOfPackage("io.pawl.app.crypto")
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage("com.google.crypto.tink..");
 
   @ArchTest
   static final ArchRule packages_have_no_cycles =

@@ -122,8 +122,8 @@ record ClusterSetup(NodeResources node) {
   void writeBackup(MemberIdentity member, Consumer<State> authorization) {
     DataDirectory directory = node.directory();
     MemberIdentity scratch = directory.allocateMember(member.clusterId(), false);
-    try (WriterRegistryStore own = directory.openStore(member, node.engine());
-        WriterRegistryStore replayed = directory.openStore(scratch, node.engine())) {
+    try (WriterRegistryStore own = node.openStore(member);
+        WriterRegistryStore replayed = node.openStore(scratch)) {
       StoreApplier source = new StoreApplier(member.clusterId(), own, node.kek()::unwrap);
       StoreApplier replay = new StoreApplier(member.clusterId(), replayed, node.kek()::unwrap);
       if (source.applied().index() > 0) {
@@ -144,7 +144,7 @@ record ClusterSetup(NodeResources node) {
   /** Restores the uploaded or locally written backup into the new member's store. */
   void restoreBackup(MemberIdentity firstMember) {
     DataDirectory directory = node.directory();
-    try (WriterRegistryStore store = directory.openStore(firstMember, node.engine());
+    try (WriterRegistryStore store = node.openStore(firstMember);
         Keys keys = new Keys(node.kek(), new Keystore(firstMember.clusterId()))) {
       new StoreApplier(firstMember.clusterId(), store, keys::find)
           .restore(directory.backup(), () -> node.keyGenerator(keys).bootstrap(new State(store)));

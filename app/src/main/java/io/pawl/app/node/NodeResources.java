@@ -3,11 +3,14 @@ package io.pawl.app.node;
 
 import io.pawl.app.infra.HttpPeers;
 import io.pawl.app.infra.SystemScheduler;
+import io.pawl.app.node.DataDirectory.MemberIdentity;
 import io.pawl.app.pipeline.Environment;
+import io.pawl.app.replica.AuthenticatedEngine;
 import io.pawl.app.service.keys.KeyGenerator;
 import io.pawl.app.service.keys.Keys;
 import io.pawl.app.tls.Credentials;
 import io.pawl.ports.Kek;
+import io.pawl.ports.WriterRegistryStore;
 import io.pawl.ports.WriterRegistryStore.Engine;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +29,12 @@ record NodeResources(
     HttpPeers peers,
     SystemScheduler scheduler,
     Environment environment) {
+
+  /** Opens a member's store, whose rows are authenticated. */
+  WriterRegistryStore openStore(MemberIdentity member) {
+    return directory.openStore(
+        member, new AuthenticatedEngine(engine, member.clusterId(), kek, environment.entropy()));
+  }
 
   KeyGenerator keyGenerator(Keys keys) {
     return new KeyGenerator(settings.name(), keys, environment.entropy(), scheduler);

@@ -104,7 +104,7 @@ final class Replica implements AutoCloseable {
     this.closeables = closeables;
     NodeSettings settings = node.settings();
     self = settings.self(identity.id());
-    store = closeables.add(new CachedStore(node.directory().openStore(identity, node.engine())));
+    store = closeables.add(new CachedStore(node.openStore(identity)));
     keys = closeables.add(new Keys(node.kek(), new Keystore(identity.clusterId())));
     new State(store).keys().ring().ifPresent(keys::load);
     disk = diskReserve(settings);

@@ -30,9 +30,6 @@ import java.util.function.Supplier;
 
 /** Runs the {@link StateMachine} on this member's store. Nothing else writes to the store. */
 public final class StoreApplier implements Applier {
-  /** A snapshot is installed in commits of about this size. */
-  private static final int COMMIT_BYTES = 4 << 20;
-
   /** The number of recent digests to keep, which covers a few seconds under full load. */
   private static final int DIGESTS = 1 << 14;
 
@@ -160,7 +157,7 @@ public final class StoreApplier implements Applier {
   private void install(SnapshotFile snapshot) {
     // It is odd already if the previous installation failed.
     installations.updateAndGet(count -> count | 1);
-    BatchWriter install = new BatchWriter();
+    BatchWriter install = new BatchWriter(store);
     store.scan(
         Bytes.EMPTY,
         (key, row) -> {
@@ -204,26 +201,6 @@ public final class StoreApplier implements Applier {
       if (before % 2 != 0 || installations.get() != before) {
         throw new Fault(Sentinel.NO_LEADER, "This member is installing a snapshot.");
       }
-    }
-  }
-
-  /** Buffers rows and commits them in batches of bounded size. */
-  private final class BatchWriter {
-    private final Map<Bytes, Optional<Bytes>> rows = new HashMap<>();
-    private int bytes;
-
-    void put(Bytes key, Optional<Bytes> row) {
-      rows.put(key, row);
-      bytes += key.length() + row.map(Bytes::length).orElse(0) + 100;
-      if (bytes >= COMMIT_BYTES) {
-        commit();
-      }
-    }
-
-    void commit() {
-      store.commit(rows);
-      rows.clear();
-      bytes = 0;
     }
   }
 }

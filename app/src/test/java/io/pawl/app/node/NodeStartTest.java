@@ -7,15 +7,20 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
 import com.google.common.io.MoreFiles;
+import io.pawl.app.client.PawlClient;
 import io.pawl.app.serve.TestDirectories;
 import io.pawl.app.serve.TestNode;
+import io.pawl.domain.access.Token;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.WriterRegistryStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -122,6 +127,29 @@ final class NodeStartTest {
     assertThat(startFailure().sentinel()).isEqualTo(Sentinel.STORE_CORRUPTED);
 
     assertThat(files(store)).isEqualTo(before);
+  }
+
+  @Test
+  void a_token_planted_in_the_store_is_discarded_by_a_rebuild() throws IOException {
+    node.engine = "mvstore";
+    node.start();
+    put("a");
+    try (PawlClient pawl = PawlClient.connect(node.http().url())) {
+      String genuine = pawl.access().createToken("ops", true, Optional.empty()).token();
+      node.stop();
+      try (WriterRegistryStore store = node.openRawStore()) {
+        store.commit(Map.of(tokenKey("pawl_evil"), store.get(tokenKey(genuine))));
+      }
+
+      node.start();
+
+      assertThat(pawl.access().tokens()).hasSize(1);
+    }
+    assertValue("a");
+  }
+
+  private static Bytes tokenKey(String secret) {
+    return Bytes.utf8("!token|").concat(Token.digestOf(secret));
   }
 
   @Test

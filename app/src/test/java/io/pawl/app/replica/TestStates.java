@@ -18,7 +18,10 @@ import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Entropy;
 import io.pawl.ports.Kek;
 import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.WriterRegistryStore.Engine;
 import io.pawl.ports.contract.InMemoryKek;
+import io.pawl.ports.contract.InMemoryStore;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -30,6 +33,23 @@ public final class TestStates {
   static final Entropy ENTROPY = new SystemEntropy();
 
   private TestStates() {}
+
+  /** Opens an in-memory store as a member would open the files of an engine. */
+  static WriterRegistryStore authenticate(InMemoryStore disk, Kek kek) {
+    Engine engine =
+        new Engine() {
+          @Override
+          public String name() {
+            return "memory";
+          }
+
+          @Override
+          public WriterRegistryStore open(Path directory) {
+            return disk;
+          }
+        };
+    return new AuthenticatedEngine(engine, CLUSTER, kek, ENTROPY).open(Path.of("unused"));
+  }
 
   static StoreApplier bootstrap(WriterRegistryStore store) {
     return bootstrap(store, KEK);

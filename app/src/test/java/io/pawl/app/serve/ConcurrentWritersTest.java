@@ -3,12 +3,12 @@ package io.pawl.app.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.adapters.rocksdb.RocksEngine;
 import io.pawl.app.cli.offline.NonceReport;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.kek.KekSource;
 import io.pawl.domain.State;
 import io.pawl.domain.ValueTable;
+import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.ports.WriterRegistryStore;
@@ -46,20 +46,21 @@ final class ConcurrentWritersTest {
       }
       List<Path> data =
           IntStream.range(0, cluster.size()).mapToObj(i -> cluster.node(i).data).toList();
+      ClusterId id = cluster.node(0).clusterId();
       cluster.stopAll();
 
       NonceReport report = NonceReport.of(data, new KekSource.InFile(cluster.node(0).kek));
       assertThat(report.repeated()).isZero();
       assertThat(report.envelopes()).isGreaterThanOrEqualTo(9L * cluster.size() * WRITES_PER_PHASE);
-      assertNoncesAreUniqueWithoutSalts(cluster.node(0));
+      assertNoncesAreUniqueWithoutSalts(cluster.node(0), id);
     }
   }
 
   /** Random salts would hide a reused epoch from {@link NonceReport}. */
-  private static void assertNoncesAreUniqueWithoutSalts(TestNode node) throws IOException {
+  private static void assertNoncesAreUniqueWithoutSalts(TestNode node, ClusterId id)
+      throws IOException {
     List<Envelope> envelopes = new ArrayList<>();
-    try (WriterRegistryStore store =
-        new RocksEngine().open(node.memberDirectory().resolve("store-rocksdb"))) {
+    try (WriterRegistryStore store = node.openStore(id)) {
       State tables = new State(store);
       for (ValueTable.Listed value : tables.values().list("", "", Integer.MAX_VALUE)) {
         envelopes.add(

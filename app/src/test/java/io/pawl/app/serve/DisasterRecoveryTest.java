@@ -9,17 +9,15 @@ import io.pawl.app.client.Api;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.serve.TestCluster.Kind;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;
-import io.pawl.ports.WriterRegistryStore.Engine;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import java.util.ServiceLoader;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -108,17 +106,10 @@ final class DisasterRecoveryTest {
   void a_member_whose_state_has_diverged_halts() throws IOException {
     int diverged = (cluster.leader() + 1) % 3;
     TestNode node = cluster.node(diverged);
+    ClusterId id = node.clusterId();
     node.stop();
-    for (Engine engine : ServiceLoader.load(Engine.class)) {
-      if (engine.name().equals(node.engine)) {
-        try (WriterRegistryStore store =
-            engine.open(node.memberDirectory().resolve("store-" + engine.name()))) {
-          store.commit(
-              Map.of(
-                  Bytes.copyOf("!revision".getBytes(StandardCharsets.US_ASCII)),
-                  Optional.of(Bytes.ofHex("0000000000000063"))));
-        }
-      }
+    try (WriterRegistryStore store = node.openStore(id)) {
+      store.commit(Map.of(Bytes.utf8("!revision"), Optional.of(Bytes.ofHex("0000000000000063"))));
     }
     node.launch();
     assertThat(cluster.member(cluster.leader()).put("b", SECRET).statusCode()).isEqualTo(204);

@@ -4,6 +4,7 @@ package io.pawl.app.serve;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Streams;
 import com.google.common.net.HostAndPort;
 import io.pawl.app.cli.Pawl;
 import io.pawl.app.kek.KekSource;
@@ -11,9 +12,15 @@ import io.pawl.app.node.Node;
 import io.pawl.app.node.NodeSettings;
 import io.pawl.app.node.NodeSettings.Limits;
 import io.pawl.app.node.NodeSettings.Security;
+import io.pawl.app.replica.AuthenticatedEngine;
 import io.pawl.app.tls.TlsFiles;
+import io.pawl.app.vault.SystemEntropy;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.writer.NodeName;
+import io.pawl.ports.Kek;
+import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.WriterRegistryStore.Engine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -21,6 +28,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.ServiceLoader;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -179,6 +187,31 @@ public final class TestNode implements AutoCloseable {
     try (var entries = Files.newDirectoryStream(data, name + "-*")) {
       return entries.iterator().next();
     }
+  }
+
+  /** Asks the running node for its cluster's id. */
+  public ClusterId clusterId() {
+    return ClusterId.parse(http.status().cluster().orElseThrow());
+  }
+
+  /** Opens the stopped node's store without authentication, as someone without the KEK can. */
+  public WriterRegistryStore openRawStore() throws IOException {
+    return storageEngine().open(memberDirectory().resolve("store-" + engine));
+  }
+
+  /** Opens the stopped node's store with its KEK, so that changes get valid tags. */
+  public WriterRegistryStore openStore(ClusterId cluster) throws IOException {
+    try (Kek opened = new KekSource.InFile(kek).open()) {
+      return new AuthenticatedEngine(storageEngine(), cluster, opened, new SystemEntropy())
+          .open(memberDirectory().resolve("store-" + engine));
+    }
+  }
+
+  private Engine storageEngine() {
+    return Streams.stream(ServiceLoader.load(Engine.class))
+        .filter(installed -> installed.name().equals(engine))
+        .findFirst()
+        .orElseThrow();
   }
 
   /** The address of the client API. */

@@ -6,23 +6,32 @@ import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
-import java.nio.charset.StandardCharsets;
 
 /**
- * Binds a wrapped DEK to its cluster, id and purpose. Unwrapping fails if any of them differs.
+ * Binds a wrapped key to its cluster, id and purpose. Unwrapping fails if any of them differs.
  *
  * <pre>
  * "pawl.kek.v1" 11 | cluster_id 16 | dek_id u32 | purpose u8
  * </pre>
+ *
+ * @param label separates the keys of the key ring from all others
  */
-public record KeyBinding(ClusterId cluster, DekId id, Purpose purpose) {
-  private static final Bytes LABEL =
-      Bytes.copyOf("pawl.kek.v1".getBytes(StandardCharsets.US_ASCII));
+public record KeyBinding(String label, ClusterId cluster, DekId id, Purpose purpose) {
+
+  /** The binding of a key in the key ring. */
+  public KeyBinding(ClusterId cluster, DekId id, Purpose purpose) {
+    this("pawl.kek.v1", cluster, id, purpose);
+  }
+
+  /** The binding of the key that authenticates a member's store, which is not in the key ring. */
+  public static KeyBinding ofMacKey(ClusterId cluster) {
+    return new KeyBinding("pawl.mac.v1", cluster, new DekId(1), Purpose.STORAGE);
+  }
 
   /** The associated data for wrapping the key. */
   public Bytes associatedData() {
     return new ByteWriter()
-        .bytes(LABEL)
+        .bytes(Bytes.utf8(label))
         .u64(cluster.high())
         .u64(cluster.low())
         .u32(id.value())
