@@ -28,11 +28,11 @@ public final class ChangeTable {
    * The changes after a revision, in order. Only the last {@value StateMachine#CHANGE_RETENTION}
    * revisions are guaranteed to be retained.
    */
-  public List<ChangeSet> after(long revision, int limit) {
-    return rows.list(
+  public Page<ChangeSet> after(long revision) {
+    return rows.page(
         CHANGES,
         key(revision + 1),
-        limit,
+        Page.MAX_ITEMS,
         (suffix, row) ->
             new ChangeSet(Rows.number(suffix), Rows.parse(row, ValueCodec::readChanges)));
   }

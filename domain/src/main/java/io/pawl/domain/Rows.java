@@ -65,21 +65,40 @@ final class Rows implements OrderedBytes {
     committed.scan(from, visitor);
   }
 
-  /** Decodes all rows with a key prefix. The decoder receives the rest of the key, and the row. */
-  <T> List<T> list(Bytes prefix, BiFunction<Bytes, Bytes, T> decoder) {
-    return list(prefix, prefix, Integer.MAX_VALUE, decoder);
+  /**
+   * Decodes a page of the rows with a key prefix, from a key onward.
+   *
+   * @param limit the maximum number of rows, at least 1
+   * @param decoder receives the key without the prefix, and the row
+   */
+  <T> Page<T> page(Bytes prefix, Bytes from, int limit, BiFunction<Bytes, Bytes, T> decoder) {
+    var visitor =
+        new BiPredicate<Bytes, Bytes>() {
+          final List<T> items = new ArrayList<>();
+          int bytes;
+          boolean hasMore;
+
+          @Override
+          public boolean test(Bytes key, Bytes row) {
+            if (!key.startsWith(prefix)) {
+              return false;
+            }
+            if (items.size() == limit || bytes >= Page.MAX_BYTES) {
+              hasMore = true;
+              return false;
+            }
+            items.add(decoder.apply(key.suffix(prefix.length()), row));
+            bytes += key.length() + row.length();
+            return true;
+          }
+        };
+    scan(from, visitor);
+    return new Page<>(visitor.items, visitor.hasMore);
   }
 
-  /** Like {@link #list(Bytes, BiFunction)}, for at most {@code limit} rows from a key onward. */
-  <T> List<T> list(Bytes prefix, Bytes from, int limit, BiFunction<Bytes, Bytes, T> decoder) {
-    List<T> decoded = new ArrayList<>();
-    scan(
-        from,
-        (key, row) ->
-            key.startsWith(prefix)
-                && decoded.size() < limit
-                && decoded.add(decoder.apply(key.suffix(prefix.length()), row)));
-    return decoded;
+  /** The smallest key that is greater than this one. */
+  static Bytes successor(Bytes key) {
+    return key.concat(Bytes.ofHex("00"));
   }
 
   /** A malformed row means that the store is corrupt. It is never treated as a missing row. */

@@ -4,16 +4,16 @@ package io.pawl.domain;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableSortedMap;
 import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.value.ValueHistory;
 import io.pawl.domain.value.ValueName;
 import io.pawl.domain.value.ValueVersion;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /**
  * Values and their versions. Metadata and ciphertext are separate rows, so that listing values or
@@ -60,12 +60,11 @@ public final class ValueTable {
    *
    * @param after an exclusive lower bound for the names
    */
-  public List<Listed> list(String prefix, String after, int limit) {
+  public Page<Listed> list(String prefix, String after, int limit) {
     Bytes first = HISTORIES.concat(Bytes.utf8(prefix));
-    Bytes successor = HISTORIES.concat(Bytes.utf8(after)).concat(ZERO);
-    return rows.list(
+    return rows.page(
         first,
-        Comparators.max(first, successor),
+        Comparators.max(first, Rows.successor(HISTORIES.concat(Bytes.utf8(after)))),
         limit,
         (suffix, row) ->
             new Listed(
@@ -74,24 +73,30 @@ public final class ValueTable {
   }
 
   /**
-   * Lists the direct children of a directory in order: names, and subdirectories with a trailing
-   * slash. Deleted values are included.
+   * The direct children of a directory in order: names, and subdirectories with a trailing slash.
+   * Deleted values are included. The stream is lazy, and each element costs one seek.
    */
-  public List<String> children(String directory) {
+  public Stream<String> children(String directory) {
     Bytes prefix = HISTORIES.concat(Bytes.utf8(directory));
-    List<String> children = new ArrayList<>();
-    Bytes from = prefix;
-    while (true) {
-      List<String> next = rows.list(prefix, from, 1, (suffix, row) -> Rows.string(suffix));
-      if (next.isEmpty()) {
-        return children;
-      }
-      String name = next.get(0);
-      int slash = name.indexOf('/');
-      children.add(slash < 0 ? name : name.substring(0, slash + 1));
-      // '0' follows '/', so "sub0" is the first possible key after everything in "sub/".
-      from = prefix.concat(Bytes.utf8(slash < 0 ? name + '\0' : name.substring(0, slash) + '0'));
-    }
+    return Stream.iterate(
+            firstChild(prefix, ""),
+            Optional::isPresent,
+            child -> firstChild(prefix, skip(child.orElseThrow())))
+        .map(Optional::orElseThrow);
+  }
+
+  private Optional<String> firstChild(Bytes directory, String from) {
+    return rows
+        .page(directory, directory.concat(Bytes.utf8(from)), 1, (name, row) -> Rows.string(name))
+        .items()
+        .stream()
+        .findFirst()
+        .map(name -> name.contains("/") ? name.substring(0, name.indexOf('/') + 1) : name);
+  }
+
+  /** The first possible name after a child. '0' follows '/', so "sub0" follows all of "sub/". */
+  private static String skip(String child) {
+    return child.endsWith("/") ? child.substring(0, child.length() - 1) + '0' : child + '\0';
   }
 
   /**
@@ -121,10 +126,13 @@ public final class ValueTable {
   /** The number of versions, current or not, that are encrypted under each key. */
   public SortedMap<DekId, Long> versionsByKey() {
     return ImmutableSortedMap.copyOf(
-        rows.list(
-            COUNTS,
-            (key, row) ->
-                Map.entry(Rows.parse(key, in -> new DekId(in.u32("dek_id"))), Rows.number(row))));
+        rows.page(
+                COUNTS,
+                COUNTS,
+                KeyRing.MAX_KEYS,
+                (key, row) ->
+                    Map.entry(Rows.parse(key, in -> new DekId(in.u32("dek_id"))), Rows.number(row)))
+            .items());
   }
 
   private void addToCount(DekId dek, int delta) {

@@ -149,7 +149,8 @@ class CodecsTest {
                   view.writers().get(StoredRowCodec.decodeKey(key).orElseThrow()).orElseThrow());
       case "!value" -> ValueCodec.encode(view.values().history(name(key.suffix(7))).orElseThrow());
       case "!change" ->
-          ValueCodec.encode(view.changes().after(number(key.suffix(8)) - 1, 1).get(0).values());
+          ValueCodec.encode(
+              view.changes().after(number(key.suffix(8)) - 1).items().get(0).values());
       case "!grants" ->
           AccessCodec.write(new ByteWriter(), view.access().grants(text(key.suffix(8)))).toBytes();
       case "!token" ->

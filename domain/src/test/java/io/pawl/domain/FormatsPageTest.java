@@ -48,7 +48,7 @@ class FormatsPageTest {
     state.execute(new Register(TestState.registration(TestState.STORAGE, 1)));
     state.write(TestState.put("a"));
     state.execute(new ChangeAccess(new AccessChange.Deny("a")));
-    Token token = new Token(Bytes.ofHex("00".repeat(32)), "a", false, 5, 0);
+    Token token = new Token(Bytes.ofHex("00".repeat(32)), "a", false, 5, 6);
     state.execute(new ChangeAccess(new AccessChange.CreateToken(token, List.of())));
     // Triggers a cleanup, which writes its cursor.
     state.skipTo(StateMachine.RESULT_RETENTION + 999);

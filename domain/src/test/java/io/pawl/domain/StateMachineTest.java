@@ -138,8 +138,8 @@ class StateMachineTest {
     TestState state = TestState.bootstrapped();
     Stream.of("a", "b", "c").forEach(name -> state.write(put(name)));
 
-    assertThat(state.view().changes().after(2, 1))
-        .containsExactly(new ChangeSet(3, List.of(new ChangedValue(new ValueName("b"), 1, false))));
+    assertThat(state.view().changes().after(2).items())
+        .startsWith(new ChangeSet(3, List.of(new ChangedValue(new ValueName("b"), 1, false))));
   }
 
   @Test
@@ -150,7 +150,7 @@ class StateMachineTest {
       state.write(put("a"));
     }
 
-    assertThat(state.view().changes().after(0, 10))
+    assertThat(state.view().changes().after(0).items())
         .extracting(ChangeSet::revision)
         .containsExactly(1001L, CHANGE_RETENTION + 1000);
   }

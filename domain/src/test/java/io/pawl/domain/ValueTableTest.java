@@ -34,7 +34,7 @@ class ValueTableTest {
   }
 
   private static List<String> list(TestState state, String prefix, String after, int limit) {
-    return state.view().values().list(prefix, after, limit).stream()
+    return state.view().values().list(prefix, after, limit).items().stream()
         .map(listed -> listed.name().value())
         .toList();
   }
@@ -45,7 +45,7 @@ class ValueTableTest {
     names.forEach(name -> state.write(put("dir/" + name)));
     state.write(put("dir0"));
 
-    assertThat(state.view().values().children("dir/"))
+    assertThat(state.view().values().children("dir/").toList())
         .isEqualTo(
             names.stream()
                 .map(name -> name.replaceFirst("/.*", "/"))

@@ -76,6 +76,7 @@ public record Response(
       case CHANGES_FORGOTTEN -> 410;
       case VERSION_MISMATCH -> 412;
       case VALUE_TOO_LARGE -> 413;
+      case DIRECTORY_TOO_LARGE -> 422;
       case OVERLOADED -> 429;
       case INTERNAL_ERROR -> 500;
       // Another member, or this one a little later, may be able to serve the request.

@@ -117,7 +117,8 @@ final class OfflineCommandsTest {
             "!envelope",
             "!result",
             "!revision",
-            "!value");
+            "!value",
+            "!writers");
     assertThat(log.out()).contains("entry ", "Bootstrap", "name=app/a");
     for (Output each : List.of(snapshot, log)) {
       assertThat(each.code()).isZero();

@@ -169,7 +169,7 @@ final class PipelineTest {
     String secret = follower.succeed(member.tokens.create("app", false, Duration.ZERO)).secret();
 
     assertThat(follower.run(token(secret), put("second"))).isInstanceOf(Outcome.Success.class);
-    assertThat(follower.succeed(member.tokens.list())).hasSize(2);
+    assertThat(follower.succeed(member.tokens.list(Bytes.EMPTY)).items()).hasSize(2);
   }
 
   @Test
@@ -226,7 +226,7 @@ final class PipelineTest {
       var unused = resultOf(follower.run(caller, KEY, 0, member.tokens::revokeSelf));
     }
 
-    assertThat(follower.succeed(member.tokens.list())).isEmpty();
+    assertThat(follower.succeed(member.tokens.list(Bytes.EMPTY)).items()).isEmpty();
   }
 
   @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pawl.app.cli.offline.NonceReport;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.kek.KekSource;
+import io.pawl.domain.Page;
 import io.pawl.domain.State;
 import io.pawl.domain.ValueTable;
 import io.pawl.domain.key.ClusterId;
@@ -62,7 +63,9 @@ final class ConcurrentWritersTest {
     List<Envelope> envelopes = new ArrayList<>();
     try (WriterRegistryStore store = node.openStore(id)) {
       State tables = new State(store);
-      for (ValueTable.Listed value : tables.values().list("", "", Integer.MAX_VALUE)) {
+      Page<ValueTable.Listed> values = tables.values().list("", "", Integer.MAX_VALUE);
+      assertThat(values.hasMore()).isFalse();
+      for (ValueTable.Listed value : values.items()) {
         envelopes.add(
             Envelope.decode(
                     tables.values().envelope(value.name(), value.history().newest()).orElseThrow())

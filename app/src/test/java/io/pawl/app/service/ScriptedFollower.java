@@ -47,9 +47,11 @@ public final class ScriptedFollower implements ReplicatedLog {
   public boolean hasQuorum = true;
   public int barriers;
 
-  private final VirtualTime time = new VirtualTime();
+  final CountingStore store = new CountingStore();
+  final VirtualTime time = new VirtualTime();
+
   private final StoreApplier leader = InMemoryMember.applier(leaderStore);
-  private final StoreApplier applier = InMemoryMember.applier(new InMemoryStore());
+  private final StoreApplier applier = InMemoryMember.applier(store);
   private final List<List<Proposal>> log = new ArrayList<>();
 
   public ScriptedFollower() {

@@ -304,6 +304,10 @@ public enum Sentinel {
       ExitClass.REFUSED,
       "The value is too large.",
       "Keep values within 1 MiB. `pawl seal` encrypts files of up to 64 MiB."),
+  DIRECTORY_TOO_LARGE(
+      ExitClass.REFUSED,
+      "The directory is too large to list in one response.",
+      "List it with `pawl list` or GET /v1/values, which are paginated."),
   DISK_SPACE_LOW(
       ExitClass.REFUSED,
       "The leader is low on disk space, and accepts only deletions.",

@@ -20,6 +20,8 @@ import net.jqwik.api.Tuple;
 
 /** Generates changes to tokens and access rules, and the guards that those changes invalidate. */
 final class AccessCommands {
+  static final List<String> PRINCIPALS = List.of("alice", "zoë");
+
   private static final long EXPIRY = 10;
 
   private AccessCommands() {}
@@ -69,7 +71,7 @@ final class AccessCommands {
   }
 
   private static Arbitrary<String> principals() {
-    return Arbitraries.of("alice", "zoë");
+    return Arbitraries.of(PRINCIPALS);
   }
 
   private static Arbitrary<Bytes> digests() {

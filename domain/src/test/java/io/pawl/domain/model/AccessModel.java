@@ -4,9 +4,11 @@ package io.pawl.domain.model;
 import static io.pawl.domain.model.Rejection.require;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import io.pawl.domain.Guard;
+import io.pawl.domain.Page;
 import io.pawl.domain.State;
 import io.pawl.domain.access.AccessChange;
 import io.pawl.domain.access.Grants;
@@ -91,15 +93,27 @@ final class AccessModel {
   }
 
   void verify(State state) {
-    assertThat(Maps.uniqueIndex(state.access().tokens(), Token::digest))
+    assertThat(
+            Maps.uniqueIndex(
+                state.access().tokens(Bytes.EMPTY, Page.MAX_ITEMS).items(), Token::digest))
         .as("tokens")
         .isEqualTo(tokens);
+    for (String principal : AccessCommands.PRINCIPALS) {
+      assertThat(state.access().expiringTokens(principal).items())
+          .as("expiring tokens")
+          .containsExactlyInAnyOrderElementsOf(
+              tokens.values().stream()
+                  .filter(token -> token.name().equals(principal) && token.expiresAt() != 0)
+                  .toList());
+    }
     assertThat(state.access().rulesVersion()).as("rules version").isEqualTo(rulesVersion);
 
     Map<String, Grants> expected = new TreeMap<>();
     for (String name : Iterables.concat(rules.keySet(), denied)) {
       expected.put(name, new Grants(denied.contains(name), rules.getOrDefault(name, List.of())));
     }
-    assertThat(state.access().grants()).as("access rules").isEqualTo(expected);
+    assertThat(ImmutableMap.copyOf(state.access().grantsAfter("").items()))
+        .as("access rules")
+        .isEqualTo(expected);
   }
 }

@@ -9,6 +9,7 @@ import io.pawl.domain.Command.Bootstrap;
 import io.pawl.domain.Command.Rewrap;
 import io.pawl.domain.Command.Rotate;
 import io.pawl.domain.State;
+import io.pawl.domain.WriterTable;
 import io.pawl.domain.fault.RefusalCode;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.CreatedAt;
@@ -225,7 +226,11 @@ final class KeysModel {
       storedKeys.put(
           id, new Key(key.purpose(), key.wrapped(), key.createdAt(), key.revision(), key.origin()));
       storedActive.put(key.purpose(), ring.orElseThrow().active(key.purpose()).id().value());
-      for (StoredRow stored : state.writers().list(key.id())) {
+      List<StoredRow> rows = state.writers().list(key.id(), Optional.empty()).items();
+      int highestEpoch = rows.stream().mapToInt(it -> it.row().lastSeen().value()).max().orElse(0);
+      assertThat(state.writers().summary(key.id()))
+          .isEqualTo(new WriterTable.Summary(rows.size(), highestEpoch));
+      for (StoredRow stored : rows) {
         storedWriters.put(new Slot(id, stored.key().slot().value()), stored.row());
       }
     }

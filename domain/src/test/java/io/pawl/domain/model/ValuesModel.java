@@ -253,7 +253,7 @@ final class ValuesModel {
 
   private static Map<String, List<Version>> storedValues(State state) {
     Map<String, List<Version>> stored = new TreeMap<>();
-    for (ValueTable.Listed value : state.values().list("", "", Integer.MAX_VALUE)) {
+    for (ValueTable.Listed value : state.values().list("", "", Integer.MAX_VALUE).items()) {
       List<Version> versions = new ArrayList<>();
       for (ValueVersion version : value.history().versions()) {
         Optional<Bytes> ciphertext = state.values().envelope(value.name(), version);
@@ -276,7 +276,7 @@ final class ValuesModel {
 
   private static List<Event> storedEvents(State state) {
     List<Event> stored = new ArrayList<>();
-    for (ChangeTable.ChangeSet changed : state.changes().after(0, Integer.MAX_VALUE)) {
+    for (ChangeTable.ChangeSet changed : state.changes().after(0).items()) {
       assertThat(changed.values()).as("events of one revision").isNotEmpty();
       for (ChangedValue value : changed.values()) {
         stored.add(

@@ -34,7 +34,11 @@ public final class AccessControl {
 
   /** Lists all tokens, without their secrets. */
   public List<Api.TokenInfo> tokens() {
-    return pawl.read(Api.TokenList.class, Call.of("GET", TOKENS)).tokens();
+    return PawlClient.paginate(
+            after -> pawl.read(Api.TokenList.class, Call.get(TOKENS + "?after=" + after)),
+            Api.TokenList::next)
+        .flatMap(page -> page.tokens().stream())
+        .toList();
   }
 
   /** Revokes a token, effective immediately. */
@@ -64,7 +68,11 @@ public final class AccessControl {
 
   /** Lists the rules of every principal that has any. */
   public List<Api.PrincipalRules> rules() {
-    return pawl.read(Api.RuleList.class, Call.of("GET", RULES)).names();
+    return PawlClient.paginate(
+            after -> pawl.read(Api.RuleList.class, Call.get(RULES + "?after=" + after)),
+            Api.RuleList::next)
+        .flatMap(page -> page.names().stream())
+        .toList();
   }
 
   private void write(Call call) {

@@ -238,8 +238,8 @@ public final class Api {
    */
   public record ReencryptResponse(long resealed, List<String> damaged, Optional<String> next) {}
 
-  /** The writers registered under a key. */
-  public record WriterList(List<Writer> writers) {}
+  /** A {@linkplain Page page} of the writers registered under a key. */
+  public record WriterList(List<Writer> writers, Optional<String> next) {}
 
   /**
    * A row of the writer registry: the node that owns a slot under a key, and the first and last
@@ -439,8 +439,8 @@ public final class Api {
     }
   }
 
-  /** All tokens, without their secrets. */
-  public record TokenList(List<TokenInfo> tokens) {}
+  /** A {@linkplain Page page} of tokens, without their secrets. */
+  public record TokenList(List<TokenInfo> tokens, Optional<String> next) {}
 
   /** The metadata of a token, without its secret. */
   public record TokenInfo(
@@ -452,8 +452,8 @@ public final class Api {
   /** A principal's access rules, which add to the default access to its own prefix. */
   public record PrincipalRules(String name, boolean denied, List<Rule> rules) {}
 
-  /** All principals that have access rules. */
-  public record RuleList(List<PrincipalRules> names) {}
+  /** A {@linkplain Page page} of the principals that have access rules. */
+  public record RuleList(List<PrincipalRules> names, Optional<String> next) {}
 
   /** A member's state digest at a log index; empty if the member has no digest for that index. */
   public record Digest(Optional<Long> digest) {}

@@ -246,7 +246,12 @@ public final class PawlClient implements AutoCloseable {
 
   /** Returns the writers that are registered under a key, sorted by slot. */
   public List<Api.Writer> writers(DekId key) {
-    return read(Api.WriterList.class, Call.get(WRITERS + "?key=" + key)).writers();
+    return paginate(
+            after ->
+                read(Api.WriterList.class, Call.get(WRITERS + "?key=" + key + "&after=" + after)),
+            Api.WriterList::next)
+        .flatMap(page -> page.writers().stream())
+        .toList();
   }
 
   /** Returns the registry row for a writer's slot, which may be owned by a different writer. */
@@ -412,8 +417,7 @@ public final class PawlClient implements AutoCloseable {
   }
 
   /** Follows the continuation tokens of a paginated endpoint, fetching later pages on demand. */
-  private static <P> Stream<P> paginate(
-      Function<String, P> read, Function<P, Optional<String>> next) {
+  static <P> Stream<P> paginate(Function<String, P> read, Function<P, Optional<String>> next) {
     return Stream.iterate(
             Optional.of(read.apply("")),
             Optional::isPresent,

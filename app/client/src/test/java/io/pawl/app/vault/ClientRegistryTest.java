@@ -54,7 +54,8 @@ final class ClientRegistryTest {
               cluster
                   .tables()
                   .writers()
-                  .list(cluster.tables().keys().activeStorageKey().orElseThrow()))
+                  .list(cluster.tables().keys().activeStorageKey().orElseThrow(), Optional.empty())
+                  .items())
           .extracting(row -> row.row().owner())
           .containsExactlyInAnyOrder(NodeId.of(other), NodeId.of(NAME.afterCollisions(1)));
     }

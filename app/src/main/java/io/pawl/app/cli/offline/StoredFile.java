@@ -124,22 +124,30 @@ final class StoredFile {
     Object content =
         switch (tableName) {
           case "!applied" -> tables.applied();
-          case "!change" -> tables.changes().after(-1, 1);
+          case "!change" -> tables.changes().after(-1).items();
           case "!count" -> tables.values().versionsByKey();
           case "!encryption" ->
               key.equals(KeyRingCodec.KEY)
                   ? tables.keys().ring().orElseThrow()
                   : StoredRowCodec.decode(key, row).orElseThrow();
+          case "!expiring" -> "index entry of a token";
           case "!forgotten" -> "last evicted result " + row.suffix("!result|".length()).toHex();
           case "!result" -> StoredResult.decode(row).orElseThrow().toResult();
-          case "!grants" -> tables.access().grants();
-          case "!token" -> tables.access().tokens();
+          case "!grants" -> tables.access().grantsAfter("").items();
+          case "!token" -> tables.access().tokens(Bytes.EMPTY, 1).items();
           case "!revision" -> tables.revision();
           case "!envelope" -> ValueTable.decodeEnvelopeRow(key, row);
-          case "!value" -> tables.values().list("", "", 1);
+          case "!value" -> tables.values().list("", "", 1).items();
+          case "!writers" -> tables.writers().summary(dekId(key.suffix("!writers|".length())));
           default -> row;
         };
     return new Part(tableName, content);
+  }
+
+  private static DekId dekId(Bytes encoded) {
+    return Decoded.parse(
+            encoded, Sentinel.STORED_VALUE_MALFORMED, in -> new DekId(in.u32("dek_id")))
+        .orElseThrow();
   }
 
   static boolean isValue(Bytes key) {

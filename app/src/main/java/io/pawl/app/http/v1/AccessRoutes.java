@@ -11,31 +11,39 @@ import io.pawl.app.http.Routes;
 import io.pawl.app.pipeline.Operation;
 import io.pawl.app.service.auth.AccessService;
 import io.pawl.app.service.auth.TokenService;
+import io.pawl.domain.Page;
 import io.pawl.domain.Result.Done;
 import io.pawl.domain.access.Grants;
 import io.pawl.domain.access.Rule;
 import io.pawl.domain.access.Token;
+import io.pawl.domain.wire.Bytes;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.SortedMap;
+import java.util.Map;
 
 /** {@code /v1/tokens} and {@code /v1/access}. */
 record AccessRoutes(TokenService tokens, AccessService access) {
 
   void addTo(Routes routes) {
-    routes.get("/v1/tokens", call -> tokens.list().map(AccessRoutes::tokenList));
+    routes.get("/v1/tokens", this::listTokens);
     routes.post("/v1/tokens", this::createToken);
     routes.delete("/v1/tokens/*", call -> changed(tokens.revoke(call.wildcard())));
 
-    routes.get("/v1/access", call -> access.list().map(AccessRoutes::ruleList));
+    routes.get(
+        "/v1/access",
+        call -> access.list(call.parameter("after").orElse("")).map(AccessRoutes::ruleList));
     routes.post("/v1/access/*?restore=true", call -> changed(access.restore(principal(call))));
     routes.post("/v1/access/*", this::allow);
     routes.delete(
         "/v1/access/*?prefix",
         call -> changed(access.remove(principal(call), call.parameter("prefix").orElseThrow())));
     routes.delete("/v1/access/*", this::deny);
+  }
+
+  private Operation<Response> listTokens(Call call) {
+    String after = call.parameter("after").orElse("");
+    checkArgument(after.matches("([0-9a-f]{64})?"), "?after must be the next field of a page.");
+    return tokens.list(Bytes.ofHex(after)).map(AccessRoutes::tokenList);
   }
 
   private Operation<Response> createToken(Call call) {
@@ -69,8 +77,11 @@ record AccessRoutes(TokenService tokens, AccessService access) {
     return change.map(done -> Response.json(new Api.WriteResponse(done.revision())));
   }
 
-  private static Response tokenList(List<Token> all) {
-    return Response.json(new Api.TokenList(Lists.transform(all, AccessRoutes::token)));
+  private static Response tokenList(Page<Token> page) {
+    return Response.json(
+        new Api.TokenList(
+            Lists.transform(page.items(), AccessRoutes::token),
+            page.next(token -> token.digest().toHex())));
   }
 
   private static Api.TokenInfo token(Token token) {
@@ -82,14 +93,17 @@ record AccessRoutes(TokenService tokens, AccessService access) {
         token.expiry().map(Instant::ofEpochMilli));
   }
 
-  private static Response ruleList(SortedMap<String, Grants> all) {
-    List<Api.PrincipalRules> principals = new ArrayList<>();
-    all.forEach(
-        (name, grants) -> {
-          List<Api.Rule> rules =
-              Lists.transform(grants.rules(), rule -> new Api.Rule(rule.level(), rule.prefix()));
-          principals.add(new Api.PrincipalRules(name, grants.denied(), rules));
-        });
-    return Response.json(new Api.RuleList(principals));
+  private static Response ruleList(Page<Map.Entry<String, Grants>> page) {
+    return Response.json(
+        new Api.RuleList(
+            Lists.transform(page.items(), entry -> rules(entry.getKey(), entry.getValue())),
+            page.next(Map.Entry::getKey)));
+  }
+
+  private static Api.PrincipalRules rules(String principal, Grants grants) {
+    return new Api.PrincipalRules(
+        principal,
+        grants.denied(),
+        Lists.transform(grants.rules(), rule -> new Api.Rule(rule.level(), rule.prefix())));
   }
 }

@@ -12,6 +12,7 @@ import io.pawl.app.pipeline.Operation;
 import io.pawl.app.service.keys.KeyService;
 import io.pawl.app.service.keys.WriterService;
 import io.pawl.app.service.values.Reencryption;
+import io.pawl.domain.Page;
 import io.pawl.domain.Result.Done;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.CreatedAt;
@@ -20,10 +21,12 @@ import io.pawl.domain.key.RingKey;
 import io.pawl.domain.writer.Incarnation;
 import io.pawl.domain.writer.LocalEpoch;
 import io.pawl.domain.writer.NodeName;
+import io.pawl.domain.writer.NodeSlot;
 import io.pawl.domain.writer.StoredRow;
 import io.pawl.domain.writer.WriterKey;
 import io.pawl.domain.writer.WriterRow;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.Optional;
 
 /** {@code /v1/keys} and {@code /v1/writers}. */
@@ -53,13 +56,7 @@ record KeyRoutes(KeyService keys, WriterService writers, Reencryption reencrypti
                         Response.json(
                             new Api.ReencryptResponse(it.versions(), it.damaged(), it.next()))));
 
-    routes.get(
-        "/v1/writers",
-        call ->
-            writers
-                .list(keyId(call))
-                .map(rows -> new Api.WriterList(Lists.transform(rows, KeyRoutes::writer)))
-                .map(Response::json));
+    routes.get("/v1/writers", this::listWriters);
     routes.get(
         "/v1/writers/*",
         call ->
@@ -67,6 +64,23 @@ record KeyRoutes(KeyService keys, WriterService writers, Reencryption reencrypti
                 .get(new NodeName(call.wildcard()), keyId(call))
                 .map(row -> Response.json(writer(row))));
     routes.post("/v1/writers/*", this::register);
+  }
+
+  private Operation<Response> listWriters(Call call) {
+    String after = call.parameter("after").orElse("");
+    checkArgument(after.matches("([0-9a-f]{4})?"), "?after must be a slot.");
+    Optional<NodeSlot> slot =
+        after.isEmpty()
+            ? Optional.empty()
+            : Optional.of(new NodeSlot(HexFormat.fromHexDigits(after)));
+    return writers.list(keyId(call), slot).map(KeyRoutes::writerList);
+  }
+
+  private static Response writerList(Page<StoredRow> page) {
+    return Response.json(
+        new Api.WriterList(
+            Lists.transform(page.items(), KeyRoutes::writer),
+            page.next(row -> row.key().slot().toString())));
   }
 
   private Operation<Response> register(Call call) {
@@ -111,8 +125,8 @@ record KeyRoutes(KeyService keys, WriterService writers, Reencryption reencrypti
         key.revision(),
         key.wrapped().bytes(),
         usage.versions(),
-        usage.writers().size(),
-        usage.epochsLeft(),
+        Math.toIntExact(usage.writers().writers()),
+        usage.writers().epochsLeft(),
         key.origin().map(ClusterId::toString));
   }
 

@@ -16,6 +16,7 @@ import io.pawl.app.service.values.ChangeFeed;
 import io.pawl.app.service.values.Edit;
 import io.pawl.app.service.values.ValueReads;
 import io.pawl.app.service.values.ValueWrites;
+import io.pawl.domain.Page;
 import io.pawl.domain.value.ValueChange.Condition;
 import io.pawl.domain.value.ValueName;
 import io.pawl.domain.value.ValueVersion;
@@ -31,7 +32,6 @@ import java.util.Optional;
 record ValueRoutes(ValueReads reads, ValueWrites writes) {
   private static final String VERSION = "Pawl-Version";
   private static final String OCTET_STREAM = "application/octet-stream";
-  private static final int MAX_PAGE_SIZE = 1000;
 
   void addTo(Routes routes) {
     routes.get("/v1/values/*?history=true", this::history);
@@ -77,7 +77,7 @@ record ValueRoutes(ValueReads reads, ValueWrites writes) {
 
   private Operation<Response> list(Call call) {
     long limit =
-        Longs.constrainToRange(call.number("limit").orElse(Long.MAX_VALUE), 1, MAX_PAGE_SIZE);
+        Longs.constrainToRange(call.number("limit").orElse(Long.MAX_VALUE), 1, Page.MAX_ITEMS);
     return reads
         .list(call.parameter("prefix").orElse(""), call.parameter("after").orElse(""), (int) limit)
         .map(

@@ -6,24 +6,25 @@ import static com.google.common.base.Preconditions.checkArgument;
 import io.pawl.app.pipeline.Context;
 import io.pawl.app.pipeline.Operation;
 import io.pawl.domain.Command;
+import io.pawl.domain.Page;
 import io.pawl.domain.Result;
 import io.pawl.domain.Result.Done;
 import io.pawl.domain.access.AccessChange;
 import io.pawl.domain.access.Grants;
 import io.pawl.domain.access.Permission;
 import io.pawl.domain.access.Rule;
-import java.util.SortedMap;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** Changes and lists the access rules. A change takes effect on every member at once. */
 public final class AccessService {
 
-  /** The rules of every principal that has any. */
-  public Operation<SortedMap<String, Grants>> list() {
+  /** Lists the rules of the principals that have any and follow {@code after}. */
+  public Operation<Page<Map.Entry<String, Grants>>> list(String after) {
     return Operation.read(
             "access.list",
             Permission.OPERATOR,
-            context -> context.blocking(() -> context.state().access().grants()))
+            context -> context.blocking(() -> context.state().access().grantsAfter(after)))
         .evenIfAuditFails();
   }
 

@@ -7,8 +7,10 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import com.google.common.io.BaseEncoding;
 import io.pawl.app.pipeline.Context;
 import io.pawl.app.pipeline.Operation;
+import io.pawl.domain.AccessTable;
 import io.pawl.domain.Command;
 import io.pawl.domain.Command.ChangeAccess;
+import io.pawl.domain.Page;
 import io.pawl.domain.Result;
 import io.pawl.domain.Result.Done;
 import io.pawl.domain.State;
@@ -36,6 +38,9 @@ public record TokenService(Entropy entropy) {
 
   /** How many expiring tokens a principal keeps, so that logins cannot fill the disk. */
   private static final int MAX_EXPIRING_TOKENS = 100;
+
+  /** How many tokens are checked for expiry whenever one is issued. */
+  private static final int EXPIRY_SAMPLE_SIZE = 100;
 
   /** A new token, and the only copy of its secret. */
   public record Issued(String secret, Token token) {
@@ -102,9 +107,7 @@ public record TokenService(Entropy entropy) {
             ttl.isZero() ? 0 : now + ttl.toMillis());
     return context
         .blocking(
-            () ->
-                new AccessChange.CreateToken(
-                    token, toEvict(context.state().access().tokens(), token)))
+            () -> new AccessChange.CreateToken(token, toEvict(context.state().access(), token)))
         // The secret is never stored, so a client's retry must not replay an earlier result.
         .thenCompose(creation -> context.proposeFresh(new ChangeAccess(creation)))
         .thenApply(Result::orThrow)
@@ -112,33 +115,40 @@ public record TokenService(Entropy entropy) {
   }
 
   /**
-   * Selects the tokens to evict: all expired ones, and the principal's oldest if it is over its
+   * Selects the tokens to evict: some expired ones, and the principal's oldest if it is over its
    * limit. A token never evicts one with a longer TTL.
    */
-  private static List<Bytes> toEvict(List<Token> all, Token added) {
+  private static List<Bytes> toEvict(AccessTable table, Token added) {
     List<Token> candidates =
-        all.stream()
-            .filter(
-                token ->
-                    token.name().equals(added.name()) && token.ttlMillis() <= added.ttlMillis())
+        table.expiringTokens(added.name()).items().stream()
+            .filter(token -> token.ttlMillis() <= added.ttlMillis())
             .sorted(Comparator.comparing(Token::createdAt))
             .toList();
     int surplus =
         added.expiresAt() == 0 ? 0 : Math.max(0, candidates.size() - MAX_EXPIRING_TOKENS + 1);
     return Stream.concat(
-            all.stream().filter(token -> token.isExpiredAt(added.createdAt())),
-            candidates.stream().limit(surplus))
+            candidates.stream().limit(surplus),
+            sample(table, added.digest()).filter(token -> token.isExpiredAt(added.createdAt())))
         .map(Token::digest)
         .distinct()
         .limit(AccessChange.MAX_EVICTED)
         .toList();
   }
 
-  public Operation<List<Token>> list() {
+  /** The tokens that follow a random digest, wrapping around at the end of the table. */
+  private static Stream<Token> sample(AccessTable table, Bytes random) {
+    return Stream.of(random, Bytes.EMPTY)
+        .flatMap(after -> table.tokens(after, EXPIRY_SAMPLE_SIZE).items().stream())
+        .limit(EXPIRY_SAMPLE_SIZE);
+  }
+
+  /** Lists the tokens whose digests follow {@code after}. */
+  public Operation<Page<Token>> list(Bytes after) {
     return Operation.read(
             "token.list",
             Permission.OPERATOR,
-            context -> context.blocking(context.state().access()::tokens))
+            context ->
+                context.blocking(() -> context.state().access().tokens(after, Page.MAX_ITEMS)))
         .evenIfAuditFails();
   }
 
@@ -154,8 +164,14 @@ public record TokenService(Entropy entropy) {
         .evenIfAuditFails();
   }
 
+  /** An id is a prefix of the digest, so the token is the first one after it. */
   private static Optional<Token> find(String id, State state) {
-    return state.access().tokens().stream().filter(token -> token.id().equals(id)).findFirst();
+    if (!BaseEncoding.base16().lowerCase().canDecode(id)) {
+      return Optional.empty();
+    }
+    return state.access().tokens(Bytes.ofHex(id), 1).items().stream()
+        .filter(token -> token.id().equals(id))
+        .findFirst();
   }
 
   /** Revokes the token that the request presents. */

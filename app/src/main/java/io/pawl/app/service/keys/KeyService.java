@@ -10,6 +10,7 @@ import io.pawl.app.service.cluster.ClusterView;
 import io.pawl.domain.Command;
 import io.pawl.domain.Result.Done;
 import io.pawl.domain.State;
+import io.pawl.domain.WriterTable;
 import io.pawl.domain.access.Permission;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
@@ -19,8 +20,6 @@ import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.KeyState;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.RingKey;
-import io.pawl.domain.writer.LocalEpoch;
-import io.pawl.domain.writer.StoredRow;
 import io.pawl.ports.MemberStatus;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,15 +38,7 @@ public record KeyService(KeyGenerator generator, ClusterView cluster) {
    *
    * @param versions how many versions of values are encrypted under it
    */
-  public record KeyUsage(RingKey key, KeyState state, long versions, List<StoredRow> writers) {
-    /** The fewest epochs that any writer has left. */
-    public int epochsLeft() {
-      return writers.stream()
-          .mapToInt(writer -> writer.row().lastSeen().remaining())
-          .min()
-          .orElse(LocalEpoch.MAX + 1);
-    }
-  }
+  public record KeyUsage(RingKey key, KeyState state, long versions, WriterTable.Summary writers) {}
 
   /** How many keys a rewrap has changed. */
   public record Rewrapped(long revision, int keys) {}
@@ -69,7 +60,7 @@ public record KeyService(KeyGenerator generator, ClusterView cluster) {
               key,
               ring.orElseThrow().stateOf(key),
               versions.getOrDefault(key.id(), 0L),
-              state.writers().list(key.id())));
+              state.writers().summary(key.id())));
     }
     return new Listing(generator.keys().keystore().cluster(), keys);
   }

@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.app.pipeline.Operation;
 import io.pawl.domain.Command;
+import io.pawl.domain.Page;
 import io.pawl.domain.Result;
 import io.pawl.domain.Result.Done;
 import io.pawl.domain.State;
@@ -17,20 +18,21 @@ import io.pawl.domain.writer.Incarnation;
 import io.pawl.domain.writer.LocalEpoch;
 import io.pawl.domain.writer.NodeId;
 import io.pawl.domain.writer.NodeName;
+import io.pawl.domain.writer.NodeSlot;
 import io.pawl.domain.writer.Registration;
 import io.pawl.domain.writer.StoredRow;
 import io.pawl.domain.writer.WriterKey;
 import io.pawl.ports.ReplicatedLog;
-import java.util.List;
+import java.util.Optional;
 
 /** The writer registry, for applications that encrypt under the cluster's keys themselves. */
 public record WriterService(ReplicatedLog log) {
 
-  public Operation<List<StoredRow>> list(DekId key) {
+  public Operation<Page<StoredRow>> list(DekId key, Optional<NodeSlot> after) {
     return Operation.read(
         "writer.list",
         Permission.OPERATOR,
-        context -> context.blocking(() -> context.state().writers().list(key)));
+        context -> context.blocking(() -> context.state().writers().list(key, after)));
   }
 
   /** The row in the writer's slot, even if another writer owns it. */

@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.app.pipeline.Context;
 import io.pawl.domain.ChangeTable;
+import io.pawl.domain.Page;
 import io.pawl.domain.State;
 import io.pawl.domain.StateMachine;
 import io.pawl.domain.fault.Fault;
@@ -21,7 +22,6 @@ import java.util.function.Supplier;
  * batch, and a read barrier once a second ends the feed if this member has lost the quorum.
  */
 public final class ChangeFeed {
-  private static final int REVISIONS_PER_BATCH = 100;
   private static final Duration HEARTBEAT = Duration.ofSeconds(1);
 
   private final Context context;
@@ -84,18 +84,17 @@ public final class ChangeFeed {
     State state = context.state();
     // Read before the scan, which therefore sees every change up to it.
     long revision = Math.max(delivered, state.revision());
-    List<ChangeTable.ChangeSet> changes = state.changes().after(delivered, REVISIONS_PER_BATCH);
+    Page<ChangeTable.ChangeSet> changes = state.changes().after(delivered);
     requireRetained(state);
     List<Event> events = new ArrayList<>();
     long last = delivered;
-    for (ChangeTable.ChangeSet change : changes) {
+    for (ChangeTable.ChangeSet change : changes.items()) {
       last = change.revision();
       change.values().stream()
           .filter(value -> value.name().value().startsWith(prefix))
           .forEach(value -> events.add(new Event(change.revision(), value)));
     }
-    return new Batch(
-        events, changes.size() < REVISIONS_PER_BATCH ? Math.max(last, revision) : last);
+    return new Batch(events, changes.hasMore() ? last : Math.max(last, revision));
   }
 
   /** A client that reads more slowly than others write must be told, not miss changes. */

@@ -6,6 +6,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import io.pawl.app.pipeline.Context;
 import io.pawl.app.pipeline.Operation;
 import io.pawl.domain.Command;
+import io.pawl.domain.Page;
 import io.pawl.domain.Result;
 import io.pawl.domain.State;
 import io.pawl.domain.ValueTable;
@@ -88,8 +89,8 @@ public record Reencryption(ValueCipher cipher) {
     Set<String> damaged = new TreeSet<>();
     String done = after;
     int bytes = 0;
-    List<ValueTable.Listed> values = state.values().list("", after, MAX_NAMES_PER_STEP);
-    for (ValueTable.Listed value : values) {
+    Page<ValueTable.Listed> values = state.values().list("", after, MAX_NAMES_PER_STEP);
+    for (ValueTable.Listed value : values.items()) {
       for (ValueVersion version : value.history().versions()) {
         if (Optional.of(version.key()).equals(active)) {
           continue;
@@ -110,10 +111,7 @@ public record Reencryption(ValueCipher cipher) {
       }
       done = value.name().value();
     }
-    return new Step(
-        outdated,
-        damaged,
-        values.size() < MAX_NAMES_PER_STEP ? Optional.empty() : Optional.of(done));
+    return new Step(outdated, damaged, values.next(value -> value.name().value()));
   }
 
   private Optional<Bytes> decrypt(ValueName name, Bytes envelope, Set<String> damaged) {

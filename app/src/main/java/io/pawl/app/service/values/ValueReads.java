@@ -4,8 +4,10 @@ package io.pawl.app.service.values;
 import static com.google.common.base.Preconditions.checkArgument;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import com.google.common.base.Utf8;
 import io.pawl.app.pipeline.Context;
 import io.pawl.app.pipeline.Operation;
+import io.pawl.domain.Page;
 import io.pawl.domain.State;
 import io.pawl.domain.ValueTable;
 import io.pawl.domain.access.Permission;
@@ -17,6 +19,8 @@ import io.pawl.domain.value.ValueHistory;
 import io.pawl.domain.value.ValueName;
 import io.pawl.domain.value.ValueVersion;
 import io.pawl.domain.wire.Bytes;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -27,6 +31,9 @@ import java.util.function.Supplier;
 public record ValueReads(ValueCipher cipher, Supplier<CompletableFuture<?>> nextCommit) {
   /** In place of a version number: the newest version. */
   public static final long LATEST = 0;
+
+  private static final int MAX_CHILDREN = 10_000;
+  private static final int MAX_CHILDREN_KIB = 256;
 
   /**
    * A version of a value.
@@ -43,7 +50,7 @@ public record ValueReads(ValueCipher cipher, Supplier<CompletableFuture<?>> next
    *
    * @param next the name after which the listing continues
    */
-  public record Page(List<Entry> entries, Optional<String> next) {}
+  public record Listing(List<Entry> entries, Optional<String> next) {}
 
   /** Reads a value. A deleted version can still be read by its number, until it is destroyed. */
   public Operation<Value> get(ValueName name, long number) {
@@ -114,27 +121,27 @@ public record ValueReads(ValueCipher cipher, Supplier<CompletableFuture<?>> next
   }
 
   /** Lists the values whose names start with the prefix and follow {@code after}, in order. */
-  public Operation<Page> list(String prefix, String after, int limit) {
+  public Operation<Listing> list(String prefix, String after, int limit) {
     return Operation.read(
         "value.list",
         Permission.readValues(prefix),
         context ->
-            context.blocking(
-                () -> page(context.state().values().list(prefix, after, limit), limit)));
+            context.blocking(() -> listing(context.state().values().list(prefix, after, limit))));
   }
 
-  private static Page page(List<ValueTable.Listed> scanned, int limit) {
-    return new Page(
-        scanned.stream()
+  private static Listing listing(Page<ValueTable.Listed> scanned) {
+    return new Listing(
+        scanned.items().stream()
             .filter(value -> value.history().current().isPresent())
             .map(value -> new Entry(value.name(), value.history().newest()))
             .toList(),
-        scanned.size() < limit
-            ? Optional.empty()
-            : Optional.of(scanned.get(limit - 1).name().value()));
+        scanned.next(value -> value.name().value()));
   }
 
-  /** Lists the direct children of a directory. Subdirectories have a trailing slash. */
+  /**
+   * Lists the direct children of a directory. Subdirectories have a trailing slash. The result is
+   * not paginated, so a large directory is refused.
+   */
   public Operation<List<String>> children(String directory) {
     return Operation.read(
         "value.list",
@@ -143,7 +150,19 @@ public record ValueReads(ValueCipher cipher, Supplier<CompletableFuture<?>> next
   }
 
   private static List<String> children(String directory, State state) {
-    List<String> children = state.values().children(directory);
+    List<String> children = new ArrayList<>();
+    int bytes = 0;
+    for (Iterator<String> all = state.values().children(directory).iterator(); all.hasNext(); ) {
+      String child = all.next();
+      children.add(child);
+      bytes += Utf8.encodedLength(child);
+      if (children.size() > MAX_CHILDREN || bytes > MAX_CHILDREN_KIB << 10) {
+        throw new Fault(
+            Sentinel.DIRECTORY_TOO_LARGE,
+            "Directory '%s' has more than %s entries, or more than %s KiB of names."
+                .formatted(directory, MAX_CHILDREN, MAX_CHILDREN_KIB));
+      }
+    }
     if (children.isEmpty()) {
       throw new Fault(Sentinel.VALUE_UNKNOWN, "Directory '%s' is empty.".formatted(directory));
     }

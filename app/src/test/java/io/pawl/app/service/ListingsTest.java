@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.pawl.app.service.values.Edit;
+import io.pawl.app.service.values.ValueReads;
+import io.pawl.domain.Command;
+import io.pawl.domain.Page;
+import io.pawl.domain.access.AccessChange;
+import io.pawl.domain.access.Token;
+import io.pawl.domain.value.ValueChange.Condition;
+import io.pawl.domain.value.ValueName;
+import io.pawl.domain.wire.Bytes;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Neither the size of a result nor the work to produce it grows with what is stored. */
+final class ListingsTest {
+  private final ScriptedFollower follower = new ScriptedFollower();
+  private final InMemoryMember member = follower.member;
+
+  @Test
+  void pages_of_long_names_are_bounded_in_bytes_and_omit_nothing() {
+    List<String> names = putLongNames(600);
+
+    List<String> listed = new ArrayList<>();
+    Optional<String> after = Optional.of("");
+    while (after.isPresent()) {
+      ValueReads.Listing page = follower.succeed(member.reads.list("dir/", after.get(), 1000));
+      assertThat(page.entries().size() * ValueName.MAX_LENGTH).isLessThan(Page.MAX_BYTES);
+      page.entries().forEach(entry -> listed.add(entry.name().value()));
+      after = page.next();
+    }
+
+    assertThat(listed).isEqualTo(names);
+  }
+
+  @Test
+  void a_directory_that_is_too_large_is_refused_without_reading_all_of_it() {
+    List<String> names = putLongNames(600);
+
+    assertThatThrownBy(() -> follower.succeed(member.reads.children("dir/")))
+        .hasMessageContaining("DIRECTORY_TOO_LARGE");
+    assertThat(follower.store.scans).isLessThan(names.size());
+    assertThat(follower.succeed(member.reads.children(""))).containsExactly("dir/");
+  }
+
+  @Test
+  void listing_the_keys_does_not_read_their_writers() {
+    var unused = putLongNames(1);
+    follower.store.resetCounts();
+
+    assertThat(follower.succeed(member.keys.list()).keys())
+        .anyMatch(key -> key.writers().writers() == 1);
+    assertThat(follower.store.scans).as("only the counts of versions").isOne();
+  }
+
+  @Test
+  void issuing_and_revoking_a_token_does_not_read_all_the_others() {
+    addTokens(1000, 0);
+
+    Token token = follower.succeed(member.tokens.create("bob", false, Duration.ofHours(1))).token();
+    follower.succeed(member.tokens.revoke(token.id()));
+
+    assertThat(follower.store.rowsScanned).isLessThan(250);
+  }
+
+  @Test
+  void issuing_a_token_removes_the_expired_ones_of_other_principals() {
+    addTokens(50, 1);
+    follower.await(follower.time.after(Duration.ofSeconds(1)));
+
+    Token token = follower.succeed(member.tokens.create("bob", false, Duration.ZERO)).token();
+
+    assertThat(follower.succeed(member.tokens.list(Bytes.EMPTY)).items()).containsExactly(token);
+  }
+
+  private void addTokens(int count, long expiresAt) {
+    for (int i = 0; i < count; i++) {
+      Token token = new Token(Token.digestOf("secret" + i), "app" + i, false, 0, expiresAt);
+      follower.commitElsewhere(
+          new Command.ChangeAccess(new AccessChange.CreateToken(token, List.of())));
+    }
+  }
+
+  private List<String> putLongNames(int count) {
+    List<String> names =
+        IntStream.range(0, count).mapToObj(i -> "dir/%04d".formatted(i) + "x".repeat(504)).toList();
+    follower.succeed(
+        member.writes.transact(
+            names.stream()
+                .<Edit>map(
+                    name -> new Edit.Store(new ValueName(name), Condition.NONE, "", Bytes.EMPTY))
+                .toList()));
+    return names;
+  }
+}
