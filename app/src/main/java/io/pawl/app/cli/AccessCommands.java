@@ -60,7 +60,7 @@ final class AccessCommands {
       @Override
       public String toString() {
         return right == null
-            ? name + " is no longer denied"
+            ? name + " has its default access"
             : "%s may %s %s".formatted(name, right, prefix);
       }
     }

@@ -5,10 +5,12 @@ import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.json.Json;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.AuditRecord;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,6 +78,11 @@ final class AuditCommand extends PawlCommand {
             .filter(entry -> caller == null || caller.equals(entry.principal()))
             .filter(entry -> name.isEmpty() || matchesName(entry))
             .forEach(entries::add);
+      } catch (UncheckedIOException e) {
+        throw new Fault(
+            Sentinel.FILE_UNREADABLE,
+            "Cannot read %s: %s.".formatted(file, e.getCause().getMessage()),
+            e);
       }
     }
     return entries.stream().sorted(Comparator.comparing(AuditRecord::time));

@@ -9,7 +9,6 @@ import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.client.ClientSettings;
 import io.pawl.app.client.PawlClient;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +17,6 @@ import picocli.CommandLine.Option;
 
 /** Base class for commands that connect to a cluster. */
 abstract class ClusterCommand extends PawlCommand {
-  private static final double MILLIS_PER_SECOND = 1000;
 
   @Option(
       names = "--addr",
@@ -28,9 +26,9 @@ abstract class ClusterCommand extends PawlCommand {
 
   @Option(
       names = "--timeout",
-      paramLabel = "SECONDS",
-      description = "Request timeout, including retries. Default: 10.")
-  private double timeoutSeconds = 10;
+      paramLabel = "DURATION",
+      description = "Request timeout including retries, such as 30s or 2m. Default: 10s.")
+  private String timeout = "10s";
 
   @Mixin private final TlsOptions tls = new TlsOptions();
 
@@ -62,10 +60,8 @@ abstract class ClusterCommand extends PawlCommand {
     checkArgument(
         urls != null,
         "No cluster address. Pass --addr or set PAWL_ADDR, for example to http://127.0.0.1:8200.");
-    checkArgument(timeoutSeconds > 0, "--timeout must be positive.");
-    ClientSettings settings =
-        connection(urls)
-            .withTimeout(Duration.ofMillis(Math.round(timeoutSeconds * MILLIS_PER_SECOND)));
+
+    ClientSettings settings = connection(urls).withTimeout(TimeArguments.parseTimeout(timeout));
     // There is deliberately no --token option: other users can see a process's arguments.
     String token = Strings.nullToEmpty(System.getenv("PAWL_TOKEN"));
     return token.isEmpty() ? settings : settings.withToken(token);

@@ -3,6 +3,7 @@ package io.pawl.app.cli;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import com.google.common.primitives.Doubles;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -45,5 +46,15 @@ final class TimeArguments {
               .formatted(text),
           e);
     }
+  }
+
+  /** Parses a duration, or a number of seconds that may have a fraction. */
+  static Duration parseTimeout(String text) {
+    Double seconds = Doubles.tryParse(text);
+    if (seconds == null || text.endsWith("d")) {
+      return parseDuration(text);
+    }
+    checkArgument(seconds > 0, "--timeout must be positive.");
+    return Duration.ofMillis(Math.round(seconds * 1000));
   }
 }

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.demo;
 
+import static com.google.common.base.Preconditions.checkState;
+
+import com.google.common.base.Stopwatch;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import com.google.common.net.HostAndPort;
@@ -35,6 +38,8 @@ import java.util.stream.Collectors;
 public final class LocalCluster implements AutoCloseable {
   private static final String HOST = "127.0.0.1";
   private static final Duration PAUSE = Duration.ofMillis(20);
+
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   private final Path home;
   private final Consumer<Fault> halt;
@@ -102,7 +107,12 @@ public final class LocalCluster implements AutoCloseable {
   /** Waits until every node is a member and has applied the same entries. */
   void awaitConvergence() {
     try (PawlClient client = connect()) {
-      while (!hasConverged(client.members())) {
+      Stopwatch elapsed = Stopwatch.createStarted();
+      for (List<Api.Member> members = client.members();
+          !hasConverged(members);
+          members = client.members()) {
+        checkState(
+            elapsed.elapsed().compareTo(TIMEOUT) < 0, "The members did not converge: %s", members);
         Uninterruptibles.sleepUninterruptibly(PAUSE);
       }
     }

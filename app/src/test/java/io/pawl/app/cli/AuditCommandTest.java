@@ -96,4 +96,10 @@ final class AuditCommandTest {
     assertThat(Output.of("audit", "file", "--since", "soon").err()).contains("Examples: yesterday");
     assertThat(Output.of("audit", "file", "--since", "2026-13-01").err()).contains("yesterday");
   }
+
+  @Test
+  void a_directory_is_reported_as_unreadable() {
+    assertThat(Output.of("audit", directory.toString()).err())
+        .startsWith("FILE_UNREADABLE: Cannot read " + directory);
+  }
 }

@@ -110,7 +110,7 @@ final class ClusterCommandsTest {
     assertThat(pawl("deny", "alice", "app/").err()).startsWith("RULE_UNKNOWN: ");
     pawl("deny", "alice");
     assertThat(pawl("access", "alice").out()).isEqualTo("alice  denied\n");
-    assertThat(pawl("allow", "alice").out()).isEqualTo("alice is no longer denied\n");
+    assertThat(pawl("allow", "alice").out()).isEqualTo("alice has its default access\n");
     assertThat(pawl("access").out()).isEmpty();
     assertThat(pawl("access", "alice").out()).isEqualTo("alice  write  alice/\n");
     assertThat(pawl("allow", "alice", "read").err()).contains("Missing PREFIX.");
