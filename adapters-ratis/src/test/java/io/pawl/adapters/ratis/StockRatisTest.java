@@ -25,7 +25,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import org.apache.ratis.client.RaftClient;
 import org.apache.ratis.conf.RaftProperties;
@@ -345,14 +344,28 @@ final class StockRatisTest {
   @Justifies("CandidateRpc")
   void a_state_machine_cannot_veto_its_own_candidacy() {
     Stream<String> callbacks =
-        Stream.concat(Stream.of(StateMachine.class), Stream.of(StateMachine.class.getClasses()))
+        Stream.of(
+                StateMachine.EventApi.class,
+                StateMachine.LeaderEventApi.class,
+                StateMachine.FollowerEventApi.class)
             .flatMap(api -> Stream.of(api.getMethods()))
             .map(Method::getName);
 
-    assertThat(callbacks)
-        .contains("notifyLeaderChanged")
-        .noneMatch(
-            name -> name.matches("(?i).*(elect|vote|candida|eligib|(can|may|should).*lead).*"));
+    // Pinned exactly, because a hook for this could have any name.
+    assertThat(callbacks.distinct().sorted())
+        .containsExactly(
+            "notifyConfigurationChanged",
+            "notifyExtendedNoLeader",
+            "notifyFollowerSlowness",
+            "notifyGroupRemove",
+            "notifyInstallSnapshotFromLeader",
+            "notifyLeaderChanged",
+            "notifyLeaderReady",
+            "notifyLogFailed",
+            "notifyNotLeader",
+            "notifyServerShutdown",
+            "notifySnapshotInstalled",
+            "notifyTermIndexUpdated");
   }
 
   @Test
@@ -364,7 +377,9 @@ final class StockRatisTest {
             .flatMap(Stream::of)
             .flatMap(executable -> Stream.of(executable.getParameterTypes()));
 
-    assertThat(parameterTypes).contains(KeyManager.class).doesNotContain(SSLContext.class);
+    assertThat(parameterTypes.map(Class::getSimpleName))
+        .contains("KeyManager")
+        .noneMatch(type -> type.equalsIgnoreCase("SSLContext"));
   }
 
   /** To Ratis, this looks like a certificate that expired after the handshake accepted it. */
