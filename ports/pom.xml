@@ -36,7 +36,7 @@
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <id>kit</id>
+            <id>contract-tests</id>
             <goals>
               <goal>test-jar</goal>
             </goals>

@@ -47,6 +47,8 @@ final class AccessRules {
               restore.principal(),
               new Grants(false, state.access().grants(restore.principal()).rules()),
               revision);
+    } else {
+      throw new AssertionError(change.getClass());
     }
     return new Done(revision, 0);
   }

@@ -35,7 +35,12 @@ public sealed interface Command {
     }
   }
 
-  /** Adds the initial storage and Raft keys, and registers a cohort of writers under them. */
+  /**
+   * Adds the initial storage and Raft keys.
+   *
+   * @param cohort writers to register under them. The entry format allows any, but members send
+   *     none, and register when they first encrypt
+   */
   record Bootstrap(
       CreatedAt createdAt, WrappedKey storage, WrappedKey raft, List<Registration> cohort)
       implements Command {
@@ -61,8 +66,9 @@ public sealed interface Command {
       implements Command {
 
     /**
-     * Only {@link #ROTATE} takes effect. The other kinds belong to the entry format, carry no key
-     * material, and are always refused.
+     * Only {@link #ROTATE} takes effect. The other kinds are reserved by the golden vectors (see
+     * {@code docs/formats.md}): they would turn encryption on, which in Pawl is never off, so they
+     * are decoded but always refused.
      */
     public enum Kind {
       ROTATE(1),

@@ -41,7 +41,7 @@ public sealed interface Guard {
     }
   }
 
-  /** For a principal that its connection identifies, so that only the rules are replicated. */
+  /** For a client certificate. Only a change to the access rules can invalidate it. */
   record ByCertificate(long rulesVersion) implements Guard {
     @Override
     public boolean holdsIn(State state) {

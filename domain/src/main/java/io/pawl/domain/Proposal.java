@@ -21,7 +21,7 @@ public record Proposal(RequestId id, Command command, Guard guard) {
   }
 
   /**
-   * Encodes a log entry. Proposals that are waiting at the same time share one.
+   * Encodes a log entry. Concurrent proposals are batched into one entry.
    *
    * <pre>
    * for each proposal: seen u64 | digest 16 | guard | length u32 | command

@@ -39,7 +39,8 @@ public record RequestId(long seen, long high, long low) {
     Matcher parts = KEY_FORMAT.matcher(key);
     checkArgument(
         parts.matches(),
-        "An idempotency key must be a revision, a hyphen, and 8 to 64 random letters or digits.");
+        "Idempotency-Key must have the form REVISION-RANDOM, such as 17-f81d4fae. Take REVISION"
+            + " from the Pawl-Revision header, and use 8 to 64 random characters.");
     String digested = scope + "\n" + parts.group(2);
     ByteBuffer digest =
         ByteBuffer.wrap(Hashing.sha256().hashString(digested, StandardCharsets.UTF_8).asBytes());

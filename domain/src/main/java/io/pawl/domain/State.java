@@ -13,7 +13,7 @@ import java.util.Optional;
  *
  * <pre>
  * "!applied"     term u64 | index u64 | digest u64, of the last applied log entry
- * "!revision"    u64, the number of proposals decided so far
+ * "!revision"    u64, the current revision
  * </pre>
  *
  * <p>Writes are buffered until the caller commits {@link #pendingWrites} atomically. Instances are
@@ -61,7 +61,7 @@ public final class State {
     return key.startsWith(ResultTable.RESULTS);
   }
 
-  /** The number of proposals decided so far, including refused ones but not retries. */
+  /** The current revision, which increases by one for each stored result and jumps on a restore. */
   public long revision() {
     return rows.counter(REVISION);
   }

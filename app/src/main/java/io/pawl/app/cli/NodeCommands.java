@@ -253,7 +253,9 @@ final class NodeCommands {
   }
 
   @Command(
-      description = "Tour the writer registry, failover and an engine swap on a temporary cluster.",
+      description =
+          "Demonstrate nonce safety, failover and switching storage engines on a temporary"
+              + " cluster.",
       footer = "pawl demo")
   static final class RunDemo extends PawlCommand {
     @Override

@@ -96,7 +96,8 @@ public final class Operation<T> {
   }
 
   /**
-   * Refuses a request that names no use case, so that it is audited and measured like any other.
+   * Refuses a request that is malformed or matches no route, so that it is audited and measured
+   * like any other.
    */
   public static <T> Operation<T> refused(Permission permission, Fault reason) {
     return of(

@@ -53,7 +53,7 @@ record Call(Invocation invocation, Status status, Optional<Version> version, Dur
   /**
    * A version of a value.
    *
-   * @param tag that of the call that wrote it
+   * @param tag the tag of the call that wrote this version
    */
   record Version(long number, long revision, String tag) {}
 

@@ -104,10 +104,7 @@ public enum Sentinel {
       ExitClass.INTEGRITY,
       "The path does not support this HTTP method.",
       "Use a supported method."),
-  INPUT_MALFORMED(
-      ExitClass.INTEGRITY,
-      "The input is invalid.",
-      "Correct the input and retry. `pawl COMMAND --help` shows an example."),
+  INPUT_MALFORMED(ExitClass.INTEGRITY, "The input is invalid.", "Correct the input and retry."),
   FILE_UNREADABLE(
       ExitClass.USAGE,
       "A file or directory could not be read.",
@@ -188,7 +185,7 @@ public enum Sentinel {
   ALREADY_INITIALIZED(
       ExitClass.REFUSED,
       "The cluster is already initialized.",
-      "If this node is a member, no action is needed. To create another cluster, start a node with"
+      "To create another cluster, start a node with"
           + " an empty data directory and without --join."),
   RECOVERY_REFUSED(
       ExitClass.REFUSED,
@@ -256,7 +253,8 @@ public enum Sentinel {
   STORE_UNSUPPORTED(
       ExitClass.REFUSED,
       "The storage engine is unavailable, or cannot read files written by another version.",
-      "Use a compatible version, or select another engine with --store, which rebuilds the store."),
+      "Select an available engine with --store, which rebuilds the store, or run the version that"
+          + " wrote it."),
   STORE_LOCKED(
       ExitClass.REFUSED,
       "Another process is using this data directory.",

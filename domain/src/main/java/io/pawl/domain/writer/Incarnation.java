@@ -32,8 +32,9 @@ public sealed interface Incarnation {
   }
 
   /**
-   * Version 1 registrations have no incarnation, so two of them with the same epoch count as a
-   * retry.
+   * Marks a registration in version 1 of the entry format, which cannot tell a clone from a retry.
+   * It exists only for the golden vectors: the API requires an incarnation, and {@code Receipts}
+   * issues no nonces without one.
    */
   record Absent() implements Incarnation {
     @Override

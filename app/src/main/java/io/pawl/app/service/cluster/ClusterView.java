@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * What this member can find out about the cluster without a leader.
+ * The cluster status that is available without a leader.
  *
  * @param self this member's current status
  * @param digests this member's state digest after a log entry, if it still knows it
@@ -55,7 +55,7 @@ public record ClusterView(
    * a flipped bit in memory.
    *
    * @return why this member must halt: it differs from a majority, or every member responded and no
-   *     majority agrees. An unreachable member halts no one
+   *     majority agrees. An unreachable member never causes a halt
    */
   public CompletableFuture<Optional<Fault>> compareDigests(long index) {
     return all(member -> peers.digest(member, index).exceptionally(down -> Optional.empty()))
