@@ -5,12 +5,11 @@ import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.json.Json;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.AuditRecord;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,6 +66,7 @@ final class AuditCommand extends PawlCommand {
             .orElse(Instant.MIN);
     List<AuditRecord> entries = new ArrayList<>();
     for (Path file : files) {
+      requireAuditLog(file);
       // Unlike Files.lines, this reader tolerates a truncated UTF-8 sequence.
       try (BufferedReader lines =
           new BufferedReader(
@@ -78,14 +78,24 @@ final class AuditCommand extends PawlCommand {
             .filter(entry -> caller == null || caller.equals(entry.principal()))
             .filter(entry -> name.isEmpty() || matchesName(entry))
             .forEach(entries::add);
-      } catch (UncheckedIOException e) {
-        throw new Fault(
-            Sentinel.FILE_UNREADABLE,
-            "Cannot read %s: %s.".formatted(file, e.getCause().getMessage()),
-            e);
       }
     }
     return entries.stream().sorted(Comparator.comparing(AuditRecord::time));
+  }
+
+  /** Finding no records in the wrong file must not look like finding no access. */
+  private void requireAuditLog(Path file) throws IOException {
+    if (Files.isDirectory(file)) {
+      throw usageError("%s is a directory. Specify the audit log files in it.".formatted(file));
+    }
+    try (InputStream in = Files.newInputStream(file)) {
+      int first = in.read();
+      if (first >= 0 && first != '{' && first != '\n') {
+        throw usageError(
+            "%s is not an audit log. To scan for nonce reuse, use `pawl check-nonces`."
+                .formatted(file));
+      }
+    }
   }
 
   private boolean matchesName(AuditRecord entry) {

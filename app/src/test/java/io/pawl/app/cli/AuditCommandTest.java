@@ -98,8 +98,10 @@ final class AuditCommandTest {
   }
 
   @Test
-  void a_directory_is_reported_as_unreadable() {
-    assertThat(Output.of("audit", directory.toString()).err())
-        .startsWith("FILE_UNREADABLE: Cannot read " + directory);
+  void a_directory_or_another_kind_of_file_is_refused() throws IOException {
+    Path backup = Files.writeString(directory.resolve("backup"), "PAWLSNP");
+
+    assertThat(Output.of("audit", directory.toString()).err()).contains("is a directory");
+    assertThat(Output.of("audit", backup.toString()).err()).contains("is not an audit log");
   }
 }
