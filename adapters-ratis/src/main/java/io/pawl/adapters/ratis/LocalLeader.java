@@ -1,16 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis;
 
+import io.pawl.adapters.ratis.LogStateMachine.Prerequisites;
 import io.pawl.adapters.ratis.patched.ReadConfirmation;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.Result;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.LogCipher;
 import io.pawl.ports.Member;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.apache.ratis.protocol.ClientId;
@@ -19,29 +22,44 @@ import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.exceptions.LeaderNotReadyException;
 import org.apache.ratis.protocol.exceptions.LeaderSteppingDownException;
+import org.apache.ratis.protocol.exceptions.StateMachineException;
 import org.apache.ratis.rpc.CallId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /**
  * Performs the leader's operations on this member. Refuses them with {@code NO_LEADER} while it is
  * not the leader.
  */
 final class LocalLeader implements Leader {
+  /** "pawl.log" in ASCII. Lets offline tools tell Pawl's entries from other applications'. */
+  static final long CLIENT_ID_PREFIX = 0x7061776c2e6c6f67L;
+
   private final RaftServer.Division division;
   private final ReadConfirmation confirmation;
   private final Function<Proposal, Optional<Result>> admission;
   private final MembershipChanges changes;
-  private final ClientId clientId = ClientId.randomId();
+  private final LogCipher cipher;
+  private final ClientId clientId =
+      ClientId.valueOf(new UUID(CLIENT_ID_PREFIX, UUID.randomUUID().getLeastSignificantBits()));
+
+  // Ratis logs messages, so keep the content out of toString().
   private final ProposalBatcher batcher =
-      new ProposalBatcher(this::append, ProposalBatcher.TIMEOUT);
+      new ProposalBatcher(
+          entry -> append(Message.valueOf(entry, () -> "entry")), ProposalBatcher.TIMEOUT);
+
+  /** A queue of their own, because the proposals in the other one may be waiting for these. */
+  private final ProposalBatcher prerequisites =
+      new ProposalBatcher(entry -> append(new Prerequisites(entry)), ProposalBatcher.TIMEOUT);
 
   LocalLeader(
       RaftServer.Division division,
       ReadConfirmation confirmation,
+      LogCipher cipher,
       Function<Proposal, Optional<Result>> admission) {
+    this.cipher = cipher;
     this.division = division;
     this.confirmation = confirmation;
     this.admission = admission;
@@ -86,16 +104,19 @@ final class LocalLeader implements Leader {
     List<CompletableFuture<Result>> results = new ArrayList<>(proposals.size());
     for (Proposal proposal : proposals) {
       results.add(
-          admission
-              .apply(proposal)
-              .map(CompletableFuture::completedFuture)
-              .orElseGet(() -> batcher.add(proposal)));
+          cipher.isPrerequisite(proposal)
+              ? prerequisites.add(proposal)
+              : admission
+                  .apply(proposal)
+                  .map(CompletableFuture::completedFuture)
+                  .orElseGet(() -> batcher.add(proposal)));
     }
+    prerequisites.flush();
     batcher.flush();
     return results;
   }
 
-  private CompletableFuture<List<Result>> append(ByteString entry) {
+  private CompletableFuture<List<Result>> append(Message entry) {
     if (!isReady()) {
       return CompletableFuture.failedFuture(notLeader());
     }
@@ -106,8 +127,7 @@ final class LocalLeader implements Leader {
             .setGroupId(division.getMemberId().getGroupId())
             .setCallId(CallId.getAndIncrement())
             .setType(RaftClientRequest.writeRequestType())
-            // Ratis logs messages, so keep the content out of toString().
-            .setMessage(Message.valueOf(entry, () -> "entry"))
+            .setMessage(entry)
             .build();
     try {
       // The division appends on this thread, whereas the server would hand off to another.
@@ -127,6 +147,13 @@ final class LocalLeader implements Leader {
   private List<Result> resultsOf(RaftClientReply reply) {
     if (reply.getException() instanceof LeaderSteppingDownException) {
       throw notLeader();
+    }
+    // The state machine fails a transaction only before the append, when it cannot protect it.
+    if (reply.getException() instanceof LeaderNotReadyException
+        || (reply.getException() instanceof StateMachineException refusal
+            && refusal.getCause() instanceof Fault)) {
+      throw new Fault(
+          Sentinel.NO_LEADER, "%s cannot encrypt log entries yet.".formatted(division.getId()));
     }
     return reply.getMessage() instanceof LogStateMachine.Results applied
         ? applied.results()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis;
 
+import io.pawl.adapters.ratis.sealed.SealedLog;
 import io.pawl.domain.LogPosition;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.Result;
@@ -8,6 +9,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Applier;
+import io.pawl.ports.LogCipher;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -40,6 +42,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class LogStateMachine extends BaseStateMachine {
   private final Applier applier;
+  private final LogCipher cipher;
+  private final SealedLog sealedLog;
   private final Consumer<Fault> halt;
   private final boolean startsNewLog;
   private final SnapshotDirectory snapshotDirectory;
@@ -66,11 +70,21 @@ final class LogStateMachine extends BaseStateMachine {
     }
   }
 
+  /** An entry that is authenticated but not encrypted. See {@link LogCipher#isPrerequisite}. */
+  record Prerequisites(ByteString content) implements Message {
+    @Override
+    public ByteString getContent() {
+      return content;
+    }
+  }
+
   /**
    * @param halt halts this member. It must ignore calls during a normal shutdown
    */
-  LogStateMachine(RatisSettings settings, Applier applier, Consumer<Fault> halt) {
+  LogStateMachine(RatisSettings settings, Applier applier, LogCipher cipher, Consumer<Fault> halt) {
     this.applier = applier;
+    this.cipher = cipher;
+    this.sealedLog = SealedLog.of(this, cipher, SealedLog.Mode.REQUIRING);
     this.halt = halt;
     this.startsNewLog =
         settings.bootstrap()
@@ -186,28 +200,47 @@ final class LogStateMachine extends BaseStateMachine {
 
   @Override
   public TransactionContext startTransaction(RaftClientRequest request) {
-    return TransactionContext.newBuilder()
-        .setStateMachine(this)
-        .setClientRequest(request)
-        .setLogData(request.getMessage().getContent())
-        .build();
+    TransactionContext transaction =
+        TransactionContext.newBuilder()
+            .setStateMachine(this)
+            .setClientRequest(request)
+            .setLogData(request.getMessage().getContent())
+            .build();
+    try {
+      return request.getMessage() instanceof Prerequisites entry
+          ? sealedLog.authenticating(transaction, cipher.mac(decode(entry.content())))
+          : sealedLog.sealing(transaction);
+    } catch (Fault noKey) {
+      // Ratis would never reply if this method threw.
+      return transaction.setException(noKey);
+    }
+  }
+
+  private static List<Proposal> decode(ByteString entry) {
+    return Proposal.decode(Bytes.wrap(entry.toByteArray())).orElseThrow();
   }
 
   @Override
   public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
     LogEntryProto entry = transaction.getLogEntry();
     LogPosition position = new LogPosition(entry.getTerm(), entry.getIndex());
-    applyLock.lock();
     try {
-      ByteString data = entry.getStateMachineLogEntry().getLogData();
-      snapshotter.onEntryApplied(data.size());
-      List<Proposal> proposals = Proposal.decode(Bytes.wrap(data.toByteArray())).orElseThrow();
-      List<Result> results = applier.apply(position, proposals);
-      notifyTermIndexUpdated(position.term(), position.index());
-      return CompletableFuture.completedFuture(new Results(results));
+      // Not under the lock, because this may wait for a key.
+      ByteString data = sealedLog.opened(transaction).getStateMachineLogEntry().getLogData();
+      return CompletableFuture.completedFuture(new Results(apply(position, data)));
     } catch (RuntimeException | Error failure) {
       halt.accept(applyFailure(position, failure));
       throw failure;
+    }
+  }
+
+  private List<Result> apply(LogPosition position, ByteString entry) {
+    applyLock.lock();
+    try {
+      snapshotter.onEntryApplied(entry.size());
+      List<Result> results = applier.apply(position, decode(entry));
+      notifyTermIndexUpdated(position.term(), position.index());
+      return results;
     } finally {
       applyLock.unlock();
     }

@@ -1,16 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis;
 
-import io.pawl.adapters.ratis.sealed.LogVisitor;
 import io.pawl.adapters.ratis.sealed.StoredLog;
-import io.pawl.domain.LogPosition;
-import io.pawl.domain.Proposal;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.key.DekId;
-import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Applier;
+import io.pawl.ports.LogCipher;
 import io.pawl.ports.support.DurableFile;
 import java.io.IOException;
 import java.io.InputStream;
@@ -95,52 +91,37 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
    * Applies every entry that the store is missing, committed or not. A write that was never
    * acknowledged may therefore take effect late.
    */
-  void replay(Applier applier) {
+  void replay(Applier applier, LogCipher cipher) {
     try {
-      if (snapshotIndex > applier.applied().index()) {
-        applier.readSnapshot(new SnapshotDirectory(directory).newest().orElseThrow());
-      }
+      readSnapshotIfAhead(applier);
       if (firstIndex > applier.applied().index() + 1) {
         throw new Fault(Sentinel.STATE_MISMATCH, describe(applier.applied().index()));
       }
-      new StoredLog(directory)
-          .read(
-              new LogVisitor() {
-                @Override
-                public void plain(long index, Bytes data) {
-                  var unused =
-                      applier.apply(
-                          new LogPosition(applier.applied().term(), index),
-                          Proposal.decode(data).orElseThrow());
-                }
-
-                @Override
-                public void sealed(long index, DekId key, Bytes envelope) {
-                  throw new Fault(
-                      Sentinel.LOG_DAMAGED, "Entry %s is unexpectedly encrypted.".formatted(index));
-                }
-
-                @Override
-                public void damaged(long offset, String reason) {
-                  throw new Fault(Sentinel.LOG_DAMAGED, "%s: %s".formatted(directory, reason));
-                }
-              });
+      LogAuthenticator.replay(directory, cipher, applier);
     } catch (IOException e) {
       throw new Fault(Sentinel.LOG_FAILED, "Cannot read %s.".formatted(directory), e);
     }
   }
 
+  /** The snapshot may hold the only copy of the keys that the log needs. */
+  private void readSnapshotIfAhead(Applier applier) throws IOException {
+    if (snapshotIndex > applier.applied().index()) {
+      applier.readSnapshot(new SnapshotDirectory(directory).newest().orElseThrow());
+    }
+  }
+
   /**
-   * Checks that the log, the snapshots and the store fit together, and repairs what a crash may
-   * have left behind, so that Ratis can start.
+   * Checks that the log, the snapshots and the store fit together, authenticates the log, and only
+   * then repairs what a crash may have left behind, so that Ratis can start.
    *
    * @param bootstrap whether this member bootstraps the cluster, in which case a store restored
    *     from a backup may exist without a log
    * @throws Fault {@code STATE_MISMATCH} if entries are missing from the log, the snapshots and the
    *     store alike, {@code LOG_DAMAGED} if the log is corrupted at or before the last applied
-   *     entry, or {@code LOG_FAILED} if a file cannot be read or written
+   *     entry, {@code LOG_ENTRY_ALTERED} if any entry is not authentic, or {@code LOG_FAILED} if a
+   *     file cannot be read or written
    */
-  void prepare(LogStateMachine machine, Applier applier, boolean bootstrap) {
+  void prepare(LogStateMachine machine, Applier applier, LogCipher cipher, boolean bootstrap) {
     long applied = applier.applied().index();
     boolean isLogLost = firstIndex == NONE && snapshotIndex == NONE && applied > 0 && !bootstrap;
     if (isLogLost || firstIndex > Math.max(snapshotIndex, applied) + 1) {
@@ -153,7 +134,19 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
     try {
       syncAll(directory.resolve(StoredLog.SEGMENT_DIRECTORY));
       syncAll(new SnapshotDirectory(directory).path());
-      new StoredLog(directory).truncateTornWrite(snapshotIndex, Math.max(snapshotIndex, applied));
+      readSnapshotIfAhead(applier);
+      long last = Math.max(firstIndex - 1, LogAuthenticator.check(directory, cipher));
+      // An empty store reports index 0, although it has not applied that entry.
+      long lastApplied = applied == 0 ? NONE : applied;
+      if (lastApplied > Math.max(last, snapshotIndex)) {
+        // The member would reuse those indexes, and its store would ignore the new entries.
+        throw new Fault(
+            Sentinel.LOG_DAMAGED,
+            "The log in %s ends at entry %s, but entry %s was already applied."
+                .formatted(directory, last, applied));
+      }
+      new StoredLog(directory)
+          .truncateTornWrite(snapshotIndex, Math.max(snapshotIndex, lastApplied));
       if (firstIndex > snapshotIndex + 1) {
         LOG.warn("Writing a snapshot to cover the purged part of the log. {}", describe(applied));
         machine.writeSnapshot();

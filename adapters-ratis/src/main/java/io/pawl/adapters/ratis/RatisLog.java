@@ -3,15 +3,19 @@ package io.pawl.adapters.ratis;
 
 import com.google.common.base.Throwables;
 import com.google.common.primitives.Ints;
+import com.google.common.primitives.Longs;
 import io.pawl.adapters.ratis.patched.PatchedRpc;
 import io.pawl.adapters.ratis.patched.ReadConfirmation;
+import io.pawl.adapters.ratis.sealed.StoredEntry;
 import io.pawl.domain.LogPosition;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.Result;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Applier;
+import io.pawl.ports.LogCipher;
 import io.pawl.ports.Member;
 import io.pawl.ports.ReplicatedLog;
 import io.pawl.ports.support.ResourceStack;
@@ -74,11 +78,11 @@ public final class RatisLog implements ReplicatedLog {
   /** Completes with the first fatal error, or is cancelled by a normal shutdown. */
   private final CompletableFuture<Fault> halted = new CompletableFuture<>();
 
-  private RatisLog(RatisSettings settings, Applier applier, InstantSource clock)
+  private RatisLog(RatisSettings settings, Applier applier, LogCipher cipher, InstantSource clock)
       throws IOException {
-    stateMachine = new LogStateMachine(settings, applier, halted::complete);
+    stateMachine = new LogStateMachine(settings, applier, cipher, halted::complete);
     RaftDirectory.of(settings.directory(), settings.cluster())
-        .prepare(stateMachine, applier, settings.bootstrap());
+        .prepare(stateMachine, applier, cipher, settings.bootstrap());
     ReadConfirmation confirmation = new ReadConfirmation();
     server =
         RaftServer.newBuilder()
@@ -97,7 +101,7 @@ public final class RatisLog implements ReplicatedLog {
             .setOption(RaftStorage.StartupOption.RECOVER)
             .build();
     division = server.getDivision(settings.group().getGroupId());
-    local = new LocalLeader(division, confirmation, settings.admission());
+    local = new LocalLeader(division, confirmation, cipher, settings.admission());
     remote = new RemoteLeader(settings, this::leader, division.getInfo()::getCurrentTerm);
     barrier =
         new ReadBarrier(
@@ -118,22 +122,29 @@ public final class RatisLog implements ReplicatedLog {
   }
 
   /**
-   * Starts this member, which applies committed entries from then on.
+   * Authenticates the whole log and starts this member, which applies committed entries from then
+   * on.
    *
    * @param halt terminates the process. Called at most once, on a dedicated thread, if an entry
    *     cannot be applied, the log fails, or Ratis closes the log because this member was removed
-   * @throws Fault {@code ADDRESS_UNAVAILABLE}, {@code LOG_FAILED} or {@code LOG_DAMAGED}, or {@code
-   *     STATE_MISMATCH} if entries are missing from the log, the snapshots and the store alike
+   * @throws Fault {@code ADDRESS_UNAVAILABLE}, {@code LOG_FAILED}, {@code LOG_DAMAGED} or {@code
+   *     LOG_ENTRY_ALTERED}, or {@code STATE_MISMATCH} if entries are missing from the log, the
+   *     snapshots and the store alike
    */
-  public static RatisLog start(RatisSettings settings, Applier applier, Consumer<Fault> halt) {
-    return start(settings, applier, halt, InstantSource.system());
+  public static RatisLog start(
+      RatisSettings settings, Applier applier, LogCipher cipher, Consumer<Fault> halt) {
+    return start(settings, applier, cipher, halt, InstantSource.system());
   }
 
   static RatisLog start(
-      RatisSettings settings, Applier applier, Consumer<Fault> halt, InstantSource clock) {
+      RatisSettings settings,
+      Applier applier,
+      LogCipher cipher,
+      Consumer<Fault> halt,
+      InstantSource clock) {
     @Nullable RatisLog log = null;
     try {
-      log = new RatisLog(settings, applier, clock);
+      log = new RatisLog(settings, applier, cipher, clock);
       log.server.start();
       // Halt on a dedicated thread, because shutdown waits for Ratis' own threads to finish.
       var unused = log.halted.thenAcceptAsync(halt, task -> new Thread(task, "pawl-halt").start());
@@ -197,9 +208,24 @@ public final class RatisLog implements ReplicatedLog {
     return RaftDirectory.of(directory, cluster).isOnlyMember();
   }
 
-  /** Applies the entries in a stopped member's log that its store is missing, committed or not. */
-  public static void replay(Path directory, ClusterId cluster, Applier applier) {
-    RaftDirectory.of(directory, cluster).replay(applier);
+  /**
+   * Authenticates a stopped member's log, and applies the entries that its store is missing,
+   * committed or not.
+   *
+   * @param cipher takes its keys from the applier's state
+   */
+  public static void replay(Path directory, ClusterId cluster, Applier applier, LogCipher cipher) {
+    RaftDirectory.of(directory, cluster).replay(applier, cipher);
+  }
+
+  /** Returns the latest snapshot in the directory of a {@code StoredLog}. */
+  public static Optional<Path> latestSnapshot(Path groupDirectory) throws IOException {
+    return new SnapshotDirectory(groupDirectory).newest();
+  }
+
+  /** Returns whether an entry was written by Pawl, rather than by another Ratis application. */
+  public static boolean isPawlEntry(StoredEntry entry) {
+    return entry.clientId().startsWith(Bytes.wrap(Longs.toByteArray(LocalLeader.CLIENT_ID_PREFIX)));
   }
 
   @Override

@@ -39,9 +39,9 @@ import org.jspecify.annotations.Nullable;
  * @param notReadyReason supplies the reason why this member must not be elected at the moment, such
  *     as being unable to unwrap its keys, or empty if it is eligible
  * @param tls must trust only member certificates; null disables TLS
- * @param admission called on the leader for every proposal, local or relayed, before it is queued.
- *     If it returns a result, the proposal completes with that result and is not appended. Must
- *     neither block nor throw
+ * @param admission called on the leader for every proposal, local or relayed, before it is queued,
+ *     except for the prerequisites of sealing. If it returns a result, the proposal completes with
+ *     that result and is not appended. Must neither block nor throw
  */
 public record RatisSettings(
     Member self,

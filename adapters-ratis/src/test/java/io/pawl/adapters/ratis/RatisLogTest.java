@@ -6,9 +6,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.net.HostAndPort;
+import io.pawl.domain.Command;
+import io.pawl.domain.Proposal;
+import io.pawl.domain.RequestId;
 import io.pawl.domain.Result;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.writer.Incarnation;
+import io.pawl.domain.writer.LocalEpoch;
+import io.pawl.domain.writer.NodeId;
+import io.pawl.domain.writer.Registration;
 import io.pawl.ports.Member;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -16,6 +24,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.apache.ratis.server.RaftServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -148,6 +157,65 @@ final class RatisLogTest {
       cluster.start("n1", new MemoryApplier());
       cluster.awaitLeader();
       assertThat(cluster.applier("n1").proposals()).containsExactly(1L, 13L);
+    }
+  }
+
+  @Test
+  void prerequisites_need_neither_a_session_nor_admission_but_everything_else_does() {
+    try (TestCluster cluster = TestCluster.started(directory, 1)) {
+      RatisLog log = cluster.log(cluster.awaitLeader());
+      Result full = new Result.Refused(Sentinel.DISK_SPACE_LOW, "");
+      cluster.cipher("n1").canSeal = false;
+
+      assertThat(log.propose(TestCluster.proposal(1)).join())
+          .isInstanceOfSatisfying(
+              Result.Refused.class,
+              refused -> assertThat(refused.sentinel()).isEqualTo(Sentinel.NO_LEADER));
+      cluster.setAdmission("n1", any -> Optional.of(full));
+      assertThat(log.propose(TestCluster.proposal(2)).join()).isEqualTo(full);
+      assertThat(log.propose(registration(3)).join()).isInstanceOf(Result.Done.class);
+      assertThat(cluster.applier("n1").proposals()).containsExactly(3L);
+    }
+  }
+
+  @Test
+  void a_prerequisite_does_not_queue_behind_other_proposals() {
+    try (TestCluster cluster = TestCluster.started(directory, 1)) {
+      RatisLog log = cluster.log(cluster.awaitLeader());
+      cluster.applier("n1").block();
+      for (int number = 0; number <= ProposalBatcher.MAX_QUEUED_PROPOSALS; number++) {
+        var unused = log.propose(TestCluster.proposal(number));
+      }
+
+      var unused = log.propose(registration(-2));
+      cluster.applier("n1").resume();
+
+      await(() -> cluster.applier("n1").proposals().contains(-2L));
+      assertThat(cluster.applier("n1").proposals()).startsWith(0L, -2L);
+    }
+  }
+
+  private static Proposal registration(long number) {
+    return new Proposal(
+        new RequestId(0, 0, number),
+        new Command.Register(
+            new Registration(new DekId(7), new NodeId(1), new LocalEpoch(0), Incarnation.ABSENT)));
+  }
+
+  @Test
+  void a_member_without_the_key_waits_before_the_entry_and_keeps_replicating() {
+    try (TestCluster cluster = TestCluster.started(directory, 2)) {
+      String follower = cluster.awaitFollowers().get(0);
+      cluster.cipher(follower).hasKey = false;
+
+      cluster.append(1);
+      cluster.append(2);
+      await(() -> cluster.cipher(follower).failedOpens.get() > 1);
+      assertThat(cluster.applier(follower).proposals()).isEmpty();
+
+      cluster.cipher(follower).hasKey = true;
+      cluster.awaitSameState();
+      assertThat(cluster.halts()).isEmpty();
     }
   }
 

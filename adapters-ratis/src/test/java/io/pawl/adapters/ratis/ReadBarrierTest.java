@@ -4,6 +4,7 @@ package io.pawl.adapters.ratis;
 import static io.pawl.adapters.ratis.TestCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.adapters.ratis.sealed.FakeCipher;
 import io.pawl.domain.LogPosition;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -95,6 +96,6 @@ final class ReadBarrierTest {
 
   private static LogStateMachine machine(Path directory, MemoryApplier applier) {
     return new LogStateMachine(
-        new TestCluster(directory, 1).settings("n1", null), applier, halt -> {});
+        new TestCluster(directory, 1).settings("n1", null), applier, new FakeCipher(), halt -> {});
   }
 }

@@ -7,6 +7,7 @@ import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import com.google.common.net.HostAndPort;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.adapters.ratis.sealed.FakeCipher;
 import io.pawl.domain.Command;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.RequestId;
@@ -58,6 +59,7 @@ final class TestCluster implements AutoCloseable {
   private final Map<String, Member> members = new TreeMap<>();
   private final Map<String, RatisLog> logs = new ConcurrentHashMap<>();
   private final Map<String, MemoryApplier> appliers = new ConcurrentHashMap<>();
+  private final Map<String, FakeCipher> ciphers = new ConcurrentHashMap<>();
   private final Queue<Fault> halts = new ConcurrentLinkedQueue<>();
   private final Map<String, Function<Proposal, Optional<Result>>> admissions =
       new ConcurrentHashMap<>();
@@ -194,7 +196,11 @@ final class TestCluster implements AutoCloseable {
     logs.put(
         name,
         RatisLog.start(
-            settings(name, tls), applier, halts::add, () -> Instant.now().plus(clockOffset)));
+            settings(name, tls),
+            applier,
+            cipher(name),
+            halts::add,
+            () -> Instant.now().plus(clockOffset)));
   }
 
   /** Returns the member names, keyed by port. */
@@ -223,6 +229,10 @@ final class TestCluster implements AutoCloseable {
 
   MemoryApplier applier(String name) {
     return requireNonNull(appliers.get(name));
+  }
+
+  FakeCipher cipher(String name) {
+    return ciphers.computeIfAbsent(name, any -> new FakeCipher());
   }
 
   Queue<Fault> halts() {

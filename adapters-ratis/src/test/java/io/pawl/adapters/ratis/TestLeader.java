@@ -4,6 +4,7 @@ package io.pawl.adapters.ratis;
 import com.google.common.base.Stopwatch;
 import io.pawl.adapters.ratis.patched.PatchedRpc;
 import io.pawl.adapters.ratis.patched.ReadConfirmation;
+import io.pawl.adapters.ratis.sealed.FakeCipher;
 import io.pawl.ports.Member;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -91,7 +92,9 @@ final class TestLeader implements AutoCloseable {
                 .setProperties(properties)
                 .setParameters(parameters)
                 .setOption(RaftStorage.StartupOption.RECOVER)
-                .setStateMachine(new LogStateMachine(settings, new MemoryApplier(), ignored -> {}))
+                .setStateMachine(
+                    new LogStateMachine(
+                        settings, new MemoryApplier(), new FakeCipher(), ignored -> {}))
                 .setGroup(RaftGroup.valueOf(settings.group().getGroupId(), members))
                 .build();
     server = newServer.get();

@@ -5,12 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.adapters.ratis.sealed.LogVisitor;
+import io.pawl.adapters.ratis.sealed.StoredEntry;
 import io.pawl.adapters.ratis.sealed.StoredLog;
-import io.pawl.domain.Proposal;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.key.DekId;
-import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -18,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -171,22 +170,17 @@ final class TornLogTest {
     Path open = segment("log_inprogress_");
     Files.write(open, Arrays.copyOf(original, end(2)));
     Path closed = open.resolveSibling("log_0-" + (ends.size() - 1));
-    List<Long> proposals = new ArrayList<>();
+    List<Long> indexes = new ArrayList<>();
 
     log()
         .read(
             new LogVisitor() {
               @Override
-              public void plain(long index, Bytes data) {
-                proposals.add(Proposal.decode(data).orElseThrow().get(0).id().low());
-                if (proposals.size() == PROPOSALS - 2) {
+              public void entry(StoredEntry entry) {
+                indexes.add(entry.index());
+                if (indexes.size() == ends.size() - 2) {
                   close(open, closed);
                 }
-              }
-
-              @Override
-              public void sealed(long index, DekId key, Bytes envelope) {
-                throw new AssertionError(index);
               }
 
               @Override
@@ -195,7 +189,7 @@ final class TornLogTest {
               }
             });
 
-    assertThat(proposals).containsExactly(1L, 2L, 3L, 4L, 5L, 6L);
+    assertThat(indexes).isEqualTo(LongStream.range(0, ends.size()).boxed().toList());
   }
 
   private void close(Path open, Path closed) {
@@ -214,7 +208,10 @@ final class TornLogTest {
     Files.move(open, open.resolveSibling("log_0-" + (ends.size() - 1)));
     Files.write(open.resolveSibling("log_inprogress_" + (ends.size() + 5)), new byte[0]);
 
-    assertThatThrownBy(() -> RatisLog.replay(cluster.directory("n1"), TestCluster.CLUSTER, store))
+    assertThatThrownBy(
+            () ->
+                RatisLog.replay(
+                    cluster.directory("n1"), TestCluster.CLUSTER, store, cluster.cipher("n1")))
         .hasMessageContaining("Entries " + ends.size() + " to");
   }
 
@@ -230,6 +227,16 @@ final class TornLogTest {
 
     assertCorruptionIsReported(new MemoryApplier());
     assertThat(closed).hasBinaryContent(corrupted);
+  }
+
+  @Test
+  void a_log_whose_last_segment_is_missing_is_corrupted_if_that_was_applied() throws IOException {
+    cluster.start("n1", store);
+    cluster.append(PROPOSALS + 1L);
+    cluster.stop("n1");
+    Files.delete(segment("log_inprogress_"));
+
+    assertCorruptionIsReported(store);
   }
 
   private void assertCorruptionIsReported(MemoryApplier applier) {

@@ -182,9 +182,9 @@ public final class Demo {
     String report = shell.run("", command);
     transcript.add("$ pawl " + String.join(" ", command));
     report.lines().forEach(transcript::add);
-    // A header and one line per key. A reused nonce would add an error.
+    // A header, two storage keys and the raft key. A reused nonce would add an error.
     checkState(
-        report.startsWith("KEY") && report.lines().count() == 3, "Unexpected report: %s", report);
+        report.startsWith("KEY") && report.lines().count() == 4, "Unexpected report: %s", report);
     transcript.endStep("No nonce was used twice.");
   }
 

@@ -9,6 +9,7 @@ import io.pawl.app.client.Api;
 import io.pawl.app.node.DataDirectory.MemberIdentity;
 import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.service.keys.Keys;
+import io.pawl.app.service.keys.RaftCipher;
 import io.pawl.domain.State;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
@@ -123,7 +124,8 @@ record ClusterSetup(NodeResources node) {
     DataDirectory directory = node.directory();
     MemberIdentity scratch = directory.allocateMember(member.clusterId(), false);
     try (WriterRegistryStore own = node.openStore(member);
-        WriterRegistryStore replayed = node.openStore(scratch)) {
+        WriterRegistryStore replayed = node.openStore(scratch);
+        Keys keys = new Keys(node.kek(), new Keystore(member.clusterId()))) {
       StoreApplier source = new StoreApplier(member.clusterId(), own, node.kek()::unwrap);
       StoreApplier replay = new StoreApplier(member.clusterId(), replayed, node.kek()::unwrap);
       if (source.applied().index() > 0) {
@@ -131,7 +133,8 @@ record ClusterSetup(NodeResources node) {
         replay.readSnapshot(directory.backup());
         Files.delete(directory.backup());
       }
-      RatisLog.replay(directory.log(member), member.clusterId(), replay);
+      RaftCipher cipher = new RaftCipher(keys, () -> new State(replayed).keys().ring());
+      RatisLog.replay(directory.log(member), member.clusterId(), replay, cipher);
       authorization.accept(new State(replayed));
       var unused = replay.writeSnapshot(directory.backup());
     } catch (IOException e) {

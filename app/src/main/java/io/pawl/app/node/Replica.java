@@ -4,6 +4,7 @@ package io.pawl.app.node;
 import static java.util.stream.Collectors.joining;
 
 import com.google.common.base.Suppliers;
+import com.google.common.base.Throwables;
 import io.pawl.adapters.ratis.RatisLog;
 import io.pawl.adapters.ratis.RatisSettings;
 import io.pawl.app.http.Router;
@@ -27,6 +28,7 @@ import io.pawl.app.service.cluster.StatusService;
 import io.pawl.app.service.keys.KeyService;
 import io.pawl.app.service.keys.Keys;
 import io.pawl.app.service.keys.MemberRegistry;
+import io.pawl.app.service.keys.RaftCipher;
 import io.pawl.app.service.keys.WriterService;
 import io.pawl.app.service.values.Reencryption;
 import io.pawl.app.service.values.ValueCipher;
@@ -36,6 +38,7 @@ import io.pawl.app.tls.Credentials;
 import io.pawl.app.vault.WriterSessions;
 import io.pawl.domain.State;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.ports.Member;
@@ -67,9 +70,14 @@ final class Replica implements AutoCloseable {
   private final Keys keys;
   private final DiskReserve disk;
   private final StoreApplier applier;
+  private final RaftCipher raftCipher;
   private final ReplicatedLog log;
   private final MemberRegistry registry;
+  private final WriterSessions sessions;
   private final ClusterView cluster;
+
+  /** The last failure of {@link #maintainKeys}, so that it is logged only once. */
+  private volatile String lastKeyFailure = "";
 
   /**
    * Starts the member stored in the data directory. If that fails, everything opened so far is
@@ -106,7 +114,7 @@ final class Replica implements AutoCloseable {
     self = settings.self(identity.id());
     store = closeables.add(new CachedStore(node.openStore(identity)));
     keys = closeables.add(new Keys(node.kek(), new Keystore(identity.clusterId())));
-    new State(store).keys().ring().ifPresent(keys::load);
+    ring().ifPresent(keys::load);
     disk = diskReserve(settings);
     applier = new StoreApplier(identity.clusterId(), store, keys::find, disk.bytes() / 2);
     RatisSettings ratis =
@@ -119,9 +127,12 @@ final class Replica implements AutoCloseable {
             () -> keys.problem().map(Fault::getMessage),
             node.memberCredentials() == null ? null : node.memberCredentials().context(),
             proposal -> disk.admit(proposal, store));
-    log = closeables.add(RatisLog.start(ratis, applier, halt));
+    raftCipher = new RaftCipher(keys, this::ring);
+    log = closeables.add(RatisLog.start(ratis, applier, raftCipher, halt));
     node.directory().deleteOtherStores(identity, node.engine());
     registry = new MemberRegistry(log, applier.readableState(), node.environment().entropy());
+    sessions =
+        new WriterSessions(self.name(), keys.keystore(), registry, node.environment().entropy());
     cluster = new ClusterView(log, node.peers(), this::status, applier::digestAt);
     closeables.add(node.scheduler().repeat(this::maintainKeys, KEY_CHECK_INTERVAL));
   }
@@ -151,8 +162,6 @@ final class Replica implements AutoCloseable {
 
   private Services services() {
     Environment environment = node.environment();
-    WriterSessions sessions =
-        new WriterSessions(self.name(), keys.keystore(), registry, environment.entropy());
     ValueCipher cipher = new ValueCipher(keys, sessions);
     ValueReads reads = new ValueReads(cipher, applier::nextCommit);
     return new Services(
@@ -168,6 +177,7 @@ final class Replica implements AutoCloseable {
             cluster,
             store,
             () -> keys.problem().isEmpty(),
+            raftCipher::canSeal,
             disk,
             environment.auditLog(),
             environment.metrics()),
@@ -200,18 +210,32 @@ final class Replica implements AutoCloseable {
         Optional.ofNullable(node.memberCredentials()).map(Credentials::expiry));
   }
 
-  /** Unwraps newly added keys. In a new cluster, the leader generates the initial keys. */
+  /**
+   * Unwraps newly added keys, and registers an epoch under the active raft key, so that this member
+   * can append as soon as it is elected. In a new cluster, the leader generates the initial keys.
+   */
   private void maintainKeys() {
     try {
-      Optional<KeyRing> ring = new State(store).keys().ring();
-      if (ring.isPresent()) {
-        keys.refresh(ring.get());
-      } else if (log.status().role().equals("leader")) {
+      if (ring().isEmpty() && log.status().role().equals("leader")) {
         registry.bootstrap(node.keyGenerator(keys)).join();
       }
+      Optional<KeyRing> ring = ring();
+      if (ring.isPresent()) {
+        keys.refresh(ring.get());
+        raftCipher.sealUnder(ring.get().activeRaft(), sessions).join();
+      }
     } catch (RuntimeException e) {
-      LOG.warn("Checking for new keys failed. The node will retry.", e);
+      Throwable cause = Throwables.getRootCause(e);
+      boolean isRoutine = cause instanceof Fault fault && fault.sentinel() == Sentinel.NO_LEADER;
+      if (!isRoutine && !cause.toString().equals(lastKeyFailure)) {
+        lastKeyFailure = cause.toString();
+        LOG.warn("Cannot start using the cluster's latest keys. The node will retry.", e);
+      }
     }
+  }
+
+  private Optional<KeyRing> ring() {
+    return new State(store).keys().ring();
   }
 
   Member self() {

@@ -15,6 +15,7 @@ import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Kek;
 import io.pawl.ports.contract.InMemoryStore;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -40,7 +41,10 @@ final class OfflineCommandsTest {
 
   @TempDir private Path directory;
 
-  /** Leaves three ciphertexts in a snapshot, and the same three plus a fourth in the log. */
+  /**
+   * Leaves three ciphertexts in a snapshot, and the same three plus a fourth in the log. The four
+   * writes and their registration are in five encrypted entries.
+   */
   @BeforeAll
   static void populateDataDirectory() throws IOException {
     try (TestNode node = new TestNode(home).start();
@@ -63,7 +67,7 @@ final class OfflineCommandsTest {
 
     Output check = withKek("check-nonces", data.toString(), "--json");
 
-    assertThat(check.out()).startsWith("{\"schema\":\"pawl.check-nonces/1\",\"envelopes\":4,");
+    assertThat(check.out()).startsWith("{\"schema\":\"pawl.check-nonces/1\",\"envelopes\":9,");
     assertThat(check.out()).endsWith("\"repeated\":0,\"repetitions\":[],\"problems\":[]}\n");
     assertThat(check.code()).isZero();
     assertThat(withKek("check-nonces", snapshot().toString()).out()).matches("(?s).*\\d+ +3\n");
@@ -167,6 +171,29 @@ final class OfflineCommandsTest {
       assertThat(without.out() + without.err()).contains("KEK_REQUIRED: ");
       assertThat(wrong.out() + wrong.err()).contains("KEK_MISMATCH: ", snapshot);
     }
+  }
+
+  @Test
+  void the_log_contains_no_names() throws IOException {
+    assertThat(Files.readString(segment(), StandardCharsets.ISO_8859_1)).doesNotContain("app/");
+  }
+
+  @Test
+  void a_segment_that_cannot_be_decrypted_is_an_error_wherever_it_is() throws IOException {
+    String segment = segment().toString();
+    String other = TestNode.newKek(directory.resolve("other")).toString();
+    String moved = Files.copy(segment(), directory.resolve(segment().getFileName())).toString();
+
+    for (String command : List.of("check-nonces", "inspect")) {
+      assertFails(Output.of(command, segment), "KEK_REQUIRED: ");
+      assertFails(Output.of(command, segment, "--kek-file", other), "KEK_MISMATCH: ");
+      assertFails(withKek(command, moved), "FILE_UNREADABLE: ");
+    }
+  }
+
+  private static void assertFails(Output output, String sentinel) {
+    assertThat(output.code()).isNotZero();
+    assertThat(output.out() + output.err()).contains(sentinel);
   }
 
   @Test

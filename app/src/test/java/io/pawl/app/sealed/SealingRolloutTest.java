@@ -5,14 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.adapters.ratis.sealed.LogVisitor;
 import io.pawl.adapters.ratis.sealed.SealedLog.Mode;
+import io.pawl.adapters.ratis.sealed.StoredEntry;
 import io.pawl.adapters.ratis.sealed.StoredLog;
 import io.pawl.app.cli.offline.NonceReport;
 import io.pawl.app.kek.KekSource;
 import io.pawl.app.serve.TestDirectories;
 import io.pawl.app.serve.TestHttpClient;
 import io.pawl.app.serve.TestNode;
-import io.pawl.domain.key.DekId;
-import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -211,11 +210,10 @@ final class SealingRolloutTest {
     LogVisitor counter =
         new LogVisitor() {
           @Override
-          public void sealed(long index, DekId key, Bytes envelope) {}
-
-          @Override
-          public void plain(long index, Bytes data) {
-            found.incrementAndGet();
+          public void entry(StoredEntry entry) {
+            if (entry.hasData() && entry.key().isEmpty()) {
+              found.incrementAndGet();
+            }
           }
 
           @Override

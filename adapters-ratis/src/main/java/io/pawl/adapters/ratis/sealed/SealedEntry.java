@@ -1,10 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.sealed;
 
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.DekId;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.domain.wire.Decoded;
 import io.pawl.ports.EnvelopeCipher;
 import java.nio.ByteBuffer;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BinaryOperator;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -32,6 +40,13 @@ final class SealedEntry {
 
   private static final int FIXED_CONTEXT_LENGTH = 16 + 3 * Long.BYTES + 1;
 
+  private static final Set<Sentinel> INTEGRITY_ERRORS =
+      EnumSet.of(
+          Sentinel.INTEGRITY,
+          Sentinel.ENVELOPE_SHORT,
+          Sentinel.ENVELOPE_VERSION_UNKNOWN,
+          Sentinel.ENVELOPE_FLAG_UNKNOWN);
+
   private SealedEntry() {}
 
   static boolean isSealed(LogEntryProto entry) {
@@ -44,15 +59,27 @@ final class SealedEntry {
         || entry.getType() == StateMachineLogEntryProto.Type.DATASTREAM;
   }
 
-  /** Returns the ID of the key that encrypted an entry. */
-  static long keyId(LogEntryProto sealed) {
-    byte[] envelope = sealed.getStateMachineLogEntry().getLogData().toByteArray();
-    return Envelope.key(Bytes.wrap(envelope)).orElseThrow().value();
+  /** Returns the key that encrypted an entry, or empty if it is not encrypted. */
+  static Optional<DekId> key(LogEntryProto entry) {
+    ByteString data = entry.getStateMachineLogEntry().getLogData();
+    byte[] header = data.substring(0, Math.min(data.size(), Envelope.OVERHEAD)).toByteArray();
+    return isSealed(entry) && Envelope.key(Bytes.wrap(header)) instanceof Decoded.Value<DekId> key
+        ? Optional.of(key.value())
+        : Optional.empty();
   }
 
-  static LogEntryProto seal(LogEntryProto plaintext, RaftGroupId group, EnvelopeCipher cipher) {
+  /** Whether a failure to {@link #open} an entry means that it was modified. */
+  static boolean isAltered(Fault failure) {
+    return INTEGRITY_ERRORS.contains(failure.sentinel());
+  }
+
+  /**
+   * @param seal takes the data and its context, and returns the envelope
+   */
+  static LogEntryProto seal(
+      LogEntryProto plaintext, RaftGroupId group, BinaryOperator<byte[]> seal) {
     byte[] data = plaintext.getStateMachineLogEntry().getLogData().toByteArray();
-    return withData(cipher.seal(data, context(plaintext, group)), MARKER, plaintext);
+    return withData(seal.apply(data, context(plaintext, group)), MARKER, plaintext);
   }
 
   /** Returns the entry as the application proposed it. */

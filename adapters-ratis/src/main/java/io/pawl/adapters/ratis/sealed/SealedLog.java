@@ -9,6 +9,7 @@ import io.pawl.ports.EnvelopeCipher;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
@@ -49,10 +50,10 @@ import org.slf4j.LoggerFactory;
  * </ul>
  *
  * <p><b>Halting.</b> If an entry cannot be decrypted, {@link #opened} throws {@code
- * LOG_ENTRY_ALTERED}, {@code LOG_ENTRY_PLAIN}, {@code KEY_UNKNOWN} or {@code KEK_MISMATCH}. Ratis
- * then closes the group on this member without applying the entry. The process keeps running, so
- * monitor {@code division.getInfo().isAlive()}. If the Pawl cluster or the KEK is merely
- * unavailable, the member blocks and retries instead.
+ * LOG_ENTRY_ALTERED}, {@code LOG_ENTRY_PLAIN} or {@code KEY_UNKNOWN}. Ratis then closes the group
+ * on this member without applying the entry. The process keeps running, so monitor {@code
+ * division.getInfo().isAlive()}. If the Pawl cluster is unavailable, or the KEK cannot unwrap the
+ * key, the member logs the reason and waits before the entry instead.
  *
  * <p><b>Limitations.</b> Snapshots are not encrypted. {@code startTransaction(LogEntryProto,
  * RaftPeerRole)} and {@code applyTransactionSerial} see ciphertext. Close the server before the
@@ -85,22 +86,17 @@ public final class SealedLog {
 
   private static final Logger LOG = LoggerFactory.getLogger(SealedLog.class);
 
-  /** Errors that can resolve without a restart. */
+  /** Errors that say nothing about the entry. The member keeps voting while it waits. */
   private static final Set<Sentinel> TRANSIENT_ERRORS =
       EnumSet.of(
           Sentinel.NO_LEADER,
           Sentinel.OVERLOADED,
           Sentinel.OUTCOME_UNKNOWN,
-          Sentinel.KEK_UNAVAILABLE);
-
-  private static final Set<Sentinel> INTEGRITY_ERRORS =
-      EnumSet.of(
-          Sentinel.INTEGRITY,
-          Sentinel.ENVELOPE_SHORT,
-          Sentinel.ENVELOPE_VERSION_UNKNOWN,
-          Sentinel.ENVELOPE_FLAG_UNKNOWN);
+          Sentinel.KEK_UNAVAILABLE,
+          Sentinel.KEK_MISMATCH);
 
   private static final Duration RETRY_DELAY = Duration.ofMillis(100);
+  private static final int ATTEMPTS_PER_WARNING = 100;
 
   private final BaseStateMachine application;
   private final EnvelopeCipher cipher;
@@ -113,7 +109,7 @@ public final class SealedLog {
     this.cipher = cipher;
     this.mode = mode;
     this.member = Suppliers.memoize(() -> LogMember.of(application));
-    this.appendHook = new AppendHook(application, this::seal);
+    this.appendHook = new AppendHook(application, entry -> seal(entry, cipher::seal));
   }
 
   /**
@@ -152,10 +148,26 @@ public final class SealedLog {
       member.get().replyNotReady(transaction.getClientRequest());
       return transaction.setException(new Fault(Sentinel.LOG_NOT_READY, ""));
     }
+    return withHook(transaction, appendHook);
+  }
+
+  /**
+   * Returns a transaction whose entry is authenticated but not encrypted, which needs no writer
+   * session. Only a log that contains its own writer registry has a use for this.
+   *
+   * @param mac takes the entry's data and its context, and returns what to store. The cipher must
+   *     be able to open that
+   */
+  public TransactionContext authenticating(
+      TransactionContext transaction, BinaryOperator<byte[]> mac) {
+    return withHook(transaction, new AppendHook(application, entry -> seal(entry, mac)));
+  }
+
+  private static TransactionContext withHook(TransactionContext transaction, AppendHook hook) {
     return TransactionContext.newBuilder()
-        .setStateMachine(appendHook)
+        .setStateMachine(hook)
         .setClientRequest(transaction.getClientRequest())
-        .setStateMachineLogEntry(entry)
+        .setStateMachineLogEntry(transaction.getStateMachineLogEntry())
         .setStateMachineContext(transaction.getStateMachineContext())
         .build();
   }
@@ -169,7 +181,7 @@ public final class SealedLog {
     LogEntryProto entry = transaction.getLogEntry();
     if (SealedEntry.isSealed(entry)) {
       LogEntryProto opened = open(entry);
-      member.get().meters().opened(SealedEntry.keyId(entry));
+      SealedEntry.key(entry).ifPresent(key -> member.get().meters().opened(key.value()));
       return TransactionContext.newBuilder()
           .setServerRole(transaction.getServerRole())
           .setStateMachine(application)
@@ -188,28 +200,30 @@ public final class SealedLog {
     return transaction;
   }
 
-  private LogEntryProto seal(LogEntryProto plaintext) {
-    LogEntryProto sealed = SealedEntry.seal(plaintext, member.get().group(), cipher);
-    member.get().meters().sealed(SealedEntry.keyId(sealed));
+  private LogEntryProto seal(LogEntryProto plaintext, BinaryOperator<byte[]> seal) {
+    LogEntryProto sealed = SealedEntry.seal(plaintext, member.get().group(), seal);
+    SealedEntry.key(sealed).ifPresent(key -> member.get().meters().sealed(key.value()));
     return sealed;
   }
 
   private LogEntryProto open(LogEntryProto entry) {
-    while (true) {
+    for (long attempt = 0; ; attempt++) {
       try {
         return SealedEntry.open(entry, member.get().group(), cipher);
       } catch (Fault fault) {
-        if (INTEGRITY_ERRORS.contains(fault.sentinel())) {
+        if (SealedEntry.isAltered(fault)) {
           throw haltFault(Sentinel.LOG_ENTRY_ALTERED, entry);
         }
         if (!TRANSIENT_ERRORS.contains(fault.sentinel()) || member.get().isClosing()) {
           throw fault;
         }
-        LOG.warn(
-            "{} cannot get the key for entry {}. Retrying.",
-            member.get(),
-            TermIndex.valueOf(entry),
-            fault);
+        if (attempt % ATTEMPTS_PER_WARNING == 0) {
+          LOG.warn(
+              "{} is waiting for the key of entry {}. {}",
+              member.get(),
+              TermIndex.valueOf(entry),
+              fault.getMessage());
+        }
         Uninterruptibles.sleepUninterruptibly(RETRY_DELAY);
       }
     }

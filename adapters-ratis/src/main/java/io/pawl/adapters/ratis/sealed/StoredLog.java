@@ -7,10 +7,7 @@ import io.pawl.adapters.ratis.sealed.SegmentReader.End;
 import io.pawl.adapters.ratis.sealed.SegmentReader.State;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.key.DekId;
-import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.domain.wire.Decoded;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -26,7 +23,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -81,10 +77,9 @@ public record StoredLog(Path directory) {
     while (segment.isPresent() && !segment.equals(last)) {
       try {
         if (segment.get().first() > next && firstIndex().orElse(next) < next) {
-          visitor.segment(segment.get().name());
           visitor.damaged(
               0,
-              "Entries %s to %s are missing before this segment."
+              "Entries %s to %s are missing after this segment."
                   .formatted(next, segment.get().first() - 1));
         }
         next = read(segment.get(), next, visitor);
@@ -94,6 +89,11 @@ public record StoredLog(Path directory) {
       }
       segment = segmentFrom(next);
     }
+  }
+
+  /** Returns whether a segment file is the one that Ratis was appending to. */
+  public static boolean isOpenSegment(String name) {
+    return Segment.of(Path.of(name)).filter(Segment::isOpen).isPresent();
   }
 
   /** Returns the first segment that may contain this index or a later one. */
@@ -189,7 +189,7 @@ public record StoredLog(Path directory) {
     Consumer<LogEntryProto> entries =
         entry -> {
           if (entry.getIndex() >= from) {
-            visit(entry, visitor);
+            visitor.entry(new StoredEntry(entry));
           }
         };
     try (SegmentReader reader = new SegmentReader(segment.file(), segment.first())) {
@@ -210,21 +210,6 @@ public record StoredLog(Path directory) {
                 .formatted(reader.nextIndex(), segment.last()));
       }
       return segment.isOpen() ? reader.nextIndex() : segment.last() + 1;
-    }
-  }
-
-  private static void visit(LogEntryProto entry, LogVisitor visitor) {
-    StateMachineLogEntryProto proposed = entry.getStateMachineLogEntry();
-    Bytes data = Bytes.wrap(proposed.getLogData().toByteArray());
-    boolean hasExternalData = !proposed.getStateMachineEntry().getStateMachineData().isEmpty();
-    if (SealedEntry.isSealed(entry)
-        && !hasExternalData
-        && Envelope.key(data) instanceof Decoded.Value<DekId> key) {
-      visitor.sealed(entry.getIndex(), key.value(), data);
-    } else if (hasExternalData || !data.isEmpty()) {
-      visitor.plain(entry.getIndex(), data);
-    } else {
-      visitor.other();
     }
   }
 

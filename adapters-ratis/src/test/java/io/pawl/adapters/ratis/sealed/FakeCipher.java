@@ -3,21 +3,42 @@ package io.pawl.adapters.ratis.sealed;
 
 import com.google.common.hash.Hashing;
 import com.google.common.primitives.Bytes;
+import io.pawl.domain.Command;
+import io.pawl.domain.Proposal;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.seal.Envelope;
-import io.pawl.ports.EnvelopeCipher;
+import io.pawl.ports.LogCipher;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BinaryOperator;
 
 /**
  * A fake cipher that produces well-formed envelopes under key 7 and detects tampering. It only
- * masks the plaintext, which is enough to hide it from a substring search.
+ * masks the plaintext, which is enough to hide it from a substring search. It treats every
+ * registration as a prerequisite.
  */
-final class FakeCipher implements EnvelopeCipher {
+public final class FakeCipher implements LogCipher {
   private static final byte[] HEADER = {2, 0, 0, 0, 0, 7};
 
-  volatile boolean canSeal = true;
+  public volatile boolean canSeal = true;
+
+  /** While this is false, {@link #open} fails as it would with the wrong KEK. */
+  public volatile boolean hasKey = true;
+
+  public final AtomicInteger failedOpens = new AtomicInteger();
+
+  @Override
+  public boolean isPrerequisite(Proposal proposal) {
+    return proposal.command() instanceof Command.Register;
+  }
+
+  @Override
+  public BinaryOperator<byte[]> mac(List<Proposal> entry) {
+    return this::seal;
+  }
 
   @Override
   public boolean canSeal() {
@@ -36,6 +57,10 @@ final class FakeCipher implements EnvelopeCipher {
 
   @Override
   public byte[] open(byte[] envelope, byte[] context) {
+    if (!hasKey) {
+      failedOpens.incrementAndGet();
+      throw new Fault(Sentinel.KEK_MISMATCH, "");
+    }
     byte[] plaintext = masked(Arrays.copyOfRange(envelope, Envelope.OVERHEAD, envelope.length));
     if (Arrays.equals(seal(plaintext, context), envelope)) {
       return plaintext;

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
-import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -140,13 +139,10 @@ final class SealedLogTest {
     LogVisitor visitor =
         new LogVisitor() {
           @Override
-          public void sealed(long index, DekId key, Bytes envelope) {
-            keys.add(key);
-          }
-
-          @Override
-          public void plain(long index, Bytes data) {
-            throw new AssertionError("Entry %s is not encrypted.".formatted(index));
+          public void entry(StoredEntry entry) {
+            if (entry.hasData()) {
+              keys.add(entry.key().orElseThrow());
+            }
           }
 
           @Override

@@ -38,7 +38,7 @@ import java.util.stream.Stream;
  */
 record EnvelopeSearch(
     List<Path> roots,
-    KekSource kek,
+    OfflineKeys keys,
     BiConsumer<Envelope, String> onEnvelope,
     Set<Path> visited,
     List<Problem> problems) {
@@ -52,10 +52,12 @@ record EnvelopeSearch(
   /** Searches the paths recursively and returns the problems encountered. */
   static List<Problem> in(
       List<Path> paths, KekSource kek, BiConsumer<Envelope, String> onEnvelope) {
-    EnvelopeSearch search =
-        new EnvelopeSearch(paths, kek, onEnvelope, new HashSet<>(), new ArrayList<>());
-    paths.forEach(search::search);
-    return search.problems;
+    try (OfflineKeys keys = new OfflineKeys(kek)) {
+      EnvelopeSearch search =
+          new EnvelopeSearch(paths, keys, onEnvelope, new HashSet<>(), new ArrayList<>());
+      paths.forEach(search::search);
+      return search.problems;
+    }
   }
 
   /** Records failures and continues, so that one corrupt file does not end the search. */
@@ -80,7 +82,7 @@ record EnvelopeSearch(
   }
 
   private boolean read(Path file) throws IOException {
-    return Files.isRegularFile(file) && StoredFile.read(file, kek, part -> search(part, file));
+    return Files.isRegularFile(file) && StoredFile.read(file, keys, part -> search(part, file));
   }
 
   private static boolean isStagingDirectory(Path path) {

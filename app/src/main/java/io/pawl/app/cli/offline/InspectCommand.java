@@ -8,6 +8,7 @@ import io.pawl.app.kek.KekSource;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -51,11 +52,11 @@ public final class InspectCommand extends PawlCommand {
   }
 
   private static void read(Path file, KekSource kek, Consumer<StoredFile.Part> parts) {
-    try {
-      if (!StoredFile.read(file, kek, parts)) {
+    try (OfflineKeys keys = new OfflineKeys(kek)) {
+      if (!StoredFile.read(file, keys, parts)) {
         throw StoredFile.unrecognized(file);
       }
-    } catch (IOException e) {
+    } catch (IOException | UncheckedIOException e) {
       throw new Fault(Sentinel.FILE_UNREADABLE, e + ".", e);
     }
   }

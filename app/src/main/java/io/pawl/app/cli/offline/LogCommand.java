@@ -2,13 +2,13 @@
 package io.pawl.app.cli.offline;
 
 import io.pawl.adapters.ratis.sealed.LogVisitor;
+import io.pawl.adapters.ratis.sealed.StoredEntry;
 import io.pawl.adapters.ratis.sealed.StoredLog;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.cli.command.TextTable;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
-import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -165,18 +166,15 @@ public final class LogCommand extends PawlCommand {
     }
 
     @Override
-    public void sealed(long index, DekId key, Bytes envelope) {
-      sealed.merge(key, 1L, Long::sum);
-    }
-
-    @Override
-    public void plain(long index, Bytes data) {
-      plain.accept(index);
-    }
-
-    @Override
-    public void other() {
-      other++;
+    public void entry(StoredEntry entry) {
+      Optional<DekId> key = entry.key();
+      if (key.isPresent()) {
+        sealed.merge(key.get(), 1L, Long::sum);
+      } else if (entry.hasData()) {
+        plain.accept(entry.index());
+      } else {
+        other++;
+      }
     }
 
     @Override

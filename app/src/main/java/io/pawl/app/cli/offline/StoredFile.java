@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.offline;
 
+import com.google.common.base.Suppliers;
+import io.pawl.adapters.ratis.RatisLog;
 import io.pawl.adapters.ratis.sealed.LogVisitor;
+import io.pawl.adapters.ratis.sealed.StoredEntry;
 import io.pawl.adapters.ratis.sealed.StoredLog;
-import io.pawl.app.kek.KekSource;
 import io.pawl.app.replica.SnapshotFile;
 import io.pawl.domain.OrderedBytes;
 import io.pawl.domain.Proposal;
@@ -18,22 +20,19 @@ import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 import io.pawl.domain.writer.StoredRowCodec;
-import io.pawl.ports.Kek;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Decodes files written by Pawl nodes and other Ratis servers, using the node's own codecs. */
 final class StoredFile {
-  /** The path of a node's identity file, relative to the directory of its log segments. */
-  private static final String NODE_FILE = "../../../../node";
-
   /**
    * The path of a node's snapshot. The name alone is not enough, because other Ratis applications
    * use it for their own formats.
@@ -54,12 +53,12 @@ final class StoredFile {
    * Passes each item in a file to {@code parts}: the proposals and envelopes of a log segment, the
    * rows of a snapshot, or a standalone envelope.
    *
-   * @param kek opened only if the file needs it
    * @return false if the file is of none of these types
    */
-  static boolean read(Path file, KekSource kek, Consumer<Part> parts) throws IOException {
+  static boolean read(Path file, OfflineKeys keys, Consumer<Part> parts) throws IOException {
     // A file's name counts as well as its content, or a damaged first byte would hide all of it.
-    if (StoredLog.readSegment(file, new EntryDecoder(file, parts))) {
+    if (StoredLog.readSegment(
+        file, new EntryDecoder(file, Suppliers.memoize(() -> keys.openerFor(file)), parts))) {
       return true;
     }
     Bytes prefix;
@@ -73,10 +72,8 @@ final class StoredFile {
               .formatted(file));
     } else if (prefix.startsWith(SnapshotFile.MAGIC)
         || file.toRealPath().toString().matches(SNAPSHOT_PATH)) {
-      try (Kek opened = open(kek, file)) {
-        SnapshotFile.verify(file, opened::unwrap)
-            .forEachRow((key, row) -> parts.accept(row(key, row)));
-      }
+      SnapshotFile.verify(file, keys.kekFor(file)::unwrap)
+          .forEachRow((key, row) -> parts.accept(row(key, row)));
     } else if (isEnvelope(prefix)) {
       parts.accept(new Part("file", envelope(Bytes.wrap(Files.readAllBytes(file)))));
     } else {
@@ -90,13 +87,6 @@ final class StoredFile {
     return new Fault(
         Sentinel.FILE_UNREADABLE,
         "%s is not a snapshot, a backup, a log segment or an envelope.".formatted(file));
-  }
-
-  private static Kek open(KekSource kek, Path file) {
-    if (kek instanceof KekSource.Unconfigured) {
-      throw new Fault(Sentinel.KEK_REQUIRED, "%s is encrypted.".formatted(file));
-    }
-    return kek.open();
   }
 
   /**
@@ -168,22 +158,20 @@ final class StoredFile {
     }
   }
 
-  private record EntryDecoder(Path file, Consumer<Part> parts) implements LogVisitor {
+  private record EntryDecoder(
+      Path file, Supplier<Function<StoredEntry, Bytes>> opener, Consumer<Part> parts)
+      implements LogVisitor {
     @Override
-    public void sealed(long index, DekId key, Bytes envelope) {
-      add(index, envelope(envelope));
-    }
-
-    /**
-     * A Pawl node's entries must decode as proposals. Other applications can log arbitrary data.
-     */
-    @Override
-    public void plain(long index, Bytes data) {
-      Decoded<List<Proposal>> entry = Proposal.decode(data);
-      if (entry instanceof Decoded.Value || Files.exists(file.resolveSibling(NODE_FILE))) {
-        entry.orElseThrow().forEach(proposal -> add(index, proposal));
-      } else {
-        add(index, data);
+    public void entry(StoredEntry entry) {
+      if (entry.key().isPresent()) {
+        add(entry.index(), envelope(entry.data()));
+      }
+      if (RatisLog.isPawlEntry(entry)) {
+        Proposal.decode(opener.get().apply(entry))
+            .orElseThrow()
+            .forEach(proposal -> add(entry.index(), proposal));
+      } else if (entry.key().isEmpty() && entry.hasData()) {
+        add(entry.index(), entry.data());
       }
     }
 

@@ -23,6 +23,7 @@ public record StatusService(
     ClusterView cluster,
     OrderedBytes state,
     BooleanSupplier canUnwrapKeys,
+    BooleanSupplier canEncryptLog,
     DiskReserve disk,
     AuditLog auditLog,
     Metrics metrics) {
@@ -94,6 +95,8 @@ public record StatusService(
     }
     if (new State(state).keys().activeStorageKey().isEmpty()) {
       problems.add("The cluster has no keys yet.");
+    } else if (!canEncryptLog.getAsBoolean()) {
+      problems.add("This member has not registered an epoch under the raft key yet.");
     }
     if (log.applied() + MAX_LAG < log.committed()) {
       problems.add("Applied %s of %s log entries.".formatted(log.applied(), log.committed()));

@@ -56,7 +56,7 @@ public final class Keys implements AutoCloseable {
 
   /** Unwraps the keys that are new or were rewrapped. A failure becomes the {@link #problem}. */
   public synchronized void refresh(KeyRing ring) {
-    if (ring.keys().equals(unwrapped)) {
+    if (ring.keys().equals(unwrapped) && problem.isEmpty()) {
       return;
     }
     try {
@@ -90,6 +90,23 @@ public final class Keys implements AutoCloseable {
   /** Like {@link Kek#unwrap}, but does not need the KEK for a key that is already in memory. */
   public Optional<SecretBytes> find(KeyBinding binding, WrappedDek wrapped) {
     return keystore.copyOf(binding).or(() -> kek.unwrap(binding, wrapped));
+  }
+
+  /**
+   * Unwraps one key, unless it is in the keystore. A failure becomes the {@link #problem}, until a
+   * ring that contains the key has been unwrapped.
+   *
+   * @throws Fault if the KEK is unavailable, or is not the one that wrapped it
+   */
+  void load(RingKey key) {
+    if (!keystore.contains(key.id())) {
+      try (SecretBytes dek = unwrap(key)) {
+        keystore.add(binding(key), dek);
+      } catch (Fault fault) {
+        problem = Optional.of(fault);
+        throw fault;
+      }
+    }
   }
 
   Kek kek() {

@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis;
+
+import io.pawl.adapters.ratis.sealed.LogVisitor;
+import io.pawl.adapters.ratis.sealed.StoredEntry;
+import io.pawl.adapters.ratis.sealed.StoredLog;
+import io.pawl.domain.LogPosition;
+import io.pawl.domain.Proposal;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.Applier;
+import io.pawl.ports.LogCipher;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.UUID;
+import java.util.function.BiConsumer;
+import org.apache.ratis.server.raftlog.RaftLog;
+
+/**
+ * Authenticates every entry in a stopped member's log, without modifying it. That includes applied
+ * entries, which the member could send to others, and uncommitted ones, which it would commit if it
+ * were elected. A forged entry would then halt every member.
+ */
+final class LogAuthenticator implements LogVisitor {
+  private final Path directory;
+  private final UUID group;
+  private final LogCipher cipher;
+  private final boolean allowsTornTail;
+  private final BiConsumer<LogPosition, Bytes> onEntry;
+  private String segment = "";
+  private long lastIndex = RaftLog.INVALID_LOG_INDEX;
+
+  private LogAuthenticator(
+      Path directory,
+      LogCipher cipher,
+      boolean allowsTornTail,
+      BiConsumer<LogPosition, Bytes> onEntry) {
+    this.directory = directory;
+    this.group = UUID.fromString(String.valueOf(directory.getFileName()));
+    this.cipher = cipher;
+    this.allowsTornTail = allowsTornTail;
+    this.onEntry = onEntry;
+  }
+
+  /**
+   * Leaves an unreadable tail to {@link StoredLog#truncateTornWrite}, which must follow.
+   *
+   * @return the index of the last readable entry, or -1 if there is none
+   */
+  static long check(Path groupDirectory, LogCipher cipher) throws IOException {
+    LogAuthenticator log =
+        new LogAuthenticator(groupDirectory, cipher, true, (position, entry) -> {});
+    log.run();
+    return log.lastIndex;
+  }
+
+  /** Applies each entry once it is authenticated. */
+  static void replay(Path groupDirectory, LogCipher cipher, Applier applier) throws IOException {
+    BiConsumer<LogPosition, Bytes> apply =
+        (position, entry) -> {
+          var unused = applier.apply(position, Proposal.decode(entry).orElseThrow());
+        };
+    new LogAuthenticator(groupDirectory, cipher, false, apply).run();
+  }
+
+  private void run() throws IOException {
+    new StoredLog(directory).read(this);
+  }
+
+  @Override
+  public void segment(String file) {
+    segment = file;
+  }
+
+  @Override
+  public void entry(StoredEntry entry) {
+    lastIndex = entry.index();
+    entry
+        .open(group, cipher)
+        .ifPresent(
+            content -> onEntry.accept(new LogPosition(entry.term(), entry.index()), content));
+  }
+
+  @Override
+  public void damaged(long offset, String reason) {
+    if (!allowsTornTail || !StoredLog.isOpenSegment(segment)) {
+      throw new Fault(
+          Sentinel.LOG_DAMAGED,
+          "%s in %s, at offset %s: %s".formatted(segment, directory, offset, reason));
+    }
+  }
+}

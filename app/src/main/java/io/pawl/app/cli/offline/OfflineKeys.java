@@ -1,0 +1,146 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.cli.offline;
+
+import io.pawl.adapters.ratis.RatisLog;
+import io.pawl.adapters.ratis.sealed.LogVisitor;
+import io.pawl.adapters.ratis.sealed.StoredEntry;
+import io.pawl.adapters.ratis.sealed.StoredLog;
+import io.pawl.app.kek.KekSource;
+import io.pawl.app.replica.SnapshotFile;
+import io.pawl.app.service.keys.Keys;
+import io.pawl.app.service.keys.RaftCipher;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.key.KeyRingCodec;
+import io.pawl.domain.seal.Keystore;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.Kek;
+import io.pawl.ports.support.ResourceStack;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The keys of an offline command. It opens the KEK only when a file needs it. */
+final class OfflineKeys implements AutoCloseable {
+  /** The path of a log segment, below the directory that Ratis names after the cluster. */
+  private static final String SEGMENT_PATH =
+      ".*/\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}/current/[^/]+";
+
+  private final KekSource source;
+  private final ResourceStack closeables = new ResourceStack();
+  private final Map<Path, Log> logs = new HashMap<>();
+  private @Nullable Kek kek;
+
+  OfflineKeys(KekSource source) {
+    this.source = source;
+  }
+
+  Kek kekFor(Path file) {
+    if (source instanceof KekSource.Unconfigured) {
+      throw new Fault(Sentinel.KEK_REQUIRED, "%s is encrypted.".formatted(file));
+    }
+    if (kek == null) {
+      kek = closeables.add(source.open());
+    }
+    return kek;
+  }
+
+  /**
+   * Returns the function that decrypts the entries in a segment of Pawl's own log. That throws a
+   * {@link Fault} if an entry is not authentic, or its key is unavailable.
+   */
+  Function<StoredEntry, Bytes> openerFor(Path segment) {
+    try {
+      Path file = segment.toRealPath();
+      if (!file.toString().matches(SEGMENT_PATH)) {
+        throw new Fault(
+            Sentinel.FILE_UNREADABLE,
+            "%s is a segment of Pawl's log, and can be decrypted only in the directory of that log."
+                .formatted(segment));
+      }
+      Path directory = file.resolve("../..").normalize();
+      Log log = logs.get(directory);
+      if (log == null) {
+        log = collectKeys(directory, kekFor(segment));
+        logs.put(directory, log);
+      }
+      return log.openerFor(segment);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /**
+   * Collects the keys in a log and its latest snapshot. It ignores what it cannot read: if that
+   * held a key, the entries under that key fail when they are opened.
+   */
+  private Log collectKeys(Path directory, Kek opened) throws IOException {
+    UUID group = UUID.fromString(String.valueOf(directory.getFileName()));
+    ClusterId cluster =
+        new ClusterId(group.getMostSignificantBits(), group.getLeastSignificantBits());
+    Optional<KeyRing> ring =
+        RatisLog.latestSnapshot(directory).flatMap(snapshot -> ringIn(snapshot, opened));
+    Keys keys = closeables.add(new Keys(opened, new Keystore(cluster)));
+    Log log = new Log(group, new RaftCipher(keys, () -> ring));
+    new StoredLog(directory).read(log);
+    return log;
+  }
+
+  private static Optional<KeyRing> ringIn(Path snapshot, Kek opened) {
+    List<KeyRing> rings = new ArrayList<>();
+    try {
+      SnapshotFile.verify(snapshot, opened::unwrap)
+          .forEachRow(
+              (key, row) -> {
+                if (key.equals(KeyRingCodec.KEY)) {
+                  rings.add(KeyRingCodec.decode(row).orElseThrow());
+                }
+              });
+      return rings.stream().findFirst();
+    } catch (Fault unreadable) {
+      return Optional.empty();
+    }
+  }
+
+  /** As a visitor, shows the cipher the unencrypted entries, which are those that add keys. */
+  private record Log(UUID group, RaftCipher cipher) implements LogVisitor {
+    Function<StoredEntry, Bytes> openerFor(Path segment) {
+      return entry -> {
+        try {
+          return entry.open(group, cipher).orElseThrow();
+        } catch (Fault fault) {
+          throw new Fault(fault.sentinel(), "%s: %s".formatted(segment, fault.detail()), fault);
+        }
+      };
+    }
+
+    @Override
+    public void entry(StoredEntry entry) {
+      try {
+        if (entry.key().isEmpty()) {
+          var unused = entry.open(group, cipher);
+        }
+      } catch (Fault unreadable) {
+        // Reported when its own segment is read.
+      }
+    }
+
+    @Override
+    public void damaged(long offset, String reason) {}
+  }
+
+  @Override
+  public void close() {
+    closeables.close();
+  }
+}

@@ -1,0 +1,176 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.service.keys;
+
+import static com.google.common.base.Preconditions.checkState;
+
+import io.pawl.app.vault.WriterSessions;
+import io.pawl.domain.Command;
+import io.pawl.domain.Guard;
+import io.pawl.domain.Proposal;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.key.RingKey;
+import io.pawl.domain.seal.Envelope;
+import io.pawl.domain.seal.MacEnvelope;
+import io.pawl.domain.seal.Opener;
+import io.pawl.domain.seal.Sealer;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.LogCipher;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BinaryOperator;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Protects Pawl's own log under the cluster's raft keys. Thread-safe. */
+public final class RaftCipher implements LogCipher {
+  private final Keys keys;
+  private final Supplier<Optional<KeyRing>> ring;
+  private final Opener opener;
+
+  /** The keys in authenticated entries. They reach the ring only when the entries are applied. */
+  private final Map<DekId, RingKey> proposed = new ConcurrentHashMap<>();
+
+  /** The keys that are unwrapped and known to be raft keys. */
+  private final Set<DekId> loaded = ConcurrentHashMap.newKeySet();
+
+  private volatile @Nullable Sealer sealer;
+
+  /**
+   * @param ring supplies the key ring of the applied state, or empty before the bootstrap
+   */
+  public RaftCipher(Keys keys, Supplier<Optional<KeyRing>> ring) {
+    this.keys = keys;
+    this.ring = ring;
+    this.opener = new Opener(keys.keystore());
+  }
+
+  /**
+   * Registers an epoch under a raft key unless this process has one, and then seals with it. The
+   * previous session stays in use until then, so a rotation does not interrupt writes.
+   */
+  public CompletableFuture<?> sealUnder(DekId key, WriterSessions sessions) {
+    load(key);
+    return sessions.sealer(key).thenAccept(session -> sealer = session);
+  }
+
+  @Override
+  public boolean canSeal() {
+    return sealer != null;
+  }
+
+  @Override
+  public byte[] seal(byte[] plaintext, byte[] context) {
+    Sealer current = sealer;
+    checkState(current != null, "This member has not registered an epoch.");
+    return current.seal(plaintext, context);
+  }
+
+  @Override
+  public boolean isPrerequisite(Proposal proposal) {
+    if (proposal.command() instanceof Command.Register register) {
+      // Clients register under raft keys too, for their own logs, but always with a guard.
+      return proposal.guard().equals(Guard.NONE)
+          && inRing(register.registration().dek()).filter(RaftCipher::isRaftKey).isPresent();
+    }
+    return raftKeyIn(proposal).isPresent();
+  }
+
+  @Override
+  public BinaryOperator<byte[]> mac(List<Proposal> entry) {
+    DekId key =
+        ring.get()
+            .map(this::newestUnwrapped)
+            .orElseGet(() -> initialKeyIn(entry).map(this::load))
+            .orElseThrow(() -> new Fault(Sentinel.NO_LEADER, "The leader has no raft key yet."));
+    return (content, context) ->
+        MacEnvelope.of(keys.keystore(), key, Bytes.copyOf(content), context).bytes().toArray();
+  }
+
+  /** Not necessarily the active key: if this member cannot unwrap it, a rotation is the remedy. */
+  private Optional<DekId> newestUnwrapped(KeyRing current) {
+    return current.keys().stream()
+        .filter(key -> isRaftKey(key) && keys.keystore().contains(key.id()))
+        .max(Comparator.comparingLong(RingKey::revision))
+        .map(RingKey::id);
+  }
+
+  @Override
+  public byte[] open(byte[] envelope, byte[] context) {
+    if (MacEnvelope.isOne(envelope)) {
+      return verify(MacEnvelope.decode(Bytes.copyOf(envelope)).orElseThrow(), context);
+    }
+    byte[] header = Arrays.copyOf(envelope, Math.min(envelope.length, Envelope.OVERHEAD));
+    load(Envelope.key(Bytes.wrap(header)).orElseThrow());
+    return opener.open(envelope, context);
+  }
+
+  private byte[] verify(MacEnvelope envelope, byte[] context) {
+    List<Proposal> entry = Proposal.decode(envelope.content()).orElse(malformed -> List.of());
+    if (proposed.isEmpty() && ring.get().isEmpty()) {
+      // The bootstrap carries its own key, which only a holder of the KEK can have wrapped.
+      initialKeyIn(entry).ifPresent(this::load);
+    }
+    load(envelope.dek());
+    envelope.verify(keys.keystore(), context);
+    entry.forEach(proposal -> raftKeyIn(proposal).ifPresent(key -> proposed.put(key.id(), key)));
+    return envelope.content().toArray();
+  }
+
+  /** Refuses storage keys, because members seal whatever a client sends under those. */
+  private void load(DekId id) {
+    if (!loaded.contains(id)) {
+      var unused =
+          inRing(id)
+              .or(() -> Optional.ofNullable(proposed.get(id)))
+              .filter(RaftCipher::isRaftKey)
+              .map(this::load)
+              .orElseThrow(
+                  () -> new Fault(Sentinel.INTEGRITY, "Key %s is not a raft key.".formatted(id)));
+    }
+  }
+
+  private DekId load(RingKey key) {
+    keys.load(key);
+    loaded.add(key.id());
+    return key.id();
+  }
+
+  private Optional<RingKey> inRing(DekId id) {
+    return ring.get().flatMap(current -> current.find(id));
+  }
+
+  private static boolean isRaftKey(RingKey key) {
+    return key.purpose() == Purpose.RAFT;
+  }
+
+  private static Optional<RingKey> initialKeyIn(List<Proposal> entry) {
+    return entry.stream()
+        .filter(proposal -> proposal.command() instanceof Command.Bootstrap)
+        .findFirst()
+        .flatMap(RaftCipher::raftKeyIn);
+  }
+
+  /** Returns the raft key that a proposal would add. It has no revision yet. */
+  private static Optional<RingKey> raftKeyIn(Proposal proposal) {
+    if (proposal.command() instanceof Command.Bootstrap bootstrap
+        && !bootstrap.raft().wrapped().isEmpty()) {
+      return Optional.of(new RingKey(bootstrap.raft(), Purpose.RAFT, bootstrap.createdAt(), 0));
+    }
+    if (proposal.command() instanceof Command.Rotate rotate
+        && rotate.kind() == Command.Rotate.Kind.ROTATE
+        && rotate.purpose() == Purpose.RAFT) {
+      return Optional.of(new RingKey(rotate.key(), Purpose.RAFT, rotate.createdAt(), 0));
+    }
+    return Optional.empty();
+  }
+}

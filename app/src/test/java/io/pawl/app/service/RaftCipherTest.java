@@ -1,0 +1,189 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.pawl.app.service.keys.Keys;
+import io.pawl.app.service.keys.RaftCipher;
+import io.pawl.app.vault.SystemEntropy;
+import io.pawl.domain.Command;
+import io.pawl.domain.Guard;
+import io.pawl.domain.Proposal;
+import io.pawl.domain.RequestId;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.key.CreatedAt;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.key.RingKey;
+import io.pawl.domain.key.WrappedKey;
+import io.pawl.domain.seal.KeyBinding;
+import io.pawl.domain.seal.Keystore;
+import io.pawl.domain.seal.Receipts;
+import io.pawl.domain.seal.Sealer;
+import io.pawl.domain.seal.SecretBytes;
+import io.pawl.domain.writer.Incarnation;
+import io.pawl.domain.writer.LocalEpoch;
+import io.pawl.domain.writer.NodeId;
+import io.pawl.domain.writer.Registration;
+import io.pawl.ports.Entropy;
+import io.pawl.ports.Kek;
+import io.pawl.ports.contract.InMemoryKek;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+final class RaftCipherTest {
+  private static final ClusterId CLUSTER = new ClusterId(1, 2);
+  private static final CreatedAt NOW = new CreatedAt.Recorded(1);
+  private static final byte[] CONTEXT = {1, 2, 3};
+
+  private final Entropy entropy = new SystemEntropy();
+  private final Kek kek = new InMemoryKek(1);
+  private final WrappedKey storage = newKey(kek, 1, Purpose.STORAGE);
+  private final WrappedKey raft = newKey(kek, 2, Purpose.RAFT);
+  private final Command bootstrap = new Command.Bootstrap(NOW, storage, raft, List.of());
+  private final KeyRing ring =
+      KeyRing.initial(
+          new RingKey(storage, Purpose.STORAGE, NOW, 1), new RingKey(raft, Purpose.RAFT, NOW, 1));
+
+  @Test
+  void only_the_three_commands_that_sealing_depends_on_are_prerequisites() {
+    RaftCipher cipher = cipher(keys(kek), ring);
+
+    assertThat(List.of(bootstrap, register(raft), rotate(raft, Purpose.RAFT)))
+        .allMatch(command -> cipher.isPrerequisite(proposal(command)));
+    assertThat(
+            List.of(
+                register(storage),
+                rotate(storage, Purpose.STORAGE),
+                new Command.Rewrap(new CreatedAt.Recorded(1), List.of(storage, raft))))
+        .noneMatch(command -> cipher.isPrerequisite(proposal(command)));
+  }
+
+  @Test
+  void a_client_cannot_bypass_admission_by_registering_under_a_raft_key() {
+    Proposal byClient =
+        new Proposal(new RequestId(0, 0, 0), register(raft), new Guard.ByCertificate(0));
+
+    assertThat(cipher(keys(kek), ring).isPrerequisite(byClient)).isFalse();
+  }
+
+  @Test
+  void a_member_without_any_state_learns_each_key_from_the_entry_that_adds_it() {
+    WrappedKey next = newKey(kek, 3, Purpose.RAFT);
+    KeyRing rotated = ring.rotatedTo(new RingKey(next, Purpose.RAFT, NOW, 2));
+    byte[] underNext = mac(rotated, register(next));
+    RaftCipher empty = new RaftCipher(keys(kek), Optional::empty);
+
+    empty.open(mac(ring, bootstrap), CONTEXT);
+    assertFault(() -> empty.open(underNext, CONTEXT), Sentinel.INTEGRITY);
+    empty.open(mac(ring, rotate(next, Purpose.RAFT)), CONTEXT);
+
+    assertThat(empty.open(underNext, CONTEXT)).isEqualTo(encode(register(next)));
+  }
+
+  @Test
+  void the_mac_covers_every_bit_of_an_entry_and_its_context() {
+    byte[] entry = mac(ring, bootstrap);
+    RaftCipher cipher = cipher(keys(kek), ring);
+
+    assertFault(() -> cipher.open(entry, new byte[] {1, 2, 4}), Sentinel.INTEGRITY);
+    for (int bit = 0; bit < Byte.SIZE * entry.length; bit++) {
+      byte[] altered = entry.clone();
+      altered[bit / Byte.SIZE] ^= (byte) (1 << bit % Byte.SIZE);
+      assertThatThrownBy(() -> cipher.open(altered, CONTEXT)).isInstanceOf(Fault.class);
+    }
+  }
+
+  /** Anyone who can write a value can have a member seal chosen bytes under the storage key. */
+  @Test
+  void an_entry_sealed_under_a_storage_key_is_not_authentic() {
+    Keys keys = keys(kek);
+    keys.load(ring);
+    Sealer sealer =
+        new Sealer(keys.keystore(), new Receipts(CLUSTER).redeem(writer(storage), 1), entropy);
+    byte[] forged = sealer.seal(encode(bootstrap), CONTEXT);
+
+    assertFault(() -> cipher(keys, ring).open(forged, CONTEXT), Sentinel.INTEGRITY);
+  }
+
+  @Test
+  void a_key_that_cannot_be_unwrapped_is_reported_instead_of_blamed_on_the_entry() {
+    Keys keys = keys(new InMemoryKek(2));
+    RaftCipher empty = new RaftCipher(keys, Optional::empty);
+
+    assertFault(() -> empty.open(mac(ring, bootstrap), CONTEXT), Sentinel.KEK_MISMATCH);
+    assertThat(keys.problem()).map(Fault::sentinel).contains(Sentinel.KEK_MISMATCH);
+  }
+
+  /** The log keeps the key as the old KEK wrapped it, until the entry is purged. */
+  @Test
+  void a_rewrapped_ring_authenticates_old_entries_without_the_old_kek() {
+    Kek replacement = new InMemoryKek(2);
+    KeyRing rewrapped =
+        ring.rewrapped(
+            ring.keys().stream()
+                .map(
+                    key -> {
+                      KeyBinding binding = new KeyBinding(CLUSTER, key.id(), key.purpose());
+                      return replacement.wrap(
+                          binding, kek.unwrap(binding, key.wrapped()).orElseThrow());
+                    })
+                .toList());
+
+    assertThat(cipher(keys(replacement), rewrapped).open(mac(ring, bootstrap), CONTEXT))
+        .isEqualTo(encode(bootstrap));
+  }
+
+  private byte[] mac(KeyRing applied, Command command) {
+    Keys keys = keys(kek);
+    keys.load(applied);
+    return cipher(keys, applied).mac(List.of(proposal(command))).apply(encode(command), CONTEXT);
+  }
+
+  private static RaftCipher cipher(Keys keys, KeyRing applied) {
+    return new RaftCipher(keys, () -> Optional.of(applied));
+  }
+
+  private static Keys keys(Kek kek) {
+    return new Keys(kek, new Keystore(CLUSTER));
+  }
+
+  private WrappedKey newKey(Kek wrapping, long id, Purpose purpose) {
+    KeyBinding binding = new KeyBinding(CLUSTER, new DekId(id), purpose);
+    try (SecretBytes key = SecretBytes.filledBy(entropy::fill)) {
+      return new WrappedKey(binding.id(), wrapping.wrap(binding, key));
+    }
+  }
+
+  private static Registration writer(WrappedKey key) {
+    return new Registration(
+        key.id(), new NodeId(1), new LocalEpoch(0), new Incarnation.Present(1, 2));
+  }
+
+  private static Command register(WrappedKey key) {
+    return new Command.Register(writer(key));
+  }
+
+  private static Command rotate(WrappedKey key, Purpose purpose) {
+    return new Command.Rotate(NOW, Command.Rotate.Kind.ROTATE, purpose, key, writer(key));
+  }
+
+  private static Proposal proposal(Command command) {
+    return new Proposal(new RequestId(0, 0, 0), command);
+  }
+
+  private static byte[] encode(Command command) {
+    return Proposal.encode(List.of(proposal(command))).toArray();
+  }
+
+  private static void assertFault(Runnable action, Sentinel expected) {
+    assertThatThrownBy(action::run)
+        .isInstanceOfSatisfying(
+            Fault.class, fault -> assertThat(fault.sentinel()).isEqualTo(expected));
+  }
+}

@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.seal;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import com.google.common.hash.Hashing;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.seal.Keystore.Dek;
+import io.pawl.domain.wire.ByteWriter;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.domain.wire.Decoded;
+import java.security.MessageDigest;
+import java.util.Arrays;
+
+/**
+ * Content that is authenticated but not encrypted. Unlike an {@link Envelope}, it needs no nonce,
+ * and therefore no registration.
+ *
+ * <pre>
+ * 81 | key_id u32 | tag 32 | content
+ * </pre>
+ *
+ * The tag is the HMAC-SHA-256 of {@code key binding | context_length u32 | context | content}. Its
+ * key is derived from the DEK with HKDF-Extract and the salt {@code pawl.mac.v1}.
+ */
+public record MacEnvelope(DekId dek, Bytes tag, Bytes content) {
+  /** Distinct from every version of {@link Envelope}. */
+  private static final byte VERSION = (byte) 0x81;
+
+  private static final int TAG_LENGTH = 32;
+  private static final byte[] KEY_SALT = "pawl.mac.v1".getBytes(US_ASCII);
+
+  /**
+   * Computes the MAC of some content.
+   *
+   * @param context associated data, which is authenticated but not stored
+   */
+  public static MacEnvelope of(Keystore keys, DekId dek, Bytes content, byte[] context) {
+    return new MacEnvelope(dek, Bytes.wrap(tag(keys.get(dek), content, context)), content);
+  }
+
+  /** Whether the bytes claim to be in this format. */
+  public static boolean isOne(byte[] bytes) {
+    return bytes.length > 0 && bytes[0] == VERSION;
+  }
+
+  /** Parses an envelope without authenticating it. */
+  public static Decoded<MacEnvelope> decode(Bytes bytes) {
+    return Decoded.parse(
+        bytes,
+        Sentinel.INTEGRITY,
+        in -> {
+          in.require((byte) in.u8("version") == VERSION, "Not a MAC envelope.");
+          return new MacEnvelope(
+              new DekId(in.u32("key_id")),
+              in.bytes(TAG_LENGTH, "tag"),
+              in.bytes(in.remaining(), "content"));
+        });
+  }
+
+  /**
+   * Checks the tag.
+   *
+   * @throws Fault {@code INTEGRITY} if it does not match, or {@code KEY_UNKNOWN} if the keystore
+   *     lacks the key
+   */
+  public void verify(Keystore keys, byte[] context) {
+    if (!MessageDigest.isEqual(tag.toArray(), tag(keys.get(dek), content, context))) {
+      throw new Fault(Sentinel.INTEGRITY, "Authentication failed under key %s.".formatted(dek));
+    }
+  }
+
+  public Bytes bytes() {
+    return new ByteWriter()
+        .u8(Byte.toUnsignedInt(VERSION))
+        .u32(dek.value())
+        .bytes(tag)
+        .bytes(content)
+        .toBytes();
+  }
+
+  private static byte[] tag(Dek dek, Bytes content, byte[] context) {
+    Bytes message =
+        new ByteWriter()
+            .bytes(dek.binding().associatedData())
+            .u32(context.length)
+            .bytes(Bytes.copyOf(context))
+            .bytes(content)
+            .toBytes();
+    byte[] secret = dek.secret().toArray(SecretAccess.granted());
+    byte[] macKey = Hashing.hmacSha256(KEY_SALT).hashBytes(secret).asBytes();
+    try {
+      return Hashing.hmacSha256(macKey).hashBytes(message.toArray()).asBytes();
+    } finally {
+      Arrays.fill(secret, (byte) 0);
+      Arrays.fill(macKey, (byte) 0);
+    }
+  }
+}

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.ports;
+
+import io.pawl.domain.Proposal;
+import java.util.List;
+import java.util.function.BinaryOperator;
+
+/**
+ * Protects the entries of Pawl's own log.
+ *
+ * <p>Sealing needs a key and a registered epoch, and both come from the log. The proposals that
+ * provide them therefore travel in entries of their own, which have a MAC but are not encrypted.
+ * {@link #open} authenticates both kinds of entry. It must see them in log order, starting no later
+ * than the first unapplied one, because an entry may carry the key of those that follow.
+ */
+public interface LogCipher extends EnvelopeCipher {
+
+  /**
+   * Returns whether a proposal may be a prerequisite for sealing. It must then be appended with a
+   * {@link #mac}, whatever the load and even if {@link #canSeal} is false. Never true of a proposal
+   * from an unprivileged client.
+   */
+  boolean isPrerequisite(Proposal proposal);
+
+  /**
+   * Selects the key for an entry of prerequisites. May block on the KEK during the bootstrap.
+   *
+   * @return takes the entry and its context, and returns what to store. Never blocks
+   * @throws io.pawl.domain.fault.Fault if this member has no raft key yet
+   */
+  BinaryOperator<byte[]> mac(List<Proposal> entry);
+}
