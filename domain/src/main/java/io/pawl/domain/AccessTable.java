@@ -84,6 +84,16 @@ public final class AccessTable {
     expiringKey(token).ifPresent(key -> rows.put(key, row));
   }
 
+  /** Removes every token, except those that are only in the pending writes. */
+  void removeCommittedTokens() {
+    Optional<Bytes> cursor = Optional.of(Bytes.EMPTY);
+    while (cursor.isPresent()) {
+      Page<Token> page = tokens(cursor.get(), Page.MAX_ITEMS);
+      page.items().forEach(token -> removeToken(token.digest()));
+      cursor = page.next(Token::digest);
+    }
+  }
+
   void removeToken(Bytes digest) {
     token(digest).flatMap(AccessTable::expiringKey).ifPresent(rows::remove);
     rows.remove(TOKENS.concat(digest));

@@ -52,11 +52,17 @@ public final class StateMachine {
    * become active.
    *
    * @param origin the cluster that the backup was taken from
+   * @param keepTokens whether the backup's tokens stay valid, although some may have been revoked
+   *     since it was taken
    */
-  public static void restore(State state, Command.Bootstrap keys, ClusterId origin) {
+  public static void restore(
+      State state, Command.Bootstrap keys, ClusterId origin, boolean keepTokens) {
     long last = state.revision();
     long revision = last + REVISIONS_SKIPPED_BY_RESTORE;
     KeyRules.restore(state, keys, origin, revision);
+    if (!keepTokens) {
+      state.access().removeCommittedTokens();
+    }
     state.changes().remove(last - 2 * CHANGE_RETENTION, last);
     state.putRevision(revision);
     state.putApplied(new LogPosition(1, 1));

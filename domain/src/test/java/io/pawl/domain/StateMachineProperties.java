@@ -47,9 +47,9 @@ class StateMachineProperties {
     }
 
     @Override
-    public ClusterId restoreFromBackup(Command.Bootstrap keys) {
+    public ClusterId restoreFromBackup(Command.Bootstrap keys, boolean keepTokens) {
       ClusterId origin = new ClusterId(1, 2);
-      state.change(view -> StateMachine.restore(view, keys, origin));
+      state.change(view -> StateMachine.restore(view, keys, origin, keepTokens));
       return origin;
     }
 

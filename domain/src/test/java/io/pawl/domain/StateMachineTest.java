@@ -9,6 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pawl.domain.ChangeTable.ChangeSet;
 import io.pawl.domain.Result.Done;
 import io.pawl.domain.Result.Refused;
+import io.pawl.domain.access.AccessChange;
+import io.pawl.domain.access.Token;
 import io.pawl.domain.arbitrary.DomainArbitraries;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
@@ -162,13 +164,27 @@ class StateMachineTest {
     ClusterId first = new ClusterId(1, 2);
     ClusterId second = new ClusterId(3, 4);
 
-    state.change(view -> StateMachine.restore(view, newKeys(9, 10), first));
-    state.change(view -> StateMachine.restore(view, newKeys(11, 12), second));
+    state.change(view -> StateMachine.restore(view, newKeys(9, 10), first, true));
+    state.change(view -> StateMachine.restore(view, newKeys(11, 12), second, true));
 
     assertThat(state.view().keys().ring().orElseThrow().keys())
         .extracting(key -> key.origin().orElse(null))
         .containsExactly(first, first, second, second, null, null);
     assertThat(state.view().applied()).isEqualTo(new LogPosition(1, 1));
+  }
+
+  @Test
+  void a_restore_drops_more_than_a_page_of_tokens() {
+    TestState state = TestState.bootstrapped();
+    for (int i = 0; i <= Page.MAX_ITEMS; i++) {
+      Token token = new Token(Token.digestOf("secret " + i), "app", false, 5, 6);
+      state.execute(new Command.ChangeAccess(new AccessChange.CreateToken(token, List.of())));
+    }
+
+    state.change(view -> StateMachine.restore(view, newKeys(9, 10), new ClusterId(1, 2), false));
+
+    assertThat(state.view().access().tokens(Bytes.EMPTY, 1).items()).isEmpty();
+    assertThat(state.view().access().expiringTokens("app").items()).isEmpty();
   }
 
   private static Command.Bootstrap newKeys(long storage, long raft) {

@@ -64,7 +64,12 @@ abstract class ClusterCommand extends PawlCommand {
     ClientSettings settings = connection(urls).withTimeout(TimeArguments.parseTimeout(timeout));
     // There is deliberately no --token option: other users can see a process's arguments.
     String token = Strings.nullToEmpty(System.getenv("PAWL_TOKEN"));
-    return token.isEmpty() ? settings : settings.withToken(token);
+    return token.isEmpty() || !usesToken() ? settings : settings.withToken(token);
+  }
+
+  /** Whether the command authenticates with {@code $PAWL_TOKEN}, if that is set. */
+  boolean usesToken() {
+    return true;
   }
 
   private ClientSettings connection(String members) {

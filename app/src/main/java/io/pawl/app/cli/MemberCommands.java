@@ -217,9 +217,33 @@ final class MemberCommands {
         description = "Backup to restore, as written by `pawl backup`.")
     private @Nullable Path backup;
 
+    @Option(
+        names = "--keep-tokens",
+        description =
+            "Keep the backup's tokens valid, including any that were revoked after it was taken.")
+    private boolean keepTokens;
+
+    /** A token in the environment belongs to another cluster, and the new one would reject it. */
+    @Override
+    boolean usesToken() {
+      return false;
+    }
+
     @Override
     protected Stream<Initialized> run(PawlClient pawl, Console console) throws IOException {
-      return Stream.of(Initialized.of(backup == null ? pawl.init() : pawl.init(backup), pawl));
+      if (backup == null) {
+        if (keepTokens) {
+          throw usageError("--keep-tokens requires --from.");
+        }
+        return Stream.of(Initialized.of(pawl.init(), pawl));
+      }
+      Api.InitResponse restored = pawl.init(backup, keepTokens);
+      console.warn(
+          "Permissions are as of the backup. Repeat any later `pawl deny` and rule changes. "
+              + (keepTokens
+                  ? "Tokens that were revoked after the backup are valid again."
+                  : "The backup's tokens were dropped, so issue new ones."));
+      return Stream.of(Initialized.of(restored, pawl));
     }
   }
 

@@ -145,12 +145,15 @@ record ClusterSetup(NodeResources node) {
   }
 
   /** Restores the uploaded or locally written backup into the new member's store. */
-  void restoreBackup(MemberIdentity firstMember) {
+  void restoreBackup(MemberIdentity firstMember, boolean keepTokens) {
     DataDirectory directory = node.directory();
     try (WriterRegistryStore store = node.openStore(firstMember);
         Keys keys = new Keys(node.kek(), new Keystore(firstMember.clusterId()))) {
       new StoreApplier(firstMember.clusterId(), store, keys::find)
-          .restore(directory.backup(), () -> node.keyGenerator(keys).bootstrap(new State(store)));
+          .restore(
+              directory.backup(),
+              keepTokens,
+              () -> node.keyGenerator(keys).bootstrap(new State(store)));
       keys.load(new State(store).keys().ring().orElseThrow());
       Files.delete(directory.backup());
     } catch (IOException e) {

@@ -350,9 +350,9 @@ final class Membership implements InitService.Initializer, AutoCloseable {
   }
 
   @Override
-  public synchronized ClusterId restore() {
+  public synchronized ClusterId restore(boolean keepTokens) {
     new ClusterSetup(node).requireNoCluster();
-    return startFromBackup();
+    return startFromBackup(keepTokens);
   }
 
   @Override
@@ -375,7 +375,7 @@ final class Membership implements InitService.Initializer, AutoCloseable {
     try {
       stopReplica();
       setup.writeBackup(previous, authorization);
-      return startFromBackup();
+      return startFromBackup(/* keepTokens= */ true);
     } catch (RuntimeException e) {
       if (wasRunning && replica == null) {
         startReplica(previous);
@@ -389,9 +389,9 @@ final class Membership implements InitService.Initializer, AutoCloseable {
     return node.directory().allocateMember(new ClusterId(random.getLong(), random.getLong()), true);
   }
 
-  private ClusterId startFromBackup() {
+  private ClusterId startFromBackup(boolean keepTokens) {
     MemberIdentity first = allocateFirstMember();
-    new ClusterSetup(node).restoreBackup(first);
+    new ClusterSetup(node).restoreBackup(first, keepTokens);
     return start(first);
   }
 

@@ -140,12 +140,13 @@ public final class StoreApplier implements Applier {
    * Installs a backup as the initial state of this cluster.
    *
    * @param keys generates the new active keys, whose ids must differ from those in the backup
+   * @see StateMachine#restore
    */
-  public void restore(Path backup, Supplier<Command.Bootstrap> keys) {
+  public void restore(Path backup, boolean keepTokens, Supplier<Command.Bootstrap> keys) {
     SnapshotFile snapshot = SnapshotFile.verify(backup, snapshotKeys);
     install(snapshot);
     State state = new State(store);
-    StateMachine.restore(state, keys.get(), snapshot.cluster());
+    StateMachine.restore(state, keys.get(), snapshot.cluster(), keepTokens);
     store.commit(state.pendingWrites());
     store.sync();
   }

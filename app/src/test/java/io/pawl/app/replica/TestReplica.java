@@ -81,12 +81,12 @@ final class TestReplica implements SystemUnderTest {
   }
 
   @Override
-  public ClusterId restoreFromBackup(Command.Bootstrap keys) {
+  public ClusterId restoreFromBackup(Command.Bootstrap keys, boolean keepTokens) {
     takeSnapshot();
     ClusterId origin = cluster;
     cluster = new ClusterId(origin.high(), origin.low() + 1);
     applier = new StoreApplier(cluster, new CachedStore(store), FAKE_KEYS);
-    applier.restore(snapshot.orElseThrow(), () -> keys);
+    applier.restore(snapshot.orElseThrow(), keepTokens, () -> keys);
     lastIndex = 1;
     takeSnapshot();
     return origin;

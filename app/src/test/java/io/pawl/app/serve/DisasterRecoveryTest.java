@@ -63,13 +63,15 @@ final class DisasterRecoveryTest {
     Path backup = directory.resolve("backup");
     try (PawlClient old = cluster.client(0);
         TestNode other = new TestNode(Files.createDirectories(directory.resolve("other")))) {
+      var unused = old.access().createToken("app", false, Optional.empty());
       assertThat(old.backup(backup).length()).isEqualTo(Files.size(backup));
       other.name = "m1";
       other.kek = cluster.node(0).kek;
       other.launch();
       try (PawlClient restored = PawlClient.connect(other.http().url())) {
-        assertThat(restored.init(backup).cluster()).isNotEqualTo(old.keys().cluster());
+        assertThat(restored.init(backup, false).cluster()).isNotEqualTo(old.keys().cluster());
         assertFullyRestored(restored);
+        assertThat(restored.access().tokens()).isEmpty();
         assertThatThrownBy(restored::init).hasMessageContaining("ALREADY_INITIALIZED");
       }
       assertThat(old.get("a").orElseThrow().text()).isEqualTo(SECRET + 2);
@@ -81,6 +83,10 @@ final class DisasterRecoveryTest {
       throws IOException {
     assertThat(cluster.member(0).send("POST", "/v1/cluster?from=data", "").body())
         .contains("RECOVERY_REFUSED");
+    try (PawlClient pawl = PawlClient.connect(cluster.member(2).url())) {
+      var unused = pawl.access().createToken("app", false, Optional.empty());
+      assertThat(pawl.access().tokens()).hasSize(1);
+    }
     cluster.stop(0);
     cluster.stop(1);
     TestDirectories.delete(cluster.node(0).data);
@@ -91,6 +97,7 @@ final class DisasterRecoveryTest {
     try (PawlClient survivor = PawlClient.connect(cluster.member(2).url())) {
       assertThat(survivor.recover().cluster()).hasSize(32);
       assertFullyRestored(survivor);
+      assertThat(survivor.access().tokens()).hasSize(1);
       // The wiped node has been waiting for a cluster with a leader, and joins the new one.
       cluster.awaitMembers(0, 2);
     }

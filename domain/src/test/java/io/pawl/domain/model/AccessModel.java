@@ -92,6 +92,13 @@ final class AccessModel {
     }
   }
 
+  /** Access rules always survive a restore. */
+  void restore(boolean keepTokens) {
+    if (!keepTokens) {
+      tokens.clear();
+    }
+  }
+
   void verify(State state) {
     assertThat(
             Maps.uniqueIndex(

@@ -116,10 +116,11 @@ final class Model {
     return new Done(next, 0);
   }
 
-  void restoreFromBackup(Command.Bootstrap newKeys, ClusterId origin) {
+  void restoreFromBackup(Command.Bootstrap newKeys, ClusterId origin, boolean keepTokens) {
     revision += REVISIONS_SKIPPED_BY_RESTORE;
     keys.inherit(newKeys, origin, revision);
     values.clearEvents();
+    access.restore(keepTokens);
   }
 
   /** Asserts that the stored state equals the model's. */

@@ -56,7 +56,8 @@ public final class ModelRun<S extends SystemUnderTest> {
         .withAction(200, appending(Proposals.entries()))
         .withAction(1, appending(Arbitraries.just(Proposals.tooManyGrants())))
         .withAction(4, Action.just(step("retry everything", ModelRun::retryEverything)))
-        .withAction(2, Action.just(step("restore from backup", ModelRun::restoreFromBackup)))
+        .withAction(1, Action.just(step("restore", run -> run.restoreFromBackup(false))))
+        .withAction(1, Action.just(step("restore with tokens", run -> run.restoreFromBackup(true))))
         .withMaxTransformations(60);
   }
 
@@ -135,13 +136,13 @@ public final class ModelRun<S extends SystemUnderTest> {
    * At most once per chain, because each further restore writes 200,000 tombstones. There is no
    * backup before the bootstrap, because there is no key to encrypt it with.
    */
-  private void restoreFromBackup() {
+  private void restoreFromBackup(boolean keepTokens) {
     if (restored || new State(system.rows()).keys().ring().isEmpty()) {
       return;
     }
     restored = true;
     Command.Bootstrap keys = KeyCommands.keysAfterRestore(model);
-    model.restoreFromBackup(keys, system.restoreFromBackup(keys));
+    model.restoreFromBackup(keys, system.restoreFromBackup(keys, keepTokens), keepTokens);
   }
 
   /** Reads back every stored result by retrying each proposal without its guard. */

@@ -20,7 +20,7 @@ public interface SystemUnderTest extends AutoCloseable {
    * @param keys the new cluster's first keys
    * @return the id of the cluster that was backed up
    */
-  ClusterId restoreFromBackup(Command.Bootstrap keys);
+  ClusterId restoreFromBackup(Command.Bootstrap keys, boolean keepTokens);
 
   /** The committed rows. */
   OrderedBytes rows();

@@ -321,11 +321,14 @@ public final class PawlClient implements AutoCloseable {
 
   /**
    * Initializes a new cluster from a backup. The node must have the KEK of the cluster that was
-   * backed up.
+   * backed up. Access rules are restored as they were when the backup was taken.
+   *
+   * @param keepTokens whether the backup's tokens stay valid, including any that have been revoked
+   *     since. If false, this client must not authenticate with one of them
    */
-  public Api.InitResponse init(Path backup) throws IOException {
+  public Api.InitResponse init(Path backup, boolean keepTokens) throws IOException {
     new BackupTransfer(transport).upload(backup);
-    return initialize("backup");
+    return initialize("backup&keep_tokens=" + keepTokens);
   }
 
   /**

@@ -24,8 +24,8 @@ public record InitService(Initializer node) {
     /** Stores a part of the backup for {@link #restore}. */
     void receiveBackup(long offset, Bytes part);
 
-    /** Starts a cluster from the backup that was received. */
-    ClusterId restore();
+    /** Starts a cluster from the backup that was received, with or without its tokens. */
+    ClusterId restore(boolean keepTokens);
 
     /**
      * Starts a cluster from this node's own data, unless its cluster can still elect a leader.
@@ -48,8 +48,9 @@ public record InitService(Initializer node) {
         });
   }
 
-  public Operation<ClusterId> restore() {
-    return operation("cluster.restore", context -> node.restore());
+  public Operation<ClusterId> restore(boolean keepTokens) {
+    return operation("cluster.restore", context -> node.restore(keepTokens))
+        .about(keepTokens ? "with tokens" : "without tokens");
   }
 
   public Operation<ClusterId> recover() {

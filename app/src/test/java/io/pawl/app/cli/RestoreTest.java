@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.app.client.Api;
+import io.pawl.app.client.PawlClient;
+import io.pawl.app.serve.TestDirectories;
+import io.pawl.app.serve.TestNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** Restores a backup that contains an operator token, which was revoked afterwards. */
+@Execution(ExecutionMode.CONCURRENT)
+final class RestoreTest {
+  @TempDir private static Path home;
+  private static Path backup;
+  private static Path kek;
+  private static String revoked;
+
+  @TempDir private Path directory;
+  private TestNode node;
+
+  @BeforeAll
+  static void takeBackup() throws IOException {
+    backup = home.resolve("backup");
+    try (TestNode original = new TestNode(home);
+        PawlClient pawl = PawlClient.connect(original.http().url())) {
+      original.engine = "mvstore";
+      kek = original.start().kek;
+      pawl.put("app/db", "s3cret").orThrow();
+      Api.CreateTokenResponse token = pawl.access().createToken("fired", true, Optional.empty());
+      var unused = pawl.backup(backup);
+      pawl.access().revokeToken(token.id());
+      revoked = token.token();
+    }
+  }
+
+  @BeforeEach
+  void startEmptyNode() {
+    node = new TestNode(directory);
+    node.engine = "mvstore";
+    node.kek = kek;
+    node.launch();
+  }
+
+  @AfterEach
+  void close() {
+    node.close();
+  }
+
+  private int readWith(String token) {
+    return node.http().send("GET", "/v1/values/app/db", "", "X-Vault-Token", token).statusCode();
+  }
+
+  @Test
+  void a_restore_rejects_a_modified_backup_and_drops_the_tokens_of_an_intact_one()
+      throws IOException {
+    Path modified = Files.copy(backup, directory.resolve("modified"));
+    TestDirectories.corrupt(modified);
+
+    Output check = Output.of("backup", "check", modified.toString(), "--kek-file", kek.toString());
+    Output rejected = Output.of("init", "--from", modified.toString(), "--addr", node.http().url());
+    Output restored = Output.of("init", "--from", backup.toString(), "--addr", node.http().url());
+
+    assertThat(check.err()).startsWith("SNAPSHOT_MALFORMED: ");
+    assertThat(rejected.err()).startsWith("SNAPSHOT_MALFORMED: ");
+    assertThat(restored.err()).contains("Permissions are as of the backup.", "tokens were dropped");
+    assertThat(readWith(revoked)).isEqualTo(401);
+    assertThat(readWith(restored.out().replaceFirst("(?s).*once\\): ", "").strip())).isEqualTo(200);
+  }
+
+  @Test
+  void a_restore_keeps_the_tokens_on_request_and_warns_about_them() {
+    Output restored =
+        Output.of(
+            "init", "--from", backup.toString(), "--keep-tokens", "--addr", node.http().url());
+
+    assertThat(restored.err()).contains("Permissions are as of the backup.", "valid again");
+    assertThat(readWith(revoked)).isEqualTo(200);
+  }
+}
