@@ -70,6 +70,7 @@ public record Response(
           MEMBER_UNKNOWN,
           RULE_UNKNOWN,
           TOKEN_NOT_FOUND,
+          BACKUP_UNKNOWN,
           REQUEST_MALFORMED ->
           404;
       case METHOD_UNKNOWN -> 405;

@@ -53,7 +53,7 @@ public final class BackupSpool implements BackupService.Spool {
     checkArgument(offset >= 0, "The offset must not be negative.");
     if (!current.equals(Optional.of(id))) {
       throw new Fault(
-          Sentinel.OVERLOADED,
+          Sentinel.BACKUP_UNKNOWN,
           "This backup has already been downloaded, or was replaced by a newer one.");
     }
     try (RandomAccessFile backup = new RandomAccessFile(file.toFile(), "r")) {

@@ -221,11 +221,11 @@ final class HttpServerTest {
 
     Api.Backup first = backup();
     Api.Backup second = backup();
-    assertThat(http.get(part(first, 0)).body()).contains("OVERLOADED", "replaced by a newer");
+    assertThat(http.get(part(first, 0)).body()).contains("BACKUP_UNKNOWN", "replaced by a newer");
     String last = part(second, second.length());
     assertThat(http.get(last).statusCode()).isEqualTo(200);
     // A client retries after losing the response that carried the last part.
-    assertThat(http.get(last).body()).contains("OVERLOADED", "already been downloaded");
+    assertThat(http.get(last).body()).contains("BACKUP_UNKNOWN", "already been downloaded");
   }
 
   /** Downloads ten backups, verifies each one that is not refused, and returns their count. */
@@ -237,7 +237,7 @@ final class HttpServerTest {
         try {
           var unused = pawl.backup(file);
         } catch (Fault refusal) {
-          assertThat(refusal.sentinel()).isEqualTo(Sentinel.OVERLOADED);
+          assertThat(refusal.sentinel()).isEqualTo(Sentinel.BACKUP_UNKNOWN);
           continue;
         }
         try (Kek kek = new KekSource.InFile(node.kek).open()) {

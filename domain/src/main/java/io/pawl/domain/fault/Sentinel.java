@@ -75,6 +75,10 @@ public enum Sentinel {
       ExitClass.REFUSED,
       "The token is invalid, expired or revoked.",
       "An operator can issue a new one with `pawl token create`."),
+  BACKUP_UNKNOWN(
+      ExitClass.REFUSED,
+      "This member holds no such backup.",
+      "Take a new backup, and only one at a time on each member."),
   TOKEN_NOT_FOUND(
       ExitClass.REFUSED,
       "There is no such token to revoke.",
