@@ -2,6 +2,8 @@
 package io.pawl.domain;
 
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.value.ValueChange.Put;
+import io.pawl.domain.value.ValueChange.Undo;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
@@ -14,10 +16,29 @@ import java.util.List;
  * @param id the same in every attempt, so that the command takes effect at most once
  */
 public record Proposal(RequestId id, Command command, Guard guard) {
+  /** Every change to a value also rewrites its version history. */
+  private static final int CHANGE_WEIGHT = 1 << 8;
+
+  /** Every access change rewrites all of the principal's rules. */
+  private static final int ACCESS_WEIGHT = 1 << 14;
 
   /** A proposal that a member makes on its own behalf. */
   public Proposal(RequestId id, Command command) {
     this(id, command, Guard.NONE);
+  }
+
+  /**
+   * Estimates the memory that applying the command needs beyond its encoded size. All changes of an
+   * entry are held in memory at once, and can be far larger than the entry: an undo, for example,
+   * copies a whole ciphertext.
+   */
+  public int applyWeight() {
+    if (command instanceof Command.Write write) {
+      return write.changes().stream()
+          .mapToInt(change -> change instanceof Undo ? Put.MAX_LENGTH : CHANGE_WEIGHT)
+          .sum();
+    }
+    return command instanceof Command.ChangeAccess ? ACCESS_WEIGHT : 0;
   }
 
   /**

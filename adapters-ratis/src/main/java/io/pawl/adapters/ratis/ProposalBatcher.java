@@ -2,13 +2,10 @@
 package io.pawl.adapters.ratis;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.pawl.domain.Command;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.Result;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.value.ValueChange.Put;
-import io.pawl.domain.value.ValueChange.Undo;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -41,12 +38,6 @@ final class ProposalBatcher {
 
   /** The weight limit of a batch. A heavier proposal is sent on its own. */
   private static final int MAX_BATCH_WEIGHT = 1 << 20;
-
-  /** Every change to a value also rewrites its version history. */
-  private static final int CHANGE_WEIGHT = 1 << 8;
-
-  /** Every access change rewrites all of the principal's rules. */
-  private static final int ACCESS_WEIGHT = 1 << 14;
 
   /** Room for the framing that Ratis adds to an entry. */
   private static final int MAX_ENTRY_OVERHEAD = 1 << 10;
@@ -103,7 +94,7 @@ final class ProposalBatcher {
     Pending added =
         new Pending(
             bytes,
-            bytes.size() + weight(proposal.command()),
+            bytes.size() + proposal.applyWeight(),
             System.nanoTime() + timeoutNanos,
             new CompletableFuture<>());
     synchronized (this) {
@@ -118,20 +109,6 @@ final class ProposalBatcher {
       }
     }
     return added.result();
-  }
-
-  /**
-   * Estimates the memory that applying a command needs beyond its encoded size. All changes of an
-   * entry are held in memory at once, and can be far larger than the entry: an undo, for example,
-   * copies a whole ciphertext.
-   */
-  private static int weight(Command command) {
-    if (command instanceof Command.Write write) {
-      return write.changes().stream()
-          .mapToInt(change -> change instanceof Undo ? Put.MAX_LENGTH : CHANGE_WEIGHT)
-          .sum();
-    }
-    return command instanceof Command.ChangeAccess ? ACCESS_WEIGHT : 0;
   }
 
   private static CompletableFuture<Result> refused(Sentinel reason, String detail) {

@@ -11,6 +11,7 @@ import com.google.common.primitives.Longs;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.pawl.app.json.Json;
+import io.pawl.app.pipeline.MemoryBudget.Lease;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.value.ValueName;
@@ -29,10 +30,11 @@ public final class Call {
   private final QueryStringDecoder target;
   private final HttpHeaders headers;
   private final Bytes body;
+  private final Lease lease;
   private final int wildcardStart;
 
-  Call(String method, String uri, HttpHeaders headers, Bytes body) {
-    this(method, decoder(percentEncode(uri)), headers, body, 0);
+  Call(String method, String uri, HttpHeaders headers, Bytes body, Lease lease) {
+    this(method, decoder(percentEncode(uri)), headers, body, lease, 0);
   }
 
   private Call(
@@ -40,17 +42,19 @@ public final class Call {
       QueryStringDecoder target,
       HttpHeaders headers,
       Bytes body,
+      Lease lease,
       int wildcardStart) {
     this.method = method;
     this.target = target;
     this.headers = headers;
     this.body = body;
+    this.lease = lease;
     this.wildcardStart = wildcardStart;
   }
 
   /** The same request, matched by a route whose wildcard starts at this index of the path. */
   Call matchedAt(int index) {
-    return new Call(method, target, headers, body, index);
+    return new Call(method, target, headers, body, lease, index);
   }
 
   private static QueryStringDecoder decoder(String uri) {
@@ -142,9 +146,13 @@ public final class Call {
    * the request never falls back to the privileges of its connection.
    */
   public Optional<String> token() {
-    return header(VAULT_TOKEN)
+    return token(headers);
+  }
+
+  static Optional<String> token(HttpHeaders headers) {
+    return Optional.ofNullable(headers.get(VAULT_TOKEN))
         .filter(token -> !token.isEmpty())
-        .or(() -> header("Authorization").map(Call::withoutScheme));
+        .or(() -> Optional.ofNullable(headers.get("Authorization")).map(Call::withoutScheme));
   }
 
   private static String withoutScheme(String authorization) {
@@ -157,6 +165,20 @@ public final class Call {
   }
 
   public <T extends Record> T json(Class<T> type) {
+    reserveForJson(body);
     return Json.read(body.toArray(), type);
+  }
+
+  /**
+   * Charges the request for parsing this text, or for converting it to JSON.
+   *
+   * @throws Fault {@code OVERLOADED}
+   */
+  public void reserveForJson(Bytes text) {
+    lease.reserve(Json.footprint(text));
+  }
+
+  Lease lease() {
+    return lease;
   }
 }

@@ -1,41 +1,52 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.http;
 
-import static java.util.Comparator.comparing;
-
 import com.google.common.primitives.Ints;
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.socket.SocketChannel;
+import io.pawl.app.pipeline.Account;
+import io.pawl.app.pipeline.MemoryBudget;
+import io.pawl.app.pipeline.MemoryBudget.Lease;
 import java.lang.management.ManagementFactory;
-import java.net.InetAddress;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Tracks the open connections and bounds their number and memory. When a limit is reached, an
- * existing connection is closed, so that new clients can still get through.
+ * Divides the heap between the open connections and their requests, and times connections out.
+ *
+ * <p>A connection belongs to the account of its latest request. When there are too many, the
+ * account that has the most loses its oldest, so that new clients can still get through. Anonymous
+ * connections have a limit of their own, and never displace authenticated ones.
  */
 final class ConnectionLimiter {
-  /** The heap that allows one connection. Connections take about a third of it. */
+  /** The heap for each authenticated connection, most of which is left for other uses. */
   private static final long HEAP_PER_CONNECTION = 48 << 10;
+
+  private static final int AUTHENTICATED_PER_ANONYMOUS = 4;
 
   /** Left to the store, the log and the other members. */
   private static final long RESERVED_DESCRIPTORS = 1024;
 
-  private static final long MIN_MEMORY_LIMIT = 32L << 20;
+  /** The input that any connection may hold: enough for a TLS handshake or a request head. */
+  private static final long FREE_INPUT_BYTES = 8 << 10;
 
-  private final long memoryLimit = Math.max(MIN_MEMORY_LIMIT, Runtime.getRuntime().maxMemory() / 8);
-  private final AtomicLong bytes = new AtomicLong();
+  private final MemoryBudget requests;
+
+  /**
+   * Apart from {@link #requests}, so that there is room to read a request in order to refuse it.
+   */
+  private final MemoryBudget input;
+
+  private final FairSet<Account, Channel> authenticated;
+  private final FairSet<Account, Channel> anonymous;
   private final Set<Tracked> open = ConcurrentHashMap.newKeySet();
-  private final FairSet<InetAddress, Tracked> byHost = new FairSet<>(maxConnections());
 
   /** The phase of a connection, and its timeout in seconds. */
-  private enum Phase {
+  enum Phase {
     /** Between requests. */
     IDLE(300),
     /** Reading a request, or waiting for the first one. */
@@ -52,60 +63,65 @@ final class ConnectionLimiter {
     }
   }
 
+  /**
+   * @param heap the maximum size of the heap, in bytes
+   * @param descriptors how many files the process may open
+   */
+  ConnectionLimiter(long heap, long descriptors) {
+    requests = new MemoryBudget(heap / 4);
+    input = new MemoryBudget(heap / 16);
+    long sockets = Math.max(descriptors / 2, descriptors - RESERVED_DESCRIPTORS);
+    long maxAnonymous =
+        Math.min(
+            heap / HEAP_PER_CONNECTION / AUTHENTICATED_PER_ANONYMOUS,
+            sockets / (AUTHENTICATED_PER_ANONYMOUS + 1));
+    anonymous = new FairSet<>(Ints.saturatedCast(maxAnonymous));
+    authenticated = new FairSet<>(Ints.saturatedCast(maxAnonymous * AUTHENTICATED_PER_ANONYMOUS));
+  }
+
+  static ConnectionLimiter forThisProcess() {
+    return new ConnectionLimiter(
+        Runtime.getRuntime().maxMemory(),
+        ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
+            ? unix.getMaxFileDescriptorCount()
+            : Long.MAX_VALUE);
+  }
+
   /** Tracks a connection. The returned handler must come before TLS, so that it sees every byte. */
-  Tracked track(SocketChannel channel) {
-    Tracked added = new Tracked(channel);
-    InetAddress host = added.host();
+  Tracked track(Channel channel, String address) {
+    Tracked added = new Tracked(channel, Account.anonymous(address));
     open.add(added);
-    byHost.add(host, added).ifPresent(Tracked::close);
+    added.join();
     channel
         .closeFuture()
         .addListener(
             closed -> {
               open.remove(added);
-              byHost.remove(host, added);
-              added.setUsed(0);
+              added.leave();
             });
     return added;
-  }
-
-  private static int maxConnections() {
-    long descriptors =
-        ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
-            ? unix.getMaxFileDescriptorCount()
-            : Long.MAX_VALUE;
-    return Ints.saturatedCast(
-        Math.min(
-            Runtime.getRuntime().maxMemory() / HEAP_PER_CONNECTION,
-            Math.max(descriptors / 2, descriptors - RESERVED_DESCRIPTORS)));
-  }
-
-  private void closeLargest() {
-    open.stream().max(comparing(each -> each.used)).ifPresent(Tracked::close);
   }
 
   /** Closes the connections that have timed out as of this {@link System#nanoTime}. */
   void closeTimedOut(long now) {
     open.stream()
         .filter(each -> now - each.sinceNanos > each.phase.timeoutNanos)
-        .forEach(Tracked::close);
+        .forEach(each -> each.channel.close());
   }
 
-  /** One connection, and the memory that its request and response use. */
+  /** One connection. Its methods run on the connection's event loop, while it is open. */
   final class Tracked extends ChannelDuplexHandler {
-    private final SocketChannel channel;
+    private final Channel channel;
     private volatile Phase phase = Phase.READING;
     private volatile long sinceNanos = System.nanoTime();
-    private volatile long used;
+    private Lease inputLease;
 
-    private Tracked(SocketChannel channel) {
+    /** What has arrived since the last part of a request. The TLS engine may be holding it. */
+    private long undecodedBytes;
+
+    private Tracked(Channel channel, Account account) {
       this.channel = channel;
-    }
-
-    InetAddress host() {
-      return channel.remoteAddress() == null
-          ? InetAddress.getLoopbackAddress()
-          : channel.remoteAddress().getAddress();
+      this.inputLease = input.open(account);
     }
 
     @Override
@@ -113,58 +129,56 @@ final class ConnectionLimiter {
       if (phase == Phase.IDLE) {
         enter(Phase.READING);
       }
-      if (phase == Phase.READING) {
-        setUsed(used + ((ByteBuf) received).readableBytes());
-      }
+      undecodedBytes += ((ByteBuf) received).readableBytes();
       context.fireChannelRead(received);
     }
 
-    /** Suppresses reads during a request. Netty's decoders would otherwise buffer the next one. */
+    /** Netty's decoders ask for more input even while reading is suspended. */
     @Override
     public void read(ChannelHandlerContext context) {
-      if (phase == Phase.IDLE || phase == Phase.READING) {
+      if (channel.config().isAutoRead()) {
         context.read();
       }
     }
 
-    private void enter(Phase next) {
+    void enter(Phase next) {
       sinceNanos = System.nanoTime();
       phase = next;
     }
 
-    /** The request has been read completely. */
-    void processing() {
-      enter(Phase.PROCESSING);
-    }
-
-    /** A response or a chunk is being written. */
-    void writing(int length) {
-      setUsed(used + length);
-      enter(Phase.WRITING);
-    }
-
-    /** The client has read a chunk, and the next one may be a long time coming. */
-    void streaming() {
-      setUsed(0);
-      enter(Phase.PROCESSING);
-    }
-
-    /** The client has read the response. */
-    void idle() {
-      setUsed(0);
-      enter(Phase.IDLE);
-    }
-
-    private void setUsed(long newUsed) {
-      long change = newUsed - used;
-      used = newUsed;
-      if (bytes.addAndGet(change) > memoryLimit && change > 0) {
-        closeLargest();
+    /** Moves the connection to the account of a new request, and returns that request's lease. */
+    Lease beginRequest(Account account) {
+      if (phase == Phase.IDLE) {
+        enter(Phase.READING);
       }
+      if (!account.equals(inputLease.account())) {
+        leave();
+        inputLease = input.open(account);
+        join();
+      }
+      return requests.open(account);
     }
 
-    private void close() {
-      channel.close();
+    void decoded() {
+      undecodedBytes = 0;
+    }
+
+    /** Charges for the input that the decoders hold. Returns false if the account cannot pay. */
+    boolean tryHoldInput(long bytes) {
+      return inputLease.tryResize(Math.max(0, bytes + undecodedBytes - FREE_INPUT_BYTES));
+    }
+
+    private void join() {
+      peers().add(inputLease.account(), channel).ifPresent(Channel::close);
+    }
+
+    private void leave() {
+      peers().remove(inputLease.account(), channel);
+      inputLease.release();
+    }
+
+    private FairSet<Account, Channel> peers() {
+      return inputLease.account().isAnonymous() ? anonymous : authenticated;
     }
   }
 }

@@ -1,180 +1,165 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.http;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.Objects.requireNonNull;
 
-import com.google.common.base.Suppliers;
-import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.Unpooled;
-import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
-import io.netty.handler.codec.http.DefaultFullHttpResponse;
-import io.netty.handler.codec.http.DefaultHttpContent;
-import io.netty.handler.codec.http.DefaultHttpResponse;
-import io.netty.handler.codec.http.EmptyHttpHeaders;
-import io.netty.handler.codec.http.FullHttpRequest;
-import io.netty.handler.codec.http.FullHttpResponse;
-import io.netty.handler.codec.http.HttpResponse;
-import io.netty.handler.codec.http.HttpResponseStatus;
-import io.netty.handler.codec.http.HttpUtil;
-import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponseEncoder;
+import io.pawl.app.http.ConnectionLimiter.Phase;
 import io.pawl.app.http.ConnectionLimiter.Tracked;
 import io.pawl.app.pipeline.Caller;
 import io.pawl.app.pipeline.Caller.Certificate;
+import io.pawl.app.pipeline.MemoryBudget.Lease;
 import io.pawl.domain.access.Token;
-import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.wire.Bytes;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
-/** Serves the requests of one connection in order, even if the client pipelines them. */
-final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> {
+/**
+ * Serves the requests of one connection in order, even if the client pipelines them, and decides
+ * when to read from it. Confined to the connection's event loop.
+ */
+final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
+  private final Channel channel;
   private final Tracked tracked;
+  private final Transport transport;
   private final Supplier<Router> router;
-  private final String address;
-  private final Supplier<Optional<Certificate>> certificate;
+  private final RequestDecoder decoder = new RequestDecoder();
 
-  /** The requests behind the one that is being served. */
-  private final Deque<Supplier<CompletableFuture<Response>>> waiting = new ArrayDeque<>();
-
-  private boolean isServing;
+  private @Nullable Exchange exchange;
+  private boolean isThrottled;
 
   /**
+   * What the layers below HTTP know about a connection.
+   *
+   * @param address the client's IP address
    * @param certificate first called after the TLS handshake
+   * @param footprint the memory in which they hold input
    */
-  HttpConnection(
-      Tracked tracked,
-      Supplier<Router> router,
-      String address,
-      Supplier<Optional<Certificate>> certificate) {
+  record Transport(
+      String address, Supplier<Optional<Certificate>> certificate, LongSupplier footprint) {}
+
+  private HttpConnection(
+      Channel channel, Tracked tracked, Transport transport, Supplier<Router> router) {
+    this.channel = channel;
     this.tracked = tracked;
+    this.transport = transport;
     this.router = router;
-    this.address = address;
-    this.certificate = Suppliers.memoize(certificate::get);
   }
 
-  /** Stops reading until the response is written, which bounds the memory of a connection. */
+  /** Adds the handlers that serve HTTP to the end of the channel's pipeline. */
+  static void serve(
+      Channel channel, Tracked tracked, Transport transport, Supplier<Router> router) {
+    HttpConnection connection = new HttpConnection(channel, tracked, transport, router);
+    channel.pipeline().addLast(connection.decoder, new HttpResponseEncoder(), connection);
+  }
+
   @Override
-  protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
-    context.channel().config().setAutoRead(false);
-    if (request.decoderResult().isFailure()) {
+  protected void channelRead0(ChannelHandlerContext context, HttpObject part) {
+    if (!channel.isOpen()) {
+      return;
+    }
+    tracked.decoded();
+    if (part instanceof HttpRequest head) {
+      exchange = newExchange(head);
+    }
+    Exchange current = requireNonNull(exchange);
+    if (part.decoderResult().isFailure()) {
       // Netty delivers what it could read, which may be half a value without its conditions.
-      router.get().pipeline().rejected(address, Sentinel.INPUT_MALFORMED);
-      waiting.add(HttpConnection::malformed);
+      current.refuseMalformed();
+    } else if (part instanceof HttpContent content) {
+      current.receive(content);
     } else {
-      Bytes body = Bytes.wrap(ByteBufUtil.getBytes(request.content()));
-      Call call = new Call(request.method().name(), request.uri(), request.headers(), body);
-      Caller caller = new Caller(address, certificate.get(), call.token().map(Token::digestOf));
-      waiting.add(() -> router.get().serve(call, caller, context.executor()));
-    }
-    if (!isServing) {
-      serveNext(context);
+      current.admit(decoder.maxHeadBytes());
     }
   }
 
-  private static CompletableFuture<Response> malformed() {
-    Fault fault =
-        new Fault(
-            Sentinel.INPUT_MALFORMED,
-            "The request is not valid HTTP/1.1, or its headers are too long.");
-    return completedFuture(Response.problem(fault).with("connection", "close"));
+  private Exchange newExchange(HttpRequest head) {
+    Caller caller =
+        new Caller(
+            transport.address(),
+            transport.certificate().get(),
+            Call.token(head.headers()).map(Token::digestOf));
+    Lease lease = tracked.beginRequest(router.get().pipeline().accountOf(caller));
+    return new Exchange(this, channel, router, head, caller, lease);
   }
 
-  private void serveNext(ChannelHandlerContext context) {
-    isServing = true;
-    tracked.processing();
-    whenReady(context, waiting.remove().get(), response -> write(context, response));
+  void enter(Phase phase) {
+    tracked.enter(phase);
   }
 
-  private void write(ChannelHandlerContext context, Response response) {
-    if (response.chunks().isPresent()) {
-      HttpResponse head =
-          new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK, response.headers());
-      HttpUtil.setTransferEncodingChunked(head, true);
-      context.writeAndFlush(head);
-      stream(context, response.chunks().get());
+  /** Stops reading for a while, so that a client that ignores a refusal costs next to nothing. */
+  void throttle(long seconds, Runnable then) {
+    isThrottled = true;
+    regulate();
+    Runnable end =
+        () -> {
+          isThrottled = false;
+          regulate();
+          then.run();
+        };
+    channel.eventLoop().schedule(end, seconds, TimeUnit.SECONDS);
+  }
+
+  /** The request has been read, and its response written. */
+  void exchangeCompleted() {
+    exchange = null;
+    tracked.enter(Phase.IDLE);
+    if (decoder.hasBacklog()) {
+      // Unlike an ordinary task, a scheduled one lets the event loop serve other sockets first.
+      channel.eventLoop().schedule(this::readNext, 0, TimeUnit.SECONDS);
+    } else {
+      channel.eventLoop().execute(this::readNext);
+    }
+  }
+
+  private void readNext() {
+    if (channel.isOpen()) {
+      try {
+        decoder.resume(channel.pipeline().context(decoder));
+        regulate();
+      } catch (Exception e) {
+        channel.pipeline().fireExceptionCaught(e);
+      }
+    }
+  }
+
+  /**
+   * Charges for buffered input, and stops reading while more would only pile up. Otherwise reading
+   * continues during a request, which is how a disconnect is noticed.
+   */
+  private void regulate() {
+    if (!channel.isOpen()) {
       return;
     }
-    if (certificate.get().filter(HttpConnection::hasExpired).isPresent()) {
-      // A client with a renewed certificate needs a new handshake to present it.
-      response.with("connection", "close");
-    }
-    tracked.writing(response.body().length());
-    context.writeAndFlush(message(response)).addListener(written -> written(context));
-  }
-
-  private static boolean hasExpired(Certificate certificate) {
-    return certificate.expiresAt() <= System.currentTimeMillis();
-  }
-
-  private void stream(ChannelHandlerContext context, Supplier<CompletableFuture<Bytes>> chunks) {
-    if (!context.channel().isActive()) {
-      return;
-    }
-    tracked.streaming();
-    whenReady(
-        context,
-        chunks.get(),
-        chunk -> {
-          tracked.writing(chunk.length());
-          context
-              .writeAndFlush(new DefaultHttpContent(Unpooled.wrappedBuffer(chunk.toArray())))
-              .addListener(ChannelFutureListener.CLOSE_ON_FAILURE)
-              .addListener(written -> stream(context, chunks));
-        });
-  }
-
-  /** Continues on the event loop, or closes the connection if the future fails. */
-  private static <T> void whenReady(
-      ChannelHandlerContext context, CompletableFuture<T> future, Consumer<T> action) {
-    future
-        .thenAccept(
-            value -> {
-              if (context.executor().inEventLoop()) {
-                action.accept(value);
-              } else {
-                context.executor().execute(() -> action.accept(value));
-              }
-            })
-        .exceptionally(
-            failure -> {
-              context.close();
-              return null;
-            });
-  }
-
-  static FullHttpResponse message(Response response) {
-    FullHttpResponse message =
-        new DefaultFullHttpResponse(
-            HttpVersion.HTTP_1_1,
-            HttpResponseStatus.valueOf(response.status()),
-            Unpooled.wrappedBuffer(response.body().toArray()),
-            response.headers(),
-            EmptyHttpHeaders.INSTANCE);
-    if (response.status() != HttpResponseStatus.NO_CONTENT.code()) {
-      HttpUtil.setContentLength(message, response.body().length());
-    }
-    return message;
-  }
-
-  private void written(ChannelHandlerContext context) {
-    tracked.idle();
-    isServing = false;
-    if (!context.channel().isActive()) {
-      waiting.clear();
-    } else if (waiting.isEmpty()) {
-      context.channel().config().setAutoRead(true);
+    if (tracked.tryHoldInput(decoder.footprint() + transport.footprint().getAsLong())) {
+      channel.config().setAutoRead(!isThrottled && !decoder.hasBacklog() && channel.isWritable());
     } else {
-      // As a new task: a long run of pipelined requests must not grow the stack.
-      isServing = true;
-      tracked.processing();
-      context.executor().execute(() -> serveNext(context));
+      channel.close();
+    }
+  }
+
+  @Override
+  public void channelReadComplete(ChannelHandlerContext context) {
+    regulate();
+  }
+
+  @Override
+  public void channelWritabilityChanged(ChannelHandlerContext context) {
+    regulate();
+  }
+
+  @Override
+  public void channelInactive(ChannelHandlerContext context) {
+    if (exchange != null) {
+      exchange.abandon();
     }
   }
 

@@ -27,6 +27,9 @@ public record Response(
     Bytes body,
     Optional<Supplier<CompletableFuture<Bytes>>> chunks) {
 
+  /** While a body is written, the socket's buffer holds a second copy. */
+  static final long COPIES = 2;
+
   public static Response of(int status) {
     return new Response(status, uncacheable(), Bytes.EMPTY, Optional.empty());
   }
@@ -56,7 +59,7 @@ public record Response(
         new Api.Problem(
             sentinel.description(), status, fault.detail(), sentinel.name(), sentinel.remedy());
     Response problem = json(status, document).with("content-type", "application/problem+json");
-    return status == 503 || status == 429 ? problem.with("retry-after", 1) : problem;
+    return status == 503 ? problem.with("retry-after", 1) : problem;
   }
 
   public static int statusOf(Sentinel sentinel) {
@@ -95,6 +98,11 @@ public record Response(
       case DISK_SPACE_LOW -> 507;
       default -> 409;
     };
+  }
+
+  /** How long an overloaded node ignores the connection after this response; usually zero. */
+  int backoffSeconds() {
+    return status == 429 ? headers.getInt(HttpHeaderNames.RETRY_AFTER, 0) : 0;
   }
 
   @CanIgnoreReturnValue

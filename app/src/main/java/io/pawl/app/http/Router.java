@@ -2,12 +2,15 @@
 package io.pawl.app.http;
 
 import io.pawl.app.pipeline.Caller;
+import io.pawl.app.pipeline.MemoryBudget.Lease;
 import io.pawl.app.pipeline.Operation;
 import io.pawl.app.pipeline.Outcome;
 import io.pawl.app.pipeline.Pipeline;
 import io.pawl.app.pipeline.Request;
+import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -31,10 +34,29 @@ public record Router(
             call.method() + " " + call.path(),
             call.header(IDEMPOTENCY_KEY),
             call.body().length(),
-            eventLoop);
+            eventLoop,
+            call.lease());
     return pipeline
-        .run(request, () -> operation(api, call))
+        .run(request, () -> charged(operation(api, call), call.lease()))
         .thenApply(outcome -> render(api, call, outcome));
+  }
+
+  /** Refuses a request that is malformed or does not fit into memory, without running it. */
+  Response refuse(Call call, Caller caller, Fault reason) {
+    pipeline.rejected(caller.address(), reason.sentinel());
+    return render(apiFor(call), call, new Outcome.Failure<>(reason, Optional.empty()));
+  }
+
+  /** Charges for the response to a read. That of a write is short, and must not be withheld. */
+  private static Operation<Response> charged(Operation<Response> operation, Lease lease) {
+    if (operation.writes()) {
+      return operation;
+    }
+    return operation.map(
+        response -> {
+          lease.growTo(Response.COPIES * response.body().length());
+          return response;
+        });
   }
 
   private Routes apiFor(Call call) {
@@ -58,6 +80,9 @@ public record Router(
     if (outcome instanceof Outcome.Failure<Response> failure) {
       response = api.error(call, failure.fault());
       failure.idempotencyKey().ifPresent(key -> response.with(IDEMPOTENCY_KEY, key));
+      if (failure.fault().sentinel() == Sentinel.OVERLOADED) {
+        response.with("retry-after", 1);
+      }
     } else {
       response = ((Outcome.Success<Response>) outcome).value();
     }

@@ -18,6 +18,20 @@ import java.util.Set;
  */
 public record Authenticator(boolean hasTls, Set<String> operators) {
 
+  /** Whom to charge for a request, judging by this state alone. It grants no permissions. */
+  Account accountOf(Caller caller, State state, long now) {
+    try {
+      return Account.of(
+          caller
+              .token()
+              .map(digest -> byToken(digest, state, now))
+              .map(token -> Principal.client(token.name(), token.operator()))
+              .orElseGet(() -> byConnection(caller, now)));
+    } catch (Fault unverified) {
+      return Account.anonymous(caller.address());
+    }
+  }
+
   /** The token with this digest. Throws {@code TOKEN_UNKNOWN}, which a later state may revise. */
   Token byToken(Bytes digest, State state, long now) {
     return state

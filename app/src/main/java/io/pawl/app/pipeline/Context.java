@@ -55,6 +55,7 @@ public final class Context {
       EnumSet.of(Sentinel.NO_LEADER, Sentinel.MEMBERS_CHANGING);
 
   private final Environment environment;
+  private final Queues queues;
   private final Request request;
   private final Operation<?> operation;
   private final Authorization authorization;
@@ -70,8 +71,14 @@ public final class Context {
   /** The proposals that may still commit. */
   private final Set<RequestId> unresolved = new HashSet<>();
 
-  Context(Environment environment, Request request, Operation<?> operation, long deadline) {
+  Context(
+      Environment environment,
+      Queues queues,
+      Request request,
+      Operation<?> operation,
+      long deadline) {
     this.environment = environment;
+    this.queues = queues;
     this.request = request;
     this.operation = operation;
     Caller caller =
@@ -100,9 +107,18 @@ public final class Context {
     return new State(environment.state());
   }
 
-  /** Whether the retry deadline has passed. */
+  /** Whether to stop retrying, because the deadline has passed or the client has disconnected. */
   public boolean isOverdue() {
-    return environment.scheduler().nanos() - deadline >= 0;
+    return request.lease().isAbandoned() || environment.scheduler().nanos() - deadline >= 0;
+  }
+
+  /**
+   * Charges the request for memory that it is about to use, until its response has been written.
+   *
+   * @throws Fault {@code OVERLOADED}
+   */
+  public void reserve(long bytes) {
+    request.lease().reserve(bytes);
   }
 
   /** Records in the audit log which version of a value was read or written. */
@@ -112,7 +128,26 @@ public final class Context {
 
   /** Runs a task that may block, for example on a disk or a KEK. */
   public <T> CompletableFuture<T> blocking(Supplier<T> task) {
-    return resume(environment.scheduler().blocking(task));
+    return inTurn(queues.blocking(), 1, () -> environment.scheduler().blocking(task));
+  }
+
+  /** The turn ends on the request's thread, so results cannot pile up in front of that thread. */
+  private <T> CompletableFuture<T> inTurn(
+      FairQueue queue, long weight, Supplier<CompletableFuture<T>> task) {
+    return queue.submit(
+        request.lease().account(),
+        weight,
+        request.executor(),
+        () -> {
+          requireClient();
+          return resume(task.get());
+        });
+  }
+
+  void requireClient() {
+    if (request.lease().isAbandoned()) {
+      throw new Fault(Sentinel.CLIENT_DISCONNECTED, "The connection has been closed.");
+    }
   }
 
   public CompletableFuture<Void> after(Duration delay) {
@@ -203,7 +238,8 @@ public final class Context {
   private CompletableFuture<Result> propose(RequestId id, Command command) {
     checkState(operation.writes(), "%s may not propose.", operation.name());
     Proposal proposal = new Proposal(id, command, authorization.guard());
-    return resume(environment.log().orElseThrow().propose(proposal))
+    ReplicatedLog log = environment.log().orElseThrow();
+    return inTurn(queues.proposals(), Queues.weight(request, proposal), () -> log.propose(proposal))
         .thenApply(result -> observe(id, result));
   }
 

@@ -6,6 +6,7 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.pawl.app.pipeline.Operation.Trait;
 import io.pawl.domain.Guard;
+import io.pawl.domain.State;
 import io.pawl.domain.access.Permission;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
@@ -48,9 +49,17 @@ public final class Pipeline {
           context -> completedFuture(null));
 
   private final Environment environment;
+  private final Queues queues = new Queues();
 
   public Pipeline(Environment environment) {
     this.environment = environment;
+  }
+
+  /** Returns whom to charge for a request, before its body has been read. */
+  public Account accountOf(Caller caller) {
+    return environment
+        .authenticator()
+        .accountOf(caller, new State(environment.state()), environment.scheduler().millis());
   }
 
   /**
@@ -72,11 +81,12 @@ public final class Pipeline {
             denial -> finish(context, AUTHENTICATION, failure(context, denial), start));
   }
 
-  /** Audits a request that the server rejected before it knew its credentials. */
+  /** Audits and counts a request that the server rejected before it could be authorized. */
   public void rejected(String address, Sentinel reason) {
     Instant now = Instant.ofEpochMilli(environment.scheduler().millis());
     AuditRecord record = AuditRecord.of(now, "", address, "refused", reason.name());
     var unused = environment.auditLog().appendRejection(record, Runnable::run);
+    environment.metrics().record(record.operation(), reason.name(), 0);
   }
 
   /** Anonymous callers learn nothing from the parser: they are denied before the refusal runs. */
@@ -99,12 +109,13 @@ public final class Pipeline {
   }
 
   private Context context(Request request, Operation<?> operation, long start) {
-    return new Context(environment, request, operation, start + RETRY_TIMEOUT.toNanos());
+    return new Context(environment, queues, request, operation, start + RETRY_TIMEOUT.toNanos());
   }
 
   private <T> CompletableFuture<T> attempt(
       Context context, Operation<T> operation, boolean withBarrier) {
     return authorize(context, withBarrier)
+        .thenRun(context::requireClient)
         .thenCompose(authorized -> context.auditIntent())
         .thenCompose(audited -> operation.run(context))
         .thenCompose(value -> verify(context, operation, value))

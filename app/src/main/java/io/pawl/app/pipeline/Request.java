@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.pipeline;
 
+import io.pawl.app.pipeline.MemoryBudget.Lease;
 import io.pawl.domain.RequestId;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -13,6 +14,12 @@ import java.util.concurrent.Executor;
  * @param length of the body, in bytes
  * @param executor the thread that serves the request. It must not wait for a network, a KEK or a
  *     sync
+ * @param lease the request's memory, which whoever submitted the request releases
  */
 public record Request(
-    Caller caller, String line, Optional<String> idempotencyKey, int length, Executor executor) {}
+    Caller caller,
+    String line,
+    Optional<String> idempotencyKey,
+    int length,
+    Executor executor,
+    Lease lease) {}

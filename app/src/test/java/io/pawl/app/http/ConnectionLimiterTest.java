@@ -3,43 +3,70 @@ package io.pawl.app.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.channel.Channel;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.pawl.app.http.ConnectionLimiter.Phase;
+import io.pawl.app.pipeline.Account;
+import io.pawl.domain.access.Principal;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class ConnectionLimiterTest {
-  private static final EventLoopGroup EVENT_LOOP =
-      new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+  /** Allows for 8 authenticated and 2 anonymous connections. */
+  private ConnectionLimiter connections = new ConnectionLimiter(1L << 30, 20);
 
-  private final ConnectionLimiter connections = new ConnectionLimiter();
+  @ParameterizedTest
+  @CsvSource({
+    "READING, 29, true",
+    "READING, 31, false",
+    "WRITING, 31, false",
+    "IDLE, 299, true",
+    "IDLE, 301, false",
+    "PROCESSING, 100000, true",
+  })
+  void slow_and_idle_connections_time_out(Phase phase, long seconds, boolean isOpen) {
+    Channel channel = new EmbeddedChannel();
+    connections.track(channel, "host").enter(phase);
 
-  @AfterAll
-  static void close() {
-    EVENT_LOOP.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
-  }
-
-  /** Returns whether a connection is still open after the given time in the given phase. */
-  private boolean isOpenAfter(long seconds, Consumer<ConnectionLimiter.Tracked> phase) {
-    NioSocketChannel channel = new NioSocketChannel();
-    EVENT_LOOP.register(channel).syncUninterruptibly();
-    phase.accept(connections.track(channel));
     connections.closeTimedOut(System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds));
-    // Runs on the event loop after any task that closes the channel.
-    return channel.eventLoop().submit(channel::isOpen).syncUninterruptibly().getNow();
+
+    assertThat(channel.isOpen()).isEqualTo(isOpen);
   }
 
   @Test
-  void slow_and_idle_connections_time_out() {
-    assertThat(isOpenAfter(29, reading -> {})).isTrue();
-    assertThat(isOpenAfter(31, reading -> {})).isFalse();
-    assertThat(isOpenAfter(31, writing -> writing.writing(1))).isFalse();
-    assertThat(isOpenAfter(299, ConnectionLimiter.Tracked::idle)).isTrue();
-    assertThat(isOpenAfter(301, ConnectionLimiter.Tracked::idle)).isFalse();
-    assertThat(isOpenAfter(100_000, ConnectionLimiter.Tracked::processing)).isTrue();
+  void a_flood_of_connections_displaces_only_its_own() {
+    List<Channel> others = connect(3, client("app"));
+    others.addAll(connect(1, Account.anonymous("other")));
+
+    assertThat(connect(50, client("flood"))).filteredOn(Channel::isOpen).hasSize(5);
+    assertThat(others).allMatch(Channel::isOpen);
+    assertThat(connect(50, Account.anonymous("flood"))).filteredOn(Channel::isOpen).hasSize(1);
+    assertThat(others).allMatch(Channel::isOpen);
+  }
+
+  @Test
+  void the_heap_limits_the_number_of_connections() {
+    connections = new ConnectionLimiter(100 * (48 << 10), Long.MAX_VALUE);
+
+    assertThat(connect(150, client("fleet"))).filteredOn(Channel::isOpen).hasSize(100);
+  }
+
+  private static Account client(String name) {
+    return Account.of(Principal.client(name, false));
+  }
+
+  /** Opens connections that each send one request for the account. */
+  private List<Channel> connect(int count, Account account) {
+    List<Channel> channels = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      Channel channel = new EmbeddedChannel();
+      var unused = connections.track(channel, account.address()).beginRequest(account);
+      channels.add(channel);
+    }
+    return channels;
   }
 }

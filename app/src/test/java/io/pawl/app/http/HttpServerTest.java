@@ -10,6 +10,9 @@ import io.pawl.app.client.Api;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.json.Json;
 import io.pawl.app.kek.KekSource;
+import io.pawl.app.pipeline.Account;
+import io.pawl.app.pipeline.MemoryBudget;
+import io.pawl.app.pipeline.MemoryBudget.Lease;
 import io.pawl.app.pipeline.Operation;
 import io.pawl.app.replica.SnapshotFile;
 import io.pawl.app.serve.TestHttpClient;
@@ -25,6 +28,8 @@ import java.net.Socket;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Scanner;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -111,6 +116,7 @@ final class HttpServerTest {
       strings = {
         "Content-Length: 3000000\r\n\r\n",
         "Content-Length: 3000000\r\nExpect: 100-continue\r\n\r\n",
+        "Content-Length: 3145728\r\nConnection: close\r\n\r\n%s",
         "Transfer-Encoding: chunked\r\n\r\n300000\r\n%s\r\n0\r\n\r\n"
       })
   void an_oversized_request_gets_a_problem_document(String request) throws IOException {
@@ -122,6 +128,71 @@ final class HttpServerTest {
       assertThat(response.nextLine()).startsWith("HTTP/1.1 413 ");
       assertThat(response.findWithinHorizon("VALUE_TOO_LARGE", 0)).isNotNull();
     }
+  }
+
+  @Test
+  void a_principal_that_exceeds_its_share_of_memory_is_refused_and_others_are_served()
+      throws IOException {
+    String token = createToken("greedy");
+    String upload =
+        "PUT /v1/values/greedy/a HTTP/1.1\r\nX-Vault-Token: %s\r\nContent-Length: 2000000\r\n"
+                .formatted(token)
+            + "Expect: 100-continue\r\n\r\n";
+    // Small as text, but 20 times as large once it is parsed.
+    String nested = "{\"a\": [" + "[],".repeat(100_000) + "[]]}";
+    assertThat(http.put("greedy/nested", nested).statusCode()).isEqualTo(204);
+    List<Socket> stalled = new ArrayList<>();
+    try {
+      Scanner response;
+      do {
+        Socket socket = http.connect();
+        stalled.add(socket);
+        socket.getOutputStream().write(upload.getBytes(StandardCharsets.US_ASCII));
+        response = new Scanner(socket.getInputStream(), StandardCharsets.UTF_8);
+      } while (response.nextLine().equals("HTTP/1.1 100 Continue"));
+
+      assertThat(response.useDelimiter("}").next())
+          .contains("retry-after: 1", "\"status\":429", "for greedy have used up their share");
+      assertThat(statusOf("GET", "/v1/secret/data/greedy/nested", "", token)).isEqualTo(429);
+      assertThat(statusOf("POST", "/v1/transactions", nested, token)).isEqualTo(429);
+      assertThat(http.put("other", "x".repeat(1 << 20)).statusCode()).isEqualTo(204);
+    } finally {
+      for (Socket socket : stalled) {
+        socket.close();
+      }
+    }
+    TestHttpClient.await(
+        () -> "the memory of the closed connections is released",
+        () -> statusOf("GET", "/v1/secret/data/greedy/nested", "", token) == 200);
+  }
+
+  private static String createToken(String name) {
+    String spec = "{\"name\": \"%s\", \"operator\": false}".formatted(name);
+    byte[] created = http.send("POST", "/v1/tokens", spec).body().getBytes(StandardCharsets.UTF_8);
+    return Json.readResponse(created, Api.CreateTokenResponse.class).token();
+  }
+
+  /** Uses a new connection, because a refusal delays the next request on the same one. */
+  private static int statusOf(String method, String target, String body, String token) {
+    return new TestHttpClient(node.port(), null)
+        .send(method, target, body, "X-Vault-Token", token)
+        .statusCode();
+  }
+
+  @Test
+  void pipelined_requests_are_served_in_order_even_after_a_refusal() throws IOException {
+    String responses =
+        http.sendRaw(
+            "PUT /v1/values/piped HTTP/1.1\r\nContent-Length: 5\r\n\r\nfirst"
+                + "PUT /v1/values/piped HTTP/1.1\r\nContent-Length: 3000000\r\n\r\n"
+                + "x".repeat(3_000_000)
+                + "HEAD /v1/values/piped HTTP/1.1\r\n\r\n"
+                + "GET /v1/values/piped HTTP/1.1\r\nConnection: close\r\n\r\n");
+
+    assertThat(responses)
+        .containsSubsequence("HTTP/1.1 204", "HTTP/1.1 413", "HTTP/1.1 405", "HTTP/1.1 200")
+        .doesNotContain("METHOD_UNKNOWN")
+        .endsWith("first");
   }
 
   @Test
@@ -140,8 +211,12 @@ final class HttpServerTest {
         call ->
             Operation.write("write", Permission.OPERATOR, context -> new CompletableFuture<>()));
 
+    Lease lease = new MemoryBudget(0).open(Account.anonymous(""));
+
     assertThatThrownBy(
-            () -> routes.operation(new Call("GET", "/", new DefaultHttpHeaders(), Bytes.EMPTY)))
+            () ->
+                routes.operation(
+                    new Call("GET", "/", new DefaultHttpHeaders(), Bytes.EMPTY, lease)))
         .isInstanceOf(IllegalStateException.class);
   }
 

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.pawl.app.pipeline.MemoryBudget.Lease;
 import io.pawl.app.service.InMemoryMember;
 import io.pawl.app.service.ScriptedFollower;
 import io.pawl.app.service.cluster.MembershipService;
@@ -36,6 +37,7 @@ import io.pawl.ports.AuditRecord;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,6 +69,44 @@ final class PipelineTest {
 
     assertThat(follower.barriers).isZero();
     assertThat(outcomes()).containsExactly("started", "ok");
+  }
+
+  @Test
+  void a_write_is_not_retried_once_its_client_has_disconnected() {
+    Lease lease = member.lease(APP);
+    follower.script.add(
+        proposal -> {
+          lease.abandon();
+          return new Result.Refused(Sentinel.NO_LEADER, "");
+        });
+
+    assertFails(follower.await(serve(lease, put("second"))), Sentinel.NO_LEADER);
+    assertThat(follower.barriers).isZero();
+    assertThat(read()).isEqualTo("first");
+  }
+
+  @Test
+  void a_queued_task_does_not_run_once_its_client_has_disconnected() {
+    Lease lease = member.lease(APP);
+    Operation<String> slow =
+        Operation.read(
+            "slow",
+            Permission.readValues("app/"),
+            context -> {
+              // These two take the principal's turns.
+              var unused = context.blocking(() -> "first");
+              unused = context.blocking(() -> "second");
+              CompletableFuture<String> queued = context.blocking(() -> "third");
+              lease.abandon();
+              return queued;
+            });
+
+    assertFails(follower.await(serve(lease, slow)), Sentinel.CLIENT_DISCONNECTED);
+  }
+
+  private <T> CompletableFuture<Outcome<T>> serve(Lease lease, Operation<T> operation) {
+    Request request = new Request(APP, "TEST /", Optional.empty(), 0, Runnable::run, lease);
+    return member.serve(request, () -> operation);
   }
 
   @Test

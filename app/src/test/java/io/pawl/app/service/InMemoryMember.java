@@ -5,6 +5,8 @@ import io.pawl.app.infra.HttpPeers;
 import io.pawl.app.pipeline.Authenticator;
 import io.pawl.app.pipeline.Caller;
 import io.pawl.app.pipeline.Environment;
+import io.pawl.app.pipeline.MemoryBudget;
+import io.pawl.app.pipeline.MemoryBudget.Lease;
 import io.pawl.app.pipeline.Operation;
 import io.pawl.app.pipeline.Outcome;
 import io.pawl.app.pipeline.Pipeline;
@@ -112,6 +114,11 @@ public final class InMemoryMember {
   /** Proposes the cluster's first keys. */
   public CompletableFuture<Result> bootstrap() {
     return registry.bootstrap(generator);
+  }
+
+  /** Returns a lease on an unlimited budget. */
+  public Lease lease(Caller caller) {
+    return new MemoryBudget(Long.MAX_VALUE).open(pipeline.accountOf(caller));
   }
 
   public <T> CompletableFuture<Outcome<T>> serve(Request request, Supplier<Operation<T>> parser) {

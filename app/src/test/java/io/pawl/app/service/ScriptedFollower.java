@@ -65,7 +65,10 @@ public final class ScriptedFollower implements ReplicatedLog {
 
   public <T> Outcome<T> run(
       Caller caller, Optional<String> key, int length, Supplier<Operation<T>> parser) {
-    return await(member.serve(new Request(caller, "TEST /", key, length, Runnable::run), parser));
+    return await(
+        member.serve(
+            new Request(caller, "TEST /", key, length, Runnable::run, member.lease(caller)),
+            parser));
   }
 
   public <T> Outcome<T> run(Caller caller, Operation<T> operation) {

@@ -52,7 +52,9 @@ final class SimulatedProcess implements Scheduler, Entropy {
   /** Serves a request. Never completes if this process crashes first. */
   <T> CompletableFuture<Outcome<T>> serve(
       Caller caller, String idempotencyKey, Function<InMemoryMember, Operation<T>> operation) {
-    Request request = new Request(caller, "TEST /", Optional.of(idempotencyKey), 0, this::execute);
+    Request request =
+        new Request(
+            caller, "TEST /", Optional.of(idempotencyKey), 0, this::execute, member.lease(caller));
     return member.serve(request, () -> operation.apply(member));
   }
 

@@ -37,6 +37,10 @@ public enum Sentinel {
       "Run `pawl rotate`. Epochs restart at 0 under the new key."),
   OVERLOADED(
       ExitClass.REFUSED, "The node is overloaded.", "The request had no effect. Retry shortly."),
+  CLIENT_DISCONNECTED(
+      ExitClass.REFUSED,
+      "The client disconnected before its request was served.",
+      "The request had no effect. If the client timed out, raise its timeout."),
   NO_LEADER(
       ExitClass.NO_QUORUM,
       "No leader is reachable.",

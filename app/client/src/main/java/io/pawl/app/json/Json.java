@@ -45,7 +45,35 @@ public final class Json {
   private static final JsonFactory GENERATORS =
       new JsonFactoryBuilder().disable(JsonWriteFeature.WRITE_HEX_UPPER_CASE).build();
 
+  /** A decoded copy, the strings of the tree and the output, at up to two bytes per character. */
+  private static final long BYTES_PER_CHARACTER = 8;
+
+  /** Nested objects with one field each come closest. */
+  private static final long BYTES_PER_TOKEN = 96;
+
+  /** A control character is written as six characters. */
+  private static final long BYTES_PER_ESCAPE = 6 * BYTES_PER_CHARACTER;
+
   private Json() {}
+
+  /**
+   * Estimates the memory that it takes to parse a text and write it again, or to write it as a JSON
+   * string. Punctuation inside strings counts as tokens, which errs on the high side.
+   */
+  public static long footprint(Bytes text) {
+    long tokens = 1;
+    long escapes = 0;
+    for (byte character : text.toArray()) {
+      switch (character) {
+        case '{', '[' -> tokens += 2;
+        case ',', ':' -> tokens++;
+        default -> escapes += Byte.toUnsignedInt(character) < ' ' ? 1 : 0;
+      }
+    }
+    return BYTES_PER_CHARACTER * text.length()
+        + BYTES_PER_TOKEN * Math.min(tokens, JsonReader.MAX_TOKENS)
+        + BYTES_PER_ESCAPE * escapes;
+  }
 
   /**
    * Parses a document into maps, lists, strings, booleans, nulls, and {@code Long} or {@code

@@ -29,7 +29,7 @@ final class JsonReader {
   private static final int MAX_LENGTH = 4 << 20;
 
   /** Bounds the size of the tree, which can take 25 times the memory of the document. */
-  private static final int MAX_TOKENS = 250_000;
+  static final int MAX_TOKENS = 250_000;
 
   /** Converting a number such as {@code 1e99999999} to an integer would take minutes. */
   private static final int MAX_SCALE = 1000;

@@ -93,6 +93,7 @@ record KvRoutes(ValueReads reads, ValueWrites writes) {
         .getUnlessDeleted(call.valueName(), call.number("version").orElse(ValueReads.LATEST))
         .map(
             value -> {
+              value.plaintext().ifPresent(call::reserveForJson);
               Secret secret =
                   new Secret(
                       value.plaintext().map(VaultSecret::of).orElse(null),
@@ -110,7 +111,7 @@ record KvRoutes(ValueReads reads, ValueWrites writes) {
 
   private Operation<Response> put(Call call) {
     ValueName name = call.valueName();
-    Map<?, ?> body = VaultSecret.object(call.body());
+    Map<?, ?> body = body(call);
     Bytes plaintext = VaultSecret.plaintext(body.get("data"));
     return expectedVersion(body)
         .map(version -> writes.putIfVersion(name, version, JSON, plaintext))
@@ -119,13 +120,18 @@ record KvRoutes(ValueReads reads, ValueWrites writes) {
   }
 
   private Operation<Response> patch(Call call) {
-    Map<?, ?> body = VaultSecret.object(call.body());
+    Map<?, ?> body = body(call);
+    // Kept as text while the request waits, because the parsed form is far larger.
+    Bytes patch = VaultSecret.plaintext(body.get("data"));
     return writes
         .update(
             call.valueName(),
             expectedVersion(body),
             JSON,
-            plaintext -> VaultSecret.merge(plaintext, body.get("data")))
+            plaintext -> {
+              call.reserveForJson(plaintext);
+              return VaultSecret.merge(plaintext, patch);
+            })
         .map(KvRoutes::written);
   }
 
@@ -134,12 +140,17 @@ record KvRoutes(ValueReads reads, ValueWrites writes) {
   }
 
   private Operation<Response> mark(Call call, Mark.Kind kind) {
-    if (!(VaultSecret.object(call.body()).get("versions") instanceof List<?> versions)) {
+    if (!(body(call).get("versions") instanceof List<?> versions)) {
       throw new Fault(Sentinel.INPUT_MALFORMED, "versions must be a list of numbers.");
     }
     return writes
         .mark(call.valueName(), kind, versions.stream().map(KvRoutes::version).toList())
         .map(done -> Response.of(204));
+  }
+
+  private static Map<?, ?> body(Call call) {
+    call.reserveForJson(call.body());
+    return VaultSecret.object(call.body());
   }
 
   private static Optional<Long> expectedVersion(Map<?, ?> body) {

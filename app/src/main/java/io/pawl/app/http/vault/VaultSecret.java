@@ -65,11 +65,8 @@ final class VaultSecret {
   }
 
   /** Applies a JSON merge patch (RFC 7396). */
-  static Bytes merge(Bytes content, @Nullable Object changes) {
-    if (changes instanceof Map<?, ?> fields) {
-      return plaintext(merge(of(content), fields));
-    }
-    throw malformed("data must be an object with the fields to change.");
+  static Bytes merge(Bytes content, Bytes patch) {
+    return plaintext(merge(of(content), object(patch)));
   }
 
   private static Map<String, @Nullable Object> merge(Map<?, ?> before, Map<?, ?> changes) {

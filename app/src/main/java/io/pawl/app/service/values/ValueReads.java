@@ -90,6 +90,8 @@ public record ValueReads(ValueCipher cipher, Supplier<CompletableFuture<?>> next
       return completedFuture(found.map(version -> new Value(version, Optional.empty())));
     }
     ValueVersion version = found.get();
+    // For the ciphertext, the plaintext and the response, so that a refusal wastes no decryption.
+    context.reserve(3L * version.length());
     Optional<Bytes> envelope = state.values().envelope(name, version);
     if (envelope.isEmpty()) {
       // Either a commit came between the two reads, or the store has lost a row.
