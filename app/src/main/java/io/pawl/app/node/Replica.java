@@ -30,6 +30,7 @@ import io.pawl.app.service.keys.Keys;
 import io.pawl.app.service.keys.MemberRegistry;
 import io.pawl.app.service.keys.RaftCipher;
 import io.pawl.app.service.keys.WriterService;
+import io.pawl.app.service.values.ChangeHub;
 import io.pawl.app.service.values.Reencryption;
 import io.pawl.app.service.values.ValueCipher;
 import io.pawl.app.service.values.ValueReads;
@@ -163,7 +164,9 @@ final class Replica implements AutoCloseable {
   private Services services() {
     Environment environment = node.environment();
     ValueCipher cipher = new ValueCipher(keys, sessions);
-    ValueReads reads = new ValueReads(cipher, applier::nextCommit);
+    ChangeHub changes =
+        new ChangeHub(applier.readableState(), applier::nextCommit, log, environment.scheduler());
+    ValueReads reads = new ValueReads(cipher, changes);
     return new Services(
         reads,
         new ValueWrites(cipher, reads),

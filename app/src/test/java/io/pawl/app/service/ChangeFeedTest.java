@@ -4,22 +4,35 @@ package io.pawl.app.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.base.Strings;
+import com.google.common.collect.Iterables;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.app.service.values.ChangeFeed;
+import io.pawl.app.service.values.ChangeFeed.Batch;
+import io.pawl.app.service.values.ChangeFeed.Event;
 import io.pawl.app.service.values.Edit;
 import io.pawl.domain.Command;
 import io.pawl.domain.Command.ChangeAccess;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.RequestId;
+import io.pawl.domain.State;
 import io.pawl.domain.StateMachine;
 import io.pawl.domain.access.AccessChange;
 import io.pawl.domain.access.Rule;
 import io.pawl.domain.access.Rule.Level;
+import io.pawl.domain.value.ChangedValue;
 import io.pawl.domain.value.ValueChange.Condition;
 import io.pawl.domain.value.ValueChange.Delete;
 import io.pawl.domain.value.ValueName;
 import io.pawl.domain.wire.Bytes;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -30,11 +43,8 @@ final class ChangeFeedTest {
 
   ChangeFeedTest() {
     follower.commitElsewhere(
-        new ChangeAccess(new AccessChange.Allow("bob", new Rule(Level.READ, "app/"))));
-    feed =
-        InMemoryMember.resultOf(
-            follower.run(
-                InMemoryMember.certificate("bob"), member.reads.watch("app/", Optional.empty())));
+        new ChangeAccess(new AccessChange.Allow("bob", new Rule(Level.READ, ""))));
+    feed = watch("app/", Optional.empty());
   }
 
   @Test
@@ -79,13 +89,235 @@ final class ChangeFeedTest {
     assertThatThrownBy(this::nextBatch).hasMessageContaining("CHANGES_FORGOTTEN");
   }
 
-  private ChangeFeed.Batch nextBatch() {
+  @Test
+  void a_feed_that_is_never_idle_also_ends_when_its_member_loses_the_quorum() {
+    put(longNames("app/", 100));
+    assertThat(nextBatch().events()).isNotEmpty();
+    follower.hasQuorum = false;
+    sleep(Duration.ofSeconds(2));
+
+    assertThatThrownBy(this::nextBatch).hasMessageContaining("NO_LEADER");
+  }
+
+  @Test
+  void a_feed_that_starts_after_an_outage_is_not_affected_by_it() {
+    follower.hasQuorum = false;
+    assertThatThrownBy(this::nextBatch).hasMessageContaining("NO_LEADER");
+    follower.hasQuorum = true;
+
+    ChangeFeed later = watch("app/", Optional.empty());
+    put("app/a");
+
+    assertThat(names(follower.await(later.next()))).containsExactly("app/a");
+  }
+
+  @Test
+  void an_idle_feed_ends_after_a_revocation_even_if_nothing_changes() {
+    CompletableFuture<Batch> waiting = feed.next();
+    settle();
+    follower.commitElsewhere(new ChangeAccess(new AccessChange.Deny("bob")));
+
+    assertThatThrownBy(() -> follower.await(waiting)).hasMessageContaining("NOT_PERMITTED");
+  }
+
+  @Test
+  void large_revisions_arrive_in_small_batches_and_are_read_only_once() {
+    List<String> written = new ArrayList<>();
+    for (int i = 0; i < 3; i++) {
+      List<String> names = longNames("app/" + i, 300);
+      put(names);
+      written.addAll(names);
+    }
+    follower.store.resetCounts();
+
+    List<String> received = new ArrayList<>();
+    while (received.size() < written.size()) {
+      List<String> batch = names(nextBatch());
+      assertThat(batch.size() * ValueName.MAX_LENGTH).isBetween(1, 5 << 10);
+      received.addAll(batch);
+    }
+
+    assertThat(received).isEqualTo(written);
+    assertThat(follower.store.scans).as("a page per revision").isEqualTo(3);
+  }
+
+  @Test
+  void a_write_costs_one_scan_however_many_feeds_it_wakes() {
+    List<CompletableFuture<Batch>> waiting = idleFeeds(500, i -> "app/");
+
+    put("app/a");
+    settle();
+
+    assertThat(waiting).allMatch(batch -> names(batch.join()).equals(List.of("app/a")));
+    assertThat(follower.store.scans).isOne();
+  }
+
+  @Test
+  void a_write_does_not_wake_the_feeds_that_it_does_not_match() {
+    List<CompletableFuture<Batch>> waiting = idleFeeds(500, i -> "app/" + i + "/");
+
+    put("app/7/a");
+    settle();
+
+    assertThat(waiting).filteredOn(CompletableFuture::isDone).containsExactly(waiting.get(7));
+    assertThat(follower.store.gets).isLessThan(100);
+  }
+
+  @Test
+  void idle_feeds_share_one_barrier_a_second_and_take_turns_at_heartbeats() {
+    List<CompletableFuture<Batch>> waiting = idleFeeds(2500, i -> "app/");
+    follower.barriers = 0;
+
+    sleep(Duration.ofSeconds(1));
+    assertThat(waiting).filteredOn(CompletableFuture::isDone).hasSize(2000);
+    sleep(Duration.ofSeconds(1));
+
+    assertThat(waiting).allMatch(CompletableFuture::isDone);
+    assertThat(follower.barriers).isEqualTo(2);
+    assertThat(follower.store.scans).isZero();
+  }
+
+  @Test
+  void feeds_that_are_catching_up_do_not_delay_other_requests_or_current_feeds() {
+    List<ChangeFeed> behind = new ArrayList<>();
+    for (int i = 0; i < 100; i++) {
+      behind.add(watch("old/", Optional.empty()));
+      put("old/" + i);
+    }
+    CompletableFuture<Batch> current = idleFeeds(1, i -> "app/").get(0);
+
+    List<CompletableFuture<Batch>> catchingUp = behind.stream().map(ChangeFeed::next).toList();
+    follower.succeed(member.reads.list("app/", "", 1));
+    put("app/a");
+
+    assertThat(names(follower.await(current))).containsExactly("app/a");
+    assertThat(catchingUp).filteredOn(CompletableFuture::isDone).hasSizeLessThan(10);
+  }
+
+  /** Feeds start at any revision and read at their own pace, between writes and heartbeats. */
+  @Test
+  void every_feed_delivers_exactly_the_changes_under_its_prefix() {
+    Random random = new Random(1);
+    List<String> prefixes = List.of("", "a", "a/", "a/a", "a/b", "ab", "b", "b/a/");
+    List<Event> history = new ArrayList<>();
+    List<Reader> readers = new ArrayList<>();
+    for (int step = 0; step < 400; step++) {
+      String prefix = prefixes.get(random.nextInt(prefixes.size()));
+      switch (random.nextInt(8)) {
+        case 0 -> {
+          long after = random.nextLong(new State(follower.store).revision() + 1);
+          readers.add(new Reader(prefix, after));
+        }
+        case 1 -> sleep(Duration.ofMillis(random.nextInt(1500)));
+        case 2, 3 -> {
+          List<String> names = longNames(prefix + step + "/", 1 + random.nextInt(12));
+          long revision = put(names);
+          for (String name : names) {
+            history.add(new Event(revision, new ChangedValue(new ValueName(name), 1, false)));
+          }
+        }
+        default -> readers.stream().filter(each -> random.nextBoolean()).forEach(Reader::poll);
+      }
+      if (random.nextBoolean()) {
+        settle();
+      }
+    }
+
+    for (Reader reader : readers) {
+      reader.assertReceives(history);
+    }
+  }
+
+  private final class Reader {
+    private final String prefix;
+    private final long after;
+    private final ChangeFeed source;
+    private final List<Event> received = new ArrayList<>();
+    private CompletableFuture<Batch> pending;
+    private long confirmed;
+
+    Reader(String prefix, long after) {
+      this.prefix = prefix;
+      this.after = after;
+      source = watch(prefix, Optional.of(after));
+      pending = source.next();
+    }
+
+    void poll() {
+      if (pending.isDone()) {
+        Batch batch = pending.join();
+        assertThat(batch.events()).allMatch(event -> event.revision() > confirmed);
+        received.addAll(batch.events());
+        confirmed = batch.revision();
+        pending = source.next();
+      }
+    }
+
+    void assertReceives(List<Event> history) {
+      while (confirmed < Iterables.getLast(history).revision()) {
+        follower.await(pending);
+        poll();
+      }
+      assertThat(received)
+          .isEqualTo(
+              history.stream()
+                  .filter(event -> event.revision() > after)
+                  .filter(event -> event.value().name().value().startsWith(prefix))
+                  .toList());
+    }
+  }
+
+  private ChangeFeed watch(String prefix, Optional<Long> after) {
+    return InMemoryMember.resultOf(
+        follower.run(InMemoryMember.certificate("bob"), member.reads.watch(prefix, after)));
+  }
+
+  private List<CompletableFuture<Batch>> idleFeeds(int count, IntFunction<String> prefix) {
+    List<CompletableFuture<Batch>> waiting =
+        IntStream.range(0, count)
+            .mapToObj(i -> watch(prefix.apply(i), Optional.empty()).next())
+            .toList();
+    settle();
+    follower.store.resetCounts();
+    return waiting;
+  }
+
+  /** Runs every task that is due. */
+  private void settle() {
+    sleep(Duration.ofMillis(1));
+  }
+
+  private void sleep(Duration duration) {
+    follower.await(follower.time.after(duration));
+  }
+
+  private Batch nextBatch() {
     return follower.await(feed.next());
   }
 
+  private static List<String> names(Batch batch) {
+    return batch.events().stream().map(event -> event.value().name().value()).toList();
+  }
+
+  private static List<String> longNames(String prefix, int count) {
+    return IntStream.range(0, count)
+        .mapToObj(i -> Strings.padEnd(prefix + i, ValueName.MAX_LENGTH, 'x'))
+        .toList();
+  }
+
   private void put(String name) {
-    follower.succeed(
-        member.writes.put(new Edit.Store(new ValueName(name), Condition.NONE, "", Bytes.EMPTY)));
+    put(List.of(name));
+  }
+
+  /** Writes the values in one transaction, and returns its revision. */
+  @CanIgnoreReturnValue
+  private long put(List<String> names) {
+    List<Edit> edits =
+        names.stream()
+            .<Edit>map(name -> new Edit.Store(new ValueName(name), Condition.NONE, "", Bytes.EMPTY))
+            .toList();
+    long revision = follower.succeed(member.writes.transact(edits)).revision();
     follower.catchUp();
+    return revision;
   }
 }

@@ -19,6 +19,7 @@ import io.pawl.app.service.keys.KeyGenerator;
 import io.pawl.app.service.keys.KeyService;
 import io.pawl.app.service.keys.Keys;
 import io.pawl.app.service.keys.MemberRegistry;
+import io.pawl.app.service.values.ChangeHub;
 import io.pawl.app.service.values.Reencryption;
 import io.pawl.app.service.values.ValueCipher;
 import io.pawl.app.service.values.ValueReads;
@@ -69,7 +70,9 @@ public final class InMemoryMember {
     WriterSessions sessions =
         new WriterSessions(self.name(), unwrapped.keystore(), registry, entropy);
     ValueCipher cipher = new ValueCipher(unwrapped, sessions);
-    reads = new ValueReads(cipher, applier::nextCommit);
+    reads =
+        new ValueReads(
+            cipher, new ChangeHub(applier.readableState(), applier::nextCommit, log, scheduler));
     writes = new ValueWrites(cipher, reads);
     reencryption = new Reencryption(cipher);
     tokens = new TokenService(entropy);

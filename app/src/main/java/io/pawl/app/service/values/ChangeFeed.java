@@ -3,53 +3,74 @@ package io.pawl.app.service.values;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import com.google.common.base.Utf8;
 import io.pawl.app.pipeline.Context;
-import io.pawl.domain.ChangeTable;
-import io.pawl.domain.Page;
-import io.pawl.domain.State;
-import io.pawl.domain.StateMachine;
-import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.app.service.values.ChangeCache.Segment;
 import io.pawl.domain.value.ChangedValue;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /**
- * The changes of values, as this member applies them. The caller is authorized again for every
- * batch, and a read barrier once a second ends the feed if this member has lost the quorum.
+ * The changes of the values under a prefix, as this member applies them. A feed is only a cursor:
+ * between batches it holds no changes, however far behind its client is. The caller is authorized
+ * again for every batch, and the feed ends if this member loses the quorum.
  */
 public final class ChangeFeed {
-  private static final Duration HEARTBEAT = Duration.ofSeconds(1);
+  /** A batch ends with the event that brings it to this size, even within a revision. */
+  private static final int MAX_BATCH_BYTES = 4 << 10;
+
+  /** A read starts no further segment once it has examined this many events and segments. */
+  private static final int MAX_EXAMINED = 4096;
 
   private final Context context;
-  private final Supplier<CompletableFuture<?>> nextCommit;
+  private final ChangeHub hub;
   private final String prefix;
+  private final CompletableFuture<Void> outage;
 
-  private long delivered;
-  private CompletableFuture<Void> heartbeat;
+  /** Every change up to this revision has been read. */
+  private long after;
+
+  /** How many events of the segment after that revision have been read as well. */
+  private int offset;
 
   /** A change, and the revision that made it. */
-  public record Event(long revision, ChangedValue value) {}
+  public record Event(long revision, ChangedValue value) {
+    private static final int OVERHEAD = 80;
 
-  /** The changes since the previous batch, up to a revision. A heartbeat has no events. */
+    String name() {
+      return value.name().value();
+    }
+
+    /** Roughly what it takes to send, in bytes. */
+    int size() {
+      return OVERHEAD + Utf8.encodedLength(name());
+    }
+  }
+
+  /**
+   * The next changes. A heartbeat has no events.
+   *
+   * @param revision all changes up to this one have been delivered
+   */
   public record Batch(List<Event> events, long revision) {}
 
-  ChangeFeed(
-      Context context, Supplier<CompletableFuture<?>> nextCommit, String prefix, long after) {
+  ChangeFeed(Context context, ChangeHub hub, String prefix, long after) {
+    ChangeCache.requireRetained(context.state(), after);
     this.context = context;
-    this.nextCommit = nextCommit;
+    this.hub = hub;
     this.prefix = prefix;
-    this.delivered = after;
-    requireRetained(context.state());
-    this.heartbeat = context.after(HEARTBEAT);
+    this.outage = hub.nextOutage();
+    this.after = after;
   }
 
   /** Waits for the next batch. A failure ends the feed. Call it again only after it completes. */
   public CompletableFuture<Batch> next() {
-    return poll()
+    return completedFuture(null)
+        .thenCompose(started -> awaitChange().orElseGet(this::catchUp))
+        .thenCompose(this::deliver)
         .whenComplete(
             (batch, failure) -> {
               if (failure != null) {
@@ -58,53 +79,60 @@ public final class ChangeFeed {
             });
   }
 
-  private CompletableFuture<Batch> poll() {
-    // Taken before the read, so that a commit during the read is not missed.
-    CompletableFuture<?> commit = nextCommit.get();
-    return context.blocking(this::read).thenCompose(batch -> deliver(batch, commit));
-  }
-
-  private CompletableFuture<Batch> deliver(Batch batch, CompletableFuture<?> commit) {
+  private CompletableFuture<Batch> deliver(Batch batch) {
     // Authorizing after the read ensures that the batch has nothing that followed a revocation.
     context.authorize();
-    delivered = batch.revision();
-    if (heartbeat.isDone()) {
-      heartbeat = context.after(HEARTBEAT);
-      return context.barrier().thenApply(confirmed -> batch);
-    }
-    if (!batch.events().isEmpty()) {
-      return completedFuture(batch);
-    }
-    return delivered < context.state().revision()
-        ? poll()
-        : context.resume(CompletableFuture.anyOf(commit, heartbeat)).thenCompose(woken -> poll());
+    return outage.isDone() ? outage.thenApply(never -> batch) : completedFuture(batch);
   }
 
+  private CompletableFuture<Batch> catchUp() {
+    return hub.inTurn(context, after, this::readOrWait).thenCompose(Function.identity());
+  }
+
+  /**
+   * Starts to wait within the same turn, or a busy member would always be ahead again. A feed that
+   * finds nothing but is still behind reports its progress with a heartbeat.
+   */
+  private CompletableFuture<Batch> readOrWait() {
+    Batch batch = read();
+    return batch.events().isEmpty()
+        ? awaitChange().orElse(completedFuture(batch))
+        : completedFuture(batch);
+  }
+
+  /** Empty if there is more to read first. */
+  private Optional<CompletableFuture<Batch>> awaitChange() {
+    return hub.awaitChange(prefix, after).map(wakeup -> wakeup.thenCompose(this::readAfter));
+  }
+
+  private CompletableFuture<Batch> readAfter(long unmatched) {
+    after = Math.max(after, unmatched);
+    return hub.inTurn(context, after, this::read);
+  }
+
+  /** Scans the store at most once. */
   private Batch read() {
-    State state = context.state();
-    // Read before the scan, which therefore sees every change up to it.
-    long revision = Math.max(delivered, state.revision());
-    Page<ChangeTable.ChangeSet> changes = state.changes().after(delivered);
-    requireRetained(state);
-    List<Event> events = new ArrayList<>();
-    long last = delivered;
-    for (ChangeTable.ChangeSet change : changes.items()) {
-      last = change.revision();
-      change.values().stream()
-          .filter(value -> value.name().value().startsWith(prefix))
-          .forEach(value -> events.add(new Event(change.revision(), value)));
+    List<Event> batch = new ArrayList<>();
+    int bytes = 0;
+    int examined = 0;
+    Optional<Segment> segment = hub.read(after);
+    while (segment.isPresent() && examined < MAX_EXAMINED) {
+      List<Event> events = segment.get().events();
+      while (offset < events.size()) {
+        if (bytes >= MAX_BATCH_BYTES) {
+          return new Batch(batch, after);
+        }
+        Event event = events.get(offset++);
+        if (event.name().startsWith(prefix)) {
+          batch.add(event);
+          bytes += event.size();
+        }
+      }
+      examined += events.size() + 1;
+      after = segment.get().through();
+      offset = 0;
+      segment = hub.cached(after);
     }
-    return new Batch(events, changes.hasMore() ? last : Math.max(last, revision));
-  }
-
-  /** A client that reads more slowly than others write must be told, not miss changes. */
-  private void requireRetained(State state) {
-    long newest = state.revision();
-    if (delivered < newest - StateMachine.CHANGE_RETENTION) {
-      throw new Fault(
-          Sentinel.CHANGES_FORGOTTEN,
-          "The changes after revision %s have been compacted. The latest revision is %s."
-              .formatted(delivered, newest));
-    }
+    return new Batch(batch, after);
   }
 }

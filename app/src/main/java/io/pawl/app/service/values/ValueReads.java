@@ -25,10 +25,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /** Reads values, their histories and their changes. Every read is linearizable. */
-public record ValueReads(ValueCipher cipher, Supplier<CompletableFuture<?>> nextCommit) {
+public record ValueReads(ValueCipher cipher, ChangeHub changes) {
   /** In place of a version number: the newest version. */
   public static final long LATEST = 0;
 
@@ -177,15 +176,19 @@ public record ValueReads(ValueCipher cipher, Supplier<CompletableFuture<?>> next
    * @param after the revision after which the feed starts; empty for the current one
    */
   public Operation<ChangeFeed> watch(String prefix, Optional<Long> after) {
+    checkArgument(
+        Utf8.encodedLength(prefix) <= ValueName.MAX_LENGTH,
+        "A prefix must not exceed %s bytes.",
+        ValueName.MAX_LENGTH);
     return Operation.read(
         "value.watch",
         Permission.readValues(prefix),
         context -> {
           long newest = context.state().revision();
-          long start = after.orElse(newest);
+          long start = Math.max(0, after.orElse(newest));
           checkArgument(
               start <= newest, "Revision %s is in the future. The newest is %s.", start, newest);
-          return completedFuture(new ChangeFeed(context, nextCommit, prefix, start));
+          return completedFuture(new ChangeFeed(context, changes, prefix, start));
         });
   }
 
