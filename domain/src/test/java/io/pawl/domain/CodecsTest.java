@@ -3,6 +3,7 @@ package io.pawl.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.management.ThreadMXBean;
 import io.pawl.domain.Command.Bootstrap;
@@ -36,6 +37,7 @@ import net.jqwik.api.constraints.Size;
 import net.jqwik.api.domains.Domain;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -207,5 +209,15 @@ class CodecsTest {
   @ValueSource(strings = {"", "17", "17-short", "-1-f81d4fae", "x-f81d4fae", "17-f81d 4fae"})
   void a_malformed_request_id_is_rejected(String text) {
     assertThatIllegalArgumentException().isThrownBy(() -> RequestId.of("", text));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "03 01 00000000 0000000000000001 0001, KEY_ID_RESERVED",
+    "03 01 00000001 0000000000000000 0001, NODE_ID_RESERVED"
+  })
+  void a_reserved_id_is_reported_with_its_own_sentinel(String hex, Sentinel expected) {
+    assertThatThrownBy(() -> CommandCodec.decode(Bytes.ofHex(hex.replace(" ", ""))).orElseThrow())
+        .hasMessageStartingWith(expected.name());
   }
 }

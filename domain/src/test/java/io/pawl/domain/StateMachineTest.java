@@ -187,6 +187,15 @@ class StateMachineTest {
     assertThat(state.view().access().expiringTokens("app").items()).isEmpty();
   }
 
+  @Test
+  void only_results_are_exempt_from_caching() {
+    TestState state = TestState.bootstrapped();
+
+    assertThat(state.rows().keySet().stream().filter(State::isReadOnce))
+        .isNotEmpty()
+        .containsExactlyElementsOf(state.rows("!result|").keySet());
+  }
+
   private static Command.Bootstrap newKeys(long storage, long raft) {
     return new Command.Bootstrap(
         TestState.TIME,
