@@ -21,7 +21,7 @@ groups:
         expr: pawl_disk_free_bytes < 2 * pawl_disk_reserve_bytes
         for: 10m
         labels: {severity: warning}
-        annotations: {summary: "{{ $labels.instance }} is running out of disk space, and will soon refuse new values."}
+        annotations: {summary: "{{ $labels.instance }} is running out of disk space, and the cluster will soon refuse writes."}
       - alert: PawlHeapAlmostFull
         expr: jvm_memory_used_bytes{job="pawl",area="heap"} / jvm_memory_max_bytes{job="pawl",area="heap"} > 0.95
         for: 10m

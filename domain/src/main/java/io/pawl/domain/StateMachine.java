@@ -5,6 +5,7 @@ import io.pawl.domain.Result.Done;
 import io.pawl.domain.Result.Refused;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.value.ValueChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -99,6 +100,14 @@ public final class StateMachine {
               "Results from revision %s are no longer retained.".formatted(id.seen())));
     }
     return state.results().get(id).map(StoredResult::toResult);
+  }
+
+  /** Whether a change to a value would remove stored rows if it were decided now. */
+  public static boolean removesRows(State state, ValueChange change) {
+    State scratch = state.fork();
+    return new Command.Write(0, List.of(change)).decide(scratch, state.revision() + 1)
+            instanceof Done
+        && scratch.pendingWrites().containsValue(Optional.empty());
   }
 
   private static Result decide(State state, Proposal proposal) {

@@ -26,4 +26,5 @@ public record MemberStatus(
     String kekKind,
     List<String> kekIds,
     Optional<String> notReadyReason,
-    Optional<Instant> certificateExpiry) {}
+    Optional<Instant> certificateExpiry,
+    DiskSpace disk) {}

@@ -155,8 +155,8 @@ final class NodeCommands {
         names = "--reserve",
         paramLabel = "SIZE",
         description =
-            "Reject new values when free disk space falls below SIZE, such as 2g. Default: 5%% of"
-                + " the disk, but at least 512m and at most 4g.")
+            "Accept only purges and revocations when free disk space falls below SIZE, such as 2g."
+                + " Default: 5%% of the disk, but at least 512m and at most 4g.")
     private @Nullable String reserve;
 
     private record Listening(String node, String address, String http) {

@@ -15,14 +15,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 
 /** Keeps a member's latest backup in a file until a client has downloaded it, part by part. */
 public final class BackupSpool implements BackupService.Spool {
   private static final int MAX_PART_BYTES = 1 << 20;
+  private static final long MAX_IDLE_NANOS = TimeUnit.MINUTES.toNanos(5);
 
   private final Path file;
   private final Applier applier;
   private Optional<String> current = Optional.empty();
+  private long lastUsedNanos;
 
   public BackupSpool(Path file, Applier applier) {
     this.file = file;
@@ -38,6 +41,7 @@ public final class BackupSpool implements BackupService.Spool {
       BackupService.Backup backup =
           new BackupService.Backup(UUID.randomUUID().toString(), Files.size(file));
       current = Optional.of(backup.id());
+      lastUsedNanos = System.nanoTime();
       return backup;
     } catch (IOException e) {
       throw failure(e);
@@ -54,8 +58,9 @@ public final class BackupSpool implements BackupService.Spool {
     if (!current.equals(Optional.of(id))) {
       throw new Fault(
           Sentinel.BACKUP_UNKNOWN,
-          "This backup has already been downloaded, or was replaced by a newer one.");
+          "This backup has been downloaded, has expired, or was replaced by a newer one.");
     }
+    lastUsedNanos = System.nanoTime();
     try (RandomAccessFile backup = new RandomAccessFile(file.toFile(), "r")) {
       byte[] part =
           new byte[(int) Longs.constrainToRange(backup.length() - offset, 0, MAX_PART_BYTES)];
@@ -68,6 +73,18 @@ public final class BackupSpool implements BackupService.Spool {
       return Bytes.wrap(part);
     } catch (IOException e) {
       throw failure(e);
+    }
+  }
+
+  /**
+   * Frees the space of a backup that no client is downloading any more.
+   *
+   * @param nowNanos the time on the {@link System#nanoTime} clock
+   */
+  public synchronized void discardIfAbandoned(long nowNanos) {
+    if (current.isPresent() && nowNanos - lastUsedNanos >= MAX_IDLE_NANOS) {
+      current = Optional.empty();
+      var unused = file.toFile().delete();
     }
   }
 

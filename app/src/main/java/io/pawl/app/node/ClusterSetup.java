@@ -15,6 +15,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.DiskSpace;
 import io.pawl.ports.MemberStatus;
 import io.pawl.ports.WriterRegistryStore;
 import java.io.IOException;
@@ -105,6 +106,14 @@ record ClusterSetup(NodeResources node) {
           offset,
           backup.length());
       backup.setLength(offset);
+      DiskSpace space = node.diskSpace();
+      if (space.isBelowReserve()) {
+        backup.setLength(0);
+        throw new Fault(
+            Sentinel.DISK_SPACE_LOW,
+            "The backup does not fit: this node has %s bytes of free disk space and reserves %s."
+                .formatted(space.free(), space.reserve()));
+      }
       backup.seek(offset);
       backup.write(chunk.toArray());
     } catch (IOException e) {

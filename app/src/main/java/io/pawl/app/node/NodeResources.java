@@ -6,12 +6,15 @@ import io.pawl.app.infra.SystemScheduler;
 import io.pawl.app.node.DataDirectory.MemberIdentity;
 import io.pawl.app.pipeline.Environment;
 import io.pawl.app.replica.AuthenticatedEngine;
+import io.pawl.app.service.cluster.DiskReserve;
 import io.pawl.app.service.keys.KeyGenerator;
 import io.pawl.app.service.keys.Keys;
 import io.pawl.app.tls.Credentials;
+import io.pawl.ports.DiskSpace;
 import io.pawl.ports.Kek;
 import io.pawl.ports.WriterRegistryStore;
 import io.pawl.ports.WriterRegistryStore.Engine;
+import java.io.File;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +37,15 @@ record NodeResources(
   WriterRegistryStore openStore(MemberIdentity member) {
     return directory.openStore(
         member, new AuthenticatedEngine(engine, member.clusterId(), kek, environment.entropy()));
+  }
+
+  /** Measures the data disk. */
+  DiskSpace diskSpace() {
+    File data = settings.data().toFile();
+    long configured = settings.limits().reserve();
+    return new DiskSpace(
+        data.getUsableSpace(),
+        configured >= 0 ? configured : DiskReserve.defaultFor(data.getTotalSpace()));
   }
 
   KeyGenerator keyGenerator(Keys keys) {

@@ -42,12 +42,12 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.seal.Keystore;
+import io.pawl.ports.DiskSpace;
 import io.pawl.ports.Member;
 import io.pawl.ports.MemberStatus;
 import io.pawl.ports.ReplicatedLog;
 import io.pawl.ports.WriterRegistryStore;
 import io.pawl.ports.support.ResourceStack;
-import java.io.File;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -61,6 +61,8 @@ final class Replica implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
   private static final Duration KEY_CHECK_INTERVAL = Duration.ofMillis(100);
   private static final Duration DISK_CHECK_INTERVAL = Duration.ofMillis(100);
+  private static final Duration DISK_SURVEY_INTERVAL = Duration.ofMillis(500);
+  private static final Duration SPOOL_CHECK_INTERVAL = Duration.ofMinutes(1);
   private static final Duration ADDRESS_CHECK_INTERVAL = Duration.ofSeconds(1);
 
   private final NodeResources node;
@@ -69,6 +71,7 @@ final class Replica implements AutoCloseable {
   private final Member self;
   private final WriterRegistryStore store;
   private final Keys keys;
+  private final Supplier<DiskSpace> diskSpace;
   private final DiskReserve disk;
   private final StoreApplier applier;
   private final RaftCipher raftCipher;
@@ -116,8 +119,9 @@ final class Replica implements AutoCloseable {
     store = closeables.add(new CachedStore(node.openStore(identity)));
     keys = closeables.add(new Keys(node.kek(), new Keystore(identity.clusterId())));
     ring().ifPresent(keys::load);
-    disk = diskReserve(settings);
-    applier = new StoreApplier(identity.clusterId(), store, keys::find, disk.bytes() / 2);
+    diskSpace = Suppliers.memoizeWithExpiration(node::diskSpace, DISK_CHECK_INTERVAL);
+    disk = new DiskReserve(self.node(), diskSpace);
+    applier = new StoreApplier(identity.clusterId(), store, keys::find, diskSpace.get().floor());
     RatisSettings ratis =
         new RatisSettings(
             self,
@@ -136,14 +140,16 @@ final class Replica implements AutoCloseable {
         new WriterSessions(self.name(), keys.keystore(), registry, node.environment().entropy());
     cluster = new ClusterView(log, node.peers(), this::status, applier::digestAt);
     closeables.add(node.scheduler().repeat(this::maintainKeys, KEY_CHECK_INTERVAL));
+    closeables.add(node.scheduler().repeat(this::surveyDisks, DISK_SURVEY_INTERVAL));
   }
 
-  private static DiskReserve diskReserve(NodeSettings settings) {
-    File directory = settings.data().toFile();
-    long configured = settings.limits().reserve();
-    return new DiskReserve(
-        configured >= 0 ? configured : DiskReserve.defaultFor(directory.getTotalSpace()),
-        Suppliers.memoizeWithExpiration(directory::getUsableSpace, DISK_CHECK_INTERVAL)::get);
+  /** Only the leader admits proposals, so only the leader needs to know the others' free space. */
+  private void surveyDisks() {
+    if (log.status().role().equals("leader")) {
+      var unused = cluster.survey().thenAccept(disk::observe);
+    } else {
+      disk.observe(List.of());
+    }
   }
 
   /** Returns the routes that this member serves. */
@@ -181,11 +187,18 @@ final class Replica implements AutoCloseable {
             store,
             () -> keys.problem().isEmpty(),
             raftCipher::canSeal,
-            disk,
             environment.auditLog(),
             environment.metrics()),
         new MembershipService(keys.keystore().cluster(), log),
-        new BackupService(log, new BackupSpool(node.directory().backup(), applier)));
+        new BackupService(log, openSpool()));
+  }
+
+  private BackupSpool openSpool() {
+    BackupSpool spool = new BackupSpool(node.directory().backup(), applier);
+    closeables.add(
+        node.scheduler()
+            .repeat(() -> spool.discardIfAbandoned(System.nanoTime()), SPOOL_CHECK_INTERVAL));
+    return spool;
   }
 
   private String addresses() {
@@ -210,7 +223,8 @@ final class Replica implements AutoCloseable {
         keys.kekKind(),
         keys.kekIds(),
         keys.problem().map(Fault::getMessage).or(() -> joining),
-        Optional.ofNullable(node.memberCredentials()).map(Credentials::expiry));
+        Optional.ofNullable(node.memberCredentials()).map(Credentials::expiry),
+        diskSpace.get());
   }
 
   /**

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import com.google.common.base.Splitter;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.ports.DiskSpace;
 import io.pawl.ports.Member;
 import io.pawl.ports.MemberStatus;
 import io.pawl.ports.ReplicatedLog;
@@ -52,7 +53,8 @@ final class ClusterSetupTest {
             "file",
             List.of(),
             state.equals("keyless") ? Optional.of("No KEK.") : Optional.empty(),
-            Optional.empty());
+            Optional.empty(),
+            new DiskSpace(0, 0));
     return state.equals("down") ? Optional.empty() : Optional.of(status);
   }
 }

@@ -245,25 +245,4 @@ final class NodeStartTest {
     node.name = "n2";
     assertThat(startFailure().sentinel()).isEqualTo(Sentinel.STATE_MISMATCH);
   }
-
-  @Test
-  void a_full_disk_refuses_puts_and_accepts_deletions() {
-    String[] id = {"Idempotency-Key", "0-12345678"};
-    node.start();
-    put("a");
-    put("b");
-    assertThat(node.http().put("c", "c's content", id).statusCode()).isEqualTo(204);
-    node.stop();
-    node.limits = new NodeSettings.Limits(1000, Long.MAX_VALUE);
-    node.start();
-
-    assertThat(node.http().put("c", "c's content", id).statusCode())
-        .as("retry of a write that already succeeded")
-        .isEqualTo(204);
-    assertThat(node.http().put("a", "longer").statusCode()).isEqualTo(507);
-    assertThat(node.http().send("POST", "/v1/values/a?undo=true", "").statusCode()).isEqualTo(507);
-    assertThat(node.http().send("DELETE", "/v1/values/a?history=true", "").statusCode())
-        .isEqualTo(204);
-    assertValue("b");
-  }
 }

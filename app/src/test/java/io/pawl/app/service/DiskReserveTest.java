@@ -3,11 +3,202 @@ package io.pawl.app.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.app.pipeline.Operation;
+import io.pawl.app.service.cluster.ClusterView.Report;
 import io.pawl.app.service.cluster.DiskReserve;
+import io.pawl.app.service.values.Edit;
+import io.pawl.domain.Command;
+import io.pawl.domain.Command.ChangeAccess;
+import io.pawl.domain.Guard;
+import io.pawl.domain.Proposal;
+import io.pawl.domain.RequestId;
+import io.pawl.domain.Result;
+import io.pawl.domain.Result.Refused;
+import io.pawl.domain.access.AccessChange;
+import io.pawl.domain.access.Token;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.value.ValueChange;
+import io.pawl.domain.value.ValueChange.Condition;
+import io.pawl.domain.value.ValueChange.Delete;
+import io.pawl.domain.value.ValueChange.Mark;
+import io.pawl.domain.value.ValueChange.Undo;
+import io.pawl.domain.value.ValueHistory;
+import io.pawl.domain.value.ValueName;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.domain.writer.Incarnation;
+import io.pawl.domain.writer.LocalEpoch;
+import io.pawl.domain.writer.NodeId;
+import io.pawl.domain.writer.Registration;
+import io.pawl.ports.DiskSpace;
+import io.pawl.ports.Member;
+import io.pawl.ports.MemberStatus;
+import io.pawl.ports.ReplicatedLog;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class DiskReserveTest {
+  private static final DiskSpace AMPLE = new DiskSpace(100, 100);
+  private static final DiskSpace LOW = new DiskSpace(50, 100);
+  private static final DiskSpace EXHAUSTED = new DiskSpace(49, 100);
+  private static final Member FOLLOWER = new Member("n2-1", "a:1", "a:2");
+  private static final ValueName NAME = new ValueName("app/a");
+  private static final Command PURGE = write(new Delete(NAME, Condition.NONE, true));
+  private static final Command DENY = new ChangeAccess(new AccessChange.Deny("app"));
+
+  private final ScriptedFollower cluster = new ScriptedFollower();
+  private DiskSpace space = LOW;
+  private final DiskReserve reserve = new DiskReserve("n1", () -> space);
+  private long requests;
+
+  /** Fills the history, so that another put would evict a version. */
+  @BeforeEach
+  void storeValue() {
+    for (int i = 0; i < ValueHistory.MAX_VERSIONS; i++) {
+      cluster.succeed(cluster.member.writes.put(edit()));
+    }
+  }
+
+  private static Edit.Store edit() {
+    return new Edit.Store(NAME, Condition.NONE, "", Bytes.EMPTY);
+  }
+
+  private static Command write(ValueChange change) {
+    return new Command.Write(1, List.of(change));
+  }
+
+  private Proposal byClient(Command command) {
+    return new Proposal(new RequestId(0, 7, ++requests), command, new Guard.ByCertificate(0));
+  }
+
+  private Optional<Result> admit(Proposal proposal) {
+    return reserve.admit(proposal, cluster.leaderStore);
+  }
+
+  private String outcome(Proposal proposal) {
+    return admit(proposal)
+        .map(result -> result instanceof Refused refused ? refused.sentinel().name() : "replayed")
+        .orElse("appended");
+  }
+
+  /** The command that an operation proposes. It is not committed. */
+  private Command commandOf(Operation<?> operation) {
+    List<Command> proposed = new ArrayList<>();
+    cluster.script.add(
+        proposal -> {
+          proposed.add(proposal.command());
+          return new Result.Done(1, 1);
+        });
+    cluster.succeed(operation);
+    return proposed.get(0);
+  }
+
+  private static Command registration() {
+    return new Command.Register(
+        new Registration(
+            new DekId(1), new NodeId(1), new LocalEpoch(1), new Incarnation.Present(1, 1)));
+  }
+
+  @Test
+  void nothing_that_a_client_can_repeat_is_appended() {
+    cluster.commitElsewhere(write(new Mark(NAME, Mark.Kind.DESTROY, List.of(2L))));
+    List<Command> commands =
+        List.of(
+            commandOf(cluster.member.writes.put(edit())),
+            commandOf(cluster.member.tokens.login()),
+            registration(),
+            write(new Undo(NAME, Condition.NONE)),
+            write(new Delete(NAME, Condition.NONE, false)),
+            write(new Delete(NAME, Condition.ABSENT, true)),
+            write(new Delete(new ValueName("none"), Condition.NONE, true)),
+            write(new Mark(NAME, Mark.Kind.DELETE, List.of(1L))),
+            write(new Mark(NAME, Mark.Kind.RESTORE, List.of(1L))),
+            write(new Mark(NAME, Mark.Kind.DESTROY, List.of(2L, 99L))),
+            new ChangeAccess(new AccessChange.Restore("app")));
+
+    assertThat(commands).map(it -> outcome(byClient(it))).containsOnly("DISK_SPACE_LOW");
+    space = AMPLE;
+    assertThat(commands).map(it -> outcome(byClient(it))).containsOnly("appended");
+  }
+
+  @Test
+  void a_purge_that_would_be_settled_without_effect_is_not_appended() {
+    Proposal earlier = byClient(write(new Delete(NAME, Condition.NONE, false)));
+    cluster.commit(earlier);
+
+    assertThat(outcome(new Proposal(earlier.id(), PURGE))).isEqualTo("replayed");
+    assertThat(outcome(new Proposal(new RequestId(999, 0, 0), PURGE))).isEqualTo("OVERLOADED");
+    assertThat(outcome(new Proposal(new RequestId(0, 0, 0), PURGE, new Guard.ByCertificate(9))))
+        .isEqualTo("AUTHORIZATION_STALE");
+  }
+
+  @Test
+  void only_one_of_several_concurrent_purges_is_appended() {
+    Proposal destroy = byClient(write(new Mark(NAME, Mark.Kind.DESTROY, List.of(1L))));
+    assertThat(outcome(destroy)).isEqualTo("appended");
+    assertThat(outcome(byClient(destroy.command()))).isEqualTo("OVERLOADED");
+
+    cluster.commit(destroy);
+    assertThat(outcome(byClient(PURGE))).isEqualTo("appended");
+    reserve.observe(List.of());
+    assertThat(outcome(byClient(PURGE))).as("after the first was lost").isEqualTo("appended");
+  }
+
+  @Test
+  void below_the_floor_only_revocations_and_the_registrations_of_members_are_appended() {
+    reserve.observe(List.of(report(EXHAUSTED)));
+
+    assertThat(outcome(byClient(PURGE))).isEqualTo("DISK_SPACE_LOW");
+    assertThat(
+            List.of(
+                byClient(DENY),
+                byClient(new ChangeAccess(new AccessChange.RemoveRules("app", "x/"))),
+                byClient(new ChangeAccess(new AccessChange.RevokeToken(Token.digestOf("x")))),
+                new Proposal(new RequestId(0, 0, 0), registration())))
+        .map(this::outcome)
+        .containsOnly("appended");
+  }
+
+  @Test
+  void a_follower_that_is_low_on_space_stops_writes_until_it_has_been_unreachable_for_long() {
+    space = AMPLE;
+    Proposal write = byClient(registration());
+    List<Report> unreachable = List.of(new Report(FOLLOWER, Optional.empty()));
+
+    reserve.observe(List.of(report(LOW)));
+    for (int i = 0; i < DiskReserve.MAX_MISSED_SURVEYS; i++) {
+      reserve.observe(unreachable);
+    }
+    assertThat(admit(write)).get().asString().contains("n2 has 50 bytes");
+
+    reserve.observe(unreachable);
+    assertThat(admit(write)).isEmpty();
+  }
+
+  private static Report report(DiskSpace disk) {
+    ReplicatedLog.Status log = new ReplicatedLog.Status("follower", 1, 1, 1, 1);
+    return new Report(
+        FOLLOWER,
+        Optional.of(
+            new MemberStatus(
+                FOLLOWER,
+                InMemoryMember.CLUSTER,
+                log,
+                Optional.empty(),
+                1,
+                "",
+                "",
+                "",
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                disk)));
+  }
+
   @ParameterizedTest(name = "{1} of {0} MiB")
   @CsvSource({"64, 32", "4000, 512", "40000, 2000", "1000000, 4096"})
   void the_default_reserve_scales_with_the_disk_within_bounds(long disk, long reserve) {

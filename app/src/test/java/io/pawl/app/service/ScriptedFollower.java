@@ -50,7 +50,7 @@ public final class ScriptedFollower implements ReplicatedLog {
   final CountingStore store = new CountingStore();
   final VirtualTime time = new VirtualTime();
 
-  private final StoreApplier leader = InMemoryMember.applier(leaderStore);
+  public final StoreApplier leader = InMemoryMember.applier(leaderStore);
   private final StoreApplier applier = InMemoryMember.applier(store);
   private final List<List<Proposal>> log = new ArrayList<>();
 

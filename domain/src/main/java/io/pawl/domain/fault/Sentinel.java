@@ -316,9 +316,9 @@ public enum Sentinel {
       "List it with `pawl list` or GET /v1/values, which are paginated."),
   DISK_SPACE_LOW(
       ExitClass.REFUSED,
-      "The leader is low on disk space, and accepts only deletions.",
-      "Free up disk space on the leader, or purge values with `pawl delete NAME --history`. `pawl"
-          + " serve --reserve` sets the threshold."),
+      "A member is low on disk space.",
+      "Free up disk space on that member, or purge values with `pawl delete NAME --history` and"
+          + " then run `pawl snapshot` on each member. `pawl serve --reserve` sets the threshold."),
   NAME_MALFORMED(
       ExitClass.REFUSED,
       "The name is invalid.",

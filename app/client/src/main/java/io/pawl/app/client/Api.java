@@ -23,6 +23,7 @@ import io.pawl.domain.writer.RegistrationOutcome.Advanced;
 import io.pawl.domain.writer.RegistrationOutcome.Inserted;
 import io.pawl.domain.writer.RegistrationOutcome.Replayed;
 import io.pawl.domain.writer.WriterRow;
+import io.pawl.ports.DiskSpace;
 import io.pawl.ports.MemberStatus;
 import io.pawl.ports.ReplicatedLog;
 import java.time.Instant;
@@ -329,7 +330,8 @@ public final class Api {
       Optional<KekInfo> kek,
       Optional<String> waiting,
       Optional<Instant> certificateExpiry,
-      Optional<String> cluster) {
+      Optional<String> cluster,
+      Optional<DiskSpace> disk) {
 
     public static Member of(MemberStatus status) {
       return new Member(
@@ -351,7 +353,8 @@ public final class Api {
           Optional.of(new KekInfo(status.kekKind(), status.kekIds())),
           Optional.of(status.notReadyReason().orElse("")),
           status.certificateExpiry(),
-          Optional.of(status.cluster().toString()));
+          Optional.of(status.cluster().toString()),
+          Optional.of(status.disk()));
     }
 
     public static Member down(io.pawl.ports.Member member) {
@@ -362,6 +365,7 @@ public final class Api {
           member.address(),
           "down",
           Optional.of("Unreachable."),
+          Optional.empty(),
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
@@ -395,7 +399,8 @@ public final class Api {
           kek.orElseThrow().kind(),
           kek.orElseThrow().ids(),
           waiting.filter(text -> !text.isEmpty()),
-          certificateExpiry);
+          certificateExpiry,
+          disk.orElseThrow());
     }
 
     /** Returns whether this member is the leader or a follower. */

@@ -3,29 +3,69 @@ package io.pawl.app.service.cluster;
 
 import com.google.common.primitives.Longs;
 import io.pawl.domain.Command;
+import io.pawl.domain.Guard;
 import io.pawl.domain.OrderedBytes;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.Result;
+import io.pawl.domain.Result.Refused;
 import io.pawl.domain.State;
 import io.pawl.domain.StateMachine;
+import io.pawl.domain.access.AccessChange.Deny;
+import io.pawl.domain.access.AccessChange.RemoveRules;
+import io.pawl.domain.access.AccessChange.RevokeToken;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.value.ValueChange;
 import io.pawl.domain.value.ValueChange.Delete;
 import io.pawl.domain.value.ValueChange.Mark;
+import io.pawl.domain.value.ValueHistory;
+import io.pawl.domain.value.ValueName;
+import io.pawl.ports.DiskSpace;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.LongSupplier;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 /**
- * Keeps free disk space in reserve, so that clients cannot fill the disk and halt every member at
- * once. Deletions may use the reserve.
- *
- * @param bytes the free space below which the leader refuses new values
- * @param free the free space now, in bytes
+ * The leader's admission control, which keeps clients from filling any member's disk. Every entry
+ * takes space, even one that is refused or changes nothing. So while a member is below its reserve,
+ * the leader appends only revocations, and purges that it has tried out on its own state.
+ * Thread-safe.
  */
-public record DiskReserve(long bytes, LongSupplier free) {
+public final class DiskReserve {
+  /** How many surveys a member's last report outlasts. A dead member must not stop writes. */
+  public static final int MAX_MISSED_SURVEYS = 20;
+
   /** An engine can write a lot at once, and so can a snapshot. */
   private static final long MIN_DEFAULT_BYTES = 512L << 20;
 
   private static final long MAX_DEFAULT_BYTES = 4L << 30;
+
+  private final String self;
+  private final Supplier<DiskSpace> ownSpace;
+
+  /** The members that were below their reserve when they last reported, by id. */
+  private volatile Map<String, Shortage> shortages = Map.of();
+
+  /** The purges admitted since the last survey. Their duplicates would pass the trial too. */
+  private final Set<Purge> admitted = ConcurrentHashMap.newKeySet();
+
+  private record Shortage(String node, DiskSpace space, int missedSurveys) {}
+
+  private record Purge(ValueName name, Optional<ValueHistory> before) {}
+
+  /**
+   * @param self this member's node name
+   * @param ownSpace called for every proposal, so it must be fast
+   */
+  public DiskReserve(String self, Supplier<DiskSpace> ownSpace) {
+    this.self = self;
+    this.ownSpace = ownSpace;
+  }
 
   /** A twentieth of the disk, between 512 MiB and 4 GiB, but at most half of a small disk. */
   public static long defaultFor(long diskBytes) {
@@ -34,21 +74,101 @@ public record DiskReserve(long bytes, LongSupplier free) {
         Longs.constrainToRange(diskBytes / 20, MIN_DEFAULT_BYTES, MAX_DEFAULT_BYTES));
   }
 
-  /** Runs on the leader, for every proposal. Returns a result if it must not be appended. */
-  public Optional<Result> admit(Proposal proposal, OrderedBytes state) {
-    if (!needsSpace(proposal.command()) || free.getAsLong() >= bytes) {
-      return Optional.empty();
+  /** Takes note of the members' free space. Call this periodically. */
+  public synchronized void observe(List<ClusterView.Report> survey) {
+    Map<String, Shortage> current = new HashMap<>();
+    for (ClusterView.Report report : survey) {
+      report
+          .status()
+          .map(status -> new Shortage(report.member().node(), status.disk(), 0))
+          .or(() -> lastReported(report.member().id()))
+          .filter(it -> it.space().isBelowReserve() && it.missedSurveys() <= MAX_MISSED_SURVEYS)
+          .ifPresent(shortage -> current.put(report.member().id(), shortage));
     }
-    String detail =
-        "The leader accepts only deletions: it has %s bytes of free disk space, and reserves %s."
-            .formatted(free.getAsLong(), bytes);
-    // An earlier attempt may have taken effect while there was more space.
-    return StateMachine.settled(new State(state), proposal)
-        .or(() -> Optional.of(new Result.Refused(Sentinel.DISK_SPACE_LOW, detail)));
+    shortages = current;
+    admitted.clear();
   }
 
-  private static boolean needsSpace(Command command) {
-    return command instanceof Command.Write write
-        && !write.changes().stream().allMatch(it -> it instanceof Delete || it instanceof Mark);
+  private Optional<Shortage> lastReported(String member) {
+    return Optional.ofNullable(shortages.get(member))
+        .map(last -> new Shortage(last.node(), last.space(), last.missedSurveys() + 1));
+  }
+
+  /** Runs on the leader, for every proposal. Returns a result if it must not be appended. */
+  public Optional<Result> admit(Proposal proposal, OrderedBytes rows) {
+    return worstShortage()
+        .filter(shortage -> !isAlwaysAdmitted(proposal))
+        .flatMap(shortage -> admit(proposal, new State(rows), shortage));
+  }
+
+  private Optional<Shortage> worstShortage() {
+    DiskSpace own = ownSpace.get();
+    if (!own.isBelowReserve() && shortages.isEmpty()) {
+      return Optional.empty();
+    }
+    List<Shortage> all = new ArrayList<>(shortages.values());
+    if (own.isBelowReserve()) {
+      all.add(new Shortage(self, own, 0));
+    }
+    return all.stream().max(Comparator.comparing(shortage -> shortage.space().isBelowFloor()));
+  }
+
+  /**
+   * Only operators and members can repeat these. A client can revoke only its own token, once, and
+   * its registrations carry a guard.
+   */
+  private static boolean isAlwaysAdmitted(Proposal proposal) {
+    Command command = proposal.command();
+    if (command instanceof Command.ChangeAccess access) {
+      return access.change() instanceof RevokeToken
+          || access.change() instanceof Deny
+          || access.change() instanceof RemoveRules;
+    }
+    return command instanceof Command.Bootstrap
+        || (command instanceof Command.Register && proposal.guard().equals(Guard.NONE));
+  }
+
+  private Optional<Result> admit(Proposal proposal, State state, Shortage shortage) {
+    if (proposal.id().seen() > state.revision()) {
+      // The key may be valid, because a follower can apply an entry before the leader does.
+      return refusal(Sentinel.OVERLOADED, "The leader has not reached the revision in the key.");
+    }
+    // An earlier attempt may have taken effect while there was more space.
+    Optional<Result> settled = StateMachine.settled(state, proposal);
+    if (settled.isPresent()) {
+      return settled;
+    }
+    Optional<ValueName> purged = purgedValue(proposal.command(), state);
+    if (purged.isEmpty() || shortage.space().isBelowFloor()) {
+      return refusal(Sentinel.DISK_SPACE_LOW, explain(shortage));
+    }
+    return admitted.add(new Purge(purged.get(), state.values().history(purged.get())))
+        ? Optional.empty()
+        : refusal(Sentinel.OVERLOADED, "%s is already being purged.".formatted(purged.get()));
+  }
+
+  /** The value from which a command would remove versions for good, without storing any. */
+  private static Optional<ValueName> purgedValue(Command command, State state) {
+    if (!(command instanceof Command.Write write) || write.changes().size() > 1) {
+      return Optional.empty();
+    }
+    return Optional.of(write.changes().get(0))
+        .filter(change -> change instanceof Delete || change instanceof Mark)
+        .filter(change -> StateMachine.removesRows(state, change))
+        .map(ValueChange::name);
+  }
+
+  private static String explain(Shortage shortage) {
+    DiskSpace space = shortage.space();
+    return "%s has %s bytes of free disk space and reserves %s, so the cluster accepts only %s."
+        .formatted(
+            shortage.node(),
+            space.free(),
+            space.reserve(),
+            space.isBelowFloor() ? "revocations" : "revocations, and purges of existing values");
+  }
+
+  private static Optional<Result> refusal(Sentinel sentinel, String detail) {
+    return Optional.of(new Refused(sentinel, detail));
   }
 }

@@ -8,6 +8,7 @@ import io.pawl.domain.OrderedBytes;
 import io.pawl.domain.State;
 import io.pawl.domain.access.Permission;
 import io.pawl.ports.AuditLog;
+import io.pawl.ports.DiskSpace;
 import io.pawl.ports.Member;
 import io.pawl.ports.MemberStatus;
 import io.pawl.ports.Metrics;
@@ -24,7 +25,6 @@ public record StatusService(
     OrderedBytes state,
     BooleanSupplier canUnwrapKeys,
     BooleanSupplier canEncryptLog,
-    DiskReserve disk,
     AuditLog auditLog,
     Metrics metrics) {
 
@@ -116,8 +116,9 @@ public record StatusService(
     gauges.add(gauge("raft_last_index", "The last entry in the log.", log.last()));
     gauges.add(gauge("raft_commit_index", "The last committed entry.", log.committed()));
     gauges.add(gauge("raft_applied_index", "The last applied entry.", log.applied()));
-    gauges.add(gauge("disk_free_bytes", "Free space for data.", disk.free().getAsLong()));
-    gauges.add(gauge("disk_reserve_bytes", "Writes stop below this free space.", disk.bytes()));
+    DiskSpace disk = health.status().disk();
+    gauges.add(gauge("disk_free_bytes", "Free space for data.", disk.free()));
+    gauges.add(gauge("disk_reserve_bytes", "Writes stop below this free space.", disk.reserve()));
     health
         .status()
         .certificateExpiry()

@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.serve;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.pawl.app.node.NodeSettings.Limits;
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Real members below their reserve, which most tests raise instead of filling a disk. */
+final class DiskSpaceTest {
+  @TempDir private Path directory;
+
+  /** Puts the free space midway between the reserve and its floor. */
+  private Limits belowReserve() {
+    return new Limits(1000, directory.toFile().getUsableSpace() * 4 / 3);
+  }
+
+  @Test
+  void below_the_reserve_a_leader_appends_only_purges_and_revocations() throws IOException {
+    try (TestNode node = new TestNode(directory).start()) {
+      TestHttpClient http = node.http();
+      String[] key = {"Idempotency-Key", "0-12345678"};
+      http.put("a", "one");
+      http.put("b", "two", key);
+      node.stop();
+      node.limits = belowReserve();
+      node.start();
+      long last = http.status().last().orElseThrow();
+
+      assertThat(http.put("b", "two", key).statusCode()).as("a retry").isEqualTo(204);
+      assertThat(http.send("DELETE", "/v1/values/a", "").statusCode()).isEqualTo(507);
+      assertThat(http.send("DELETE", "/v1/values/none?history=true", "").statusCode())
+          .isEqualTo(507);
+      assertThat(http.put("a", "three").body()).contains("DISK_SPACE_LOW", "n1 has");
+      assertThat(http.status().last().orElseThrow())
+          .as("at most the member's own registration is appended")
+          .isLessThanOrEqualTo(last + 1);
+
+      assertThat(http.send("DELETE", "/v1/values/a?history=true", "").statusCode()).isEqualTo(204);
+      assertThat(http.send("DELETE", "/v1/access/eve", "").statusCode()).isEqualTo(200);
+      assertThat(http.send("POST", "/v1/snapshot", "").statusCode()).isEqualTo(200);
+      assertThat(http.get("/v1/values/b").body()).isEqualTo("two");
+    }
+  }
+
+  @Test
+  @Tag("faults")
+  void a_follower_below_its_reserve_stops_writes_until_it_has_space_again() throws IOException {
+    try (TestCluster cluster =
+        new TestCluster(directory, TestCluster.Kind.IN_PROCESS, "mvstore", "mvstore", "mvstore")) {
+      TestHttpClient leader = cluster.node(cluster.leader()).http();
+      TestNode follower = cluster.node((cluster.leader() + 1) % 3);
+
+      restart(follower, belowReserve());
+      TestHttpClient.await(() -> "writes stop", () -> leader.put("a", "x").statusCode() == 507);
+      HttpResponse<String> refusal = leader.put("a", "x");
+      assertThat(refusal.body()).contains(follower.name + " has");
+
+      restart(follower, Limits.DEFAULT);
+      TestHttpClient.await(() -> "writes resume", () -> leader.put("a", "x").statusCode() == 204);
+    }
+  }
+
+  private static void restart(TestNode node, Limits limits) {
+    node.stop();
+    node.limits = limits;
+    node.launch();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"rocksdb", "mvstore"})
+  @Tag("faults")
+  void a_real_disk_recovers_after_purging_and_a_snapshot(String engine) throws Exception {
+    Path disk = Files.createDirectory(directory.resolve("disk"));
+    assumeTrue(run("mount", "-t", "tmpfs", "-o", "size=400m", "none", disk.toString()));
+    try (TestNode node = new TestNode(directory)) {
+      node.data = disk.resolve("data");
+      node.engine = engine;
+      TestHttpClient http = node.start().http();
+      int stored = 0;
+      while (http.put("v/" + stored, "x".repeat(1 << 20)).statusCode() == 204) {
+        stored++;
+      }
+      for (int i = 0; i < stored; i++) {
+        HttpResponse<String> purge = http.send("DELETE", "/v1/values/v/" + i + "?history=true", "");
+        assertThat(purge.statusCode()).as(purge.body()).isEqualTo(204);
+      }
+      assertThat(http.send("POST", "/v1/snapshot", "").statusCode()).isEqualTo(200);
+      TestHttpClient.await(() -> "writes resume", () -> http.put("a", "x").statusCode() == 204);
+    } finally {
+      assertThat(run("umount", "--lazy", disk.toString())).isTrue();
+    }
+  }
+
+  private static boolean run(String... command) throws InterruptedException {
+    try {
+      return new ProcessBuilder(command).start().waitFor() == 0;
+    } catch (IOException notInstalled) {
+      return false;
+    }
+  }
+
+  @Test
+  void an_uploaded_backup_cannot_fill_the_disk() throws IOException {
+    try (TestNode node = new TestNode(directory)) {
+      node.limits = new Limits(1000, Long.MAX_VALUE);
+      node.launch();
+
+      assertThat(node.http().send("PUT", "/v1/cluster/backup?from=0", "x").statusCode())
+          .isEqualTo(507);
+    }
+  }
+}
