@@ -23,7 +23,7 @@ import java.util.Optional;
 public final class StateMachine {
   public static final long RESULT_RETENTION = 1_000_000;
 
-  /** How many revisions a watch can go back. */
+  /** How many revisions a watch can go back, unless they changed very many values. */
   public static final long CHANGE_RETENTION = 100_000;
 
   private static final int CLEANUP_INTERVAL = 1000;

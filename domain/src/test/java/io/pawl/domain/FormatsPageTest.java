@@ -46,7 +46,7 @@ class FormatsPageTest {
   void the_documented_tables_are_exactly_the_stored_ones() throws IOException {
     TestState state = TestState.bootstrapped();
     state.execute(new Register(TestState.registration(TestState.STORAGE, 1)));
-    state.write(TestState.put("a"));
+    state.write(TestState.put("a".repeat(512)), TestState.put("b".repeat(512)));
     state.execute(new ChangeAccess(new AccessChange.Deny("a")));
     Token token = new Token(Bytes.ofHex("00".repeat(32)), "a", false, 5, 6);
     state.execute(new ChangeAccess(new AccessChange.CreateToken(token, List.of())));

@@ -21,10 +21,12 @@ import io.pawl.domain.value.ValueChange.Condition;
 import io.pawl.domain.value.ValueName;
 import io.pawl.domain.wire.Bytes;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TimeZone;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -155,6 +157,22 @@ class StateMachineTest {
     assertThat(state.view().changes().after(0).items())
         .extracting(ChangeSet::revision)
         .containsExactly(1001L, CHANGE_RETENTION + 1000);
+  }
+
+  @Test
+  void large_changes_are_bounded_in_bytes_and_none_is_removed_unnoticed() {
+    TestState state = new TestState();
+    List<ChangedValue> large =
+        Collections.nCopies(1000, new ChangedValue(new ValueName("x".repeat(512)), 1, false));
+    long newest = 200;
+    LongStream.rangeClosed(1, newest)
+        .forEach(revision -> state.change(view -> view.changes().put(revision, large)));
+
+    Map<Bytes, Bytes> rows = state.rows("!change|");
+    assertThat(rows.values().stream().mapToLong(Bytes::length).sum())
+        .isBetween(ChangeTable.MAX_COUNTED_BYTES, 2 * ChangeTable.MAX_COUNTED_BYTES);
+    assertThat(state.view().changes().retains(newest - rows.size(), newest)).isTrue();
+    assertThat(state.view().changes().retains(newest - rows.size() - 1, newest)).isFalse();
   }
 
   /** Envelopes are bound to the cluster that generated their key, however many restores ago. */

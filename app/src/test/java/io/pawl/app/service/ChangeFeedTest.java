@@ -34,6 +34,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class ChangeFeedTest {
@@ -67,6 +68,22 @@ final class ChangeFeedTest {
     assertThat(member.auditLog)
         .map(record -> record.operation() + " " + record.outcome())
         .endsWith("value.watch NOT_PERMITTED");
+  }
+
+  @Test
+  @Tag("faults")
+  void a_client_that_falls_behind_large_transactions_gets_an_error_instead_of_a_gap() {
+    List<Edit> edits =
+        IntStream.range(0, 1000)
+            .mapToObj(i -> new ValueName("app/" + i + "x".repeat(500)))
+            .<Edit>map(name -> new Edit.Store(name, Condition.NONE, "", Bytes.EMPTY))
+            .toList();
+    for (int i = 0; i < 135; i++) {
+      follower.succeed(member.writes.transact(edits));
+    }
+    follower.catchUp();
+
+    assertThatThrownBy(this::nextBatch).hasMessageContaining("CHANGES_FORGOTTEN");
   }
 
   @Test

@@ -8,7 +8,6 @@ import io.pawl.domain.ChangeTable.ChangeSet;
 import io.pawl.domain.OrderedBytes;
 import io.pawl.domain.Page;
 import io.pawl.domain.State;
-import io.pawl.domain.StateMachine;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import java.util.ArrayList;
@@ -85,7 +84,7 @@ final class ChangeCache {
   /** A client that reads more slowly than others write must be told, not miss changes. */
   static void requireRetained(State state, long after) {
     long newest = state.revision();
-    if (after < newest - StateMachine.CHANGE_RETENTION) {
+    if (!state.changes().retains(after, newest)) {
       throw new Fault(
           Sentinel.CHANGES_FORGOTTEN,
           "The changes after revision %s have been compacted. The latest revision is %s."
