@@ -124,6 +124,14 @@ public sealed interface Command {
     }
   }
 
+  /** Changes nothing. A member proposes it when it needs an entry at the end of the log. */
+  record Noop() implements Command {
+    @Override
+    public StoredResult decide(State state, long revision) {
+      return new Result.Done(revision, 0);
+    }
+  }
+
   /** Changes a token or a principal's access rules. */
   record ChangeAccess(AccessChange change) implements Command {
     @Override

@@ -5,6 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import io.pawl.domain.Command.Bootstrap;
 import io.pawl.domain.Command.ChangeAccess;
+import io.pawl.domain.Command.Noop;
 import io.pawl.domain.Command.Register;
 import io.pawl.domain.Command.Rewrap;
 import io.pawl.domain.Command.Rotate;
@@ -55,6 +56,7 @@ import java.util.stream.Stream;
  *                 | count u32 | each: dek_id u32 | len u32 | wrapped
  *    writer     dek_id u32 | node_id u64 | epoch u16 | [incarnation 16]
  * 08 access     version u8 = 2 | change, see {@link AccessCodec}
+ * 09 noop       version u8 = 2
  * </pre>
  *
  * <p>Decoding is strict. A decoder that skipped unknown bytes would let members diverge. Encoding a
@@ -66,6 +68,7 @@ public final class CommandCodec {
   private static final int BOOTSTRAP = 0x04;
   private static final int CHANGE_KEYS = 0x05;
   private static final int CHANGE_ACCESS = 0x08;
+  private static final int NOOP = 0x09;
   private static final int REWRAP = 2;
 
   private CommandCodec() {}
@@ -86,6 +89,8 @@ public final class CommandCodec {
       bootstrap.cohort().forEach(writer -> write(out, writer, version));
     } else if (command instanceof ChangeAccess access) {
       AccessCodec.write(out.u8(CHANGE_ACCESS).u8(2), access.change());
+    } else if (command instanceof Noop) {
+      out.u8(NOOP).u8(2);
     } else if (command instanceof Rewrap rewrap) {
       writeHeader(out, CHANGE_KEYS, rewrap.createdAt());
       out.u8(REWRAP).u32(rewrap.keys().size());
@@ -123,6 +128,10 @@ public final class CommandCodec {
             readKey(in),
             readKey(in),
             in.list(in.u32("count"), each -> readWriter(each, version)));
+      }
+      case NOOP -> {
+        requireVersion2(in);
+        yield new Noop();
       }
       case CHANGE_KEYS -> readKeyChange(in);
       case CHANGE_ACCESS -> {

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Queries other members directly, bypassing the log, so it works without a leader. A future fails
+ * Contacts other members directly, bypassing the log. Queries work without a leader, and fail
  * within seconds if the member is unreachable.
  */
 public interface Peers {
@@ -14,4 +14,7 @@ public interface Peers {
 
   /** Returns the member's state digest at a log index, or empty if it has none for that index. */
   CompletableFuture<Optional<Long>> digest(Member member, long index);
+
+  /** Makes a member {@linkplain ReplicatedLog#compact compact} its log, which can take minutes. */
+  CompletableFuture<?> compact(Member member);
 }

@@ -75,6 +75,12 @@ public interface ReplicatedLog extends AutoCloseable {
   CompletableFuture<LogPosition> takeSnapshot();
 
   /**
+   * Replaces all of this member's entries and snapshots with one new snapshot, and makes its store
+   * durable. Blocks until the old files are gone. Requires a quorum.
+   */
+  void compact();
+
+  /**
    * Stops replicating, without changing the membership. Pending proposals complete with {@link
    * Result.Unknown}.
    */

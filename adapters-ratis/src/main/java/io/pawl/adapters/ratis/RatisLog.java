@@ -67,6 +67,7 @@ public final class RatisLog implements ReplicatedLog {
     disableExitByRatis();
   }
 
+  private final Path groupDirectory;
   private final RaftServer server;
   private final RaftServer.Division division;
   private final LogStateMachine stateMachine;
@@ -80,6 +81,7 @@ public final class RatisLog implements ReplicatedLog {
 
   private RatisLog(RatisSettings settings, Applier applier, LogCipher cipher, InstantSource clock)
       throws IOException {
+    groupDirectory = settings.groupDirectory();
     stateMachine = new LogStateMachine(settings, applier, cipher, halted::complete);
     RaftDirectory.of(settings.directory(), settings.cluster())
         .prepare(stateMachine, applier, cipher, settings.bootstrap());
@@ -292,6 +294,11 @@ public final class RatisLog implements ReplicatedLog {
         .snapshotter()
         .take()
         .thenCompose(position -> purge().handle((reply, failure) -> position));
+  }
+
+  @Override
+  public synchronized void compact() {
+    new LogCompactor(this, division.getRaftLog(), groupDirectory).compact();
   }
 
   private CompletableFuture<?> purge() {

@@ -81,6 +81,31 @@ final class RatisLogTest {
     }
   }
 
+  /** The open segment ends with the configuration entries of the second member's join. */
+  @Test
+  void compaction_removes_every_earlier_entry_from_leader_and_follower() {
+    try (TestCluster cluster = new TestCluster(directory, 2)) {
+      cluster.start("n1");
+      cluster.append(1);
+      cluster.start("n2");
+      cluster.join("n2");
+
+      for (String name : List.of("n1", "n2")) {
+        cluster.awaitFollowers();
+        long applied = cluster.log(name).status().applied();
+        cluster.log(name).compact();
+        assertThat(RaftDirectory.of(cluster.directory(name), TestCluster.CLUSTER).firstIndex())
+            .isGreaterThan(applied);
+      }
+
+      cluster.stop("n2");
+      cluster.start("n2", new MemoryApplier());
+      cluster.append(2);
+      cluster.awaitSameState();
+      assertThat(cluster.applier("n2").proposals()).contains(1L, 2L);
+    }
+  }
+
   @Test
   void a_member_that_lacks_purged_entries_gets_a_snapshot() throws IOException {
     try (TestCluster cluster = TestCluster.started(directory, 3)) {

@@ -341,6 +341,20 @@ final class StockRatisTest {
   }
 
   @Test
+  @Justifies("OpenSegment")
+  void entries_in_the_open_segment_cannot_be_purged() {
+    try (TestCluster cluster = TestCluster.started(directory, 1)) {
+      cluster.append(1);
+      long snapshot = cluster.log("n1").takeSnapshot().join().index();
+      RaftLog log = cluster.log("n1").division().getRaftLog();
+
+      var unused = log.purge(snapshot).join();
+
+      assertThat(log.getStartIndex()).isZero();
+    }
+  }
+
+  @Test
   @Justifies("CandidateRpc")
   void a_state_machine_cannot_veto_its_own_candidacy() {
     Stream<String> callbacks =

@@ -9,6 +9,7 @@ import io.pawl.app.client.PawlClient;
 import io.pawl.app.kek.KekSource;
 import io.pawl.ports.Kek;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -80,18 +81,22 @@ final class KekCommand extends PawlCommand {
       description = {
         "Rewrap all data encryption keys with a new KEK.",
         "First restart every node with both the new KEK and the old one (--old-kek-file or"
-            + " --old-pkcs11-key). The data encryption keys themselves do not change. This command"
-            + " is idempotent."
+            + " --old-pkcs11-key). The data encryption keys themselves do not change. Every member"
+            + " then takes a snapshot and compacts its log, so a large store needs a longer"
+            + " --timeout. Keep the old KEK until this command succeeds. It is idempotent."
       },
       footer = "pawl kek replace")
   static final class Replace extends ClusterCommand {
 
-    private record Replaced(String outcome, long revision, int keys) {
+    private record Replaced(String outcome, long revision, int keys, List<String> members) {
       @Override
       public String toString() {
-        return keys == 0
-            ? "unchanged: all keys are already wrapped with the new KEK"
-            : "rewrapped: %s keys, revision %s".formatted(keys, revision);
+        String rewrap =
+            keys == 0
+                ? "unchanged: all keys are already wrapped with the new KEK"
+                : "rewrapped: %s keys, revision %s".formatted(keys, revision);
+        return "%s\nThe old KEK is no longer needed by %s. Earlier backups still need it."
+            .formatted(rewrap, String.join(", ", members));
       }
     }
 
@@ -102,7 +107,8 @@ final class KekCommand extends PawlCommand {
           new Replaced(
               rewrapped.keys() == 0 ? "unchanged" : "accepted",
               rewrapped.revision(),
-              rewrapped.keys()));
+              rewrapped.keys(),
+              pawl.compact().members()));
     }
   }
 }

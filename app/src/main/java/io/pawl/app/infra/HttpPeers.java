@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.infra;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.pawl.app.client.Api;
 import io.pawl.app.client.Failures;
 import io.pawl.app.json.Json;
@@ -9,6 +11,7 @@ import io.pawl.ports.Member;
 import io.pawl.ports.MemberStatus;
 import io.pawl.ports.Peers;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -26,6 +29,8 @@ public final class HttpPeers implements Peers {
 
   /** For requests that make the other node contact further members. */
   private static final Duration CLUSTER_TIMEOUT = Duration.ofSeconds(5);
+
+  private static final Duration COMPACTION_TIMEOUT = Duration.ofMinutes(30);
 
   private final String scheme;
   private final HttpClient http;
@@ -57,6 +62,14 @@ public final class HttpPeers implements Peers {
   public CompletableFuture<Optional<Long>> digest(Member member, long index) {
     return send(to(member.http(), "/v1/digest?index=" + index, STATUS_TIMEOUT), Api.Digest.class)
         .thenApply(Api.Digest::digest);
+  }
+
+  @Override
+  public CompletableFuture<?> compact(Member member) {
+    String target = "/v1/compaction?member=" + URLEncoder.encode(member.id(), UTF_8);
+    return send(
+        to(member.http(), target, COMPACTION_TIMEOUT).POST(BodyPublishers.noBody()),
+        Api.Compacted.class);
   }
 
   public CompletableFuture<Api.MemberList> members(String address) {

@@ -21,6 +21,7 @@ import io.pawl.app.service.auth.AccessService;
 import io.pawl.app.service.auth.TokenService;
 import io.pawl.app.service.cluster.BackupService;
 import io.pawl.app.service.cluster.ClusterView;
+import io.pawl.app.service.cluster.CompactionService;
 import io.pawl.app.service.cluster.DiskReserve;
 import io.pawl.app.service.cluster.InitService;
 import io.pawl.app.service.cluster.MembershipService;
@@ -190,6 +191,7 @@ final class Replica implements AutoCloseable {
             environment.auditLog(),
             environment.metrics()),
         new MembershipService(keys.keystore().cluster(), log),
+        new CompactionService(cluster),
         new BackupService(log, openSpool()));
   }
 

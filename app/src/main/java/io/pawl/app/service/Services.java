@@ -4,6 +4,7 @@ package io.pawl.app.service;
 import io.pawl.app.service.auth.AccessService;
 import io.pawl.app.service.auth.TokenService;
 import io.pawl.app.service.cluster.BackupService;
+import io.pawl.app.service.cluster.CompactionService;
 import io.pawl.app.service.cluster.MembershipService;
 import io.pawl.app.service.cluster.StatusService;
 import io.pawl.app.service.keys.KeyService;
@@ -23,4 +24,5 @@ public record Services(
     AccessService access,
     StatusService status,
     MembershipService membership,
+    CompactionService compaction,
     BackupService backups) {}

@@ -3,11 +3,9 @@ package io.pawl.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.kek.KekSource;
-import io.pawl.app.node.Node;
-import io.pawl.app.node.NodeSettings;
+import io.pawl.app.serve.TestDirectories;
 import io.pawl.app.serve.TestNode;
-import io.pawl.domain.writer.NodeName;
+import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,34 +28,34 @@ final class KekCommandTest {
   }
 
   @Test
-  void replacing_the_kek_rewraps_all_keys_and_is_idempotent() {
-    TestNode old = new TestNode(directory).start();
-    old.stop();
-    KekSource both =
-        new KekSource.Replacing(
-            new KekSource.InFile(TestNode.newKek(directory.resolve("next"))),
-            new KekSource.InFile(old.kek));
-    NodeSettings settings =
-        new NodeSettings(
-            new NodeName(old.name),
-            old.data,
-            old.engine,
-            old.listen,
-            old.httpAddress(),
-            old.join,
-            both,
-            old.security,
-            old.limits,
-            null);
+  void after_a_replacement_no_file_needs_the_old_kek() throws IOException {
+    try (TestNode node = new TestNode(directory)) {
+      node.engine = "mvstore";
+      node.start();
+      assertThat(node.http().put("a", "content").statusCode()).isEqualTo(204);
+      assertThat(node.http().send("POST", "/v1/snapshot", "").statusCode()).isEqualTo(200);
+      node.stop();
+      node.oldKek = node.kek;
+      node.kek = TestNode.newKek(directory.resolve("next"));
+      node.start();
 
-    Node node = Node.start(settings, fault -> {});
-    try {
-      String[] replace = {"kek", "replace", "--addr", old.http().url()};
-      assertThat(Output.of(replace).out()).startsWith("rewrapped: 2 keys, revision ");
+      String[] replace = {"kek", "replace", "--addr", node.http().url(), "--timeout", "60"};
       assertThat(Output.of(replace).out())
-          .isEqualTo("unchanged: all keys are already wrapped with the new KEK\n");
-    } finally {
-      node.close();
+          .startsWith("rewrapped: 2 keys, revision ")
+          .contains("The old KEK is no longer needed by n1.");
+      assertThat(TestDirectories.listRecursively(node.data))
+          .map(file -> file.getFileName().toString())
+          .filteredOn(name -> name.matches("log_.*|snapshot\\.\\d+_\\d+"))
+          .as("one snapshot, and the segment with the entry that it ends with")
+          .hasSize(2);
+      assertThat(Output.of(replace).out()).startsWith("unchanged: ");
+      node.stop();
+
+      node.oldKek = null;
+      String kek = node.kek.toString();
+      assertThat(Output.of("check-nonces", node.data.toString(), "--kek-file", kek).code())
+          .isZero();
+      assertThat(node.start().http().get("/v1/values/a").body()).isEqualTo("content");
     }
   }
 }

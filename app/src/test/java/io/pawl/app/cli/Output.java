@@ -7,9 +7,9 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 
 /** The exit code and output of a command that was run in-process. */
-record Output(int code, String out, String err) {
+public record Output(int code, String out, String err) {
 
-  static Output of(String... command) {
+  public static Output of(String... command) {
     return withInput("", command);
   }
 

@@ -42,6 +42,10 @@ public final class TestNode implements AutoCloseable {
 
   public Path data;
   public Path kek;
+
+  /** The previous KEK during a replacement. Supported only in this JVM. */
+  public @Nullable Path oldKek;
+
   public String engine = "rocksdb";
   public Security security = Security.LOCAL;
   public Limits limits = Limits.DEFAULT;
@@ -122,7 +126,10 @@ public final class TestNode implements AutoCloseable {
                 listen,
                 httpAddress,
                 join,
-                new KekSource.InFile(kek),
+                oldKek == null
+                    ? new KekSource.InFile(kek)
+                    : new KekSource.Replacing(
+                        new KekSource.InFile(kek), new KekSource.InFile(oldKek)),
                 security,
                 limits,
                 auditLog),

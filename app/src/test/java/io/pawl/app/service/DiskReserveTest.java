@@ -156,6 +156,7 @@ final class DiskReserveTest {
     assertThat(
             List.of(
                 byClient(DENY),
+                new Proposal(new RequestId(0, 0, 0), new Command.Noop()),
                 byClient(new ChangeAccess(new AccessChange.RemoveRules("app", "x/"))),
                 byClient(new ChangeAccess(new AccessChange.RevokeToken(Token.digestOf("x")))),
                 new Proposal(new RequestId(0, 0, 0), registration())))

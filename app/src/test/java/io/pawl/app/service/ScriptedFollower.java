@@ -146,6 +146,11 @@ public final class ScriptedFollower implements ReplicatedLog {
   }
 
   @Override
+  public void compact() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
   public CompletableFuture<LogPosition> takeSnapshot() {
     throw new UnsupportedOperationException();
   }

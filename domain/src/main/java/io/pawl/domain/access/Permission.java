@@ -20,6 +20,10 @@ public record Permission(String path, Capability capability) {
   /** Read the digests that members compare. */
   public static final Permission STATE_DIGEST = new Permission("sys/digest", Capability.READ);
 
+  /** Make a member compact its log, on behalf of an operator's request to another member. */
+  public static final Permission LOG_COMPACTION =
+      new Permission("sys/compaction", Capability.WRITE);
+
   /** Obtain, inspect and revoke one's own token, and discover the API. */
   public static final Permission SELF_SERVICE = new Permission("auth/self", Capability.WRITE);
 

@@ -75,11 +75,13 @@ public final class Policy {
   private static boolean permitsMember(String name, Permission permission) {
     return permission.equals(Permission.CLUSTER_STATUS)
         || permission.equals(Permission.STATE_DIGEST)
+        || permission.equals(Permission.LOG_COMPACTION)
         || permission.equals(Permission.join(new NodeName(name)));
   }
 
   private static boolean isForMembers(Permission permission) {
     return permission.equals(Permission.STATE_DIGEST)
+        || permission.equals(Permission.LOG_COMPACTION)
         || permission.path().startsWith(Permission.MEMBERS);
   }
 

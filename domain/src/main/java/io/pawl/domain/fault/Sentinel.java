@@ -380,6 +380,11 @@ public enum Sentinel {
       ExitClass.REFUSED,
       "Not every member has the new KEK. The request had no effect.",
       "Start all members with the new KEK, then retry."),
+  COMPACTION_INCOMPLETE(
+      ExitClass.REFUSED,
+      "Some members have not compacted their logs, so they may still need an old KEK.",
+      "Start or repair those members, then run the command again. Keep the old KEK until it"
+          + " succeeds."),
   KEK_REQUIRED(
       ExitClass.KEK,
       "A key encryption key (KEK) is required.",

@@ -32,6 +32,7 @@ class PolicyTest {
     SELF_SERVICE(Permission.SELF_SERVICE),
     ADMINISTER(Permission.OPERATOR),
     DIGEST(Permission.STATE_DIGEST),
+    COMPACT(Permission.LOG_COMPACTION),
     JOIN_AS_SELF(Permission.join(new NodeName("billing"))),
     JOIN_AS_OTHER(Permission.join(new NodeName("other"))),
     READ_WRITER(Permission.readWriter(new NodeName("other"))),
@@ -72,7 +73,8 @@ class PolicyTest {
   @Test
   void a_member_gets_nothing_from_the_rules_of_a_client_with_the_same_name() {
     assertThat(granted(MEMBER, WITH_RULES))
-        .containsExactly(Sample.PUBLIC, Sample.STATUS, Sample.DIGEST, Sample.JOIN_AS_SELF);
+        .containsExactly(
+            Sample.PUBLIC, Sample.STATUS, Sample.DIGEST, Sample.COMPACT, Sample.JOIN_AS_SELF);
   }
 
   @Test
@@ -80,7 +82,8 @@ class PolicyTest {
     assertThat(granted(OPERATOR, Grants.NONE))
         .containsExactlyElementsOf(
             EnumSet.complementOf(
-                EnumSet.of(Sample.DIGEST, Sample.JOIN_AS_SELF, Sample.JOIN_AS_OTHER)));
+                EnumSet.of(
+                    Sample.DIGEST, Sample.COMPACT, Sample.JOIN_AS_SELF, Sample.JOIN_AS_OTHER)));
   }
 
   @Test

@@ -108,6 +108,7 @@ public class DomainArbitraries extends DomainContextBase {
         Tuple.of(12, writes()),
         Tuple.of(4, registrations().map(Register::new)),
         Tuple.of(3, accessChanges()),
+        Tuple.of(1, Arbitraries.just(new Command.Noop())),
         Tuple.of(1, bootstraps(Arbitraries.just(Incarnation.ABSENT), unrecorded())),
         Tuple.of(1, bootstraps(presentIncarnations(), recorded())),
         Tuple.of(1, rotations(Arbitraries.just(Incarnation.ABSENT), unrecorded())),

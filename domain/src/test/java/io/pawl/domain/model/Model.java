@@ -110,7 +110,7 @@ final class Model {
       keys.rewrap(rewrap);
     } else if (command instanceof Command.ChangeAccess change) {
       access.change(change.change(), next);
-    } else {
+    } else if (!(command instanceof Command.Noop)) {
       throw new AssertionError("Add a rule to the model for " + command.getClass());
     }
     return new Done(next, 0);

@@ -36,7 +36,8 @@ final class Proposals {
             Tuple.of(8, AccessCommands.changes()),
             Tuple.of(3, KeyCommands.rotations()),
             Tuple.of(2, KeyCommands.rewraps()),
-            Tuple.of(1, KeyCommands.bootstraps()));
+            Tuple.of(1, KeyCommands.bootstraps()),
+            Tuple.of(1, Arbitraries.just(Template.constant(new Command.Noop()))));
     // Most commands need keys, so bootstraps are frequent until one has succeeded.
     return combine(commands, KeyCommands.bootstraps(), Arbitraries.of(false, true))
         .as(

@@ -198,6 +198,11 @@ public final class InMemoryLog implements ReplicatedLog {
   }
 
   @Override
+  public void compact() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
   public CompletableFuture<LogPosition> takeSnapshot() {
     throw new UnsupportedOperationException();
   }

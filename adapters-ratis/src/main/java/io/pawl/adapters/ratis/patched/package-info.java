@@ -72,6 +72,10 @@
  *     <td>A dead joining node blocks membership changes under load.
  *     <td>{@code adding_a_dead_node_does_not_time_out_while_the_leader_is_busy}
  *   <tr>
+ *     <td>{@link OpenSegment}
+ *     <td>Cannot close a segment on demand, and purges only closed ones.
+ *     <td>{@code entries_in_the_open_segment_cannot_be_purged}
+ *   <tr>
  *     <td>{@link CandidateRpc}
  *     <td>Has no hook that runs before an election.
  *     <td>{@code a_state_machine_cannot_veto_its_own_candidacy}
@@ -86,7 +90,7 @@
  * </table>
  *
  * <p>Patches that select a method by name do so through {@link Interceptor}, which fails at startup
- * if the method is missing.
+ * if the method is missing. The exception is {@link OpenSegment}, which fails when it is used.
  */
 @NullMarked
 package io.pawl.adapters.ratis.patched;

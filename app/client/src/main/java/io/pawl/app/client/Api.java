@@ -230,6 +230,9 @@ public final class Api {
   /** The number of keys that were rewrapped, and the revision that stored them. */
   public record RewrapResponse(long revision, int keys) {}
 
+  /** The names of the members that have compacted their logs. */
+  public record Compacted(List<String> members) {}
+
   /**
    * The result of re-encrypting one batch of values.
    *

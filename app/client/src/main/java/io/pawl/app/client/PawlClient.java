@@ -228,7 +228,10 @@ public final class PawlClient implements AutoCloseable {
     return read(Api.RotateResponse.class, Call.of("POST", KEYS, new Api.RotateRequest(purpose)));
   }
 
-  /** Rewraps all keys with the KEK of the member that serves the request. */
+  /**
+   * Rewraps all keys with the KEK of the member that serves the request. Members need the old KEK
+   * until {@link #compact} has succeeded.
+   */
   public Api.RewrapResponse rewrapKeys() {
     return read(Api.RewrapResponse.class, Call.of("POST", KEYS + "/rewrap"));
   }
@@ -296,6 +299,16 @@ public final class PawlClient implements AutoCloseable {
   /** Takes a snapshot on the member that serves the request, and compacts its log. */
   public LogPosition takeSnapshot() {
     return read(LogPosition.class, transport.sendWithoutFailover(Call.of("POST", "/v1/snapshot")));
+  }
+
+  /**
+   * Makes every member replace its log entries and snapshots with one new snapshot.
+   *
+   * @throws Fault {@code COMPACTION_INCOMPLETE}, which names the members that did not
+   */
+  public Api.Compacted compact() {
+    return read(
+        Api.Compacted.class, transport.sendWithoutFailover(Call.of("POST", "/v1/compaction")));
   }
 
   /**

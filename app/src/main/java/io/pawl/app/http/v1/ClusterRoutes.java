@@ -11,6 +11,7 @@ import io.pawl.app.http.Routes;
 import io.pawl.app.pipeline.Operation;
 import io.pawl.app.service.cluster.BackupService;
 import io.pawl.app.service.cluster.ClusterView;
+import io.pawl.app.service.cluster.CompactionService;
 import io.pawl.app.service.cluster.MembershipService;
 import io.pawl.app.service.cluster.StatusService;
 import io.pawl.domain.wire.Bytes;
@@ -18,7 +19,11 @@ import io.pawl.ports.Member;
 import java.util.List;
 
 /** Probes, status, members and backups. */
-record ClusterRoutes(StatusService status, MembershipService membership, BackupService backups) {
+record ClusterRoutes(
+    StatusService status,
+    MembershipService membership,
+    CompactionService compaction,
+    BackupService backups) {
   private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";
 
   void addTo(Routes routes) {
@@ -42,6 +47,15 @@ record ClusterRoutes(StatusService status, MembershipService membership, BackupS
         "/v1/members/*", call -> membership.remove(memberId(call)).map(ClusterRoutes::revision));
 
     routes.post("/v1/snapshot", call -> backups.snapshot().map(Response::json));
+    routes.post(
+        "/v1/compaction?member",
+        call ->
+            compaction
+                .compactLocally(call.parameter("member").orElseThrow())
+                .map(name -> Response.json(new Api.Compacted(List.of(name)))));
+    routes.post(
+        "/v1/compaction",
+        call -> compaction.compactAll().map(Api.Compacted::new).map(Response::json));
     routes.post(
         "/v1/backup",
         call -> backups.create().map(it -> Response.json(new Api.Backup(it.id(), it.length()))));

@@ -20,7 +20,9 @@ public final class NativeApi {
     new ValueRoutes(services.reads(), services.writes()).addTo(routes);
     new KeyRoutes(services.keys(), services.writers(), services.reencryption()).addTo(routes);
     new AccessRoutes(services.tokens(), services.access()).addTo(routes);
-    new ClusterRoutes(services.status(), services.membership(), services.backups()).addTo(routes);
+    new ClusterRoutes(
+            services.status(), services.membership(), services.compaction(), services.backups())
+        .addTo(routes);
     new InitRoutes(init).addTo(routes);
     return routes;
   }

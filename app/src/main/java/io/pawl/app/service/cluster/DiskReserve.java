@@ -125,6 +125,7 @@ public final class DiskReserve {
           || access.change() instanceof RemoveRules;
     }
     return command instanceof Command.Bootstrap
+        || command instanceof Command.Noop
         || (command instanceof Command.Register && proposal.guard().equals(Guard.NONE));
   }
 

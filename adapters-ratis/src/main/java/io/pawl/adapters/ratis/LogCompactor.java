@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.pawl.adapters.ratis.patched.OpenSegment;
+import io.pawl.adapters.ratis.sealed.StoredLog;
+import io.pawl.domain.Command;
+import io.pawl.domain.Proposal;
+import io.pawl.domain.RequestId;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.ReplicatedLog;
+import io.pawl.ports.support.DurableFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.apache.ratis.server.raftlog.RaftLog;
+
+/** Implements {@link ReplicatedLog#compact}. */
+record LogCompactor(ReplicatedLog log, RaftLog entries, Path groupDirectory) {
+  /** Only its entry matters, so it need not differ from earlier ones. */
+  private static final Proposal NOOP = new Proposal(new RequestId(0, 0, 0), new Command.Noop());
+
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
+  private static final Duration PURGE_TIMEOUT = Duration.ofSeconds(10);
+
+  void compact() {
+    long last = OpenSegment.close(entries);
+    // The segment may end with one of Ratis' own entries, which a snapshot cannot end with. A
+    // proposal after it lets the snapshot cover the whole segment, and keeps the log nonempty.
+    var unused = log.propose(NOOP).join();
+    // The first attempt may return a snapshot that was already in progress.
+    if (!log.readBarrier().join() || !(snapshotPasses(last) || snapshotPasses(last))) {
+      throw new Fault(
+          Sentinel.NO_LEADER, "No entry could be committed after entry %s.".formatted(last));
+    }
+    try {
+      awaitPurge(last);
+      DurableFile.sync(groupDirectory.resolve(StoredLog.SEGMENT_DIRECTORY));
+      SnapshotDirectory snapshots = new SnapshotDirectory(groupDirectory);
+      snapshots.deleteOldSnapshots();
+      DurableFile.sync(snapshots.path());
+    } catch (IOException e) {
+      throw new Fault(Sentinel.LOG_FAILED, "Cannot compact %s.".formatted(groupDirectory), e);
+    }
+  }
+
+  private boolean snapshotPasses(long index) {
+    return log.takeSnapshot().join().index() > index;
+  }
+
+  /** Ratis deletes the segments in the background, and does not report when it has finished. */
+  private void awaitPurge(long index) throws IOException {
+    long deadline = System.nanoTime() + PURGE_TIMEOUT.toNanos();
+    while (new StoredLog(groupDirectory).firstIndex().orElse(Long.MAX_VALUE) <= index) {
+      if (System.nanoTime() - deadline > 0) {
+        throw new IOException("The entries up to %s were not purged.".formatted(index));
+      }
+      Uninterruptibles.sleepUninterruptibly(POLL_INTERVAL);
+    }
+  }
+}
