@@ -106,7 +106,7 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
   /** The snapshot may hold the only copy of the keys that the log needs. */
   private void readSnapshotIfAhead(Applier applier) throws IOException {
     if (snapshotIndex > applier.applied().index()) {
-      applier.readSnapshot(new SnapshotDirectory(directory).newest().orElseThrow());
+      SnapshotDirectory.install(new SnapshotDirectory(directory).newest().orElseThrow(), applier);
     }
   }
 

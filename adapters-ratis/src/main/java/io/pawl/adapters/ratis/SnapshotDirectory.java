@@ -2,6 +2,9 @@
 package io.pawl.adapters.ratis;
 
 import io.pawl.domain.LogPosition;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.Applier;
 import io.pawl.ports.support.DurableFile;
 import java.io.File;
 import java.io.IOException;
@@ -137,6 +140,20 @@ final class SnapshotDirectory implements StateMachineStorage {
                       .matches())
           .sorted(Comparator.comparing(SnapshotDirectory::positionOf).reversed())
           .toList();
+    }
+  }
+
+  /**
+   * Installs a snapshot, and checks it against its file name, which is not authenticated. Ratis
+   * trusts the name, and would skip the entries between the two positions.
+   */
+  static void install(Path file, Applier applier) {
+    applier.readSnapshot(file);
+    long index = applier.applied().index();
+    if (index != positionOf(file).getIndex()) {
+      throw new Fault(
+          Sentinel.SNAPSHOT_MALFORMED,
+          "%s has been renamed: it ends at entry %s.".formatted(file, index));
     }
   }
 

@@ -129,7 +129,7 @@ final class Snapshotter implements AutoCloseable {
   /** Replaces the state with a snapshot, after waiting for any snapshot in progress. */
   void read(Path snapshot) {
     synchronized (snapshotLock) {
-      applier.readSnapshot(snapshot);
+      SnapshotDirectory.install(snapshot, applier);
     }
   }
 

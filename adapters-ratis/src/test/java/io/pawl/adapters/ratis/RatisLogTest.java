@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.net.HostAndPort;
 import io.pawl.domain.Command;
+import io.pawl.domain.LogPosition;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.RequestId;
 import io.pawl.domain.Result;
@@ -103,6 +104,26 @@ final class RatisLogTest {
       cluster.append(2);
       cluster.awaitSameState();
       assertThat(cluster.applier("n2").proposals()).contains(1L, 2L);
+    }
+  }
+
+  /** Ratis trusts the name, so it would skip the entries between the two positions. */
+  @Test
+  void a_snapshot_that_was_renamed_to_a_later_position_is_rejected() throws IOException {
+    try (TestCluster cluster = TestCluster.started(directory, 1)) {
+      cluster.append(1);
+      LogPosition actual = cluster.log("n1").takeSnapshot().join();
+      cluster.append(2);
+      cluster.stop("n1");
+      Path snapshot =
+          new SnapshotDirectory(cluster.settings("n1", null).groupDirectory())
+              .newest()
+              .orElseThrow();
+      String name = "snapshot.%s_%s".formatted(actual.term(), actual.index() + 1);
+      Files.move(snapshot, snapshot.resolveSibling(name));
+
+      assertThatThrownBy(() -> cluster.start("n1", new MemoryApplier()))
+          .hasMessageStartingWith("SNAPSHOT_MALFORMED");
     }
   }
 
