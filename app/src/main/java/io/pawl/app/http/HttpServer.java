@@ -9,7 +9,10 @@ import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.IoEventLoop;
+import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.SingleThreadIoEventLoop;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollIoHandler;
@@ -17,6 +20,7 @@ import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.util.concurrent.RejectedExecutionHandlers;
 import io.pawl.app.http.HttpConnection.Transport;
 import io.pawl.app.http.TlsHandler.Handshakes;
 import io.pawl.app.pipeline.Account;
@@ -26,6 +30,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import java.net.InetSocketAddress;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -42,6 +47,12 @@ public final class HttpServer implements AutoCloseable {
   private static final int READS_PER_TURN = 4;
 
   private static final int MAX_READ_BYTES = 32 << 10;
+
+  /**
+   * How long an event loop runs tasks before it polls its sockets. Busy streams never run out of
+   * tasks, and Netty's default would delay every request by a second.
+   */
+  private static final long TASK_QUANTUM_MILLIS = 10;
 
   private final EventLoopGroup threads;
 
@@ -70,8 +81,7 @@ public final class HttpServer implements AutoCloseable {
     // The other half of the cores is for the log, the store and the garbage collector.
     int loops = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
     EventLoopGroup threads =
-        new MultiThreadIoEventLoopGroup(
-            loops, epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
+        eventLoops(loops, epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
     ExecutorService pool =
         Executors.newFixedThreadPool(loops, task -> new Thread(task, "pawl-handshake"));
     threads.terminationFuture().addListener(terminated -> pool.shutdownNow());
@@ -104,6 +114,21 @@ public final class HttpServer implements AutoCloseable {
           "Cannot serve HTTP on %s: %s.".formatted(address, e.getMessage()),
           e);
     }
+  }
+
+  private static EventLoopGroup eventLoops(int count, IoHandlerFactory io) {
+    return new MultiThreadIoEventLoopGroup(count, io) {
+      @Override
+      protected IoEventLoop newChild(Executor executor, IoHandlerFactory factory, Object... args) {
+        return new SingleThreadIoEventLoop(
+            this,
+            executor,
+            factory,
+            /* maxPendingTasks= */ Integer.MAX_VALUE,
+            RejectedExecutionHandlers.reject(),
+            TASK_QUANTUM_MILLIS);
+      }
+    };
   }
 
   private static ChannelHandler pipeline(

@@ -78,6 +78,7 @@ public final class ChangeHub {
   <T> CompletableFuture<T> inTurn(Context context, long after, Supplier<T> read) {
     start();
     AsyncSemaphore turns = after >= head || cached(after).isPresent() ? cachedReads : storeReads;
+    // Not context.blocking, where the turn would be held up by the principal's other requests.
     return context
         .resume(turns.acquire())
         .thenCompose(acquired -> context.resume(scheduler.blocking(read)))
