@@ -25,6 +25,7 @@ import io.pawl.app.replica.AuthenticatedEngine;
 import io.pawl.app.replica.AuthenticatedStore;
 import io.pawl.app.replica.BatchWriter;
 import io.pawl.app.replica.CachedStore;
+import io.pawl.app.replica.MonitoredStore;
 import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.vault.SystemEntropy;
 import io.pawl.domain.Command;
@@ -126,6 +127,7 @@ class ArchitectureTest {
               BatchWriter.class,
               GuardedStore.class,
               CachedStore.class,
+              MonitoredStore.class,
               AuthenticatedStore.class,
               AuthenticatedEngine.class)
           .should()

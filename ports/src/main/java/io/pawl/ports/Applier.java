@@ -63,4 +63,7 @@ public interface Applier {
    *     state is unchanged in these cases
    */
   void readSnapshot(Path file);
+
+  /** Verifies a snapshot as {@link #readSnapshot} does, but leaves the state unchanged. */
+  void verifySnapshot(Path file);
 }

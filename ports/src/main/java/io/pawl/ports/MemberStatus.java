@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports;
 
+import io.pawl.domain.LogPosition;
 import io.pawl.domain.key.ClusterId;
 import java.time.Instant;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.Optional;
  *     keys
  * @param notReadyReason why the member is not ready to participate fully; empty if it is ready
  * @param certificateExpiry empty if TLS is disabled
+ * @param origin present if the cluster was recovered from another one without losing a write
  */
 public record MemberStatus(
     Member member,
@@ -27,4 +29,33 @@ public record MemberStatus(
     List<String> kekIds,
     Optional<String> notReadyReason,
     Optional<Instant> certificateExpiry,
-    DiskSpace disk) {}
+    DiskSpace disk,
+    Optional<Origin> origin) {
+
+  /** The role of a member whose data directory is a copy, and whose log is intact. */
+  public static final String COPIED = "copied";
+
+  /** The role of a member whose data is damaged. */
+  public static final String DAMAGED = "damaged";
+
+  /** The role of a copied or damaged member that was restarted while it was being replaced. */
+  public static final String REJOINING = "rejoining";
+
+  /**
+   * The log that a cluster was recovered from.
+   *
+   * @param cluster the id of the old cluster
+   * @param last the last entry that was recovered
+   */
+  public record Origin(String cluster, LogPosition last) {}
+
+  /** Whether the member only reports on its stored data, and takes no part in Raft. */
+  public boolean isSuspended() {
+    return List.of(COPIED, DAMAGED, REJOINING).contains(log.role());
+  }
+
+  /** Whether the member's log can be relied on to contain every entry that it acknowledged. */
+  public boolean hasCompleteLog() {
+    return !isSuspended() || log.role().equals(COPIED);
+  }
+}

@@ -95,7 +95,7 @@ public interface ReplicatedLog extends AutoCloseable {
    * @param term the current term
    * @param applied the index of the last applied entry
    * @param committed the index of the last entry known to be committed
-   * @param last the index of the last entry in the local log
+   * @param last the position of the last entry in the local log or snapshot
    */
-  record Status(String role, long term, long applied, long committed, long last) {}
+  record Status(String role, long term, long applied, long committed, LogPosition last) {}
 }

@@ -111,9 +111,8 @@ final class LogStateMachine extends BaseStateMachine {
     }
   }
 
-  /** Writes a snapshot synchronously. For use before Ratis starts. */
-  void writeSnapshot() throws IOException {
-    snapshotDirectory.open();
+  /** Writes a snapshot before Ratis starts. It replaces an existing one at the same position. */
+  void writeSnapshot() {
     var unused = snapshotter.write();
   }
 
@@ -270,7 +269,7 @@ final class LogStateMachine extends BaseStateMachine {
   /** Halts the member, which can neither follow nor lead without its log. */
   @Override
   public void notifyLogFailed(Throwable cause, @Nullable LogEntryProto failedEntry) {
-    halt.accept(new Fault(Sentinel.LOG_FAILED, String.valueOf(cause), cause));
+    halt.accept(RatisLog.toFault(cause));
   }
 
   @Override

@@ -9,13 +9,10 @@ import io.pawl.ports.Applier;
 import io.pawl.ports.LogCipher;
 import io.pawl.ports.support.DurableFile;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,38 +50,16 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
   }
 
   /**
-   * Returns whether the store can be rebuilt from the latest snapshot and the log. This includes a
-   * member that was killed before its first entry, and so has neither.
-   *
-   * @throws Fault {@code LOG_FAILED} if the snapshot cannot be read
+   * Returns whether the latest snapshot and the log cover every entry. This includes a member that
+   * was killed before its first entry, and so has neither.
    */
   boolean canRebuildStore() {
-    try {
-      return firstIndex <= snapshotIndex + 1
-          && Files.exists(directory.resolve(StoredLog.SEGMENT_DIRECTORY))
-          && new SnapshotDirectory(directory).isNewestIntact();
-    } catch (IOException e) {
-      throw new Fault(Sentinel.LOG_FAILED, "Cannot read %s.".formatted(directory), e);
-    }
+    return firstIndex <= snapshotIndex + 1
+        && Files.exists(directory.resolve(StoredLog.SEGMENT_DIRECTORY));
   }
 
   boolean isLogEmpty() {
     return firstIndex == NONE;
-  }
-
-  /**
-   * Returns whether the latest Raft configuration has a single member. Ratis does not write the
-   * configuration file until the first entry.
-   */
-  boolean isOnlyMember() {
-    Path configuration = directory.resolve(StoredLog.SEGMENT_DIRECTORY).resolve("raft-meta.conf");
-    try (InputStream in = Files.newInputStream(configuration)) {
-      return LogEntryProto.parseFrom(in).getConfigurationEntry().getPeersCount() == 1;
-    } catch (NoSuchFileException e) {
-      return true;
-    } catch (IOException e) {
-      throw new Fault(Sentinel.LOG_FAILED, "Cannot read %s.".formatted(configuration), e);
-    }
   }
 
   /**
@@ -95,7 +70,7 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
     try {
       readSnapshotIfAhead(applier);
       if (firstIndex > applier.applied().index() + 1) {
-        throw new Fault(Sentinel.STATE_MISMATCH, describe(applier.applied().index()));
+        throw new Fault(Sentinel.LOG_DAMAGED, describe(applier.applied().index()));
       }
       LogAuthenticator.replay(directory, cipher, applier);
     } catch (IOException e) {
@@ -116,43 +91,58 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
    *
    * @param bootstrap whether this member bootstraps the cluster, in which case a store restored
    *     from a backup may exist without a log
-   * @throws Fault {@code STATE_MISMATCH} if entries are missing from the log, the snapshots and the
-   *     store alike, {@code LOG_DAMAGED} if the log is corrupted at or before the last applied
-   *     entry, {@code LOG_ENTRY_ALTERED} if any entry is not authentic, or {@code LOG_FAILED} if a
-   *     file cannot be read or written
+   * @throws Fault {@code LOG_DAMAGED} if entries are missing from the log, the snapshots and the
+   *     store alike, or if the log is corrupted at or before the last applied entry, {@code
+   *     LOG_ENTRY_ALTERED} if any entry is not authentic, or {@code LOG_FAILED} if a file cannot be
+   *     read or written
    */
   void prepare(LogStateMachine machine, Applier applier, LogCipher cipher, boolean bootstrap) {
     long applied = applier.applied().index();
-    boolean isLogLost = firstIndex == NONE && snapshotIndex == NONE && applied > 0 && !bootstrap;
+    boolean isLogLost = isLogEmpty() && applied > Math.max(snapshotIndex, 0) && !bootstrap;
     if (isLogLost || firstIndex > Math.max(snapshotIndex, applied) + 1) {
       // Never start a new log here: having lost its vote, the member could vote twice in a term.
-      throw new Fault(Sentinel.STATE_MISMATCH, describe(applied));
-    }
-    if (firstIndex == NONE) {
-      return;
+      throw new Fault(Sentinel.LOG_DAMAGED, describe(applied));
     }
     try {
-      syncAll(directory.resolve(StoredLog.SEGMENT_DIRECTORY));
-      syncAll(new SnapshotDirectory(directory).path());
-      readSnapshotIfAhead(applier);
-      long last = Math.max(firstIndex - 1, LogAuthenticator.check(directory, cipher));
-      // An empty store reports index 0, although it has not applied that entry.
-      long lastApplied = applied == 0 ? NONE : applied;
-      if (lastApplied > Math.max(last, snapshotIndex)) {
-        // The member would reuse those indexes, and its store would ignore the new entries.
-        throw new Fault(
-            Sentinel.LOG_DAMAGED,
-            "The log in %s ends at entry %s, but entry %s was already applied."
-                .formatted(directory, last, applied));
+      if (!isLogEmpty()) {
+        prepareLog(applier, cipher, applied);
       }
-      new StoredLog(directory)
-          .truncateTornWrite(snapshotIndex, Math.max(snapshotIndex, lastApplied));
       if (firstIndex > snapshotIndex + 1) {
         LOG.warn("Writing a snapshot to cover the purged part of the log. {}", describe(applied));
         machine.writeSnapshot();
+      } else if (snapshotIndex != NONE && snapshotIndex <= applied) {
+        replaceSnapshotIfCorrupt(machine, applier);
       }
     } catch (IOException | UncheckedIOException e) {
       throw new Fault(Sentinel.LOG_FAILED, "Cannot recover the log in %s.".formatted(directory), e);
+    }
+  }
+
+  private void prepareLog(Applier applier, LogCipher cipher, long applied) throws IOException {
+    syncAll(directory.resolve(StoredLog.SEGMENT_DIRECTORY));
+    syncAll(new SnapshotDirectory(directory).path());
+    readSnapshotIfAhead(applier);
+    long last = Math.max(firstIndex - 1, LogAuthenticator.check(directory, cipher));
+    // An empty store reports index 0, although it has not applied that entry.
+    long lastApplied = applied == 0 ? NONE : applied;
+    if (lastApplied > Math.max(last, snapshotIndex)) {
+      // The member would reuse those indexes, and its store would ignore the new entries.
+      throw new Fault(
+          Sentinel.LOG_DAMAGED,
+          "The log in %s ends at entry %s, but entry %s was already applied."
+              .formatted(directory, last, applied));
+    }
+    new StoredLog(directory).truncateTornWrite(snapshotIndex, Math.max(snapshotIndex, lastApplied));
+  }
+
+  /** Only for a snapshot that the store covers. A later one is verified when it is installed. */
+  private void replaceSnapshotIfCorrupt(LogStateMachine machine, Applier applier)
+      throws IOException {
+    try {
+      applier.verifySnapshot(new SnapshotDirectory(directory).newest().orElseThrow());
+    } catch (Fault unusable) {
+      LOG.warn("Replacing the snapshot with a new one from the store. {}", unusable.detail());
+      machine.writeSnapshot();
     }
   }
 

@@ -36,6 +36,7 @@ import org.apache.ratis.protocol.exceptions.ChecksumException;
 import org.apache.ratis.rpc.CallId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.util.ExitUtils;
 import org.jspecify.annotations.Nullable;
@@ -127,11 +128,11 @@ public final class RatisLog implements ReplicatedLog {
    * Authenticates the whole log and starts this member, which applies committed entries from then
    * on.
    *
-   * @param halt terminates the process. Called at most once, on a dedicated thread, if an entry
-   *     cannot be applied, the log fails, or Ratis closes the log because this member was removed
+   * @param halt must close the log or terminate the process. Called at most once, on a dedicated
+   *     thread, if an entry cannot be applied, the log fails, the snapshot is corrupt, or Ratis
+   *     closes the log because this member was removed
    * @throws Fault {@code ADDRESS_UNAVAILABLE}, {@code LOG_FAILED}, {@code LOG_DAMAGED} or {@code
-   *     LOG_ENTRY_ALTERED}, or {@code STATE_MISMATCH} if entries are missing from the log, the
-   *     snapshots and the store alike
+   *     LOG_ENTRY_ALTERED}, or the applier's fault if it cannot install the latest snapshot
    */
   public static RatisLog start(
       RatisSettings settings, Applier applier, LogCipher cipher, Consumer<Fault> halt) {
@@ -159,7 +160,8 @@ public final class RatisLog implements ReplicatedLog {
     }
   }
 
-  private static Fault toFault(Exception failure) {
+  /** Classifies a failure of Ratis. */
+  static Fault toFault(Throwable failure) {
     for (Throwable cause : Throwables.getCausalChain(failure)) {
       String message = String.valueOf(cause.getMessage());
       if (cause instanceof Fault fault) {
@@ -203,11 +205,6 @@ public final class RatisLog implements ReplicatedLog {
    */
   public static boolean canRebuildStore(Path directory, ClusterId cluster) {
     return RaftDirectory.of(directory, cluster).canRebuildStore();
-  }
-
-  /** Returns whether a stopped member is the only member of its cluster. */
-  public static boolean isOnlyMember(Path directory, ClusterId cluster) {
-    return RaftDirectory.of(directory, cluster).isOnlyMember();
   }
 
   /**
@@ -285,7 +282,14 @@ public final class RatisLog implements ReplicatedLog {
         info.getCurrentTerm(),
         applied,
         isOpen ? Math.max(0, division.getRaftLog().getLastCommittedIndex()) : applied,
-        isOpen ? division.getRaftLog().getNextIndex() - 1 : applied);
+        lastPosition(isOpen));
+  }
+
+  /** The log is empty after a snapshot was installed, and cannot be read once it is closed. */
+  private LogPosition lastPosition(boolean isOpen) {
+    TermIndex inLog = isOpen ? division.getRaftLog().getLastEntryTermIndex() : null;
+    TermIndex last = inLog == null ? stateMachine.getLastAppliedTermIndex() : inLog;
+    return new LogPosition(last.getTerm(), Math.max(0, last.getIndex()));
   }
 
   @Override

@@ -6,7 +6,6 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.Applier;
 import io.pawl.ports.support.DurableFile;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,12 +60,12 @@ final class SnapshotDirectory implements StateMachineStorage {
     latest = newest.isPresent() ? describe(newest.get()) : null;
   }
 
-  /** Includes the MD5 digest, against which a follower verifies the file it receives. */
+  /**
+   * Includes the MD5 digest, against which the file is checked before and after it is sent. The
+   * digest lives in memory only, where damage to the disk cannot change it along with the file.
+   */
   private static SingleFileSnapshotInfo describe(Path file) throws IOException {
-    MD5Hash digest = MD5FileUtil.readStoredMd5ForFile(file.toFile());
-    if (digest == null) {
-      digest = MD5FileUtil.computeAndSaveMd5ForFile(file.toFile());
-    }
+    MD5Hash digest = MD5FileUtil.computeMd5ForFile(file.toFile());
     return new SingleFileSnapshotInfo(new FileInfo(file, digest), positionOf(file));
   }
 
@@ -105,7 +104,6 @@ final class SnapshotDirectory implements StateMachineStorage {
           directory.resolve(
               SimpleStateMachineStorage.getSnapshotFileName(
                   termIndex.getTerm(), termIndex.getIndex()));
-      MD5FileUtil.saveMD5File(target.toFile(), digest);
       Files.move(file, target, StandardCopyOption.ATOMIC_MOVE);
       DurableFile.sync(directory);
       latest = new SingleFileSnapshotInfo(new FileInfo(target, digest), termIndex);
@@ -159,12 +157,5 @@ final class SnapshotDirectory implements StateMachineStorage {
 
   static TermIndex positionOf(Path file) {
     return SimpleStateMachineStorage.getTermIndexFromSnapshotFile(file.toFile());
-  }
-
-  /** Returns false if the latest snapshot does not match its stored digest. */
-  boolean isNewestIntact() throws IOException {
-    Optional<File> newest = newest().map(Path::toFile);
-    MD5Hash stored = newest.isPresent() ? MD5FileUtil.readStoredMd5ForFile(newest.get()) : null;
-    return stored == null || stored.equals(MD5FileUtil.computeMd5ForFile(newest.orElseThrow()));
   }
 }

@@ -112,6 +112,9 @@ final class MemoryApplier implements Applier {
   }
 
   @Override
+  public void verifySnapshot(Path file) {}
+
+  @Override
   public synchronized void readSnapshot(Path file) {
     snapshotsRead++;
     entries.clear();

@@ -322,7 +322,7 @@ final class RatisLogTest {
       cluster.stop("n1");
       cluster.wipe("n1");
 
-      assertFault(() -> cluster.start("n1", store), Sentinel.STATE_MISMATCH);
+      assertFault(() -> cluster.start("n1", store), Sentinel.LOG_DAMAGED);
       assertThat(cluster.directory("n1")).doesNotExist();
     }
   }

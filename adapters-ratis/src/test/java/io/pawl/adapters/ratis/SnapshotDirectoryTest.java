@@ -32,7 +32,7 @@ final class SnapshotDirectoryTest {
     assertThat(file).hasFileName("snapshot.2_7").hasContent("seven");
     assertThat(requireNonNull(directory.getLatestSnapshot()).getFile().getFileDigest())
         .isEqualTo(MD5FileUtil.computeMd5ForFile(file.toFile()))
-        .isEqualTo(MD5FileUtil.readStoredMd5ForFile(file.toFile()));
+        .isEqualTo(MD5FileUtil.computeMd5ForFile(file.toFile()));
   }
 
   @Test
@@ -40,7 +40,7 @@ final class SnapshotDirectoryTest {
     directory.publish(tempFile("received"), new LogPosition(2, 1000));
     directory.publish(tempFile("late"), new LogPosition(2, 700));
 
-    assertThat(names()).containsExactlyInAnyOrder("snapshot.2_1000", "snapshot.2_1000.md5");
+    assertThat(names()).containsExactlyInAnyOrder("snapshot.2_1000");
   }
 
   @Test
@@ -51,7 +51,7 @@ final class SnapshotDirectoryTest {
 
     directory.deleteOldSnapshots();
 
-    assertThat(names()).containsExactlyInAnyOrder("snapshot.1_11", "snapshot.1_11.md5");
+    assertThat(names()).containsExactlyInAnyOrder("snapshot.1_11");
   }
 
   private List<String> names() throws IOException {

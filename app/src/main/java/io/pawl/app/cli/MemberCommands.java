@@ -8,11 +8,14 @@ import io.pawl.app.client.Api;
 import io.pawl.app.client.PawlClient;
 import io.pawl.domain.LogPosition;
 import io.pawl.domain.fault.ExitClass;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -26,6 +29,15 @@ import picocli.CommandLine.Parameters;
 /** Commands that initialize or recover a cluster and manage its members. */
 final class MemberCommands {
   private MemberCommands() {}
+
+  /** Returns the reachable members that have the most recent log, by last term and then index. */
+  private static List<Api.Member> withNewestLog(List<Api.Member> members) {
+    Optional<LogPosition> newest =
+        members.stream().flatMap(member -> member.last().stream()).max(LogPosition.BY_RECENCY);
+    return members.stream()
+        .filter(member -> newest.isPresent() && member.last().equals(newest))
+        .toList();
+  }
 
   @Command(
       description = {
@@ -47,6 +59,7 @@ final class MemberCommands {
         @Nullable Long term,
         @Nullable Long applied,
         @Nullable Long committed,
+        @Nullable LogPosition last,
         @Nullable String engine,
         @Nullable String version,
         @Nullable String kek,
@@ -66,6 +79,7 @@ final class MemberCommands {
             member.term().orElse(null),
             member.applied().orElse(null),
             member.committed().orElse(null),
+            member.last().orElse(null),
             member.engine().orElse(null),
             member.version().orElse(null),
             member.kek().map(Api.KekInfo::kind).orElse(null),
@@ -78,16 +92,23 @@ final class MemberCommands {
       }
     }
 
-    private record ClusterStatus(@Nullable String leader, boolean quorum, List<Member> members)
+    /** Without a quorum, {@code newest} names the members whose logs are the most recent. */
+    private record ClusterStatus(
+        @Nullable String leader, boolean quorum, List<String> newest, List<Member> members)
         implements IExitCodeGenerator {
 
-      static ClusterStatus of(List<Member> members) {
+      static ClusterStatus of(List<Api.Member> reports) {
+        List<Member> members = reports.stream().map(Member::of).toList();
         Optional<String> leader =
             members.stream()
                 .map(Member::leader)
                 .filter(name -> name != null && 2 * followers(members, name) > members.size())
                 .findFirst();
-        return new ClusterStatus(leader.orElse(null), leader.isPresent(), members);
+        List<String> newest =
+            leader.isPresent()
+                ? List.of()
+                : withNewestLog(reports).stream().map(Api.Member::name).toList();
+        return new ClusterStatus(leader.orElse(null), leader.isPresent(), newest, members);
       }
 
       private static long followers(List<Member> members, String leader) {
@@ -103,7 +124,7 @@ final class MemberCommands {
       public String toString() {
         String table =
             TextTable.format(
-                "MEMBER, ID, HTTP, LISTEN, ROLE, TERM, APPLIED, COMMITTED, ENGINE, VERSION, KEK",
+                "MEMBER, ID, HTTP, LISTEN, ROLE, TERM, APPLIED, COMMITTED, LAST, ENGINE, VERSION, KEK",
                 members,
                 member ->
                     Arrays.asList(
@@ -115,19 +136,29 @@ final class MemberCommands {
                         member.term(),
                         member.applied(),
                         member.committed(),
+                        member.last() == null
+                            ? null
+                            : member.last().term() + "/" + member.last().index(),
                         member.engine(),
                         member.version(),
                         member.kekId()));
         return members.stream()
             .filter(member -> member.detail() != null)
             .map(member -> "\n%s: %s".formatted(member.name(), member.detail()))
-            .collect(Collectors.joining("", table, quorum ? "" : "\nThe cluster has no quorum."));
+            .collect(
+                Collectors.joining(
+                    "",
+                    table,
+                    quorum
+                        ? ""
+                        : "\nThe cluster has no quorum. Newest log: %s."
+                            .formatted(String.join(", ", newest))));
       }
     }
 
     @Override
     protected Stream<ClusterStatus> run(PawlClient pawl, Console console) {
-      return Stream.of(ClusterStatus.of(pawl.members().stream().map(Member::of).toList()));
+      return Stream.of(ClusterStatus.of(pawl.members()));
     }
   }
 
@@ -249,41 +280,65 @@ final class MemberCommands {
 
   @Command(
       description = {
-        "Rebuild a cluster from one surviving member after permanently losing quorum.",
-        "The first node in --addr keeps its data and becomes the first member of a new cluster."
-            + " Afterwards, start the other nodes with empty data directories."
+        "Restart a cluster from one member's data, after a move or the loss of its quorum.",
+        "The first node in --addr becomes the first member of a new cluster, with all values and"
+            + " tokens. It refuses if that could lose an acknowledged write. Nodes whose data was"
+            + " copied or damaged then join automatically."
       },
       footer = "pawl recover --addr http://127.0.0.1:8001 --yes")
   static final class Recover extends ClusterCommand {
     @Option(
         names = "--yes",
-        description = "Perform the recovery. Without --yes, only show the member's log position.")
+        description = "Perform the recovery. Without --yes, only compare the members' logs.")
     private boolean yes;
 
-    private record RecoveryPlan(String member, long index, long revision, List<String> missing) {
+    @Option(
+        names = "--force",
+        description =
+            "Recover even if the node's log is stale or damaged, or too few members are reachable"
+                + " to tell. Writes that it does not have are lost. Afterwards, start the other"
+                + " nodes with empty data directories.")
+    private boolean force;
+
+    private record RecoveryPlan(
+        String member, String address, LogPosition last, List<String> missing) {
       @Override
       public String toString() {
         return """
-        %s has applied the log up to index %s (revision %s). Unreachable members: %s.
-        Recovery loses any changes that only those members have. If `pawl members` shows a member
-        with a higher APPLIED index, recover from that one. Otherwise, run again with --yes.\
+        %s has the newest log of the reachable members. It ends at %s. Unreachable members: %s.
+        To recover from it, run again with --yes, and with %s first in --addr.\
         """
-            .formatted(member, index, revision, String.join(", ", missing));
+            .formatted(
+                member, last, missing.isEmpty() ? "none" : String.join(", ", missing), address);
+      }
+    }
+
+    private record Recovered(String cluster, String member) {
+      @Override
+      public String toString() {
+        return "%s is the first member of cluster %s. Existing tokens remain valid."
+            .formatted(member, cluster);
       }
     }
 
     @Override
     protected Stream<? extends Record> run(PawlClient pawl, Console console) {
       if (yes) {
-        return Stream.of(Initialized.of(pawl.recover(), pawl));
+        Api.InitResponse response = force ? pawl.forceRecovery() : pawl.recover();
+        return Stream.of(new Recovered(response.cluster(), pawl.status().name()));
       }
-      Api.Member member = pawl.status();
+      List<Api.Member> members = pawl.members();
+      Api.Member newest =
+          withNewestLog(members).stream()
+              .min(Comparator.comparing(member -> !member.toStatus().hasCompleteLog()))
+              .orElseThrow(
+                  () -> new Fault(Sentinel.NOT_INITIALIZED, "No reachable node has data."));
       return Stream.of(
           new RecoveryPlan(
-              member.name(),
-              member.applied().orElse(0L),
-              member.revision().orElse(0L),
-              pawl.members().stream()
+              newest.name(),
+              newest.address(),
+              newest.last().orElseThrow(),
+              members.stream()
                   .filter(peer -> peer.state().equals("down"))
                   .map(Api.Member::name)
                   .toList()));

@@ -88,12 +88,16 @@ public record Response(
           OUTCOME_UNKNOWN,
           MEMBERS_CHANGING,
           NOT_INITIALIZED,
+          MEMBER_SUSPENDED,
           AUTHORIZATION_STALE,
           KEY_REPLACED,
           KEK_UNAVAILABLE,
           KEK_MISMATCH,
           TRAIL_FAILED,
-          STORE_CLOSED ->
+          STORE_CLOSED,
+          STORE_CORRUPTED,
+          STORED_VALUE_MALFORMED,
+          STORE_UNAVAILABLE ->
           503;
       case DISK_SPACE_LOW -> 507;
       default -> 409;

@@ -17,8 +17,11 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -52,9 +55,23 @@ public final class HttpPeers implements Peers {
     return status(member.http());
   }
 
-  /** The status of the node at a {@code HOST:PORT}, which fails unless it belongs to a cluster. */
-  public CompletableFuture<MemberStatus> status(String address) {
-    return send(to(address, "/v1/status", STATUS_TIMEOUT), Api.Member.class)
+  /**
+   * Returns the status of each node that is reachable and has a member, running or suspended. Never
+   * fails.
+   *
+   * @param addresses as {@code HOST:PORT}
+   */
+  public CompletableFuture<List<MemberStatus>> statuses(Collection<String> addresses) {
+    List<CompletableFuture<Stream<MemberStatus>>> responses =
+        addresses.stream()
+            .map(it -> status(it).thenApply(Stream::of).exceptionally(down -> Stream.empty()))
+            .toList();
+    return CompletableFuture.allOf(responses.toArray(CompletableFuture<?>[]::new))
+        .thenApply(all -> responses.stream().flatMap(CompletableFuture::join).toList());
+  }
+
+  private CompletableFuture<MemberStatus> status(String address) {
+    return send(to(address, "/v1/status?suspended=true", STATUS_TIMEOUT), Api.Member.class)
         .thenApply(Api.Member::toStatus);
   }
 

@@ -2,45 +2,136 @@
 package io.pawl.app.node;
 
 import static com.google.common.base.Preconditions.checkArgument;
-import static java.util.stream.Collectors.joining;
 
 import io.pawl.adapters.ratis.RatisLog;
 import io.pawl.app.client.Api;
-import io.pawl.app.node.DataDirectory.MemberIdentity;
 import io.pawl.app.replica.StoreApplier;
+import io.pawl.app.service.cluster.InitService;
 import io.pawl.app.service.keys.Keys;
 import io.pawl.app.service.keys.RaftCipher;
 import io.pawl.domain.State;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.DiskSpace;
 import io.pawl.ports.MemberStatus;
+import io.pawl.ports.MemberStatus.Origin;
 import io.pawl.ports.WriterRegistryStore;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** The checks and preparations for initializing a cluster: empty, from a backup, or by recovery. */
-record ClusterSetup(NodeResources node) {
-  /** Checks that neither this node nor any reachable {@code --join} node belongs to a cluster. */
-  void requireNoCluster() {
-    requireEmpty();
-    for (String address : node.settings().otherNodes()) {
-      try {
-        MemberStatus status = node.peers().status(address).join();
-        throw new Fault(
-            Sentinel.ALREADY_INITIALIZED,
-            "%s belongs to cluster %s.".formatted(address, status.cluster()));
-      } catch (CompletionException unreachable) {
-        // That node is down, or does not belong to a cluster.
+/**
+ * Makes this node the first member of a new cluster: an empty one, one restored from a backup, or
+ * one recovered from this node's own data (ADR 0055). Each operation holds the supervisor's lock,
+ * so that it cannot interleave with a join or a repair.
+ */
+record ClusterSetup(NodeResources node, Supervisor supervisor) implements InitService.Initializer {
+  private static final Logger LOG = LoggerFactory.getLogger(ClusterSetup.class);
+
+  @Override
+  public ClusterId initialize() {
+    synchronized (supervisor) {
+      requireNoCluster();
+      MemberIdentity first = allocateFirstMember();
+      supervisor.bootstrap(first);
+      return first.clusterId();
+    }
+  }
+
+  @Override
+  public ClusterId restore(boolean keepTokens) {
+    synchronized (supervisor) {
+      requireNoCluster();
+      return startFromBackup(allocateFirstMember(), keepTokens);
+    }
+  }
+
+  @Override
+  public ClusterId recover(boolean force, Consumer<State> authorization) {
+    synchronized (supervisor) {
+      MemberIdentity previous =
+          node.directory()
+              .identity()
+              .orElseThrow(() -> new Fault(Sentinel.NOT_INITIALIZED, "This node has no data."))
+              .original();
+      Survey survey = surveyLostCluster();
+      Optional<Origin> origin = Optional.empty();
+      if (!force) {
+        survey.requireLossless();
+        origin = Optional.of(new Origin(previous.cluster(), survey.self().log().last()));
       }
+      boolean wasRunning = supervisor.replica().isPresent();
+      try {
+        supervisor.stop();
+        writeBackup(previous, force, authorization);
+        return startFromBackup(allocateFirstMember().withOrigin(origin), /* keepTokens= */ true);
+      } catch (RuntimeException e) {
+        if (wasRunning) {
+          supervisor.open();
+        }
+        throw e;
+      }
+    }
+  }
+
+  /** Surveys this member's cluster, and refuses a recovery if it can still elect a leader. */
+  private Survey surveyLostCluster() {
+    Optional<Replica> replica = supervisor.replica();
+    if (replica.isPresent() && replica.get().log().readBarrier().join()) {
+      // Knowing of a leader is not enough: a member remembers a dead one for about a second.
+      throw new Fault(Sentinel.RECOVERY_REFUSED, "A quorum has just confirmed the leader.");
+    }
+    Survey survey =
+        supervisor
+            .suspended()
+            .map(it -> Survey.take(node, it.status(), it.log().members()))
+            .or(() -> replica.map(it -> Survey.take(node, it.status(), it.log().members())))
+            .orElseThrow(supervisor::refusal)
+            .join();
+    // Each running member judges by its own configuration, which may be newer than this node's.
+    for (MemberStatus running : survey.reachable().filter(it -> !it.isSuspended()).toList()) {
+      List<Api.Member> members =
+          node.peers()
+              .members(running.member().http())
+              .thenApply(Api.MemberList::members)
+              .exceptionally(unreachable -> List.of())
+              .join();
+      Survey.requireMajorityLost(
+          members.stream().map(it -> it.cluster().map(up -> it.toStatus())).toList());
+    }
+    return survey;
+  }
+
+  private MemberIdentity allocateFirstMember() {
+    ByteBuffer random = node.environment().entropy().nextBytes(2 * Long.BYTES);
+    return node.directory().allocateMember(new ClusterId(random.getLong(), random.getLong()), true);
+  }
+
+  private ClusterId startFromBackup(MemberIdentity first, boolean keepTokens) {
+    restoreBackup(first, keepTokens);
+    supervisor.bootstrap(first);
+    return first.clusterId();
+  }
+
+  /** Checks that neither this node nor any reachable {@code --join} node belongs to a cluster. */
+  private void requireNoCluster() {
+    requireEmpty();
+    List<MemberStatus> others = node.peers().statuses(node.settings().otherNodes()).join();
+    if (!others.isEmpty()) {
+      MemberStatus other = others.get(0);
+      throw new Fault(
+          Sentinel.ALREADY_INITIALIZED,
+          "%s belongs to cluster %s.".formatted(other.member().http(), other.cluster()));
     }
   }
 
@@ -54,50 +145,17 @@ record ClusterSetup(NodeResources node) {
   }
 
   /**
-   * Refuses a recovery while the old cluster can still elect a leader. Having no leader is not
-   * enough, because that is also true during every election.
-   *
-   * @param members the status of each member; empty for one that is unreachable
-   */
-  static void requireMajorityLost(List<Optional<MemberStatus>> members) {
-    List<MemberStatus> running = members.stream().flatMap(Optional::stream).toList();
-    boolean hasCandidate = running.stream().anyMatch(member -> member.notReadyReason().isEmpty());
-    if (2 * running.size() > members.size() && hasCandidate) {
-      String names = running.stream().map(it -> it.member().node()).collect(joining(", "));
-      throw new Fault(
-          Sentinel.RECOVERY_REFUSED, "A majority of the members is running: %s.".formatted(names));
-    }
-  }
-
-  /**
-   * The same check for a copied data directory. Its member is not running, so this queries the
-   * {@code --join} nodes.
-   */
-  void requireMajorityLost(MemberIdentity member) {
-    for (String address : node.settings().otherNodes()) {
-      List<Api.Member> members =
-          node.peers()
-              .members(address)
-              .thenApply(Api.MemberList::members)
-              .exceptionally(unreachable -> List.of())
-              .join();
-      requireMajorityLost(
-          members.stream()
-              .map(
-                  other ->
-                      other
-                          .cluster()
-                          .filter(member.cluster()::equals)
-                          .map(same -> other.toStatus()))
-              .toList());
-    }
-  }
-
-  /**
    * Writes a chunk of the backup that {@link #restoreBackup} reads. Offset 0 starts a new upload.
    */
-  void receiveBackup(long offset, Bytes chunk) {
-    requireEmpty();
+  @Override
+  public void receiveBackup(long offset, Bytes chunk) {
+    synchronized (supervisor) {
+      requireEmpty();
+      writeChunk(offset, chunk);
+    }
+  }
+
+  private void writeChunk(long offset, Bytes chunk) {
     Path file = node.directory().backup();
     try (RandomAccessFile backup = new RandomAccessFile(file.toFile(), "rw")) {
       checkArgument(
@@ -126,24 +184,29 @@ record ClusterSetup(NodeResources node) {
    * replayed into a scratch store: some may be uncommitted, and must not reach the member's own
    * store in case the recovery does not go ahead.
    *
+   * @param force whether to keep the entries before any damage in the log, instead of failing
    * @param authorization checks the caller against the replayed state. After a crash, the store
    *     alone may be missing a revocation
    */
-  void writeBackup(MemberIdentity member, Consumer<State> authorization) {
+  private void writeBackup(MemberIdentity member, boolean force, Consumer<State> authorization) {
     DataDirectory directory = node.directory();
     MemberIdentity scratch = directory.allocateMember(member.clusterId(), false);
-    try (WriterRegistryStore own = node.openStore(member);
-        WriterRegistryStore replayed = node.openStore(scratch);
+    try (WriterRegistryStore replayed = node.openStore(scratch);
         Keys keys = new Keys(node.kek(), new Keystore(member.clusterId()))) {
-      StoreApplier source = new StoreApplier(member.clusterId(), own, node.kek()::unwrap);
       StoreApplier replay = new StoreApplier(member.clusterId(), replayed, node.kek()::unwrap);
-      if (source.applied().index() > 0) {
-        var unused = source.writeSnapshot(directory.backup());
+      if (exportStore(member)) {
         replay.readSnapshot(directory.backup());
-        Files.delete(directory.backup());
       }
+      Files.deleteIfExists(directory.backup());
       RaftCipher cipher = new RaftCipher(keys, () -> new State(replayed).keys().ring());
-      RatisLog.replay(directory.log(member), member.clusterId(), replay, cipher);
+      try {
+        RatisLog.replay(directory.log(member), member.clusterId(), replay, cipher);
+      } catch (Fault fault) {
+        if (!force || !Supervisor.isDamage(fault) || replay.applied().index() == 0) {
+          throw fault;
+        }
+        LOG.warn("Recovering only up to entry {}. {}", replay.applied().index(), fault.detail());
+      }
       authorization.accept(new State(replayed));
       var unused = replay.writeSnapshot(directory.backup());
     } catch (IOException e) {
@@ -153,8 +216,26 @@ record ClusterSetup(NodeResources node) {
     }
   }
 
+  /**
+   * Writes a stopped member's store to the backup file. Returns false if the store is empty or
+   * corrupt, in which case the state has to come from the member's snapshot and log.
+   */
+  private boolean exportStore(MemberIdentity member) {
+    try (WriterRegistryStore store = node.openStore(member)) {
+      var unused =
+          new StoreApplier(member.clusterId(), store, node.kek()::unwrap)
+              .writeSnapshot(node.directory().backup());
+      return true;
+    } catch (Fault fault) {
+      if (fault.sentinel() == Sentinel.SNAPSHOT_EMPTY || Supervisor.isDamage(fault)) {
+        return false;
+      }
+      throw fault;
+    }
+  }
+
   /** Restores the uploaded or locally written backup into the new member's store. */
-  void restoreBackup(MemberIdentity firstMember, boolean keepTokens) {
+  private void restoreBackup(MemberIdentity firstMember, boolean keepTokens) {
     DataDirectory directory = node.directory();
     try (WriterRegistryStore store = node.openStore(firstMember);
         Keys keys = new Keys(node.kek(), new Keystore(firstMember.clusterId()))) {

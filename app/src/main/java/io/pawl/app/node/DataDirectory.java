@@ -4,7 +4,7 @@ package io.pawl.app.node;
 import com.google.common.collect.ImmutableList;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
-import io.pawl.adapters.ratis.RatisLog;
+import io.pawl.adapters.ratis.LogSummary;
 import io.pawl.app.json.Json;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
@@ -21,6 +21,7 @@ import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
@@ -36,6 +37,7 @@ import org.slf4j.LoggerFactory;
  * <pre>
  * ID/log/                     the Raft log, votes and snapshots of member ID
  * ID/store-ENGINE/            the storage engine's files
+ * ID/corrupt-store/           the previous store, while it is being rebuilt
  * pawl.internal/node          the current member, see {@link MemberIdentity}
  * pawl.internal/place         an empty file, whose inode reveals a copied directory
  * pawl.internal/created/ID    an empty file for each member directory that Pawl created
@@ -66,27 +68,7 @@ final class DataDirectory implements AutoCloseable {
   private final NodeSettings settings;
   private final Path root;
   private final DirectoryLock lock;
-  private Optional<MemberIdentity> identity = Optional.empty();
-
-  /**
-   * The member that is stored in a data directory.
-   *
-   * @param bootstrapper whether it bootstraps the cluster as its only member
-   * @param accepted whether the cluster has accepted it as a member
-   * @param listen the Raft address that the other members know it by
-   * @param fingerprint a fingerprint that distinguishes the directory from its copies
-   */
-  record MemberIdentity(
-      String id,
-      String cluster,
-      boolean bootstrapper,
-      boolean accepted,
-      String listen,
-      String fingerprint) {
-    ClusterId clusterId() {
-      return ClusterId.parse(cluster);
-    }
-  }
+  private volatile Optional<MemberIdentity> identity = Optional.empty();
 
   private DataDirectory(NodeSettings settings, Path root, DirectoryLock lock) {
     this.settings = settings;
@@ -157,7 +139,7 @@ final class DataDirectory implements AutoCloseable {
             stored ->
                 !stored.fingerprint().equals(fingerprint())
                     || (!stored.listen().equals(settings.listen().toString())
-                        && !RatisLog.isOnlyMember(log(stored), stored.clusterId())))
+                        && summarizeLog(stored).members().size() > 1))
         .isPresent();
   }
 
@@ -188,7 +170,14 @@ final class DataDirectory implements AutoCloseable {
       throw failure(root, e);
     }
     return new MemberIdentity(
-        id, cluster.toString(), isFirstMember, false, settings.listen().toString(), fingerprint());
+        id,
+        cluster.toString(),
+        isFirstMember,
+        false,
+        settings.listen().toString(),
+        fingerprint(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   /** Durably makes this the directory's current member. */
@@ -216,14 +205,7 @@ final class DataDirectory implements AutoCloseable {
   void markAccepted(MemberIdentity member) {
     if (!member.accepted() || !member.listen().equals(settings.listen().toString())) {
       deleteOtherMembers(member);
-      adopt(
-          new MemberIdentity(
-              member.id(),
-              member.cluster(),
-              false,
-              true,
-              settings.listen().toString(),
-              member.fingerprint()));
+      adopt(member.acceptedAt(settings.listen().toString()));
     }
   }
 
@@ -253,6 +235,7 @@ final class DataDirectory implements AutoCloseable {
     // Pawl never creates symbolic links, and following one could delete anything.
     if (Files.isDirectory(root.resolve(id), LinkOption.NOFOLLOW_LINKS)) {
       deleteTree(log(id));
+      deleteTree(quarantine(id));
       for (Engine engine : installedEngines()) {
         deleteTree(store(id, engine));
       }
@@ -291,6 +274,15 @@ final class DataDirectory implements AutoCloseable {
     return root.resolve(id).resolve("log");
   }
 
+  /** Reads the log of a member that is not running. */
+  LogSummary summarizeLog(MemberIdentity member) {
+    return LogSummary.read(log(member), member.clusterId());
+  }
+
+  private Path quarantine(String id) {
+    return root.resolve(id).resolve("corrupt-store");
+  }
+
   private Path store(String id, Engine engine) {
     return root.resolve(id).resolve("store-" + engine.name());
   }
@@ -322,31 +314,44 @@ final class DataDirectory implements AutoCloseable {
     return ImmutableList.copyOf(ServiceLoader.load(Engine.class));
   }
 
-  /** Opens the store. A corrupted store is replaced by an empty one if the log can rebuild it. */
   WriterRegistryStore openStore(MemberIdentity member, Engine engine) {
     Path store = store(member.id(), engine);
     try {
       DurableFile.createDirectories(store);
       return engine.open(store);
-    } catch (Fault fault) {
-      if (fault.sentinel() != Sentinel.STORE_CORRUPTED
-          || !RatisLog.canRebuildStore(log(member), member.clusterId())) {
-        throw fault;
-      }
-      LOG.warn("Rebuilding the corrupted store from the log: {}", fault.getMessage());
-      return recreateStore(store, engine);
     } catch (IOException e) {
       throw failure(store, e);
     }
   }
 
-  private static WriterRegistryStore recreateStore(Path store, Engine engine) {
+  /**
+   * Moves a corrupt store aside, so that the next start rebuilds it. It is kept because the
+   * snapshot or the log may turn out to be damaged too. If one is being kept already, the current
+   * store is only an unfinished rebuild.
+   */
+  void quarantineStore(MemberIdentity member, Engine engine) {
+    Path store = store(member.id(), engine);
     try {
-      deleteTree(store);
-      DurableFile.createDirectories(store);
-      return engine.open(store);
+      if (hasQuarantinedStore(member)) {
+        deleteTree(store);
+      } else {
+        Files.move(store, quarantine(member.id()), StandardCopyOption.ATOMIC_MOVE);
+      }
+      DurableFile.sync(root.resolve(member.id()));
     } catch (IOException e) {
       throw failure(store, e);
+    }
+  }
+
+  boolean hasQuarantinedStore(MemberIdentity member) {
+    return Files.exists(quarantine(member.id()));
+  }
+
+  void deleteQuarantinedStore(MemberIdentity member) {
+    try {
+      deleteTree(quarantine(member.id()));
+    } catch (IOException e) {
+      throw failure(root, e);
     }
   }
 

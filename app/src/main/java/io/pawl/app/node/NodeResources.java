@@ -3,7 +3,6 @@ package io.pawl.app.node;
 
 import io.pawl.app.infra.HttpPeers;
 import io.pawl.app.infra.SystemScheduler;
-import io.pawl.app.node.DataDirectory.MemberIdentity;
 import io.pawl.app.pipeline.Environment;
 import io.pawl.app.replica.AuthenticatedEngine;
 import io.pawl.app.service.cluster.DiskReserve;
@@ -12,9 +11,16 @@ import io.pawl.app.service.keys.Keys;
 import io.pawl.app.tls.Credentials;
 import io.pawl.ports.DiskSpace;
 import io.pawl.ports.Kek;
+import io.pawl.ports.Member;
+import io.pawl.ports.MemberStatus;
+import io.pawl.ports.ReplicatedLog;
 import io.pawl.ports.WriterRegistryStore;
 import io.pawl.ports.WriterRegistryStore.Engine;
 import java.io.File;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,5 +56,36 @@ record NodeResources(
 
   KeyGenerator keyGenerator(Keys keys) {
     return new KeyGenerator(settings.name(), keys, environment.entropy(), scheduler);
+  }
+
+  /** Returns the client addresses of some members, followed by the {@code --join} addresses. */
+  Set<String> addressesOf(List<Member> members) {
+    Set<String> addresses = new LinkedHashSet<>();
+    members.forEach(member -> addresses.add(member.http()));
+    addresses.addAll(settings.otherNodes());
+    return addresses;
+  }
+
+  /** Returns the status that this node reports for a member, running or suspended. */
+  MemberStatus status(
+      MemberIdentity member,
+      ReplicatedLog.Status log,
+      Optional<String> leader,
+      long revision,
+      Optional<String> notReadyReason) {
+    return new MemberStatus(
+        settings.self(member.id()),
+        member.clusterId(),
+        log,
+        leader,
+        revision,
+        engine.name(),
+        Node.version(),
+        kek.kind(),
+        kek.all().stream().map(Kek::id).toList(),
+        notReadyReason,
+        Optional.ofNullable(memberCredentials).map(Credentials::expiry),
+        diskSpace(),
+        member.origin());
   }
 }

@@ -11,10 +11,10 @@ import io.pawl.app.http.Router;
 import io.pawl.app.http.v1.NativeApi;
 import io.pawl.app.http.vault.VaultApi;
 import io.pawl.app.infra.BackupSpool;
-import io.pawl.app.node.DataDirectory.MemberIdentity;
 import io.pawl.app.pipeline.Environment;
 import io.pawl.app.pipeline.Pipeline;
 import io.pawl.app.replica.CachedStore;
+import io.pawl.app.replica.MonitoredStore;
 import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.service.Services;
 import io.pawl.app.service.auth.AccessService;
@@ -36,7 +36,6 @@ import io.pawl.app.service.values.Reencryption;
 import io.pawl.app.service.values.ValueCipher;
 import io.pawl.app.service.values.ValueReads;
 import io.pawl.app.service.values.ValueWrites;
-import io.pawl.app.tls.Credentials;
 import io.pawl.app.vault.WriterSessions;
 import io.pawl.domain.State;
 import io.pawl.domain.fault.Fault;
@@ -52,7 +51,7 @@ import io.pawl.ports.support.ResourceStack;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -66,10 +65,13 @@ final class Replica implements AutoCloseable {
   private static final Duration SPOOL_CHECK_INTERVAL = Duration.ofMinutes(1);
   private static final Duration ADDRESS_CHECK_INTERVAL = Duration.ofSeconds(1);
 
+  private final MemberIdentity identity;
   private final NodeResources node;
   private final Supplier<String> joinProgress;
   private final ResourceStack closeables;
   private final Member self;
+  private final CompletableFuture<Fault> failure = new CompletableFuture<>();
+  private final MonitoredStore monitored;
   private final WriterRegistryStore store;
   private final Keys keys;
   private final Supplier<DiskSpace> diskSpace;
@@ -89,17 +91,12 @@ final class Replica implements AutoCloseable {
    * closed.
    *
    * @param joinProgress why this node is not a member yet
-   * @param halt called at most once, if this member cannot continue
    * @throws Fault if the member cannot start
    */
-  static Replica open(
-      MemberIdentity identity,
-      NodeResources node,
-      Supplier<String> joinProgress,
-      Consumer<Fault> halt) {
+  static Replica open(MemberIdentity identity, NodeResources node, Supplier<String> joinProgress) {
     ResourceStack closeables = new ResourceStack();
     try {
-      return new Replica(identity, node, joinProgress, halt, closeables);
+      return new Replica(identity, node, joinProgress, closeables);
     } catch (RuntimeException | Error e) {
       closeables.closeAfter(e);
       throw e;
@@ -110,14 +107,16 @@ final class Replica implements AutoCloseable {
       MemberIdentity identity,
       NodeResources node,
       Supplier<String> joinProgress,
-      Consumer<Fault> halt,
       ResourceStack closeables) {
+    this.identity = identity;
     this.node = node;
     this.joinProgress = joinProgress;
     this.closeables = closeables;
     NodeSettings settings = node.settings();
     self = settings.self(identity.id());
-    store = closeables.add(new CachedStore(node.openStore(identity)));
+    monitored =
+        new MonitoredStore(node.openStore(identity), failure::complete, node.scheduler()::nanos);
+    store = closeables.add(new CachedStore(monitored));
     keys = closeables.add(new Keys(node.kek(), new Keystore(identity.clusterId())));
     ring().ifPresent(keys::load);
     diskSpace = Suppliers.memoizeWithExpiration(node::diskSpace, DISK_CHECK_INTERVAL);
@@ -134,7 +133,7 @@ final class Replica implements AutoCloseable {
             node.memberCredentials() == null ? null : node.memberCredentials().context(),
             proposal -> disk.admit(proposal, store));
     raftCipher = new RaftCipher(keys, this::ring);
-    log = closeables.add(RatisLog.start(ratis, applier, raftCipher, halt));
+    log = closeables.add(RatisLog.start(ratis, applier, raftCipher, failure::complete));
     node.directory().deleteOtherStores(identity, node.engine());
     registry = new MemberRegistry(log, applier.readableState(), node.environment().entropy());
     sessions =
@@ -208,25 +207,18 @@ final class Replica implements AutoCloseable {
         + log.members().stream().map(node.peers()::url).collect(joining(",", " ", ""));
   }
 
-  private MemberStatus status() {
+  MemberStatus status() {
     ReplicatedLog.Status progress = log.status();
     Optional<String> joining =
         progress.role().equals("joining")
             ? Optional.of("Not a member yet. " + joinProgress.get())
             : Optional.empty();
-    return new MemberStatus(
-        self,
-        keys.keystore().cluster(),
+    return node.status(
+        identity,
         progress,
         log.leader().map(Member::node),
         applier.revision(),
-        node.engine().name(),
-        Node.version(),
-        keys.kekKind(),
-        keys.kekIds(),
-        keys.problem().map(Fault::getMessage).or(() -> joining),
-        Optional.ofNullable(node.memberCredentials()).map(Credentials::expiry),
-        diskSpace.get());
+        keys.problem().map(Fault::getMessage).or(monitored::problem).or(() -> joining));
   }
 
   /**
@@ -255,6 +247,11 @@ final class Replica implements AutoCloseable {
 
   private Optional<KeyRing> ring() {
     return new State(store).keys().ring();
+  }
+
+  /** Completes with the first reason why this member cannot continue. Callbacks must not block. */
+  CompletableFuture<Fault> failure() {
+    return failure;
   }
 
   Member self() {

@@ -167,7 +167,7 @@ public final class Pipeline {
       case AUTHORIZATION_STALE, KEY_REPLACED -> attempt(context, operation, true);
       case OVERLOADED ->
           context.mayHaveTakenEffect() ? retryLater(context, operation) : failedFuture(fault);
-      case TRAIL_FAILED, INTERNAL_ERROR, NOT_INITIALIZED -> failedFuture(fault);
+      case TRAIL_FAILED, INTERNAL_ERROR, NOT_INITIALIZED, STORE_CORRUPTED -> failedFuture(fault);
       default -> context.isConfirmed() ? failedFuture(fault) : attempt(context, operation, true);
     };
   }

@@ -127,13 +127,22 @@ public final class StoreApplier implements Applier {
 
   @Override
   public void readSnapshot(Path file) {
+    install(verified(file));
+  }
+
+  @Override
+  public void verifySnapshot(Path file) {
+    var unused = verified(file);
+  }
+
+  private SnapshotFile verified(Path file) {
     SnapshotFile snapshot = SnapshotFile.verify(file, snapshotKeys);
     if (!snapshot.cluster().equals(cluster)) {
       throw new Fault(
           Sentinel.SNAPSHOT_FOREIGN,
           "%s belongs to cluster %s, not %s.".formatted(file, snapshot.cluster(), cluster));
     }
-    install(snapshot);
+    return snapshot;
   }
 
   /**

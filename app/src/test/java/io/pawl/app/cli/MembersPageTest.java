@@ -4,11 +4,7 @@ package io.pawl.app.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,21 +12,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the commands in docs/members.md, in order. */
 @Tag("faults")
 final class MembersPageTest {
-  private static final Pattern BLOCK = Pattern.compile("(?s)\n```\n(.*?)```\n");
-
   @TempDir Path home;
 
   @Test
   void the_documented_commands_work() throws IOException, InterruptedException {
-    String commands =
-        BLOCK
-            .matcher(Files.readString(Path.of("..", "docs", "members.md")))
-            .results()
-            .map((MatchResult block) -> block.group(1))
-            .collect(Collectors.joining());
-
-    String output =
-        new Shell(home).run("trap 'kill $(jobs -p); wait' EXIT\n" + commands + "\n[ $? = 0 ]");
+    String output = new Shell(home).runPage("members.md");
 
     assertThat(output)
         .contains("MEMBER_REMOVED")

@@ -8,6 +8,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Runs bash scripts the way a reader of the docs would, with this build on the PATH as {@code
@@ -16,6 +19,18 @@ import java.nio.file.attribute.PosixFilePermissions;
  * @param home the working directory
  */
 record Shell(Path home) {
+  private static final Pattern BLOCK = Pattern.compile("(?s)\n```\n(.*?)```\n");
+
+  /** Runs the code blocks of a page in docs/ as one script, and stops its background jobs. */
+  String runPage(String page) throws IOException, InterruptedException {
+    String commands =
+        BLOCK
+            .matcher(Files.readString(Path.of("..", "docs", page)))
+            .results()
+            .map((MatchResult block) -> block.group(1))
+            .collect(Collectors.joining());
+    return run("trap 'kill $(jobs -p); wait' EXIT\n" + commands + "\n[ $? = 0 ]");
+  }
 
   /** Runs a script, asserts that it succeeds, and returns its combined output. */
   String run(String script) throws IOException, InterruptedException {

@@ -19,8 +19,11 @@ import io.pawl.app.serve.TestCluster;
 import io.pawl.app.serve.TestHttpClient;
 import io.pawl.app.service.Services;
 import io.pawl.app.service.cluster.InitService;
+import io.pawl.app.service.cluster.StandbyService;
 import io.pawl.app.tls.Credentials;
 import io.pawl.app.tls.TestCa;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.AuditRecord;
 import io.pawl.ports.Member;
 import java.io.IOException;
@@ -143,11 +146,13 @@ final class RouteAccessTest {
     Services none = (Services) constructor.newInstance(new Object[constructor.getParameterCount()]);
     InitService init =
         InitService.class.getConstructor(InitService.Initializer.class).newInstance((Object) null);
+    StandbyService standby =
+        new StandbyService(() -> new Fault(Sentinel.NOT_INITIALIZED, ""), Optional::empty);
     Set<String> declared = new HashSet<>();
     declared.addAll(NativeApi.ofMember(none, init).declared());
-    declared.addAll(NativeApi.ofUninitialized(init, () -> "").declared());
+    declared.addAll(NativeApi.ofStandby(standby, init).declared());
     declared.addAll(VaultApi.ofMember(none, Member::http).declared());
-    declared.addAll(VaultApi.ofUninitialized(() -> "").declared());
+    declared.addAll(VaultApi.ofStandby(standby).declared());
 
     assertThat(expectations().map(Expectation::route))
         .containsExactlyInAnyOrderElementsOf(declared);

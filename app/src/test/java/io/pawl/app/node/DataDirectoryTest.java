@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.net.HostAndPort;
 import io.pawl.app.kek.KekSource;
-import io.pawl.app.node.DataDirectory.MemberIdentity;
 import io.pawl.app.node.NodeSettings.Limits;
 import io.pawl.app.node.NodeSettings.Security;
 import io.pawl.app.serve.TestDirectories;

@@ -59,6 +59,13 @@ final class NodeStartTest {
     return catchThrowableOfType(Fault.class, node::launch);
   }
 
+  private void assertSuspended(String damage) {
+    node.launch();
+    assertThat(node.http().notReadyReason())
+        .contains("MEMBER_SUSPENDED", damage, "Restore a backup");
+    assertThat(node.http().get("/v1/values/a").statusCode()).isEqualTo(503);
+  }
+
   private Map<Path, HashCode> files(Path root) throws IOException {
     Map<Path, HashCode> hashes = new TreeMap<>();
     for (Path file : TestDirectories.listRecursively(root)) {
@@ -104,12 +111,12 @@ final class NodeStartTest {
     TestDirectories.copy(directory.resolve("damaged"), node.memberDirectory());
     TestDirectories.delete(node.memberDirectory().resolve("log"));
     Map<Path, HashCode> before = files(store);
-    assertThat(startFailure().sentinel()).isEqualTo(Sentinel.STORE_CORRUPTED);
+    assertSuspended("The Raft log is corrupt.");
     assertThat(files(store)).isEqualTo(before);
   }
 
   @Test
-  void a_corrupted_store_is_left_untouched_if_the_snapshot_is_corrupted_too() throws IOException {
+  void a_corrupted_store_is_kept_if_the_snapshot_is_corrupted_too() throws IOException {
     node.engine = "mvstore";
     node.start();
     put("a");
@@ -124,9 +131,26 @@ final class NodeStartTest {
     }
     Map<Path, HashCode> before = files(store);
 
-    assertThat(startFailure().sentinel()).isEqualTo(Sentinel.STORE_CORRUPTED);
+    assertSuspended(Sentinel.SNAPSHOT_MALFORMED.description());
 
-    assertThat(files(store)).isEqualTo(before);
+    assertThat(files(store.resolveSibling("corrupt-store")).values())
+        .containsExactlyElementsOf(before.values());
+  }
+
+  @Test
+  void a_corrupted_snapshot_is_replaced_from_the_store() throws IOException {
+    node.start();
+    put("a");
+    assertThat(node.http().send("POST", "/v1/snapshot", "").statusCode()).isEqualTo(200);
+    node.stop();
+    TestDirectories.corrupt(TestDirectories.largestFile(node.data, "snapshot\\.[0-9_]+"));
+
+    node.launch();
+    node.stop();
+
+    node.engine = "mvstore"; // Reads the snapshot.
+    node.start();
+    assertValue("a");
   }
 
   @Test

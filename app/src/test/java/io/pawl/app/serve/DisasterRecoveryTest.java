@@ -95,7 +95,8 @@ final class DisasterRecoveryTest {
         () -> "there is no leader", () -> cluster.member(2).status().leader().orElse("").isEmpty());
 
     try (PawlClient survivor = PawlClient.connect(cluster.member(2).url())) {
-      assertThat(survivor.recover().cluster()).hasSize(32);
+      assertThatThrownBy(survivor::recover).hasMessageContaining("RECOVERY_UNSAFE");
+      assertThat(survivor.forceRecovery().cluster()).hasSize(32);
       assertFullyRestored(survivor);
       assertThat(survivor.access().tokens()).hasSize(1);
       // The wiped node has been waiting for a cluster with a leader, and joins the new one.

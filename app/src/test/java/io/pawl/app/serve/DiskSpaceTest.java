@@ -34,14 +34,14 @@ final class DiskSpaceTest {
       node.stop();
       node.limits = belowReserve();
       node.start();
-      long last = http.status().last().orElseThrow();
+      long last = http.status().last().orElseThrow().index();
 
       assertThat(http.put("b", "two", key).statusCode()).as("a retry").isEqualTo(204);
       assertThat(http.send("DELETE", "/v1/values/a", "").statusCode()).isEqualTo(507);
       assertThat(http.send("DELETE", "/v1/values/none?history=true", "").statusCode())
           .isEqualTo(507);
       assertThat(http.put("a", "three").body()).contains("DISK_SPACE_LOW", "n1 has");
-      assertThat(http.status().last().orElseThrow())
+      assertThat(http.status().last().orElseThrow().index())
           .as("at most the member's own registration is appended")
           .isLessThanOrEqualTo(last + 1);
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Who may force a recovery, and when. */
 final class ForcedRecoveryTest {
-  private static final String RECOVER = "/v1/cluster?from=data";
+  private static final String RECOVER = "/v1/cluster?from=data&force=true";
 
   @TempDir Path directory;
 
@@ -61,7 +61,7 @@ final class ForcedRecoveryTest {
       TestDirectories.copy(node.data, directory.resolve("copy"));
       node.data = directory.resolve("copy");
       cluster.start(survivor);
-      assertThat(node.http().get("/v1/status").body()).contains("NOT_INITIALIZED");
+      assertThat(node.http().get("/v1/status").body()).contains("MEMBER_SUSPENDED");
       assertThat(oscar.send("POST", RECOVER, "").statusCode()).isEqualTo(403);
       assertThat(node.http().send("POST", RECOVER, "").statusCode()).isEqualTo(200);
     }

@@ -5,11 +5,12 @@ import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import com.google.common.primitives.Bytes;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -50,13 +51,26 @@ public final class TestDirectories {
     return found;
   }
 
+  /** Returns the largest file under a directory whose name matches a regular expression. */
+  public static Path largestFile(Path directory, String name) throws IOException {
+    return listRecursively(directory).stream()
+        .filter(file -> file.getFileName().toString().matches(name))
+        .max(Comparator.comparingLong(file -> file.toFile().length()))
+        .orElseThrow();
+  }
+
   /** Flips a bit in the middle of a file. */
   public static void corrupt(Path file) throws IOException {
-    byte[] bytes = Files.readAllBytes(file);
-    if (bytes.length == 0) {
-      throw new NoSuchFileException(file + " is empty.");
+    corrupt(file, Files.size(file) / 2);
+  }
+
+  /** Flips a bit in place, so that a running node sees nothing else change. */
+  public static void corrupt(Path file, long offset) throws IOException {
+    try (RandomAccessFile bytes = new RandomAccessFile(file.toFile(), "rw")) {
+      bytes.seek(offset);
+      int original = bytes.readUnsignedByte();
+      bytes.seek(offset);
+      bytes.write(original ^ 1);
     }
-    bytes[bytes.length / 2] ^= 1;
-    Files.write(file, bytes);
   }
 }

@@ -97,7 +97,7 @@ public final class TestNode implements AutoCloseable {
   /** Initializes a new cluster unless the node already belongs to one. */
   void initializeIfNeeded() {
     TestHttpClient.await(() -> data + " is up: " + http.notReadyReason(), http::isUp);
-    if (http.get("/v1/status").statusCode() == 503) {
+    if (http.get("/v1/status").body().contains("NOT_INITIALIZED")) {
       assertThat(http.send("POST", "/v1/cluster?from=new", "").statusCode()).isEqualTo(200);
     }
   }

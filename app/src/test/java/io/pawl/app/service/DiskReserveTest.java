@@ -10,6 +10,7 @@ import io.pawl.app.service.values.Edit;
 import io.pawl.domain.Command;
 import io.pawl.domain.Command.ChangeAccess;
 import io.pawl.domain.Guard;
+import io.pawl.domain.LogPosition;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.RequestId;
 import io.pawl.domain.Result;
@@ -181,7 +182,7 @@ final class DiskReserveTest {
   }
 
   private static Report report(DiskSpace disk) {
-    ReplicatedLog.Status log = new ReplicatedLog.Status("follower", 1, 1, 1, 1);
+    ReplicatedLog.Status log = new ReplicatedLog.Status("follower", 1, 1, 1, new LogPosition(1, 1));
     return new Report(
         FOLLOWER,
         Optional.of(
@@ -197,7 +198,8 @@ final class DiskReserveTest {
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
-                disk)));
+                disk,
+                Optional.empty())));
   }
 
   @ParameterizedTest(name = "{1} of {0} MiB")

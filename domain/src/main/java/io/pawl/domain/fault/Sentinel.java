@@ -126,9 +126,8 @@ public enum Sentinel {
   ENTRY_MALFORMED(
       ExitClass.INTEGRITY,
       "A log entry is malformed.",
-      "Check that all nodes run the same version. If they do, the log is corrupt: move the data"
-          + " directory aside and start the node with an empty one. Repair one node at a time,"
-          + " while the others are up."),
+      "Check that all nodes run the same version. If they do, keep the data directories and"
+          + " report a bug."),
   ENTRY_VERSION_UNKNOWN(
       ExitClass.INTEGRITY,
       "A log entry has an unsupported format version.",
@@ -149,8 +148,8 @@ public enum Sentinel {
   LOG_DAMAGED(
       ExitClass.INTEGRITY,
       "The Raft log is corrupt.",
-      "Move the data directory aside and start the node with an empty one, so that it recovers from"
-          + " the other members. Repair one node at a time, while the others are up."),
+      "The member rejoins its cluster automatically. If it is the only member, restore a"
+          + " backup, or salvage what is readable with `pawl recover --force`."),
   LOG_NOT_SEALED(
       ExitClass.REFUSED,
       "The log contains unencrypted entries.",
@@ -173,8 +172,9 @@ public enum Sentinel {
   LOG_ENTRY_ALTERED(
       ExitClass.INTEGRITY,
       "An encrypted log entry was modified, corrupted or moved.",
-      "Remove this member from its group, and add it again with an empty directory. It must not"
-          + " vote with a truncated log."),
+      "A Pawl member rejoins its cluster automatically. In another application, remove the"
+          + " member from its group and add it again with an empty directory. It must not vote"
+          + " with a truncated log."),
   LOG_ENTRY_PLAIN(
       ExitClass.INTEGRITY,
       "The log contains an unencrypted entry, but this member requires encryption.",
@@ -200,6 +200,11 @@ public enum Sentinel {
       "The cluster has a leader or can elect one, so recovery could cause a split brain.",
       "Wait for the election, and check that the running members can reach each other's --listen"
           + " addresses. To recover anyway, stop the other members first."),
+  RECOVERY_UNSAFE(
+      ExitClass.REFUSED,
+      "Recovering from this node could lose acknowledged writes.",
+      "Start every node that still has its data, and recover from the one that `pawl"
+          + " recover` names. To accept the loss, add --force."),
   MEMBERS_CHANGING(
       ExitClass.NO_QUORUM,
       "A membership change is in progress.",
@@ -216,11 +221,15 @@ public enum Sentinel {
       "This node has been removed from the cluster or replaced.",
       "If this was intended, no action is needed. To rejoin, start the node with an empty data"
           + " directory."),
+  MEMBER_SUSPENDED(
+      ExitClass.NO_QUORUM,
+      "This member has stopped serving, because its data is damaged or is a copy.",
+      "Send requests to another member. `pawl members` shows the state of each."),
   MEMBER_LOST_DATA(
       ExitClass.HALTED,
       "This member's log lacks entries that it has acknowledged.",
-      "Start the node with an empty data directory. This usually follows a disk restore or a"
-          + " snapshot rollback."),
+      "The member rejoins its cluster automatically. This usually follows a disk restore or"
+          + " a snapshot rollback."),
   NAME_IN_USE(
       ExitClass.REFUSED,
       "A running member already has this name.",
@@ -233,18 +242,19 @@ public enum Sentinel {
   REGISTRY_KEY_MALFORMED(
       ExitClass.INTEGRITY,
       "A writer registry key in the store is malformed.",
-      "Move the data directory aside and start the node with an empty one, so that it recovers from"
-          + " the other members. Repair one node at a time, while the others are up."),
+      "This points to a bug, faulty memory or tampering rather than a bad disk. Keep the data"
+          + " directory and report it. If other members are healthy, replace this one."),
   REGISTRY_ROW_MALFORMED(
       ExitClass.INTEGRITY,
       "A writer registry row in the store is malformed.",
-      "Move the data directory aside and start the node with an empty one, so that it recovers from"
-          + " the other members. Repair one node at a time, while the others are up."),
+      "This points to a bug, faulty memory or tampering rather than a bad disk. Keep the data"
+          + " directory and report it. If other members are healthy, replace this one."),
 
   SNAPSHOT_MALFORMED(
       ExitClass.INTEGRITY,
       "The snapshot or backup is incomplete, corrupt or has been tampered with.",
-      "Take the snapshot or backup again, or get another copy of it."),
+      "Take the backup again, or get another copy of it. A member replaces its own snapshot"
+          + " automatically."),
   SNAPSHOT_VERSION_UNKNOWN(
       ExitClass.INTEGRITY,
       "The snapshot has an unsupported format version.",
@@ -277,14 +287,14 @@ public enum Sentinel {
       "Check the disk, its free space and the file permissions, then restart the node."),
   STORE_CORRUPTED(
       ExitClass.INTEGRITY,
-      "The store is corrupt or has lost rows.",
-      "Move the data directory aside and start the node with an empty one, so that it recovers from"
-          + " the other members. Repair one node at a time, while the others are up."),
+      "The store is corrupt.",
+      "Retry on another member. This one repairs itself from its snapshot and log, or from"
+          + " the other members. If it happens again, check its disk."),
   STATE_MISMATCH(
       ExitClass.REFUSED,
-      "The data directory belongs to another node or cluster, or is inconsistent.",
-      "Give each node its own data directory. If files are missing, move the directory aside and"
-          + " start the node with an empty one."),
+      "The data directory belongs to another node or cluster.",
+      "Give each node its own data directory. To join another cluster, start the node with"
+          + " an empty one."),
   FILESYSTEM_UNSUPPORTED(
       ExitClass.REFUSED,
       "The data directory's file system cannot write, sync and rename files durably.",
@@ -329,9 +339,9 @@ public enum Sentinel {
       "Read the current values with `pawl list`, then watch again without --from."),
   STORED_VALUE_MALFORMED(
       ExitClass.INTEGRITY,
-      "A row in the store is malformed.",
-      "Move the data directory aside and start the node with an empty one, so that it recovers from"
-          + " the other members. Repair one node at a time, while the others are up."),
+      "A row in the store is malformed or missing.",
+      "This points to a bug, faulty memory or tampering rather than a bad disk. Keep the data"
+          + " directory and report it. If other members are healthy, replace this one."),
 
   WRITER_UNKNOWN(
       ExitClass.REFUSED,
@@ -361,8 +371,8 @@ public enum Sentinel {
   KEY_RING_MALFORMED(
       ExitClass.INTEGRITY,
       "The stored key ring is malformed.",
-      "Move the data directory aside and start the node with an empty one, so that it recovers from"
-          + " the other members. Repair one node at a time, while the others are up."),
+      "This points to a bug, faulty memory or tampering rather than a bad disk. Keep the data"
+          + " directory and report it. If other members are healthy, replace this one."),
   KEY_RING_VERSION_UNKNOWN(
       ExitClass.INTEGRITY,
       "The stored key ring has an unsupported format version.",

@@ -194,7 +194,11 @@ public final class InMemoryLog implements ReplicatedLog {
     String role = cluster.leader().equals(Optional.of(this)) ? "leader" : "follower";
     long committed = cluster.commitIndex();
     return new Status(
-        cluster.isMember(this) ? role : "joining", cluster.term(), applied, committed, committed);
+        cluster.isMember(this) ? role : "joining",
+        cluster.term(),
+        applied,
+        committed,
+        new LogPosition(cluster.term(), committed));
   }
 
   @Override

@@ -100,6 +100,9 @@ final class InMemoryLogTest extends ReplicatedLogContract {
     }
 
     @Override
+    public void verifySnapshot(Path file) {}
+
+    @Override
     public void readSnapshot(Path file) {
       throw new UnsupportedOperationException();
     }

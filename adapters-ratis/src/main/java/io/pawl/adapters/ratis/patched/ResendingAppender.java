@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>It does not busy-wait while an up-to-date follower is disconnected.
  *   <li>It never lets a follower commit an unmatched entry: see {@link #limitCommit}.
  *   <li>It sends a snapshot in bounded memory: see {@link SnapshotRequests}.
+ *   <li>It reports a corrupt snapshot or segment: see {@link ReplicationSource}.
  *   <li>It never misses a wakeup: see {@link Signal}.
  *   <li>It counts a follower's committed entries as replicated: see {@link #onReply}.
  *   <li>It announces commits promptly, because follower reads wait for them: see {@link
@@ -48,6 +49,7 @@ final class ResendingAppender extends GrpcLogAppender {
 
   private final int replyTimeoutMillis;
   private final Consumer<LogAppender> onStop;
+  private final ReplicationSource source;
   private final Signal signal = new Signal();
 
   /** When entries were last sent. Heartbeats do not count, because every read may cause one. */
@@ -80,6 +82,7 @@ final class ResendingAppender extends GrpcLogAppender {
     super(server, state, follower);
     this.replyTimeoutMillis = server.properties().minRpcTimeoutMs();
     this.onStop = onStop;
+    this.source = new ReplicationSource(server.getStateMachine());
   }
 
   /** Must not use the fields of this class, because the superclass constructor calls it. */
@@ -215,7 +218,13 @@ final class ResendingAppender extends GrpcLogAppender {
     }
     long committed = getRaftLog().getLastCommittedIndex();
     boolean isCaughtUp = !hasPendingDataRequests() && !hasAppendEntries();
-    AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
+    AppendEntriesRequestProto request;
+    try {
+      request = super.newAppendEntriesRequest(callId, heartbeat);
+    } catch (RaftLogIOException e) {
+      source.onReadFailure(e);
+      throw e;
+    }
     if (request == null) {
       return null;
     }
@@ -234,6 +243,7 @@ final class ResendingAppender extends GrpcLogAppender {
   @Override
   public Iterable<InstallSnapshotRequestProto> newInstallSnapshotRequests(
       String requestId, SnapshotInfo snapshot) {
+    source.verify(snapshot);
     Iterable<InstallSnapshotRequestProto> requests =
         super.newInstallSnapshotRequests(requestId, snapshot);
     int maxInFlight =

@@ -64,6 +64,10 @@
  *     <td>Retains acknowledged snapshot chunks until their timeout expires.
  *     <td>{@code a_snapshot_chunk_stays_in_memory_after_it_is_acknowledged}
  *   <tr>
+ *     <td>{@link ReplicationSource}
+ *     <td>Resends a corrupt snapshot, or rereads a corrupt segment, forever.
+ *     <td>{@code CorruptionTest}, with the patch removed
+ *   <tr>
  *     <td>{@link ReadConfirmation}, {@link Leadership}
  *     <td>Confirms leadership once per commit index rather than once per read.
  *     <td>{@code a_partitioned_leader_serves_linearizable_reads}

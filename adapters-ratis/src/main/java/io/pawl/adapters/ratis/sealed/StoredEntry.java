@@ -9,6 +9,7 @@ import io.pawl.ports.EnvelopeCipher;
 import java.util.Optional;
 import java.util.UUID;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.protocol.RaftGroupId;
 
@@ -28,6 +29,13 @@ public final class StoredEntry {
 
   public long index() {
     return entry.getIndex();
+  }
+
+  /** The members of the group, if this is a configuration entry. */
+  public Optional<RaftConfigurationProto> configuration() {
+    return entry.hasConfigurationEntry()
+        ? Optional.of(entry.getConfigurationEntry())
+        : Optional.empty();
   }
 
   /** The Ratis client that submitted the entry. Empty for Ratis' own entries. */

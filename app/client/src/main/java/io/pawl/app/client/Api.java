@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.client;
 
+import io.pawl.domain.LogPosition;
 import io.pawl.domain.Result;
 import io.pawl.domain.access.Rule.Level;
 import io.pawl.domain.fault.Fault;
@@ -310,7 +311,8 @@ public final class Api {
    * @param state {@code up} or {@code down}
    * @param detail why the member is down
    * @param role {@code leader}, {@code follower} or {@code candidate}, or {@code joining} if the
-   *     node is not a member yet
+   *     node is not a member yet. A suspended member is {@code copied}, {@code damaged} or {@code
+   *     rejoining}
    * @param leader the name of the leader; an empty string if the member knows of none
    * @param waiting why the member is not ready; an empty string if it is
    */
@@ -326,7 +328,7 @@ public final class Api {
       Optional<Long> term,
       Optional<Long> applied,
       Optional<Long> committed,
-      Optional<Long> last,
+      Optional<LogPosition> last,
       Optional<Long> revision,
       Optional<String> engine,
       Optional<String> version,
@@ -334,7 +336,8 @@ public final class Api {
       Optional<String> waiting,
       Optional<Instant> certificateExpiry,
       Optional<String> cluster,
-      Optional<DiskSpace> disk) {
+      Optional<DiskSpace> disk,
+      Optional<MemberStatus.Origin> origin) {
 
     public static Member of(MemberStatus status) {
       return new Member(
@@ -357,7 +360,8 @@ public final class Api {
           Optional.of(status.notReadyReason().orElse("")),
           status.certificateExpiry(),
           Optional.of(status.cluster().toString()),
-          Optional.of(status.disk()));
+          Optional.of(status.disk()),
+          status.origin());
     }
 
     public static Member down(io.pawl.ports.Member member) {
@@ -368,6 +372,7 @@ public final class Api {
           member.address(),
           "down",
           Optional.of("Unreachable."),
+          Optional.empty(),
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
@@ -403,7 +408,8 @@ public final class Api {
           kek.orElseThrow().ids(),
           waiting.filter(text -> !text.isEmpty()),
           certificateExpiry,
-          disk.orElseThrow());
+          disk.orElseThrow(),
+          origin);
     }
 
     /** Returns whether this member is the leader or a follower. */

@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +49,7 @@ final class HttpTransport implements AutoCloseable {
       Set.of(
           Sentinel.NO_LEADER,
           Sentinel.OVERLOADED,
+          Sentinel.MEMBER_SUSPENDED,
           Sentinel.AUTHORIZATION_STALE,
           Sentinel.KEY_REPLACED,
           Sentinel.KEK_UNAVAILABLE,
@@ -171,6 +173,20 @@ final class HttpTransport implements AutoCloseable {
         if (failure.sentinel() != Sentinel.NO_LEADER || !backOff(attempt, deadline)) {
           throw failure;
         }
+      }
+    }
+  }
+
+  /**
+   * Waits for something that the cluster does in the background, for up to the full timeout.
+   *
+   * @throws Fault {@code OUTCOME_UNKNOWN} with this detail, if the condition still does not hold
+   */
+  void await(BooleanSupplier condition, String detail) {
+    long deadline = System.nanoTime() + settings.timeout().toNanos();
+    for (int attempt = 0; !condition.getAsBoolean(); attempt++) {
+      if (!backOff(attempt, deadline)) {
+        throw new Fault(Sentinel.OUTCOME_UNKNOWN, detail);
       }
     }
   }

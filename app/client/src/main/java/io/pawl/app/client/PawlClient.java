@@ -3,7 +3,6 @@ package io.pawl.app.client;
 
 import com.google.common.base.CharMatcher;
 import com.google.common.primitives.Longs;
-import com.google.common.util.concurrent.Uninterruptibles;
 import com.google.errorprone.annotations.CheckReturnValue;
 import io.pawl.app.client.HttpTransport.Call;
 import io.pawl.app.json.Json;
@@ -22,7 +21,6 @@ import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -58,8 +56,6 @@ public final class PawlClient implements AutoCloseable {
   private static final String WRITERS = "/v1/writers";
   private static final String ETAG = "ETag";
   private static final String VERSION = "Pawl-Version";
-
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
   private final HttpTransport transport;
   private final Set<Watch> watches = ConcurrentHashMap.newKeySet();
@@ -345,11 +341,18 @@ public final class PawlClient implements AutoCloseable {
   }
 
   /**
-   * Recovers from a permanent loss of quorum by initializing a new cluster from the data of the
-   * node at the first address.
+   * Initializes a new cluster from the data of the node at the first address, after the old one has
+   * lost its quorum or was moved.
+   *
+   * @throws Fault {@code RECOVERY_UNSAFE} if that could lose an acknowledged write
    */
   public Api.InitResponse recover() {
     return initialize("data");
+  }
+
+  /** Like {@link #recover}, but accepts the loss of writes that the node does not have. */
+  public Api.InitResponse forceRecovery() {
+    return initialize("data&force=true");
   }
 
   private Api.InitResponse initialize(String source) {
@@ -357,10 +360,10 @@ public final class PawlClient implements AutoCloseable {
         read(
             Api.InitResponse.class,
             transport.sendWithoutFailover(Call.of("POST", "/v1/cluster?from=" + source)));
-    while (keys().keys().stream().noneMatch(key -> key.origin().isEmpty())) {
-      // Wait for the first leader to generate the new cluster's own keys.
-      Uninterruptibles.sleepUninterruptibly(POLL_INTERVAL);
-    }
+    transport.await(
+        () -> keys().keys().stream().anyMatch(key -> key.origin().isEmpty()),
+        "Cluster %s was created, but its leader has not generated its keys yet."
+            .formatted(response.cluster()));
     return response;
   }
 

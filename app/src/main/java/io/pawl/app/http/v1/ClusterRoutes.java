@@ -28,7 +28,7 @@ record ClusterRoutes(
 
   void addTo(Routes routes) {
     routes.get("/healthz", call -> Routes.probe(readiness(List.of())));
-    routes.get("/readyz", call -> status.health().map(health -> readiness(health.problems())));
+    routes.get("/readyz", call -> status.readiness().map(ClusterRoutes::readiness));
     routes.get(
         "/metrics",
         call -> status.export().map(text -> Response.of(200, PROMETHEUS, Bytes.utf8(text))));
@@ -77,7 +77,7 @@ record ClusterRoutes(
     return Response.json(new Api.WriteResponse(revision));
   }
 
-  private static Response members(List<ClusterView.Report> reports) {
+  static Response members(List<ClusterView.Report> reports) {
     return Response.json(new Api.MemberList(Lists.transform(reports, ClusterRoutes::member)));
   }
 

@@ -18,7 +18,11 @@ record InitRoutes(InitService init) {
         call ->
             init.restore(call.parameter("keep_tokens").equals(Optional.of("true")))
                 .map(InitRoutes::started));
-    routes.post("/v1/cluster?from=data", call -> init.recover().map(InitRoutes::started));
+    routes.post(
+        "/v1/cluster?from=data",
+        call ->
+            init.recover(call.parameter("force").equals(Optional.of("true")))
+                .map(InitRoutes::started));
     routes.put(
         "/v1/cluster/backup",
         call ->

@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.http.v1;
 
+import io.pawl.app.client.Api;
 import io.pawl.app.http.Response;
 import io.pawl.app.http.Routes;
 import io.pawl.app.service.Services;
 import io.pawl.app.service.cluster.InitService;
-import io.pawl.domain.fault.Fault;
+import io.pawl.app.service.cluster.StandbyService;
 import io.pawl.domain.fault.Sentinel;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.Optional;
 
 /** Assembles the routes of Pawl's own API. Its errors are problem documents. */
 public final class NativeApi {
@@ -27,22 +28,33 @@ public final class NativeApi {
     return routes;
   }
 
-  /**
-   * The API of a node that belongs to no cluster.
-   *
-   * @param reason why it has not joined one yet
-   */
-  public static Routes ofUninitialized(InitService init, Supplier<String> reason) {
-    Routes routes = new Routes(call -> true, (call, fault) -> Response.problem(fault));
+  /** The API of a node that belongs to no cluster, or whose member is suspended. */
+  public static Routes ofStandby(StandbyService standby, InitService init) {
+    // Without state, every token is unknown. The client must try another member, not give up.
+    Routes routes =
+        new Routes(
+            call -> true,
+            (call, fault) ->
+                Response.problem(
+                    fault.sentinel() == Sentinel.TOKEN_UNKNOWN ? standby.reason().get() : fault));
     new InitRoutes(init).addTo(routes);
     routes.get("/healthz", call -> Routes.probe(ClusterRoutes.readiness(List.of())));
     routes.get(
         "/readyz",
         call -> {
-          String problem = new Fault(Sentinel.NOT_INITIALIZED, reason.get()).getMessage();
-          return Routes.probe(ClusterRoutes.readiness(List.of(String.valueOf(problem))));
+          String problem = String.valueOf(standby.reason().get().getMessage());
+          return Routes.probe(ClusterRoutes.readiness(List.of(problem)));
         });
-    routes.otherwise(call -> Routes.refuse(Sentinel.NOT_INITIALIZED, reason.get()).routine());
+    // Clients take the current revision from the status, so by default they must fail over.
+    routes.get(
+        "/v1/status",
+        call ->
+            call.parameter("suspended").equals(Optional.of("true"))
+                ? standby.status().map(Api.Member::of).map(Response::json)
+                : standby.refuse());
+    routes.get("/v1/members", call -> standby.members().map(ClusterRoutes::members));
+    routes.post("/v1/members", call -> standby.refuse());
+    routes.otherwise(call -> standby.refuse());
     return routes;
   }
 }

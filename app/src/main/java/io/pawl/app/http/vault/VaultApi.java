@@ -5,12 +5,12 @@ import io.pawl.app.http.Call;
 import io.pawl.app.http.Response;
 import io.pawl.app.http.Routes;
 import io.pawl.app.service.Services;
+import io.pawl.app.service.cluster.StandbyService;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.Member;
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /** Assembles the routes that Vault's clients use, and renders errors as they expect them. */
 public final class VaultApi {
@@ -37,15 +37,11 @@ public final class VaultApi {
     return routes;
   }
 
-  /**
-   * The API of a node that belongs to no cluster.
-   *
-   * @param reason why it has not joined one yet
-   */
-  public static Routes ofUninitialized(Supplier<String> reason) {
+  /** The API of a node that belongs to no cluster, or whose member is suspended. */
+  public static Routes ofStandby(StandbyService standby) {
     Routes routes = new Routes(VaultApi::claims, VaultApi::error);
     SysRoutes.addUninitializedTo(routes);
-    routes.otherwise(call -> Routes.refuse(Sentinel.NOT_INITIALIZED, reason.get()).routine());
+    routes.otherwise(call -> standby.refuse());
     return routes;
   }
 

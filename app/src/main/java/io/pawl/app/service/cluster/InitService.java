@@ -30,9 +30,10 @@ public record InitService(Initializer node) {
     /**
      * Starts a cluster from this node's own data, unless its cluster can still elect a leader.
      *
+     * @param force whether to proceed even if acknowledged writes could be lost
      * @param authorization must accept the state that would be recovered
      */
-    ClusterId recover(Consumer<State> authorization);
+    ClusterId recover(boolean force, Consumer<State> authorization);
   }
 
   public Operation<ClusterId> initialize() {
@@ -53,8 +54,8 @@ public record InitService(Initializer node) {
         .about(keepTokens ? "with tokens" : "without tokens");
   }
 
-  public Operation<ClusterId> recover() {
-    return operation("cluster.recover", context -> node.recover(context::authorize));
+  public Operation<ClusterId> recover(boolean force) {
+    return operation("cluster.recover", context -> node.recover(force, context::authorize));
   }
 
   private static <T> Operation<T> operation(String name, Function<Context, T> work) {

@@ -31,6 +31,8 @@ public record StatusService(
   /** A follower always learns of commits a little later than the leader. */
   private static final long MAX_LAG = 1000;
 
+  private static final String NO_QUORUM = "This member cannot catch up with a quorum.";
+
   /**
    * What anyone may know about this member.
    *
@@ -45,6 +47,25 @@ public record StatusService(
 
   public Operation<Health> health() {
     return Operation.localRead("health", Permission.PUBLIC, context -> completedFuture(check()))
+        .routine();
+  }
+
+  /**
+   * Why this member cannot serve requests, or nothing if it can. If no problem is known, a read
+   * barrier confirms that the member can reach a quorum and keeps up with it.
+   */
+  public Operation<List<String>> readiness() {
+    return Operation.localRead(
+            "health",
+            Permission.PUBLIC,
+            context -> {
+              List<String> problems = check().problems();
+              return problems.isEmpty()
+                  ? context
+                      .resume(cluster.log().readBarrier())
+                      .thenApply(isCurrent -> isCurrent ? problems : List.of(NO_QUORUM))
+                  : completedFuture(problems);
+            })
         .routine();
   }
 
@@ -79,7 +100,7 @@ public record StatusService(
         .routine();
   }
 
-  private static <T> Operation<T> monitor(String name, Operation.Body<T> body) {
+  static <T> Operation<T> monitor(String name, Operation.Body<T> body) {
     return Operation.localRead(name, Permission.CLUSTER_STATUS, body).routine();
   }
 
@@ -113,7 +134,7 @@ public record StatusService(
     gauges.add(gauge("raft_leader", "1 if this member leads.", health.isLeader() ? 1 : 0));
     gauges.add(gauge("raft_members", "The number of members.", cluster.log().members().size()));
     gauges.add(gauge("raft_term", "The current term.", log.term()));
-    gauges.add(gauge("raft_last_index", "The last entry in the log.", log.last()));
+    gauges.add(gauge("raft_last_index", "The last entry in the log.", log.last().index()));
     gauges.add(gauge("raft_commit_index", "The last committed entry.", log.committed()));
     gauges.add(gauge("raft_applied_index", "The last applied entry.", log.applied()));
     DiskSpace disk = health.status().disk();

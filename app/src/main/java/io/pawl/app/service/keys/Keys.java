@@ -33,10 +33,6 @@ public final class Keys implements AutoCloseable {
     this.kekIds = kek.all().stream().map(Kek::id).toList();
   }
 
-  public String kekKind() {
-    return kek.kind();
-  }
-
   /** The KEKs that this node can unwrap keys with, starting with the one for new keys. */
   public List<String> kekIds() {
     return kekIds;

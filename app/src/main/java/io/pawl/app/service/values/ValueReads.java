@@ -100,7 +100,7 @@ public record ValueReads(ValueCipher cipher, ChangeHub changes) {
           .flatMap(all -> all.version(version.number()))
           .equals(found)) {
         throw new Fault(
-            Sentinel.STORE_CORRUPTED, "The ciphertext of %s is missing.".formatted(name));
+            Sentinel.STORED_VALUE_MALFORMED, "The ciphertext of %s is missing.".formatted(name));
       }
       return read(name, number, isReadable, context);
     }

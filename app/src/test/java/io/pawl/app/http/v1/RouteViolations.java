@@ -2,14 +2,22 @@
 package io.pawl.app.http.v1;
 
 import io.pawl.app.http.vault.VaultApi;
+import io.pawl.app.service.cluster.StandbyService;
 import io.pawl.domain.State;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
 import java.util.List;
+import java.util.Optional;
 
 /** Violates three rules: it reads the state, uses the other API, and uses Ratis internals. */
 public final class RouteViolations {
   private RouteViolations() {}
 
   static List<Object> leak(State tables, org.apache.ratis.server.leader.LogAppender appender) {
-    return List.of(tables.revision(), VaultApi.ofUninitialized(() -> ""), appender.getCallId());
+    return List.of(
+        tables.revision(),
+        VaultApi.ofStandby(
+            new StandbyService(() -> new Fault(Sentinel.NOT_INITIALIZED, ""), Optional::empty)),
+        appender.getCallId());
   }
 }

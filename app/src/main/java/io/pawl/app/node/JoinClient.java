@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.node;
+
+import com.google.common.base.Throwables;
+import io.pawl.app.client.Api;
+import io.pawl.app.service.keys.Keys;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.seal.Keystore;
+import io.pawl.ports.Member;
+import io.pawl.ports.MemberStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+
+/** The requests with which a node finds its cluster and joins it. All methods block. */
+record JoinClient(NodeResources node) {
+
+  /** Failures that are specific to the node asked, so that another one is worth trying. */
+  private static final Set<Sentinel> TRY_NEXT_NODE =
+      Set.of(
+          Sentinel.NO_LEADER,
+          Sentinel.OUTCOME_UNKNOWN,
+          Sentinel.NOT_INITIALIZED,
+          Sentinel.MEMBER_SUSPENDED,
+          Sentinel.STORE_CLOSED,
+          Sentinel.STATE_MISMATCH);
+
+  /**
+   * Returns a member of a cluster that this node can join. The cluster must have a leader, because
+   * one without may be lost for good.
+   *
+   * @param suspended restricts the choice to clusters that have everything it acknowledged: its
+   *     own, or one that was recovered from a log at least as recent
+   * @throws Fault if this node cannot unwrap that cluster's keys, and would be a useless member
+   */
+  Optional<MemberStatus> findCluster(Optional<SuspendedMember> suspended) {
+    Optional<MemberStatus> self = suspended.map(SuspendedMember::status);
+    return node.peers().statuses(node.addressesOf(formerPeers(suspended))).join().stream()
+        .filter(peer -> peer.leader().isPresent())
+        .filter(peer -> self.map(it -> canReplace(peer, it)).orElse(true))
+        .filter(this::verifyKek)
+        .findFirst();
+  }
+
+  private static boolean canReplace(MemberStatus peer, MemberStatus suspended) {
+    return peer.cluster().equals(suspended.cluster()) || Survey.supersedes(peer, suspended);
+  }
+
+  private static List<Member> formerPeers(Optional<SuspendedMember> suspended) {
+    return suspended.map(member -> member.log().members()).orElse(List.of());
+  }
+
+  /** Returns false if the peer does not respond. */
+  private boolean verifyKek(MemberStatus peer) {
+    try (Keys keys = new Keys(node.kek(), new Keystore(peer.cluster()))) {
+      node.peers().keys(peer.member().http()).join().ring().ifPresent(keys::load);
+      return true;
+    } catch (CompletionException unreachable) {
+      return false;
+    }
+  }
+
+  /**
+   * Asks the leader to add a replica, or to confirm that it is a member. Any member can forward the
+   * request.
+   *
+   * @return the index of the last log entry that the replica has acknowledged
+   * @throws Fault until it is a member
+   */
+  long requestJoin(Replica replica, MemberIdentity identity, Optional<SuspendedMember> suspended) {
+    Member self = replica.self();
+    Api.JoinRequest request =
+        new Api.JoinRequest(
+            identity.cluster(), self.id(), self.http(), self.address(), identity.accepted());
+    List<Member> members = new ArrayList<>();
+    // The others may not know a leader's new address yet.
+    replica.log().leader().ifPresent(it -> members.add(it.id().equals(self.id()) ? self : it));
+    members.addAll(replica.log().members());
+    members.addAll(formerPeers(suspended));
+    Set<String> addresses = node.addressesOf(members);
+    Fault last =
+        new Fault(Sentinel.NO_LEADER, "No leader is reachable through %s.".formatted(addresses));
+    for (String address : addresses) {
+      try {
+        return node.peers().join(address, request).join().acknowledged();
+      } catch (CompletionException e) {
+        if (Throwables.getRootCause(e) instanceof Fault refusal) {
+          if (!TRY_NEXT_NODE.contains(refusal.sentinel())) {
+            throw refusal;
+          }
+          // A suspended node's reason would be mistaken for this one's.
+          if (last.sentinel() != Sentinel.STATE_MISMATCH
+              && refusal.sentinel() != Sentinel.MEMBER_SUSPENDED) {
+            last = refusal;
+          }
+        }
+      }
+    }
+    throw last;
+  }
+}

@@ -1,0 +1,303 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.node;
+
+import io.pawl.adapters.ratis.RatisLog;
+import io.pawl.app.http.Router;
+import io.pawl.app.http.v1.NativeApi;
+import io.pawl.app.http.vault.VaultApi;
+import io.pawl.app.pipeline.Pipeline;
+import io.pawl.app.service.cluster.InitService;
+import io.pawl.app.service.cluster.StandbyService;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.MemberStatus;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Starts, stops and repairs the member in the data directory, and selects the routes that the node
+ * serves (ADR 0056).
+ *
+ * <pre>
+ * state      replica  suspended  left by
+ * empty      no       no         a join, `pawl init`
+ * running    yes      no         damage that the member's own files cannot repair
+ * suspended  no       yes        a join, `pawl recover`
+ * rejoining  yes      yes        the cluster accepting the replica, `pawl recover`
+ * </pre>
+ *
+ * <p>Transitions hold this object's lock. Queries do not, so probes respond during a transition.
+ */
+final class Supervisor implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
+
+  /** Limits per process. A disk that keeps corrupting data needs an operator. */
+  private static final int MAX_LOCAL_REPAIRS = 3;
+
+  private static final int MAX_REJOINS = 2;
+
+  /**
+   * Faults that are specific to this member's files. An authentic entry or row that cannot be
+   * decoded is not among them: every member has the same one, so no repair would help.
+   */
+  private static final Set<Sentinel> DAMAGE =
+      Set.of(
+          Sentinel.STORE_CORRUPTED,
+          Sentinel.SNAPSHOT_MALFORMED,
+          Sentinel.SNAPSHOT_FOREIGN,
+          Sentinel.LOG_DAMAGED,
+          Sentinel.LOG_ENTRY_ALTERED,
+          Sentinel.LOG_ENTRY_PLAIN,
+          Sentinel.MEMBER_LOST_DATA);
+
+  private final NodeResources node;
+  private final DataDirectory directory;
+  private final Consumer<RuntimeException> onFatal;
+  private final InitService init;
+  private final Router standbyRouter;
+  private final AtomicInteger suspensions = new AtomicInteger();
+
+  private volatile Router router;
+  private volatile @Nullable Replica replica;
+  private volatile @Nullable SuspendedMember suspended;
+  private volatile String joinProgress = "";
+  private int localRepairs;
+  private boolean closed;
+
+  /**
+   * @param onFatal called on a dedicated thread if the running member fails beyond repair
+   */
+  Supervisor(NodeResources node, Consumer<RuntimeException> onFatal) {
+    this.node = node;
+    this.directory = node.directory();
+    this.onFatal = onFatal;
+    this.init = new InitService(new ClusterSetup(node, this));
+    StandbyService standby =
+        new StandbyService(this::refusal, () -> Optional.ofNullable(suspended));
+    this.standbyRouter =
+        new Router(
+            new Pipeline(node.environment()),
+            List.of(VaultApi.ofStandby(standby), NativeApi.ofStandby(standby, init)),
+            node.settings().originCheck(),
+            response -> {});
+    this.router = standbyRouter;
+  }
+
+  static boolean isDamage(Fault fault) {
+    return DAMAGE.contains(fault.sentinel());
+  }
+
+  /** A replica stops serving as soon as it fails, even before it has been stopped. */
+  Router router() {
+    Replica running = replica;
+    return running != null && running.failure().isDone() ? standbyRouter : router;
+  }
+
+  Optional<Replica> replica() {
+    return Optional.ofNullable(replica);
+  }
+
+  Optional<SuspendedMember> suspended() {
+    return Optional.ofNullable(suspended);
+  }
+
+  /** Whether the member was damaged so often that it must stay suspended. */
+  boolean hasGivenUp() {
+    return suspensions.get() > MAX_REJOINS;
+  }
+
+  void setJoinProgress(String progress) {
+    joinProgress = progress;
+  }
+
+  /** Returns why this node does not serve requests. */
+  Fault refusal() {
+    SuspendedMember member = suspended;
+    if (member == null) {
+      return directory.identity().filter(MemberIdentity::accepted).isPresent()
+          ? new Fault(Sentinel.MEMBER_SUSPENDED, "This member is restarting.")
+          : new Fault(Sentinel.NOT_INITIALIZED, joinProgress);
+    }
+    return new Fault(
+        Sentinel.MEMBER_SUSPENDED,
+        hasGivenUp()
+            ? "This member's data keeps being damaged. Replace its disk, and restart the node."
+            : (member.reason() + " " + joinProgress).strip());
+  }
+
+  /** Starts the member stored in the data directory, or suspends it if it must not run. */
+  synchronized void open() {
+    MemberIdentity self = directory.identity().orElse(null);
+    if (self == null) {
+      return;
+    }
+    suspended = self.predecessor().map(it -> SuspendedMember.rejoining(node, it)).orElse(null);
+    if (!directory.isCopy()) {
+      start(self);
+    } else if (suspended == null) {
+      suspended = SuspendedMember.copied(node, self);
+    }
+  }
+
+  /** Starts the first member of a new cluster, in place of any other. */
+  synchronized void bootstrap(MemberIdentity first) {
+    directory.adopt(first);
+    suspended = null;
+    start(first);
+  }
+
+  /**
+   * Starts a new member in a peer's cluster, unless another transition came first.
+   *
+   * @param predecessor the suspended member for which the cluster was chosen
+   */
+  synchronized void join(MemberStatus peer, Optional<SuspendedMember> predecessor) {
+    if (closed || hasGivenUp() || replica != null || !suspended().equals(predecessor)) {
+      return;
+    }
+    MemberIdentity next =
+        directory
+            .allocateMember(peer.cluster(), false)
+            .withOrigin(peer.origin())
+            .succeeding(predecessor.map(SuspendedMember::identity));
+    directory.adopt(next);
+    joinProgress = "Joining cluster %s.".formatted(peer.cluster());
+    start(next);
+  }
+
+  /** Gives up a member that was never accepted. Its predecessor, if any, stays suspended. */
+  synchronized void abandonJoin(Replica joining) {
+    if (joining.equals(replica)) {
+      stop();
+      if (suspended == null) {
+        directory.clearIdentity();
+      }
+    }
+  }
+
+  /** Records that the cluster counts a replica as a member, and deletes the data it replaces. */
+  synchronized void onAccepted(Replica accepted) {
+    if (!accepted.equals(replica)) {
+      return;
+    }
+    MemberIdentity self = directory.identity().orElseThrow();
+    directory.markAccepted(self);
+    joinProgress = "";
+    if (suspended != null) {
+      LOG.info("This node has rejoined as {}.", self.id());
+      router = accepted.router(init);
+      suspended = null;
+    }
+    if (directory.hasQuarantinedStore(self) && accepted.log().readBarrier().join()) {
+      directory.deleteQuarantinedStore(self);
+    }
+  }
+
+  private void start(MemberIdentity self) {
+    Replica started;
+    try {
+      if (self.accepted() && !Files.exists(directory.log(self))) {
+        throw new Fault(Sentinel.LOG_DAMAGED, "%s is missing.".formatted(directory.log(self)));
+      }
+      started = Replica.open(self, node, () -> joinProgress);
+    } catch (Fault fault) {
+      if (!isDamage(fault)) {
+        throw fault;
+      }
+      repair(self, fault, fault.sentinel() == Sentinel.STORE_CORRUPTED);
+      return;
+    }
+    replica = started;
+    if (suspended == null) {
+      router = started.router(init);
+    }
+    // Stopping a replica waits for its threads, one of which may have reported the failure.
+    var unused =
+        started
+            .failure()
+            .thenAcceptAsync(
+                fault -> onFailure(started, fault),
+                task -> new Thread(task, "pawl-supervisor").start());
+  }
+
+  private void onFailure(Replica failed, Fault fault) {
+    try {
+      if (isDamage(fault)) {
+        stepAside(failed, fault);
+      } else if (failed.equals(replica)) {
+        onFatal.accept(fault);
+      }
+    } catch (RuntimeException e) {
+      onFatal.accept(e);
+    }
+  }
+
+  private synchronized void stepAside(Replica failed, Fault damage) {
+    if (!failed.equals(replica)) {
+      return;
+    }
+    try {
+      stop();
+    } catch (Fault e) {
+      LOG.warn("The damaged member did not stop cleanly.", e);
+    }
+    // The log was closed cleanly, so a flaw in it is not a torn write, and must not be truncated.
+    MemberIdentity self = directory.identity().orElseThrow();
+    boolean isStoreOrSnapshot =
+        damage.sentinel() == Sentinel.STORE_CORRUPTED
+            || damage.sentinel() == Sentinel.SNAPSHOT_MALFORMED;
+    repair(self, damage, isStoreOrSnapshot && directory.summarizeLog(self).isIntact());
+  }
+
+  /**
+   * Restarts a damaged member, which rebuilds a missing store from the snapshot and the log, and a
+   * corrupt snapshot from the store. If that is not possible, suspends it.
+   *
+   * @param mayRestart whether the member's log and votes can still be trusted
+   */
+  private void repair(MemberIdentity self, Fault damage, boolean mayRestart) {
+    boolean isStore = damage.sentinel() == Sentinel.STORE_CORRUPTED;
+    if (mayRestart
+        && localRepairs < MAX_LOCAL_REPAIRS
+        && (!isStore || RatisLog.canRebuildStore(directory.log(self), self.clusterId()))) {
+      localRepairs++;
+      LOG.warn(
+          "Repairing this member from its own files. {}: {}", damage.sentinel(), damage.detail());
+      if (isStore) {
+        directory.quarantineStore(self, node.engine());
+      }
+      start(self);
+      return;
+    }
+    suspensions.incrementAndGet();
+    joinProgress = "";
+    if (suspended == null) {
+      // The detail is for the server log only, because it may name a value.
+      suspended = SuspendedMember.damaged(node, self, damage.sentinel().description());
+    }
+    LOG.error("{}: {} {}", damage.sentinel(), damage.detail(), refusal().detail());
+  }
+
+  /** Stops serving, and then stops the replica, which ends its leadership. */
+  synchronized void stop() {
+    router = standbyRouter;
+    Replica running = replica;
+    replica = null;
+    if (running != null) {
+      running.close();
+    }
+  }
+
+  @Override
+  public synchronized void close() {
+    closed = true;
+    stop();
+  }
+}

@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.node;
+
+import static java.util.stream.Collectors.joining;
+
+import com.google.errorprone.annotations.FormatMethod;
+import io.pawl.app.service.cluster.ClusterView.Report;
+import io.pawl.domain.LogPosition;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.Member;
+import io.pawl.ports.MemberStatus;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/**
+ * What the reachable nodes report about their members, and whether that makes a recovery safe.
+ *
+ * @param members the latest configuration in this member's log
+ * @param others the responses of the other nodes, which may belong to any cluster
+ */
+record Survey(MemberStatus self, List<Member> members, List<MemberStatus> others) {
+
+  /** Asks the members, and also the {@code --join} nodes in case members have moved. */
+  static CompletableFuture<Survey> take(
+      NodeResources node, MemberStatus self, List<Member> members) {
+    return node.peers()
+        .statuses(node.addressesOf(members))
+        .thenApply(all -> all.stream().filter(it -> !it.member().equals(self.member())))
+        .thenApply(others -> new Survey(self, members, others.distinct().toList()));
+  }
+
+  /** Whether a node belongs to a cluster that was recovered from all that this member has. */
+  static boolean supersedes(MemberStatus other, MemberStatus member) {
+    return other
+        .origin()
+        .filter(origin -> origin.cluster().equals(member.cluster().toString()))
+        .filter(origin -> !isNewer(member.log().last(), origin.last()))
+        .isPresent();
+  }
+
+  private static boolean isNewer(LogPosition one, LogPosition other) {
+    return LogPosition.BY_RECENCY.compare(one, other) > 0;
+  }
+
+  /** The responses from this member's cluster, including its own. */
+  Stream<MemberStatus> reachable() {
+    return Stream.concat(Stream.of(self), others.stream())
+        .filter(status -> status.cluster().equals(self.cluster()));
+  }
+
+  /** Reports on every node that responded, and on every member that did not. */
+  List<Report> reports() {
+    return Stream.concat(
+            reachable().map(status -> new Report(status.member(), Optional.of(status))),
+            members.stream()
+                .filter(member -> statusOf(member).findAny().isEmpty())
+                .map(member -> new Report(member, Optional.empty())))
+        .sorted(Comparator.comparing(report -> report.member().id()))
+        .toList();
+  }
+
+  /** There is more than one status if both a member and a copy of it respond. */
+  private Stream<MemberStatus> statusOf(Member member) {
+    return reachable().filter(status -> status.member().id().equals(member.id()));
+  }
+
+  /**
+   * Checks that this member's log contains every acknowledged write. The argument is that of Raft's
+   * election restriction: a committed entry is in a majority of the logs, so the newest log has it
+   * unless a majority is left out of the comparison.
+   *
+   * @throws Fault {@code RECOVERY_UNSAFE}
+   */
+  void requireLossless() {
+    for (MemberStatus other : others) {
+      if (supersedes(other, self)) {
+        throw unsafe("%s has already recovered this cluster.", other.member().node());
+      }
+    }
+    MemberStatus newest =
+        reachable()
+            .max(Comparator.comparing(status -> status.log().last(), LogPosition.BY_RECENCY))
+            .orElseThrow();
+    if (isNewer(newest.log().last(), self.log().last())) {
+      throw unsafe(
+          "The log of %s ends at %s, but %s at %s has a newer one, which ends at %s.",
+          self.member().node(),
+          self.log().last(),
+          newest.member().node(),
+          newest.member().http(),
+          newest.log().last());
+    }
+    if (members.isEmpty()) {
+      throw unsafe("The log of %s does not list the members.", self.member().node());
+    }
+    List<Member> missing =
+        members.stream()
+            .filter(member -> statusOf(member).noneMatch(MemberStatus::hasCompleteLog))
+            .toList();
+    if (2 * missing.size() > members.size()) {
+      throw unsafe(
+          "A majority of the members is unreachable or damaged, and may have had later writes: %s.",
+          missing.stream().map(Member::node).sorted().collect(joining(", ")));
+    }
+  }
+
+  @FormatMethod
+  private static Fault unsafe(String format, Object... arguments) {
+    return new Fault(Sentinel.RECOVERY_UNSAFE, String.format(format, arguments));
+  }
+
+  /**
+   * Refuses a recovery while the old cluster can still elect a leader. Having no leader is not
+   * enough, because that is also true during every election.
+   *
+   * @param members the status of each member; empty for one that is unreachable
+   */
+  static void requireMajorityLost(List<Optional<MemberStatus>> members) {
+    List<MemberStatus> running =
+        members.stream().flatMap(Optional::stream).filter(it -> !it.isSuspended()).toList();
+    boolean hasCandidate = running.stream().anyMatch(member -> member.notReadyReason().isEmpty());
+    if (2 * running.size() > members.size() && hasCandidate) {
+      String names = running.stream().map(it -> it.member().node()).collect(joining(", "));
+      throw new Fault(
+          Sentinel.RECOVERY_REFUSED, "A majority of the members is running: %s.".formatted(names));
+    }
+  }
+}

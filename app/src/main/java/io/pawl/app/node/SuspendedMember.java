@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.node;
+
+import io.pawl.adapters.ratis.LogSummary;
+import io.pawl.app.service.cluster.ClusterView.Report;
+import io.pawl.app.service.cluster.StandbyService;
+import io.pawl.domain.LogPosition;
+import io.pawl.ports.MemberStatus;
+import io.pawl.ports.ReplicatedLog;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * A member that must not run under its id, because its data is a copy or is damaged. It may have
+ * forgotten a vote or an entry. Its data stays in place, and can be compared and recovered, until
+ * the cluster has accepted a successor.
+ *
+ * @param role one of the roles of a suspended member in {@link MemberStatus}
+ * @param reason why it is suspended, and what happens next. Anyone may read it
+ */
+record SuspendedMember(
+    NodeResources node, MemberIdentity identity, LogSummary log, String role, String reason)
+    implements StandbyService.StoredMember {
+
+  private static final String REJOINS =
+      " It rejoins as a new member once its cluster has a leader. If that cannot happen, see `pawl"
+          + " recover`. After `pawl recover --force`, start it with an empty data directory.";
+
+  /** Suspends the member in a copied data directory. */
+  static SuspendedMember copied(NodeResources node, MemberIdentity identity) {
+    LogSummary log = node.directory().summarizeLog(identity);
+    return new SuspendedMember(
+        node,
+        identity,
+        log,
+        log.isIntact() ? MemberStatus.COPIED : MemberStatus.DAMAGED,
+        "The data directory was copied, or --listen has changed."
+            + (log.members().size() == 1 ? " To resume, run `pawl recover`." : REJOINS));
+  }
+
+  /** Suspends a member that cannot repair itself from its own files. */
+  static SuspendedMember damaged(NodeResources node, MemberIdentity identity, String damage) {
+    LogSummary log = node.directory().summarizeLog(identity);
+    boolean hasNoPeers = log.members().size() == 1 || node.addressesOf(log.members()).isEmpty();
+    String alone =
+        " There is no other member to repair it from. Restore a backup with `pawl init --from` on"
+            + " a node with an empty data directory, or salvage what is still readable with `pawl"
+            + " recover --force`.";
+    return new SuspendedMember(
+        node, identity, log, MemberStatus.DAMAGED, damage + (hasNoPeers ? alone : REJOINS));
+  }
+
+  /** Suspends a member whose successor had not been accepted yet when the node was stopped. */
+  static SuspendedMember rejoining(NodeResources node, MemberIdentity identity) {
+    return new SuspendedMember(
+        node,
+        identity,
+        node.directory().summarizeLog(identity),
+        MemberStatus.REJOINING,
+        "This member's data was copied or damaged." + REJOINS);
+  }
+
+  @Override
+  public MemberStatus status() {
+    LogPosition last = log.last();
+    return node.status(
+        identity,
+        new ReplicatedLog.Status(role, last.term(), 0, 0, last),
+        Optional.empty(),
+        0,
+        Optional.of(reason));
+  }
+
+  @Override
+  public CompletableFuture<List<Report>> survey() {
+    return Survey.take(node, status(), log.members()).thenApply(Survey::reports);
+  }
+}

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.service.cluster;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.pawl.app.pipeline.Operation;
+import io.pawl.domain.access.Permission;
+import io.pawl.domain.fault.Fault;
+import io.pawl.ports.MemberStatus;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * Reports on a node that serves no state, because it has none or because its member is suspended.
+ *
+ * @param reason why the node refuses requests. Anyone may read it
+ */
+public record StandbyService(Supplier<Fault> reason, Supplier<Optional<StoredMember>> stored) {
+
+  /** A member that is not running, as found in the data directory. */
+  public interface StoredMember {
+    MemberStatus status();
+
+    /** Asks the other members for their status. Never fails. */
+    CompletableFuture<List<ClusterView.Report>> survey();
+  }
+
+  public Operation<MemberStatus> status() {
+    return StatusService.monitor("status", context -> completedFuture(member().status()));
+  }
+
+  public Operation<List<ClusterView.Report>> members() {
+    return StatusService.monitor("member.list", context -> context.resume(member().survey()));
+  }
+
+  /** Refuses a request regardless of its credentials. */
+  public <T> Operation<T> refuse() {
+    return Operation.<T>refused(Permission.PUBLIC, reason.get()).routine();
+  }
+
+  private StoredMember member() {
+    return stored.get().orElseThrow(reason);
+  }
+}

@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import com.google.common.base.Splitter;
+import io.pawl.domain.LogPosition;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.ports.DiskSpace;
+import io.pawl.ports.Member;
+import io.pawl.ports.MemberStatus;
+import io.pawl.ports.MemberStatus.Origin;
+import io.pawl.ports.ReplicatedLog;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Each member is written as {@code STATE[:TERM:INDEX]}. It is up, down, up without usable keys, up
+ * and remembering a dead leader, copied, damaged, in a foreign cluster, or in a cluster that was
+ * recovered from that position.
+ */
+final class SurveyTest {
+  private static final ClusterId CLUSTER = new ClusterId(1, 2);
+
+  @ParameterizedTest
+  @CsvSource({
+    "up, true",
+    "up up down, true",
+    "up keyless down, true",
+    "following down down, false",
+    "up down down, false",
+    "up copied damaged, false",
+    "up down, false",
+    "up up down down, false",
+    "keyless keyless down, false",
+  })
+  void recovery_is_refused_while_a_majority_can_elect_a_leader(String members, boolean isRefused) {
+    Fault refusal =
+        catchThrowableOfType(Fault.class, () -> Survey.requireMajorityLost(statuses(members)));
+
+    assertThat(refusal != null).isEqualTo(isRefused);
+  }
+
+  /** The recovery starts from the first member. */
+  @ParameterizedTest
+  @CsvSource({
+    "copied,",
+    "up down,",
+    "copied copied down,",
+    "copied:2:5 copied:1:9 copied:2:4,",
+    "copied copied foreign:9:9,",
+    "copied:1:9 copied:2:5 down, n1 at a:1 has a newer one",
+    "copied:2:4 up:2:4 damaged:2:5, n2 at a:2 has a newer one",
+    "copied down down, 'later writes: n1, n2'",
+    "copied damaged foreign, 'later writes: n1, n2'",
+    "damaged, later writes: n0",
+    "copied:2:5 recovered:2:5 copied:2:5, n1 has already recovered",
+    "copied:2:6 recovered:2:5 copied:2:5,",
+  })
+  void recovery_needs_the_newest_log_and_no_majority_left_out(String members, String refusal) {
+    List<Optional<MemberStatus>> statuses = statuses(members);
+    Survey survey =
+        new Survey(
+            statuses.get(0).orElseThrow(),
+            IntStream.range(0, statuses.size()).mapToObj(SurveyTest::member).toList(),
+            statuses.stream().skip(1).flatMap(Optional::stream).toList());
+
+    Fault fault = catchThrowableOfType(Fault.class, survey::requireLossless);
+
+    if (refusal == null) {
+      assertThat(fault).isNull();
+    } else {
+      assertThat(fault).hasMessageStartingWith("RECOVERY_UNSAFE").hasMessageContaining(refusal);
+    }
+  }
+
+  private static Member member(int i) {
+    return new Member("n%s-1".formatted(i), "b:" + i, "a:" + i);
+  }
+
+  private static List<Optional<MemberStatus>> statuses(String members) {
+    List<String> each = Splitter.on(' ').splitToList(members);
+    return IntStream.range(0, each.size()).mapToObj(i -> status(member(i), each.get(i))).toList();
+  }
+
+  private static Optional<MemberStatus> status(Member member, String description) {
+    List<String> parts = Splitter.on(':').splitToList(description + ":1:1");
+    String state = parts.get(0);
+    LogPosition last = new LogPosition(Long.parseLong(parts.get(1)), Long.parseLong(parts.get(2)));
+    String role = List.of("copied", "damaged").contains(state) ? state : "follower";
+    MemberStatus status =
+        new MemberStatus(
+            member,
+            List.of("foreign", "recovered").contains(state) ? new ClusterId(3, 4) : CLUSTER,
+            new ReplicatedLog.Status(role, 1, 1, 1, last),
+            state.equals("following") ? Optional.of("n2") : Optional.empty(),
+            1,
+            "engine",
+            "version",
+            "file",
+            List.of(),
+            state.equals("keyless") ? Optional.of("No KEK.") : Optional.empty(),
+            Optional.empty(),
+            new DiskSpace(0, 0),
+            state.equals("recovered")
+                ? Optional.of(new Origin(CLUSTER.toString(), last))
+                : Optional.empty());
+    return state.equals("down") ? Optional.empty() : Optional.of(status);
+  }
+}

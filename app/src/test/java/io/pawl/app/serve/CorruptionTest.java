@@ -1,0 +1,198 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.serve;
+
+import static io.pawl.app.serve.TestHttpClient.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.app.client.PawlClient;
+import io.pawl.app.serve.TestCluster.Kind;
+import io.pawl.domain.wire.Bytes;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Flips bits in the files of real members, which must step aside and repair themselves. */
+@Tag("faults")
+final class CorruptionTest {
+  private static final int VALUES = 8;
+
+  /** Too large for the row cache, so that reads reach the engine. */
+  private static final String CONTENT = "x".repeat(100_000);
+
+  private static final String STORE = ".*\\.(sst|blob)";
+  private static final String SNAPSHOT = "snapshot\\.[0-9_]+";
+  private static final String SEGMENT = "log_.*";
+
+  @TempDir Path directory;
+  private TestCluster cluster;
+
+  private void start(int size) throws IOException {
+    cluster =
+        new TestCluster(
+            directory,
+            Kind.IN_PROCESS,
+            IntStream.range(0, size).mapToObj(i -> "rocksdb").toArray(String[]::new));
+    for (int i = 0; i < VALUES; i++) {
+      assertThat(cluster.member(0).put("v" + i, CONTENT).statusCode()).isEqualTo(204);
+    }
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    cluster.close();
+  }
+
+  /** Also flushes the store to its files. */
+  private void takeSnapshot(int member) {
+    cluster.node(member).awaitReady();
+    assertThat(cluster.member(member).send("POST", "/v1/snapshot", "").statusCode()).isEqualTo(200);
+  }
+
+  private Path corrupt(int member, String files) throws IOException {
+    Path file = TestDirectories.largestFile(cluster.node(member).data, files);
+    // A segment ends with padding, so its middle may be unused.
+    TestDirectories.corrupt(
+        file, files.startsWith("log_") ? CONTENT.length() / 2 : Files.size(file) / 2);
+    return file;
+  }
+
+  /** Reads the values lazily and without retries, and returns the statuses. */
+  private IntStream read(int member) {
+    return IntStream.range(0, VALUES)
+        .map(i -> cluster.member(member).get("/v1/values/v" + i).statusCode());
+  }
+
+  private void assertServesEverything(int member) {
+    await(() -> "all values are readable", () -> read(member).allMatch(status -> status == 200));
+    assertThat(cluster.member(member).get("/v1/values/v0").body()).isEqualTo(CONTENT);
+    cluster.node(member).awaitReady();
+  }
+
+  @Test
+  void a_leader_that_reads_a_corrupt_row_steps_down_and_rebuilds_its_store() throws IOException {
+    start(3);
+    int leader = cluster.leader();
+    String id = cluster.member(leader).status().id();
+    long term = cluster.member(leader).status().term().orElseThrow();
+    takeSnapshot(leader);
+    corrupt(leader, STORE);
+
+    assertThat(read(leader).boxed().toList()).contains(503).isSubsetOf(200, 503);
+
+    try (PawlClient pawl = cluster.client(leader)) {
+      for (int i = 0; i < VALUES; i++) {
+        assertThat(pawl.get("v" + i).orElseThrow().text()).isEqualTo(CONTENT);
+      }
+    }
+    assertServesEverything(leader);
+    assertThat(cluster.member(leader).status().id()).isEqualTo(id);
+    assertThat(cluster.member(leader).status().term().orElseThrow()).isGreaterThan(term);
+    Path quarantined = cluster.node(leader).memberDirectory().resolve("corrupt-store");
+    await(() -> "the corrupt store is deleted", () -> !Files.exists(quarantined));
+  }
+
+  @Test
+  void a_leader_replaces_a_corrupt_snapshot_instead_of_sending_it() throws IOException {
+    start(1);
+    takeSnapshot(0);
+    corrupt(0, SNAPSHOT);
+
+    cluster.start(cluster.add("mvstore"));
+
+    assertServesEverything(1);
+    assertThat(TestDirectories.listRecursively(cluster.node(1).data))
+        .noneMatch(file -> file.toString().contains(".corrupt"));
+  }
+
+  @Test
+  void a_member_that_cannot_repair_itself_rejoins_under_a_new_id() throws IOException {
+    start(3);
+    String id = cluster.member(0).status().id();
+    takeSnapshot(0);
+    corrupt(0, SNAPSHOT);
+    Path store = corrupt(0, STORE);
+
+    // The scan for a backup runs into the corruption. This node was started without --join.
+    assertThat(cluster.member(0).send("POST", "/v1/backup", "").statusCode()).isEqualTo(503);
+
+    assertServesEverything(0);
+    assertThat(cluster.member(0).status().id()).isNotEqualTo(id);
+    assertThat(store.getParent().getParent()).doesNotExist();
+    cluster.awaitMembers(0, 1, 2);
+  }
+
+  @Test
+  void a_member_with_a_corrupt_log_does_not_vote_and_keeps_its_data_until_it_has_rejoined()
+      throws IOException {
+    start(3);
+    cluster.node(2).awaitReady();
+    cluster.stopAll();
+    Path segment = corrupt(2, SEGMENT);
+    Bytes damaged = Bytes.wrap(Files.readAllBytes(segment));
+
+    cluster.start(2);
+    cluster.start(0);
+
+    assertThat(cluster.member(2).notReadyReason()).contains("MEMBER_SUSPENDED", "rejoins");
+    assertThat(cluster.member(0).members().get(2).role()).contains("damaged");
+    assertThat(cluster.member(0).get("/v1/values/v0").body()).contains("NO_LEADER");
+    assertThat(Bytes.wrap(Files.readAllBytes(segment))).isEqualTo(damaged);
+
+    cluster.start(1);
+
+    assertServesEverything(2);
+    assertThat(segment).doesNotExist();
+  }
+
+  @Test
+  void a_leader_that_reads_a_corrupt_segment_for_a_follower_steps_aside() throws IOException {
+    start(1);
+    // Enough to evict the first segment from Ratis' cache.
+    for (int i = 0; i < 40; i++) {
+      assertThat(cluster.member(0).put("large", CONTENT.repeat(10)).statusCode()).isEqualTo(204);
+    }
+    corrupt(0, "log_0-.*");
+
+    cluster.start(cluster.add("rocksdb"));
+
+    await(
+        () -> "the leader is suspended",
+        () -> cluster.member(0).notReadyReason().contains("The Raft log is corrupt."));
+  }
+
+  @Test
+  void a_sole_member_with_a_corrupt_log_says_how_to_salvage_its_data() throws IOException {
+    start(1);
+    cluster.stop(0);
+    corrupt(0, SEGMENT);
+
+    cluster.start(0);
+
+    assertThat(cluster.member(0).notReadyReason()).contains("pawl recover --force");
+    try (PawlClient pawl = cluster.client(0)) {
+      pawl.forceRecovery();
+    }
+    assertServesEverything(0);
+  }
+
+  @Test
+  void a_member_stops_repairing_a_disk_that_keeps_corrupting_data() throws IOException {
+    start(1);
+    takeSnapshot(0);
+    Path store = cluster.node(0).memberDirectory().resolve("store-rocksdb");
+    for (int repairs = 0; repairs <= 3; repairs++) {
+      cluster.node(0).awaitReady();
+      TestDirectories.corrupt(TestDirectories.largestFile(store, STORE));
+      assertThat(read(0).anyMatch(status -> status == 503)).isTrue();
+    }
+
+    await(
+        () -> "the member stays suspended",
+        () -> cluster.member(0).notReadyReason().contains("Restore a backup"));
+  }
+}
