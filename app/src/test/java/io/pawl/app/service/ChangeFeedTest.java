@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.base.Strings;
-import com.google.common.collect.Iterables;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.app.service.values.ChangeFeed;
 import io.pawl.app.service.values.ChangeFeed.Batch;
@@ -271,7 +270,7 @@ final class ChangeFeedTest {
     }
 
     void assertReceives(List<Event> history) {
-      while (confirmed < Iterables.getLast(history).revision()) {
+      while (confirmed < history.get(history.size() - 1).revision()) {
         follower.await(pending);
         poll();
       }
