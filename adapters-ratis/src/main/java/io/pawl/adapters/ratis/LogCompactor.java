@@ -29,8 +29,7 @@ record LogCompactor(ReplicatedLog log, RaftLog entries, Path groupDirectory) {
     // The segment may end with one of Ratis' own entries, which a snapshot cannot end with. A
     // proposal after it lets the snapshot cover the whole segment, and keeps the log nonempty.
     var unused = log.propose(NOOP).join();
-    // The first attempt may return a snapshot that was already in progress.
-    if (!log.readBarrier().join() || !(snapshotPasses(last) || snapshotPasses(last))) {
+    if (!log.readBarrier().join() || takeSnapshotAfter(last) <= last) {
       throw new Fault(
           Sentinel.NO_LEADER, "No entry could be committed after entry %s.".formatted(last));
     }
@@ -45,8 +44,10 @@ record LogCompactor(ReplicatedLog log, RaftLog entries, Path groupDirectory) {
     }
   }
 
-  private boolean snapshotPasses(long index) {
-    return log.takeSnapshot().join().index() > index;
+  /** Tries twice, because the first attempt may join a snapshot that was already in progress. */
+  private long takeSnapshotAfter(long index) {
+    long taken = log.takeSnapshot().join().index();
+    return taken > index ? taken : log.takeSnapshot().join().index();
   }
 
   /** Ratis deletes the segments in the background, and does not report when it has finished. */

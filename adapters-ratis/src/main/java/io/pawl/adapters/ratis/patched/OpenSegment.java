@@ -21,7 +21,8 @@ public final class OpenSegment {
    * @return the index of the last entry in the log
    */
   public static long close(RaftLog log) {
-    try (AutoCloseableLock unused = ((SegmentedRaftLog) log).writeLock()) {
+    AutoCloseableLock lock = ((SegmentedRaftLog) log).writeLock();
+    try (lock) {
       Object cache = field(log, "cache");
       Object worker = field(log, "fileLogWorker");
       if (method(cache, "getOpenSegment").invoke(cache) instanceof LogSegment open
