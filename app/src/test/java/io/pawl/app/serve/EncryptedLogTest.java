@@ -78,6 +78,30 @@ final class EncryptedLogTest {
     }
   }
 
+  @Test
+  void a_follower_with_a_token_planted_in_its_log_rejoins_as_a_new_member() throws IOException {
+    try (TestCluster cluster = threeMembers()) {
+      int victim = (cluster.leader() + 1) % cluster.size();
+      assertThat(cluster.member(victim).put("a", SECRET).statusCode()).isEqualTo(204);
+      String oldId = cluster.member(victim).status().id();
+      cluster.stop(victim);
+      Path log = cluster.node(victim).memberDirectory().resolve("log");
+      List<LogEntryProto> entries = LogFiles.read(log);
+      long term = entries.get(entries.size() - 1).getTerm();
+      entries.add(LogFiles.plantedToken("pawl_evil", term, entries.size()));
+      LogFiles.write(log, entries.stream().map(LogEntryProto::toByteArray).toList(), 0);
+
+      cluster.start(victim);
+      cluster.awaitMembers(0, 1, 2);
+
+      TestHttpClient member = cluster.member(victim);
+      assertThat(member.status().id()).isNotEqualTo(oldId);
+      assertThat(member.get("/v1/values/a").body()).isEqualTo(SECRET);
+      assertThat(member.send("GET", "/v1/values/a", "", "Authorization", "Bearer pawl_evil").body())
+          .contains("TOKEN_UNKNOWN");
+    }
+  }
+
   private static void addEnvelope(LogEntryProto entry, Set<Envelope> envelopes) {
     Bytes data = Bytes.wrap(entry.getStateMachineLogEntry().getLogData().toByteArray());
     if (Envelope.decode(data) instanceof Decoded.Value<Envelope> envelope) {
