@@ -75,7 +75,7 @@ final class MemberCommands {
             member.listen(),
             member.state().equals("up"),
             member.role().orElse(null),
-            member.leader().orElse(null),
+            member.leader().filter(name -> !name.isEmpty()).orElse(null),
             member.term().orElse(null),
             member.applied().orElse(null),
             member.committed().orElse(null),
