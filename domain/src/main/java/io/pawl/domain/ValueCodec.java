@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain;
 
-import com.google.common.primitives.Ints;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.value.ChangedValue;
 import io.pawl.domain.value.ValueHistory;
@@ -54,8 +53,14 @@ final class ValueCodec {
         in.u64("deleted_at"),
         in.flag("destroyed"),
         new DekId(in.u32("dek_id")),
-        Ints.checkedCast(in.u32("length")),
+        readLength(in),
         readType(in));
+  }
+
+  private static int readLength(ByteReader in) {
+    long length = in.u32("length");
+    in.require(length <= Integer.MAX_VALUE, "Invalid value length %s.", length);
+    return (int) length;
   }
 
   /** Writes a media type, which is always ASCII. */

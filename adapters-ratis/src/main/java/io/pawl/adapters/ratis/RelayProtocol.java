@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis;
 
+import com.google.common.base.Enums;
 import io.pawl.domain.Result;
 import io.pawl.domain.StoredResult;
 import io.pawl.domain.fault.Fault;
@@ -138,11 +139,18 @@ final class RelayProtocol {
           StoredResult.decode(reader.bytes(reader.u16("length"), "result"))
               .orElseThrow()
               .toResult();
-      case REFUSED ->
-          new Result.Refused(Sentinel.valueOf(reader.string("sentinel")), reader.string("detail"));
+      case REFUSED -> new Result.Refused(readSentinel(reader), reader.string("detail"));
       case UNKNOWN -> new Result.Unknown();
       default -> throw reader.malformed(Sentinel.INPUT_MALFORMED, "Unknown result kind %s.", kind);
     };
+  }
+
+  private static Sentinel readSentinel(ByteReader reader) {
+    String name = reader.string("sentinel");
+    return Enums.getIfPresent(Sentinel.class, name)
+        .toJavaUtil()
+        .orElseThrow(
+            () -> reader.malformed(Sentinel.INPUT_MALFORMED, "Unknown sentinel %s.", name));
   }
 
   private static MethodDescriptor<Bytes, Bytes> method(String name) {

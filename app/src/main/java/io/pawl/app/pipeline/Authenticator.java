@@ -38,7 +38,8 @@ public record Authenticator(boolean hasTls, Set<String> operators) {
         .access()
         .token(digest)
         .filter(token -> !token.isExpiredAt(now))
-        .orElseThrow(() -> new Fault(Sentinel.TOKEN_UNKNOWN, ""));
+        .orElseThrow(
+            () -> new Fault(Sentinel.TOKEN_UNKNOWN, "The token is invalid, expired or revoked."));
   }
 
   /** The principal of the connection. Throws {@code NOT_AUTHENTICATED}, which is final. */

@@ -14,7 +14,7 @@ public record ClusterId(long high, long low) {
 
   /** Parses the output of {@link #toString}. */
   public static ClusterId parse(String hex) {
-    checkArgument(hex.length() == 2 * HALF, "Invalid cluster id '%s'.", hex);
+    checkArgument(hex.matches("\\p{XDigit}{32}"), "Invalid cluster id '%s'.", hex);
     return new ClusterId(
         HexFormat.fromHexDigitsToLong(hex, 0, HALF),
         HexFormat.fromHexDigitsToLong(hex, HALF, 2 * HALF));

@@ -20,7 +20,7 @@ public sealed interface Incarnation {
      * @throws IllegalArgumentException if the input is not 32 hex digits
      */
     public static Present parse(String hex) {
-      checkArgument(hex.length() == 32, "An incarnation must be 32 hex digits.");
+      checkArgument(hex.matches("\\p{XDigit}{32}"), "An incarnation must be 32 hex digits.");
       return new Present(
           HexFormat.fromHexDigitsToLong(hex, 0, 16), HexFormat.fromHexDigitsToLong(hex, 16, 32));
     }

@@ -180,7 +180,11 @@ public record TokenService(Entropy entropy) {
         "token.revoke-self",
         Permission.SELF_SERVICE,
         context -> {
-          Token token = context.token().orElseThrow(() -> new Fault(Sentinel.TOKEN_NOT_FOUND, ""));
+          Token token =
+              context
+                  .token()
+                  .orElseThrow(
+                      () -> new Fault(Sentinel.TOKEN_NOT_FOUND, "The request presents no token."));
           // A principal's tokens share one scope, so the client's key could replay another
           // revocation.
           return context.proposeFresh(revocation(token)).thenApply(Result::orThrow);
@@ -191,7 +195,9 @@ public record TokenService(Entropy entropy) {
     if (token.isEmpty()) {
       // An earlier attempt may be the reason why it is gone.
       Result earlier =
-          context.earlierResult().orElseThrow(() -> new Fault(Sentinel.TOKEN_NOT_FOUND, ""));
+          context
+              .earlierResult()
+              .orElseThrow(() -> new Fault(Sentinel.TOKEN_NOT_FOUND, "No token has this id."));
       return completedFuture(earlier.orThrow());
     }
     return context.propose(revocation(token.get())).thenApply(Result::orThrow);
