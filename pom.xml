@@ -46,6 +46,7 @@
 
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
+    <jazzer.version>0.30.0</jazzer.version>
     <!-- Pinned: see docs/adr/0005-pin-jqwik-to-1-9-3.md. -->
     <jqwik.version>1.9.3</jqwik.version>
     <junit.version>5.14.4</junit.version>
@@ -59,8 +60,8 @@
     <nullaway.version>0.14.3</nullaway.version>
 
     <pawl.app.forks>2</pawl.app.forks>
-    <!-- Tests tagged "faults" are slow, and run only with -Pfaults. -->
-    <pawl.excluded.tags>faults</pawl.excluded.tags>
+    <!-- Tests with these tags are slow, and run only in the profile of the same name. -->
+    <pawl.excluded.tags>faults,fuzz</pawl.excluded.tags>
     <pawl.included.tags/>
     <pawl.jqwik.tries>100</pawl.jqwik.tries>
   </properties>
@@ -435,6 +436,24 @@
         <pawl.excluded.tags/>
         <pawl.included.tags>faults</pawl.included.tags>
       </properties>
+    </profile>
+
+    <!-- Runs only Jazzer, which no other build needs. -->
+    <profile>
+      <id>fuzz</id>
+      <properties>
+        <pawl.app.forks>1</pawl.app.forks>
+        <pawl.excluded.tags/>
+        <pawl.included.tags>fuzz</pawl.included.tags>
+      </properties>
+      <dependencies>
+        <dependency>
+          <groupId>com.code-intelligence</groupId>
+          <artifactId>jazzer</artifactId>
+          <version>${jazzer.version}</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
     </profile>
   </profiles>
 </project>

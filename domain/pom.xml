@@ -57,6 +57,7 @@
             <configuration>
               <includes>
                 <include>**/model/**</include>
+                <include>**/RowCodecs*</include>
               </includes>
             </configuration>
           </execution>

@@ -10,25 +10,16 @@ import io.pawl.domain.Command.Bootstrap;
 import io.pawl.domain.arbitrary.DomainArbitraries;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.key.KeyRingCodec;
-import io.pawl.domain.value.ValueName;
-import io.pawl.domain.wire.ByteReader;
-import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 import io.pawl.domain.writer.Incarnation;
 import io.pawl.domain.writer.LocalEpoch;
 import io.pawl.domain.writer.NodeId;
 import io.pawl.domain.writer.Registration;
-import io.pawl.domain.writer.StoredRowCodec;
 import java.lang.management.ManagementFactory;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.BiPredicate;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -125,73 +116,17 @@ class CodecsTest {
     TestState state = TestState.bootstrapped();
     commands.forEach(state::execute);
     for (Map.Entry<Bytes, Bytes> row : state.rows().entrySet()) {
-      assertThat(reencode(state, row.getKey(), row.getValue())).isEqualTo(row.getValue());
+      assertThat(RowCodecs.reencode(row.getKey(), row.getValue())).isEqualTo(row.getValue());
       forEachCorruption(
           row.getValue(),
           mask,
           bytes -> {
             try {
-              assertThat(reencode(state, row.getKey(), bytes)).isEqualTo(bytes);
+              assertThat(RowCodecs.reencode(row.getKey(), bytes)).isEqualTo(bytes);
             } catch (Fault fault) {
               assertThat(fault.sentinel().name()).matches(".*_(MALFORMED|VERSION_UNKNOWN)");
             }
           });
-    }
-  }
-
-  /** Decodes {@code row} as if it were stored under {@code key}, and encodes the result. */
-  private static Bytes reencode(TestState state, Bytes key, Bytes row) {
-    State view = new State(new WithReplacedRow(state, key, row));
-    String table = new String(key.toArray(), StandardCharsets.ISO_8859_1).replaceAll("\\|.*", "");
-    return switch (table) {
-      case "!encryption" ->
-          key.equals(KeyRingCodec.KEY)
-              ? KeyRingCodec.encode(view.keys().ring().orElseThrow())
-              : StoredRowCodec.encodeValue(
-                  view.writers().get(StoredRowCodec.decodeKey(key).orElseThrow()).orElseThrow());
-      case "!value" -> ValueCodec.encode(view.values().history(name(key.suffix(7))).orElseThrow());
-      case "!change" ->
-          ValueCodec.encode(
-              view.changes().after(number(key.suffix(8)) - 1).items().get(0).values());
-      case "!grants" ->
-          AccessCodec.write(new ByteWriter(), view.access().grants(text(key.suffix(8)))).toBytes();
-      case "!token" ->
-          AccessCodec.write(new ByteWriter(), view.access().token(key.suffix(7)).orElseThrow())
-              .toBytes();
-      case "!result" -> {
-        RequestId id = parse(key.suffix(8), RequestId::read);
-        yield StoredResult.encode(view.results().get(id).orElseThrow());
-      }
-      default -> row;
-    };
-  }
-
-  private static String text(Bytes utf8) {
-    return new String(utf8.toArray(), StandardCharsets.UTF_8);
-  }
-
-  private static ValueName name(Bytes utf8) {
-    return new ValueName(text(utf8));
-  }
-
-  private static long number(Bytes bytes) {
-    return parse(bytes, in -> in.u64("number"));
-  }
-
-  private static <T> T parse(Bytes bytes, Function<ByteReader, T> parser) {
-    return Decoded.parse(bytes, Sentinel.ENTRY_MALFORMED, parser).orElseThrow();
-  }
-
-  /** A view of a store in which one row is replaced. */
-  private record WithReplacedRow(OrderedBytes store, Bytes key, Bytes row) implements OrderedBytes {
-    @Override
-    public Optional<Bytes> get(Bytes requested) {
-      return requested.equals(key) ? Optional.of(row) : store.get(requested);
-    }
-
-    @Override
-    public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
-      store.scan(from, (rowKey, stored) -> visitor.test(rowKey, rowKey.equals(key) ? row : stored));
     }
   }
 

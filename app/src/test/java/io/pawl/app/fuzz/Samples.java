@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.fuzz;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Streams;
+import io.pawl.app.service.InMemoryMember;
+import io.pawl.domain.Command;
+import io.pawl.domain.Command.Bootstrap;
+import io.pawl.domain.Command.Write;
+import io.pawl.domain.LogPosition;
+import io.pawl.domain.OrderedBytes;
+import io.pawl.domain.Proposal;
+import io.pawl.domain.RequestId;
+import io.pawl.domain.Result;
+import io.pawl.domain.State;
+import io.pawl.domain.StateMachine;
+import io.pawl.domain.access.AccessChange;
+import io.pawl.domain.access.Rule;
+import io.pawl.domain.access.Token;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.key.CreatedAt;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.key.WrappedDek;
+import io.pawl.domain.key.WrappedKey;
+import io.pawl.domain.seal.Envelope;
+import io.pawl.domain.seal.Nonce;
+import io.pawl.domain.seal.Salt;
+import io.pawl.domain.value.ValueChange;
+import io.pawl.domain.value.ValueChange.Condition;
+import io.pawl.domain.value.ValueName;
+import io.pawl.domain.wire.ByteWriter;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.domain.writer.Incarnation;
+import io.pawl.domain.writer.LocalEpoch;
+import io.pawl.domain.writer.NodeId;
+import io.pawl.domain.writer.NodeSlot;
+import io.pawl.domain.writer.Registration;
+import io.pawl.ports.contract.InMemoryStore;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/** A short log with every kind of command, and the state that it leads to. */
+public final class Samples {
+  public static final ClusterId CLUSTER = InMemoryMember.CLUSTER;
+
+  private static final DekId STORAGE = new DekId(1);
+  private static final DekId RAFT = new DekId(2);
+  private static final DekId ROTATED = new DekId(3);
+  private static final CreatedAt.Recorded TIME = new CreatedAt.Recorded(5);
+  private static final ValueName NAME = new ValueName("app/a");
+  private static final ValueName OTHER = new ValueName("app/b");
+  private static final Token TOKEN = new Token(Token.digestOf("app"), "app", false, 5, 9);
+  private static final Token REVOKED = new Token(Token.digestOf("ops"), "ops", true, 5, 0);
+
+  /** One proposal per entry. Some are refused. */
+  public static final ImmutableList<Proposal> LOG = log();
+
+  private Samples() {}
+
+  private static ImmutableList<Proposal> log() {
+    List<Command> commands = commands();
+    return IntStream.range(0, commands.size())
+        .mapToObj(index -> new Proposal(new RequestId(0, 0, index), commands.get(index)))
+        .collect(ImmutableList.toImmutableList());
+  }
+
+  private static List<Command> commands() {
+    return List.of(
+        new Bootstrap(TIME, key(STORAGE, 1), key(RAFT, 2), List.of(writer(STORAGE, 0))),
+        new Command.Register(writer(STORAGE, 1)),
+        new Command.Register(writer(STORAGE, 0)),
+        write(put(NAME), put(OTHER)),
+        write(put(NAME)),
+        write(new ValueChange.Undo(NAME, Condition.NONE)),
+        write(new ValueChange.Delete(NAME, Condition.ABSENT, false)),
+        write(new ValueChange.Delete(OTHER, Condition.NONE, false)),
+        write(new ValueChange.Mark(NAME, ValueChange.Mark.Kind.DESTROY, List.of(2L))),
+        new Command.Rotate(
+            TIME, Command.Rotate.Kind.ROTATE, Purpose.STORAGE, key(ROTATED, 3), writer(ROTATED, 0)),
+        write(new ValueChange.Reencrypt(NAME, 1, 4, envelope(ROTATED))),
+        new Command.Rewrap(TIME, List.of(key(STORAGE, 4), key(RAFT, 5), key(ROTATED, 6))),
+        new Command.ChangeAccess(new AccessChange.CreateToken(REVOKED, List.of(TOKEN.digest()))),
+        new Command.ChangeAccess(new AccessChange.CreateToken(TOKEN, List.of())),
+        new Command.ChangeAccess(new AccessChange.RevokeToken(REVOKED.digest())),
+        new Command.ChangeAccess(new AccessChange.Allow("app", new Rule(Rule.Level.READ, "x/"))),
+        new Command.ChangeAccess(new AccessChange.RemoveRules("app", "y/")),
+        new Command.ChangeAccess(new AccessChange.Deny("ops")),
+        new Command.ChangeAccess(new AccessChange.Restore("app")));
+  }
+
+  /** Returns a new store to which the whole log has been applied. */
+  public static InMemoryStore store() {
+    InMemoryStore store = new InMemoryStore();
+    apply(store, LOG);
+    return store;
+  }
+
+  /** Applies and commits one log entry. */
+  public static List<Result> apply(InMemoryStore store, List<Proposal> entry) {
+    State state = new State(store);
+    LogPosition next = new LogPosition(1, state.applied().index() + 1);
+    List<Result> results = StateMachine.apply(state, next, entry);
+    store.commit(state.pendingWrites());
+    return results;
+  }
+
+  static Map<Bytes, Bytes> rows(OrderedBytes store) {
+    Map<Bytes, Bytes> rows = new TreeMap<>();
+    store.scan(Bytes.EMPTY, (key, row) -> rows.put(key, row) == null);
+    return rows;
+  }
+
+  static Registration writer(DekId key, int epoch) {
+    return new Registration(
+        key, new NodeId(0xabcd), new LocalEpoch(epoch), new Incarnation.Present(1, epoch));
+  }
+
+  private static WrappedKey key(DekId id, long content) {
+    return new WrappedKey(id, new WrappedDek(new ByteWriter().u64(content).toBytes()));
+  }
+
+  private static Write write(ValueChange... changes) {
+    return new Write(5, List.of(changes));
+  }
+
+  private static ValueChange put(ValueName name) {
+    return new ValueChange.Put(name, Condition.NONE, "text/plain", envelope(STORAGE));
+  }
+
+  /** A well-formed envelope. The state machine never decrypts one. */
+  public static Bytes envelope(DekId key) {
+    Nonce nonce = new Nonce(new NodeSlot(0), new LocalEpoch(0), 1);
+    return new Envelope(key, new Salt(0, 0), nonce, Bytes.wrap(new byte[20])).bytes();
+  }
+}

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.fuzz;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.app.replica.KeySource;
+import io.pawl.app.replica.SnapshotFile;
+import io.pawl.app.replica.StoreApplier;
+import io.pawl.domain.seal.SecretBytes;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.contract.InMemoryStore;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Snapshots and backups, which share a format. One that is accepted must have the original rows.
+ */
+final class SnapshotTarget implements FuzzTarget {
+  /** Unwraps anything, so that only the file's own authentication protects its header. */
+  private static final KeySource KEYS =
+      (binding, wrapped) -> Optional.of(SecretBytes.filledBy(new FixedEntropy()::fill));
+
+  private final InMemoryStore original = Samples.store();
+  private final Path file;
+
+  SnapshotTarget(Path scratch) {
+    file = scratch.resolve("snapshot");
+  }
+
+  @Override
+  public List<Bytes> seeds() throws IOException {
+    var unused = new StoreApplier(Samples.CLUSTER, original, KEYS).writeSnapshot(file);
+    return List.of(Bytes.wrap(Files.readAllBytes(file)));
+  }
+
+  @Override
+  public void test(Bytes input) throws IOException {
+    Files.write(file, input.toArray());
+    Errors.unlessRejected(() -> SnapshotFile.verify(file, KEYS)).ifPresent(this::assertOriginal);
+  }
+
+  private void assertOriginal(SnapshotFile snapshot) {
+    Map<Bytes, Bytes> rows = new TreeMap<>();
+    snapshot.forEachRow(rows::put);
+    assertThat(rows).isEqualTo(Samples.rows(original));
+    assertThat(snapshot.cluster()).isEqualTo(Samples.CLUSTER);
+  }
+}

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.fuzz;
+
+import com.google.common.base.Ascii;
+import io.pawl.adapters.ratis.RelayTarget;
+import io.pawl.adapters.ratis.sealed.SegmentTarget;
+import io.pawl.app.cli.AuditTarget;
+import io.pawl.app.vault.KeyCacheTarget;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** Every {@link FuzzTarget}. */
+enum Target {
+  JSON(scratch -> new JsonTarget()),
+  ENTRY(scratch -> new EntryTarget()),
+  ROW(scratch -> new RowTarget()),
+  ENVELOPE(scratch -> new EnvelopeTarget()),
+  RELAY(scratch -> new RelayTarget()),
+  SEGMENT(SegmentTarget::new),
+  SNAPSHOT(SnapshotTarget::new),
+  KEY_CACHE(KeyCacheTarget::new),
+  PEM(PemTarget::new),
+  AUDIT(AuditTarget::new);
+
+  private interface Factory {
+    FuzzTarget create(Path scratch) throws IOException;
+  }
+
+  @SuppressWarnings("ImmutableEnumChecker") // The factories capture nothing.
+  private final Factory factory;
+
+  Target(Factory factory) {
+    this.factory = factory;
+  }
+
+  /**
+   * Creates the target.
+   *
+   * @param scratch an empty directory for its files
+   */
+  FuzzTarget create(Path scratch) throws IOException {
+    return factory.create(scratch);
+  }
+
+  @Override
+  public String toString() {
+    return Ascii.toLowerCase(name());
+  }
+}

@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain;
+
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.KeyRingCodec;
+import io.pawl.domain.value.ValueName;
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.ByteWriter;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.domain.wire.Decoded;
+import io.pawl.domain.writer.StoredRowCodec;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+
+/** Round-trips a row through the codec of its table. */
+public final class RowCodecs {
+  private RowCodecs() {}
+
+  /** Decodes {@code row} as if it were stored under {@code key}, and encodes the result. */
+  public static Bytes reencode(Bytes key, Bytes row) {
+    State view = new State(new SingleRow(key, row));
+    String table = new String(key.toArray(), StandardCharsets.ISO_8859_1).replaceAll("\\|.*", "");
+    return switch (table) {
+      case "!encryption" ->
+          key.equals(KeyRingCodec.KEY)
+              ? KeyRingCodec.encode(view.keys().ring().orElseThrow())
+              : StoredRowCodec.encodeValue(
+                  view.writers().get(StoredRowCodec.decodeKey(key).orElseThrow()).orElseThrow());
+      case "!value" -> ValueCodec.encode(view.values().history(name(key.suffix(7))).orElseThrow());
+      case "!change" ->
+          ValueCodec.encode(
+              view.changes().after(number(key.suffix(8)) - 1).items().get(0).values());
+      case "!grants" ->
+          AccessCodec.write(new ByteWriter(), view.access().grants(text(key.suffix(8)))).toBytes();
+      case "!token" ->
+          AccessCodec.write(new ByteWriter(), view.access().token(key.suffix(7)).orElseThrow())
+              .toBytes();
+      case "!result" -> {
+        RequestId id = parse(key.suffix(8), RequestId::read);
+        yield StoredResult.encode(view.results().get(id).orElseThrow());
+      }
+      case "!applied" ->
+          new ByteWriter()
+              .u64(view.applied().term())
+              .u64(view.applied().index())
+              .u64(view.digest())
+              .toBytes();
+      case "!count", "!revision", "!rules-version" -> Rows.u64(Rows.number(row));
+      default -> row;
+    };
+  }
+
+  private static String text(Bytes utf8) {
+    return new String(utf8.toArray(), StandardCharsets.UTF_8);
+  }
+
+  private static ValueName name(Bytes utf8) {
+    return new ValueName(text(utf8));
+  }
+
+  private static long number(Bytes bytes) {
+    return parse(bytes, in -> in.u64("number"));
+  }
+
+  private static <T> T parse(Bytes bytes, Function<ByteReader, T> parser) {
+    return Decoded.parse(bytes, Sentinel.ENTRY_MALFORMED, parser).orElseThrow();
+  }
+
+  private record SingleRow(Bytes key, Bytes row) implements OrderedBytes {
+    @Override
+    public Optional<Bytes> get(Bytes requested) {
+      return Optional.of(row).filter(unused -> requested.equals(key));
+    }
+
+    @Override
+    public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
+      if (from.compareTo(key) <= 0) {
+        var unused = visitor.test(key, row);
+      }
+    }
+  }
+}
