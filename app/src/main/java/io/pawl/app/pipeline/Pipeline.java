@@ -220,7 +220,7 @@ public final class Pipeline {
       return fault;
     }
     if (cause instanceof IllegalArgumentException malformed) {
-      return new Fault(Sentinel.INPUT_MALFORMED, String.valueOf(malformed.getMessage()));
+      return new Fault(Sentinel.INPUT_MALFORMED, String.valueOf(malformed.getMessage()), malformed);
     }
     if (cause instanceof RejectedExecutionException) {
       return new Fault(Sentinel.STORE_CLOSED, "The node is stopping.");

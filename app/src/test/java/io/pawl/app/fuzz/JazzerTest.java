@@ -76,7 +76,6 @@ final class JazzerTest {
             System.getProperty("java.class.path"),
             "com.code_intelligence.jazzer.Jazzer",
             "--target_class=" + JazzerEntryPoint.class.getName(),
-            "--target_args=" + target.name() + " " + scratch(),
             "--instrumentation_includes=" + INSTRUMENTED,
             "--custom_hook_includes=" + INSTRUMENTED,
             "--reproducer_path=" + temporary,
@@ -86,8 +85,11 @@ final class JazzerTest {
             "-timeout=30",
             "-report_slow_units=30");
     command.addAll(List.of(arguments));
-    Process jazzer =
-        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+    ProcessBuilder builder =
+        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
+    // As an option, this would be split at the space when Jazzer starts a process of its own.
+    builder.environment().put("JAZZER_TARGET_ARGS", target.name() + " " + scratch());
+    Process jazzer = builder.start();
     try {
       assertThat(jazzer.waitFor())
           .withFailMessage(

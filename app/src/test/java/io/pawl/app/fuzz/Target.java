@@ -5,12 +5,14 @@ import com.google.common.base.Ascii;
 import io.pawl.adapters.ratis.RelayTarget;
 import io.pawl.adapters.ratis.sealed.SegmentTarget;
 import io.pawl.app.cli.AuditTarget;
+import io.pawl.app.http.HttpTarget;
 import io.pawl.app.vault.KeyCacheTarget;
 import java.io.IOException;
 import java.nio.file.Path;
 
 /** Every {@link FuzzTarget}. */
 enum Target {
+  HTTP(scratch -> new HttpTarget()),
   JSON(scratch -> new JsonTarget()),
   ENTRY(scratch -> new EntryTarget()),
   ROW(scratch -> new RowTarget()),

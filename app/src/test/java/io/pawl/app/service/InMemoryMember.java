@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.service;
 
-import io.pawl.app.infra.HttpPeers;
+import com.google.common.reflect.Reflection;
 import io.pawl.app.pipeline.Authenticator;
 import io.pawl.app.pipeline.Caller;
 import io.pawl.app.pipeline.Environment;
@@ -14,11 +14,16 @@ import io.pawl.app.pipeline.Request;
 import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.service.auth.AccessService;
 import io.pawl.app.service.auth.TokenService;
+import io.pawl.app.service.cluster.BackupService;
 import io.pawl.app.service.cluster.ClusterView;
+import io.pawl.app.service.cluster.CompactionService;
+import io.pawl.app.service.cluster.MembershipService;
+import io.pawl.app.service.cluster.StatusService;
 import io.pawl.app.service.keys.KeyGenerator;
 import io.pawl.app.service.keys.KeyService;
 import io.pawl.app.service.keys.Keys;
 import io.pawl.app.service.keys.MemberRegistry;
+import io.pawl.app.service.keys.WriterService;
 import io.pawl.app.service.values.ChangeHub;
 import io.pawl.app.service.values.Reencryption;
 import io.pawl.app.service.values.ValueCipher;
@@ -29,15 +34,20 @@ import io.pawl.domain.Result;
 import io.pawl.domain.access.Token;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.seal.Keystore;
+import io.pawl.ports.AuditLog;
 import io.pawl.ports.AuditRecord;
+import io.pawl.ports.DiskSpace;
 import io.pawl.ports.Entropy;
 import io.pawl.ports.Member;
 import io.pawl.ports.MemberStatus;
 import io.pawl.ports.Metrics;
+import io.pawl.ports.Metrics.Gauge;
+import io.pawl.ports.Peers;
 import io.pawl.ports.ReplicatedLog;
 import io.pawl.ports.Scheduler;
 import io.pawl.ports.WriterRegistryStore;
 import io.pawl.ports.contract.InMemoryKek;
+import java.net.ConnectException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -56,11 +66,13 @@ public final class InMemoryMember {
   public final KeyService keys;
   public final TokenService tokens;
   public final AccessService access = new AccessService();
+  public final Pipeline pipeline;
   public final List<AuditRecord> auditLog = new ArrayList<>();
 
   private final KeyGenerator generator;
   private final MemberRegistry registry;
-  private final Pipeline pipeline;
+  private final ClusterView cluster;
+  private final StoreApplier applier;
 
   public InMemoryMember(
       Member self, ReplicatedLog log, StoreApplier applier, Scheduler scheduler, Entropy entropy) {
@@ -76,10 +88,9 @@ public final class InMemoryMember {
     writes = new ValueWrites(cipher, reads);
     reencryption = new Reencryption(cipher);
     tokens = new TokenService(entropy);
-    Supplier<MemberStatus> noStatus = Optional.<MemberStatus>empty()::orElseThrow;
-    keys =
-        new KeyService(
-            generator, new ClusterView(log, new HttpPeers(null), noStatus, applier::digestAt));
+    this.applier = applier;
+    cluster = new ClusterView(log, unreachablePeers(), () -> status(self, log), applier::digestAt);
+    keys = new KeyService(generator, cluster);
     pipeline =
         new Pipeline(
             new Environment(
@@ -95,6 +106,46 @@ public final class InMemoryMember {
 
   public static StoreApplier applier(WriterRegistryStore store) {
     return new StoreApplier(CLUSTER, store, new InMemoryKek(1)::unwrap);
+  }
+
+  private MemberStatus status(Member self, ReplicatedLog log) {
+    return new MemberStatus(
+        self,
+        CLUSTER,
+        log.status(),
+        log.leader().map(Member::node),
+        applier.revision(),
+        "memory",
+        "test",
+        "memory",
+        List.of(),
+        Optional.empty(),
+        Optional.empty(),
+        new DiskSpace(Long.MAX_VALUE, 0),
+        Optional.empty());
+  }
+
+  /** Every use case, for a test that serves the routes. */
+  public Services services(BackupService.Spool backups) {
+    ReplicatedLog log = cluster.log();
+    return new Services(
+        reads,
+        writes,
+        reencryption,
+        keys,
+        new WriterService(log),
+        tokens,
+        access,
+        new StatusService(
+            cluster,
+            applier.readableState(),
+            () -> true,
+            () -> true,
+            AuditLog.DISABLED,
+            new NoMetrics()),
+        new MembershipService(CLUSTER, log),
+        new CompactionService(cluster),
+        new BackupService(log, backups));
   }
 
   public static Caller certificate(String name) {
@@ -126,6 +177,12 @@ public final class InMemoryMember {
 
   public <T> CompletableFuture<Outcome<T>> serve(Request request, Supplier<Operation<T>> parser) {
     return pipeline.run(request, parser);
+  }
+
+  private static Peers unreachablePeers() {
+    return Reflection.newProxy(
+        Peers.class,
+        (proxy, method, arguments) -> CompletableFuture.failedFuture(new ConnectException()));
   }
 
   private static final class NoMetrics implements Metrics {

@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 /**
  * One process of an {@link InMemoryCluster}, with switches that inject faults. Each process applies
  * the log at its own pace, so a follower is often ahead of the leader. The log is never compacted,
- * and snapshots are not supported.
+ * so taking a snapshot has no effect.
  */
 public final class InMemoryLog implements ReplicatedLog {
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
@@ -202,13 +202,11 @@ public final class InMemoryLog implements ReplicatedLog {
   }
 
   @Override
-  public void compact() {
-    throw new UnsupportedOperationException();
-  }
+  public void compact() {}
 
   @Override
   public CompletableFuture<LogPosition> takeSnapshot() {
-    throw new UnsupportedOperationException();
+    return completedFuture(applier.applied());
   }
 
   @Override
