@@ -114,7 +114,13 @@ final class DataDirectory implements AutoCloseable {
     if (!Files.exists(file)) {
       return;
     }
-    MemberIdentity stored = Json.read(Files.readAllBytes(file), MemberIdentity.class);
+    MemberIdentity stored;
+    try {
+      stored = Json.read(Files.readAllBytes(file), MemberIdentity.class);
+    } catch (Fault malformed) {
+      throw new Fault(
+          Sentinel.FILE_UNREADABLE, "%s is corrupt. %s".formatted(file, malformed.detail()));
+    }
     if (!settings.self(stored.id()).name().equals(settings.name())) {
       throw new Fault(
           Sentinel.STATE_MISMATCH,

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.node;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import io.pawl.domain.key.ClusterId;
 import io.pawl.ports.MemberStatus.Origin;
 import java.util.Optional;
@@ -24,6 +26,12 @@ record MemberIdentity(
     String fingerprint,
     Optional<Origin> origin,
     Optional<MemberIdentity> predecessor) {
+
+  /** The id names a directory, so an edited one must not lead out of the data directory. */
+  MemberIdentity {
+    checkArgument(id.matches("[^/]+-\\p{XDigit}{8}"), "Invalid member id '%s'.", id);
+    var unused = ClusterId.parse(cluster);
+  }
 
   ClusterId clusterId() {
     return ClusterId.parse(cluster);

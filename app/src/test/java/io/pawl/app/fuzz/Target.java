@@ -6,6 +6,7 @@ import io.pawl.adapters.ratis.RelayTarget;
 import io.pawl.adapters.ratis.sealed.SegmentTarget;
 import io.pawl.app.cli.AuditTarget;
 import io.pawl.app.http.HttpTarget;
+import io.pawl.app.node.IdentityTarget;
 import io.pawl.app.vault.KeyCacheTarget;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ enum Target {
   SEGMENT(SegmentTarget::new),
   SNAPSHOT(SnapshotTarget::new),
   KEY_CACHE(KeyCacheTarget::new),
+  IDENTITY(IdentityTarget::new),
   PEM(PemTarget::new),
   AUDIT(AuditTarget::new);
 

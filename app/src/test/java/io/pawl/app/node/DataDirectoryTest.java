@@ -125,18 +125,21 @@ final class DataDirectoryTest {
   }
 
   private DataDirectory open() {
-    return DataDirectory.open(
-        new NodeSettings(
-            new NodeName("n1"),
-            data,
-            ENGINE.name(),
-            HostAndPort.fromParts("127.0.0.1", 7001),
-            HostAndPort.fromParts("127.0.0.1", 8001),
-            List.of(),
-            new KekSource.Unconfigured(),
-            Security.LOCAL,
-            Limits.DEFAULT,
-            null));
+    return DataDirectory.open(settings(data));
+  }
+
+  static NodeSettings settings(Path data) {
+    return new NodeSettings(
+        new NodeName("n1"),
+        data,
+        ENGINE.name(),
+        HostAndPort.fromParts("127.0.0.1", 7001),
+        HostAndPort.fromParts("127.0.0.1", 8001),
+        List.of(),
+        new KekSource.Unconfigured(),
+        Security.LOCAL,
+        Limits.DEFAULT,
+        null);
   }
 
   /** Creates a member with a store and a log, which the cluster has not accepted yet. */
