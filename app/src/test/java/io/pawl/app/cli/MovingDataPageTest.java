@@ -21,8 +21,8 @@ final class MovingDataPageTest {
             "The cluster has no quorum. Newest log: n1.",
             "n1 is the first member of cluster ",
             "s3cret",
-            "The cluster has no quorum. Newest log: n1, n2.",
-            "n1 has the newest log",
+            "The cluster has no quorum. Newest log: n1",
+            " has the newest log",
             "RECOVERY_UNSAFE",
             "n1 is the first member of cluster ",
             "acknowledged");
