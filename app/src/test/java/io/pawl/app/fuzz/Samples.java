@@ -2,7 +2,6 @@
 package io.pawl.app.fuzz;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.Streams;
 import io.pawl.app.service.InMemoryMember;
 import io.pawl.domain.Command;
 import io.pawl.domain.Command.Bootstrap;

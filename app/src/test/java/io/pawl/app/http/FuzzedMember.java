@@ -134,7 +134,8 @@ final class FuzzedMember {
   void assertHealthy() {
     errors.forEach(Errors::assertNamed);
     errors.clear();
-    hasServedWatch |= member.auditLog.stream().anyMatch(record -> record.operation().equals("value.watch"));
+    hasServedWatch |=
+        member.auditLog.stream().anyMatch(record -> record.operation().equals("value.watch"));
     member.auditLog.clear();
     assertThat(Proposal.decode(Proposal.encode(proposals)).orElseThrow()).isEqualTo(proposals);
   }
