@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.pipeline;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.LinkedHashMap;
@@ -19,7 +20,7 @@ final class FairQueueTest {
     }
     assertThat(started.keySet()).containsExactly("a1", "a2", "b1");
 
-    started.get("a2").completeExceptionally(new IllegalStateException());
+    requireNonNull(started.get("a2")).completeExceptionally(new IllegalStateException());
 
     assertThat(started.keySet()).containsExactly("a1", "a2", "b1", "a3");
   }
@@ -31,7 +32,7 @@ final class FairQueueTest {
     var unused = submit("a3", 1);
     assertThat(started.keySet()).containsExactly("a1");
 
-    started.get("a1").complete(null);
+    requireNonNull(started.get("a1")).complete(null);
 
     assertThat(heavy).isCompleted();
     assertThat(started.keySet()).containsExactly("a1", "a3");
