@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain;
 
+import io.pawl.domain.access.AccessChange.Deny;
+import io.pawl.domain.access.AccessChange.RemoveRules;
+import io.pawl.domain.access.AccessChange.RevokeToken;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.value.ValueChange.Put;
 import io.pawl.domain.value.ValueChange.Undo;
@@ -25,6 +28,14 @@ public record Proposal(RequestId id, Command command, Guard guard) {
   /** A proposal that a member makes on its own behalf. */
   public Proposal(RequestId id, Command command) {
     this(id, command, Guard.NONE);
+  }
+
+  /** Whether it withdraws access, which must remain possible when a resource is exhausted. */
+  public boolean isRevocation() {
+    return command instanceof Command.ChangeAccess access
+        && (access.change() instanceof RevokeToken
+            || access.change() instanceof Deny
+            || access.change() instanceof RemoveRules);
   }
 
   /**

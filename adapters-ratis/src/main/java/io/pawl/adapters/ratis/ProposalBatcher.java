@@ -98,7 +98,10 @@ final class ProposalBatcher {
             System.nanoTime() + timeoutNanos,
             new CompletableFuture<>());
     synchronized (this) {
-      if (queue.size() >= MAX_QUEUED_PROPOSALS || queuedBytes + bytes.size() > capacityBytes) {
+      boolean isFull =
+          queue.size() >= MAX_QUEUED_PROPOSALS || queuedBytes + bytes.size() > capacityBytes;
+      // Revocations are small, and the members limit how many each principal has in flight.
+      if (isFull && !proposal.isRevocation()) {
         return refused(Sentinel.OVERLOADED, "The proposal queue is full.");
       }
       queue.add(added);

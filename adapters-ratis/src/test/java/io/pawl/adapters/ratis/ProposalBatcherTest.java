@@ -97,13 +97,15 @@ final class ProposalBatcherTest {
   }
 
   @Test
-  void a_proposal_is_refused_when_the_queue_is_full() {
+  void only_a_revocation_is_accepted_when_the_queue_is_full() {
     submit(1 + ProposalBatcher.MAX_QUEUED_PROPOSALS);
 
     assertThat(submit(TestCluster.proposal(0)).join())
         .isInstanceOfSatisfying(
             Result.Refused.class,
             refused -> assertThat(refused.sentinel()).isEqualTo(Sentinel.OVERLOADED));
+    Command denial = new Command.ChangeAccess(new AccessChange.Deny("name"));
+    assertThat(submit(new Proposal(TestCluster.proposal(0).id(), denial))).isNotDone();
   }
 
   @Test

@@ -10,9 +10,6 @@ import io.pawl.domain.Result;
 import io.pawl.domain.Result.Refused;
 import io.pawl.domain.State;
 import io.pawl.domain.StateMachine;
-import io.pawl.domain.access.AccessChange.Deny;
-import io.pawl.domain.access.AccessChange.RemoveRules;
-import io.pawl.domain.access.AccessChange.RevokeToken;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.value.ValueChange;
 import io.pawl.domain.value.ValueChange.Delete;
@@ -119,12 +116,8 @@ public final class DiskReserve {
    */
   private static boolean isAlwaysAdmitted(Proposal proposal) {
     Command command = proposal.command();
-    if (command instanceof Command.ChangeAccess access) {
-      return access.change() instanceof RevokeToken
-          || access.change() instanceof Deny
-          || access.change() instanceof RemoveRules;
-    }
-    return command instanceof Command.Bootstrap
+    return proposal.isRevocation()
+        || command instanceof Command.Bootstrap
         || command instanceof Command.Noop
         || (command instanceof Command.Register && proposal.guard().equals(Guard.NONE));
   }
