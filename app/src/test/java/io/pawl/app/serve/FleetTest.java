@@ -65,8 +65,7 @@ final class FleetTest {
     }
   }
 
-  private static SSLSocketFactory socketsTrusting(TestCa ca)
-      throws IOException, GeneralSecurityException {
+  static SSLSocketFactory socketsTrusting(TestCa ca) throws IOException, GeneralSecurityException {
     KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
     trusted.load(null, null);
     try (InputStream pem = Files.newInputStream(ca.file())) {

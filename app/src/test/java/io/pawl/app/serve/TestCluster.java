@@ -49,6 +49,7 @@ public final class TestCluster implements AutoCloseable {
 
   private final Path directory;
   private final Kind kind;
+  private final List<String> jvmOptions;
   private final List<TestNode> nodes = new ArrayList<>();
   private final @Nullable TestCa clientCa;
   private final @Nullable TestCa memberCa;
@@ -57,6 +58,14 @@ public final class TestCluster implements AutoCloseable {
 
   /** Starts one member per storage engine, and waits until all have joined. */
   public TestCluster(Path directory, Kind kind, String... engines) throws IOException {
+    this(directory, kind, List.of(), engines);
+  }
+
+  /** Like the other constructor, with more options for the JVMs of child processes. */
+  TestCluster(Path directory, Kind kind, List<String> jvmOptions, String... engines)
+      throws IOException {
+    this.jvmOptions =
+        Stream.concat(Stream.of("-Djava.io.tmpdir=" + directory), jvmOptions.stream()).toList();
     this.directory = directory;
     this.kind = kind;
     boolean hasTls = kind == Kind.TLS || kind == Kind.AUDITED;
@@ -103,10 +112,7 @@ public final class TestCluster implements AutoCloseable {
     node.engine = engine;
     node.kek = directory.resolve("n1/kek");
     node.auditLog = kind == Kind.IN_PROCESS ? null : node.data.resolveSibling("audit.log");
-    node.jvmOptions =
-        kind == Kind.IN_PROCESS || kind == Kind.AUDITED
-            ? null
-            : List.of("-Djava.io.tmpdir=" + directory);
+    node.jvmOptions = kind == Kind.IN_PROCESS || kind == Kind.AUDITED ? null : jvmOptions;
     if (clientCa != null && memberCa != null) {
       node.security =
           new Security(
@@ -129,6 +135,11 @@ public final class TestCluster implements AutoCloseable {
 
   TestHttpClient member(int i) {
     return nodes.get(i).http();
+  }
+
+  /** Returns an operator's client that has no connection yet. */
+  TestHttpClient newClient(int i) {
+    return new TestHttpClient(nodes.get(i).port(), operator == null ? null : operator.context());
   }
 
   /** Starts a node. If its data directory is empty, it joins through the running nodes. */
