@@ -19,6 +19,7 @@ import io.pawl.domain.writer.LocalEpoch;
 import io.pawl.domain.writer.NodeId;
 import io.pawl.domain.writer.Registration;
 import io.pawl.ports.Member;
+import io.pawl.ports.ReplicatedLog;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -94,7 +95,7 @@ final class RatisLogTest {
       for (String name : List.of("n1", "n2")) {
         cluster.awaitFollowers();
         long applied = cluster.log(name).status().applied();
-        cluster.log(name).compact();
+        TestCluster.await(() -> compacts(cluster.log(name)));
         assertThat(RaftDirectory.of(cluster.directory(name), TestCluster.CLUSTER).firstIndex())
             .isGreaterThan(applied);
       }
@@ -104,6 +105,17 @@ final class RatisLogTest {
       cluster.append(2);
       cluster.awaitSameState();
       assertThat(cluster.applier("n2").proposals()).contains(1L, 2L);
+    }
+  }
+
+  /** Compaction is refused during an election, which a busy machine can cause at any time. */
+  private static boolean compacts(ReplicatedLog log) {
+    try {
+      log.compact();
+      return true;
+    } catch (Fault refused) {
+      assertThat(refused.sentinel()).isEqualTo(Sentinel.NO_LEADER);
+      return false;
     }
   }
 

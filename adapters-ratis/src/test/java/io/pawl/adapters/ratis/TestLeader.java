@@ -133,7 +133,10 @@ final class TestLeader implements AutoCloseable {
         () ->
             division.getInfo().isLeader()
                 && division.getInfo().isLeaderReady()
-                && followers.stream().allMatch(follower -> follower.acknowledged() == 0));
+                && followers.stream()
+                    .allMatch(
+                        follower ->
+                            follower.acknowledged() == division.getRaftLog().getNextIndex() - 1));
   }
 
   private boolean winsFirstElection() {

@@ -29,6 +29,8 @@ final class CorruptionTest {
   private static final String SEGMENT = "log_.*";
 
   @TempDir Path directory;
+
+  @SuppressWarnings("NullAway.Init") // Each test calls start().
   private TestCluster cluster;
 
   private void start(int size) throws IOException {
@@ -122,7 +124,7 @@ final class CorruptionTest {
 
     assertServesEverything(0);
     assertThat(cluster.member(0).status().id()).isNotEqualTo(id);
-    assertThat(store.getParent().getParent()).doesNotExist();
+    assertThat(store.resolve("../..").normalize()).doesNotExist();
     cluster.awaitMembers(0, 1, 2);
   }
 
@@ -175,7 +177,7 @@ final class CorruptionTest {
 
     assertThat(cluster.member(0).notReadyReason()).contains("pawl recover --force");
     try (PawlClient pawl = cluster.client(0)) {
-      pawl.forceRecovery();
+      var unused = pawl.forceRecovery();
     }
     assertServesEverything(0);
   }

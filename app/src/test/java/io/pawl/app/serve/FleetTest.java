@@ -123,7 +123,9 @@ final class FleetTest {
     try (PawlClient pawl = operator();
         Stream<PawlClient.Event> events = pawl.watch("app/", 0)) {
       assertThat(
-              events.limit(transactions * 1000).map(it -> it.version() + it.name().substring(0, 8)))
+              events
+                  .limit(transactions * 1000L)
+                  .map(it -> it.version() + it.name().substring(0, 8)))
           .isEqualTo(
               IntStream.range(0, transactions * 1000)
                   .mapToObj(i -> "%dapp/%04d".formatted(i / 1000 + 1, i % 1000))

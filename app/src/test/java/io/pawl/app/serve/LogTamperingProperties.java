@@ -49,7 +49,10 @@ final class LogTamperingProperties {
   private static Path home;
   private static Path log;
   private static Kek kek;
+
+  @SuppressWarnings("NullAway.Init") // Assigned in a try block, which NullAway does not follow.
   private static ClusterId cluster;
+
   private static List<LogEntryProto> original;
   private static StoreApplier genuine;
 

@@ -92,10 +92,10 @@ final class MovedDataTest {
     try (PawlClient stale = PawlClient.connect(cluster.member(2).url());
         PawlClient newer = PawlClient.connect(cluster.member(0).url())) {
       assertThatThrownBy(stale::recover).hasMessageContaining("RECOVERY_UNSAFE");
-      stale.forceRecovery();
+      String forced = stale.forceRecovery().cluster();
       assertThat(stale.get("late")).isEmpty();
 
-      newer.recover();
+      assertThat(newer.recover().cluster()).isNotEqualTo(forced);
 
       assertThat(newer.get("late").orElseThrow().text()).isEqualTo(SECRET);
       cluster.awaitMembers(0, 1);
