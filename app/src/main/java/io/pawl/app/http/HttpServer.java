@@ -12,6 +12,7 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.IoEventLoop;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.ServerChannelRecvByteBufAllocator;
 import io.netty.channel.SingleThreadIoEventLoop;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.epoll.Epoll;
@@ -46,6 +47,7 @@ public final class HttpServer implements AutoCloseable {
   /** An upload gives way to the other connections of its event loop after this many reads. */
   private static final int READS_PER_TURN = 4;
 
+  private static final int BACKLOG = 1024;
   private static final int MAX_READ_BYTES = 32 << 10;
 
   /**
@@ -93,7 +95,12 @@ public final class HttpServer implements AutoCloseable {
         new ServerBootstrap()
             .group(threads)
             .channel(epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class)
-            .option(ChannelOption.SO_BACKLOG, 1024)
+            .option(ChannelOption.SO_BACKLOG, BACKLOG)
+            // By default, a busy event loop accepts only 16 connections per turn, so that a new
+            // client waits behind a flood.
+            .option(
+                ChannelOption.RECVBUF_ALLOCATOR,
+                new ServerChannelRecvByteBufAllocator().maxMessagesPerRead(BACKLOG))
             .childOption(ChannelOption.TCP_NODELAY, true)
             .childOption(ChannelOption.SO_SNDBUF, SEND_BUFFER_BYTES)
             .childOption(

@@ -6,10 +6,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.collect.ConcurrentHashMultiset;
 import com.google.common.collect.Multiset;
+import com.google.common.net.InetAddresses;
 import com.google.common.primitives.Bytes;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -20,6 +22,12 @@ import javax.net.SocketFactory;
  * {@link #close}, a client ends with its current request.
  */
 final class Flood implements AutoCloseable {
+  /**
+   * Another host, as far as the nodes can tell. Before a handshake, they can only tell clients
+   * apart by address.
+   */
+  private static final InetAddress SOURCE = InetAddresses.forString("127.0.0.2");
+
   /** The status of every response, as "attack status", or "attack closed" if there was none. */
   final Multiset<String> outcomes = ConcurrentHashMultiset.create();
 
@@ -59,7 +67,7 @@ final class Flood implements AutoCloseable {
   }
 
   private void connect(String attack, SocketFactory factory, int port, byte[] request, Then then) {
-    try (Socket socket = factory.createSocket("127.0.0.1", port)) {
+    try (Socket socket = factory.createSocket("127.0.0.1", port, SOURCE, 0)) {
       socket.getOutputStream().write(request);
       BufferedReader in =
           new BufferedReader(new InputStreamReader(socket.getInputStream(), ISO_8859_1));
