@@ -41,7 +41,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class Exchange {
   /** The memory for a request's state in the pipeline, its audit records and a short response. */
-  private static final long BASE_BYTES = 8 << 10;
+  static final long BASE_BYTES = 8 << 10;
+
+  /** The memory for the decoded head of a small request. */
+  private static final long SMALL_HEAD_BYTES = 4 << 10;
 
   private final HttpConnection connection;
   private final Channel channel;
@@ -82,8 +85,7 @@ final class Exchange {
     HttpRequest head = request.head();
     boolean awaitsContinue = HttpUtil.is100ContinueExpected(head);
     try {
-      long fields = head.headers().size();
-      lease.reserve(BASE_BYTES + 2L * headBytes + RequestDecoder.BYTES_PER_FIELD * fields);
+      reserveHead(head, headBytes);
       request.body().ensureCapacity(HttpUtil.getContentLength(head, 0L));
     } catch (Fault refusal) {
       // A client that awaits 100 Continue may or may not send the body now.
@@ -94,6 +96,22 @@ final class Exchange {
     if (awaitsContinue) {
       channel.writeAndFlush(
           new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
+    }
+  }
+
+  /**
+   * A small request without a body is admitted even if its account cannot pay, so that nobody can
+   * make a health probe fail. A connection carries only one at a time.
+   */
+  private void reserveHead(HttpRequest head, int headBytes) {
+    long fields = head.headers().size();
+    long decodedBytes = 2L * headBytes + RequestDecoder.BYTES_PER_FIELD * fields;
+    boolean hasBody =
+        HttpUtil.getContentLength(head, 0L) > 0 || HttpUtil.isTransferEncodingChunked(head);
+    if (hasBody || decodedBytes > SMALL_HEAD_BYTES) {
+      lease.reserve(BASE_BYTES + decodedBytes);
+    } else {
+      var unused = lease.tryResize(BASE_BYTES + decodedBytes);
     }
   }
 

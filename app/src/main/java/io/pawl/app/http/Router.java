@@ -47,14 +47,17 @@ public record Router(
     return render(apiFor(call), call, new Outcome.Failure<>(reason, Optional.empty()));
   }
 
-  /** Charges for the response to a read. That of a write is short, and must not be withheld. */
+  /** Charges for a long response to a read. That of a write is short, and must not be withheld. */
   private static Operation<Response> charged(Operation<Response> operation, Lease lease) {
     if (operation.writes()) {
       return operation;
     }
     return operation.map(
         response -> {
-          lease.growTo(Response.COPIES * response.body().length());
+          long bytes = Response.COPIES * response.body().length();
+          if (bytes > Exchange.BASE_BYTES) {
+            lease.growTo(bytes);
+          }
           return response;
         });
   }

@@ -1,7 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.pipeline;
 
+import com.google.common.base.Splitter;
 import io.pawl.domain.access.Principal;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 
 /**
  * Who is charged for the resources that a request uses. All tokens and certificates of a principal
@@ -15,8 +19,21 @@ public record Account(Principal principal, String address) {
     return new Account(principal, "");
   }
 
+  /** An IPv6 host can choose any address in its /64 network, so those share an account. */
   public static Account anonymous(String address) {
-    return new Account(Principal.ANONYMOUS, address);
+    return new Account(Principal.ANONYMOUS, address.contains(":") ? networkOf(address) : address);
+  }
+
+  private static String networkOf(String ipv6Address) {
+    List<String> halves = Splitter.on("::").splitToList(ipv6Address);
+    Splitter intoGroups = Splitter.on(':').omitEmptyStrings();
+    List<String> groups = new ArrayList<>(intoGroups.splitToList(halves.get(0)));
+    if (halves.size() > 1) {
+      List<String> last = intoGroups.splitToList(halves.get(1));
+      groups.addAll(Collections.nCopies(8 - groups.size() - last.size(), "0"));
+      groups.addAll(last);
+    }
+    return String.join(":", groups.subList(0, 4)) + "::/64";
   }
 
   public boolean isAnonymous() {

@@ -7,9 +7,12 @@ import io.netty.channel.Channel;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.pawl.app.http.ConnectionLimiter.Phase;
 import io.pawl.app.pipeline.Account;
+import io.pawl.app.pipeline.MemoryBudget.Lease;
 import io.pawl.domain.access.Principal;
+import io.pawl.domain.wire.Bytes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +56,38 @@ final class ConnectionLimiterTest {
     connections = new ConnectionLimiter(100 * (48 << 10), Long.MAX_VALUE);
 
     assertThat(connect(150, client("fleet"))).filteredOn(Channel::isOpen).hasSize(100);
+  }
+
+  @Test
+  void probes_are_answered_when_anonymous_callers_have_used_up_their_memory() {
+    connections = new ConnectionLimiter(1L << 30, Long.MAX_VALUE);
+    for (int host = 0; host < 64; host++) {
+      Account account = Account.anonymous("host" + host);
+      Lease lease =
+          connections.track(new EmbeddedChannel(), account.address()).beginRequest(account);
+      long bytes = 1L << 30;
+      while (!lease.tryResize(bytes)) {
+        bytes /= 2;
+      }
+    }
+    String requests =
+        "GET /healthz HTTP/1.1\r\n\r\n"
+            + "GET /readyz HTTP/1.1\r\n\r\n"
+            + "GET /v1/sys/health HTTP/1.1\r\n\r\n"
+            + "GET /healthz HTTP/1.1\r\nX-Long: %s\r\n\r\n".formatted("x".repeat(2100));
+
+    assertThat(
+            HttpExchange.run(
+                new FuzzedMember(), connections, Optional.empty(), Bytes.utf8(requests).toArray()))
+        .extracting(HttpExchange.Reply::status)
+        .containsExactly(200, 200, 200, 429);
+  }
+
+  @Test
+  void the_addresses_of_an_ipv6_network_share_an_account() {
+    assertThat(Account.anonymous("fe80:0:0:1::1"))
+        .isEqualTo(Account.anonymous("fe80::1:a:b:c:d%eth7"))
+        .isNotEqualTo(Account.anonymous("fe80:0:0:2::1"));
   }
 
   private static Account client(String name) {

@@ -60,10 +60,18 @@ final class HttpExchange {
    * @throws AssertionError if a response is malformed, or a complete request gets none
    */
   static List<Reply> run(FuzzedMember member, Optional<Certificate> certificate, byte[] sent) {
+    return run(member, new ConnectionLimiter(HEAP_BYTES, Long.MAX_VALUE), certificate, sent);
+  }
+
+  static List<Reply> run(
+      FuzzedMember member,
+      ConnectionLimiter connections,
+      Optional<Certificate> certificate,
+      byte[] sent) {
     HttpExchange exchange = new HttpExchange();
     try {
       exchange.parseRequests(sent);
-      exchange.serve(member, certificate, sent);
+      exchange.serve(member, connections, certificate, sent);
       return exchange.replies;
     } finally {
       exchange.server.finishAndReleaseAll();
@@ -85,9 +93,12 @@ final class HttpExchange {
     parser.finishAndReleaseAll();
   }
 
-  private void serve(FuzzedMember member, Optional<Certificate> certificate, byte[] sent) {
-    ConnectionLimiter.Tracked tracked =
-        new ConnectionLimiter(HEAP_BYTES, Long.MAX_VALUE).track(server, ADDRESS);
+  private void serve(
+      FuzzedMember member,
+      ConnectionLimiter connections,
+      Optional<Certificate> certificate,
+      byte[] sent) {
+    ConnectionLimiter.Tracked tracked = connections.track(server, ADDRESS);
     server.pipeline().addLast(tracked);
     HttpConnection.serve(
         server,
