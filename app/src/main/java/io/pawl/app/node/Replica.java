@@ -25,6 +25,7 @@ import io.pawl.app.service.cluster.CompactionService;
 import io.pawl.app.service.cluster.DiskReserve;
 import io.pawl.app.service.cluster.InitService;
 import io.pawl.app.service.cluster.MembershipService;
+import io.pawl.app.service.cluster.SingleFlight;
 import io.pawl.app.service.cluster.StatusService;
 import io.pawl.app.service.keys.KeyService;
 import io.pawl.app.service.keys.Keys;
@@ -184,6 +185,7 @@ final class Replica implements AutoCloseable {
         // The raw store: probes must respond while a snapshot is being installed.
         new StatusService(
             cluster,
+            new SingleFlight<>(),
             store,
             () -> keys.problem().isEmpty(),
             raftCipher::canSeal,

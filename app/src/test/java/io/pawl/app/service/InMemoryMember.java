@@ -18,6 +18,7 @@ import io.pawl.app.service.cluster.BackupService;
 import io.pawl.app.service.cluster.ClusterView;
 import io.pawl.app.service.cluster.CompactionService;
 import io.pawl.app.service.cluster.MembershipService;
+import io.pawl.app.service.cluster.SingleFlight;
 import io.pawl.app.service.cluster.StatusService;
 import io.pawl.app.service.keys.KeyGenerator;
 import io.pawl.app.service.keys.KeyService;
@@ -138,6 +139,7 @@ public final class InMemoryMember {
         access,
         new StatusService(
             cluster,
+            new SingleFlight<>(),
             applier.readableState(),
             () -> true,
             () -> true,

@@ -14,10 +14,11 @@ import java.util.function.Supplier;
 
 /**
  * Reports on a node that serves no state, because it has none or because its member is suspended.
- *
- * @param reason why the node refuses requests. Anyone may read it
  */
-public record StandbyService(Supplier<Fault> reason, Supplier<Optional<StoredMember>> stored) {
+public final class StandbyService {
+  private final Supplier<Fault> reason;
+  private final Supplier<Optional<StoredMember>> stored;
+  private final SingleFlight<List<ClusterView.Report>> surveys = new SingleFlight<>();
 
   /** A member that is not running, as found in the data directory. */
   public interface StoredMember {
@@ -27,12 +28,26 @@ public record StandbyService(Supplier<Fault> reason, Supplier<Optional<StoredMem
     CompletableFuture<List<ClusterView.Report>> survey();
   }
 
+  /**
+   * Creates the service.
+   *
+   * @param reason why the node refuses requests. Anyone may read it
+   */
+  public StandbyService(Supplier<Fault> reason, Supplier<Optional<StoredMember>> stored) {
+    this.reason = reason;
+    this.stored = stored;
+  }
+
+  public Supplier<Fault> reason() {
+    return reason;
+  }
+
   public Operation<MemberStatus> status() {
     return StatusService.monitor("status", context -> completedFuture(member().status()));
   }
 
   public Operation<List<ClusterView.Report>> members() {
-    return StatusService.monitor("member.list", context -> context.resume(member().survey()));
+    return StatusService.listMembers(surveys, () -> member().survey());
   }
 
   /** Refuses a request regardless of its credentials. */

@@ -7,6 +7,7 @@ import io.pawl.app.pipeline.Operation;
 import io.pawl.domain.OrderedBytes;
 import io.pawl.domain.State;
 import io.pawl.domain.access.Permission;
+import io.pawl.domain.access.Principal;
 import io.pawl.ports.AuditLog;
 import io.pawl.ports.DiskSpace;
 import io.pawl.ports.Member;
@@ -17,11 +18,14 @@ import io.pawl.ports.ReplicatedLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** Reports on this member and the cluster. Everything but {@link #revision} needs no quorum. */
 public record StatusService(
     ClusterView cluster,
+    SingleFlight<List<ClusterView.Report>> surveys,
     OrderedBytes state,
     BooleanSupplier canUnwrapKeys,
     BooleanSupplier canEncryptLog,
@@ -74,7 +78,22 @@ public record StatusService(
   }
 
   public Operation<List<ClusterView.Report>> members() {
-    return monitor("member.list", context -> context.resume(cluster.survey()));
+    return listMembers(surveys, cluster::survey);
+  }
+
+  /**
+   * Clients share a survey, so that they cannot multiply the load on the other members. Everyone
+   * else gets a fresh one, because a recovery relies on it.
+   */
+  static Operation<List<ClusterView.Report>> listMembers(
+      SingleFlight<List<ClusterView.Report>> shared,
+      Supplier<CompletableFuture<List<ClusterView.Report>>> survey) {
+    return monitor(
+        "member.list",
+        context -> {
+          boolean isClient = context.principal().kind() == Principal.Kind.CLIENT;
+          return context.resume(isClient ? shared.run(survey) : survey.get());
+        });
   }
 
   /** All metrics, in Prometheus' text format. */
