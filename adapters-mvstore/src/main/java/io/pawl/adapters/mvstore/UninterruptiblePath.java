@@ -6,6 +6,8 @@ import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.h2.store.fs.FileBaseDefault;
 import org.h2.store.fs.FilePath;
 import org.h2.store.fs.FilePathWrapper;
@@ -34,7 +36,12 @@ public final class UninterruptiblePath extends FilePathWrapper {
 
   @Override
   public FileChannel open(String mode) throws IOException {
-    return new UninterruptibleChannel(new RandomAccessFile(unwrap().toString(), mode));
+    String file = unwrap().toString();
+    // RandomAccessFile has no equivalent of NOFOLLOW_LINKS.
+    if (Files.isSymbolicLink(Path.of(file))) {
+      throw new IOException("%s is a symbolic link.".formatted(file));
+    }
+    return new UninterruptibleChannel(new RandomAccessFile(file, mode));
   }
 
   private static final class UninterruptibleChannel extends FileBaseDefault {

@@ -20,10 +20,13 @@ import io.pawl.ports.MemberStatus;
 import io.pawl.ports.MemberStatus.Origin;
 import io.pawl.ports.WriterRegistryStore;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -157,23 +160,24 @@ record ClusterSetup(NodeResources node, Supervisor supervisor) implements InitSe
 
   private void writeChunk(long offset, Bytes chunk) {
     Path file = node.directory().backup();
-    try (RandomAccessFile backup = new RandomAccessFile(file.toFile(), "rw")) {
+    try (FileChannel backup =
+        FileChannel.open(
+            file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
       checkArgument(
-          offset >= 0 && offset <= backup.length(),
+          offset >= 0 && offset <= backup.size(),
           "Invalid offset %s. The next chunk starts at %s.",
           offset,
-          backup.length());
-      backup.setLength(offset);
+          backup.size());
+      backup.truncate(offset);
       DiskSpace space = node.diskSpace();
       if (space.isBelowReserve()) {
-        backup.setLength(0);
+        backup.truncate(0);
         throw new Fault(
             Sentinel.DISK_SPACE_LOW,
             "The backup does not fit: this node has %s bytes of free disk space and reserves %s."
                 .formatted(space.free(), space.reserve()));
       }
-      backup.seek(offset);
-      backup.write(chunk.toArray());
+      Channels.newOutputStream(backup.position(offset)).write(chunk.toArray());
     } catch (IOException e) {
       throw new Fault(Sentinel.STORE_UNAVAILABLE, "%s: %s.".formatted(file, e), e);
     }

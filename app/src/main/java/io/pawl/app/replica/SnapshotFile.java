@@ -18,7 +18,6 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.File;
-import java.io.FileOutputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,6 +25,7 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -149,7 +149,9 @@ public final class SnapshotFile {
       throws IOException {
     StreamingCipher cipher = header.cipher(file, keys);
     Map<Bytes, Bytes> description = new HashMap<>();
-    try (OutputStream ciphertext = new SpaceLimitedStream(file.toFile(), reservedBytes)) {
+    // Opening an existing path would write through a link that was planted there.
+    Files.deleteIfExists(file);
+    try (OutputStream ciphertext = new SpaceLimitedStream(file, reservedBytes)) {
       ciphertext.write(header.encode().toArray());
       // Not closed after a failure, so that an incomplete snapshot never gets its last segment.
       DataOutputStream out =
@@ -194,9 +196,9 @@ public final class SnapshotFile {
     private final File file;
     private final long reservedBytes;
 
-    SpaceLimitedStream(File file, long reservedBytes) throws IOException {
-      super(new FileOutputStream(file));
-      this.file = file;
+    SpaceLimitedStream(Path file, long reservedBytes) throws IOException {
+      super(Files.newOutputStream(file, StandardOpenOption.CREATE_NEW));
+      this.file = file.toFile();
       this.reservedBytes = reservedBytes;
     }
 

@@ -65,6 +65,17 @@ final class SnapshotFileTest {
   }
 
   @Test
+  void a_snapshot_is_not_written_through_a_symlink() throws IOException {
+    Path victim = Files.writeString(directory.resolve("victim"), "intact");
+    Files.createSymbolicLink(file, victim);
+
+    applier.writeSnapshot(file);
+
+    assertThat(victim).hasContent("intact");
+    assertThat(read(file, KEK)).isEqualTo(rows(store));
+  }
+
+  @Test
   void a_snapshot_is_written_while_the_kek_is_unavailable() {
     Kek kek = new InMemoryKek(1);
     Keys keys = new Keys(kek, new Keystore(CLUSTER));

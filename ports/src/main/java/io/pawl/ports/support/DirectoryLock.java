@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Set;
@@ -52,7 +53,10 @@ public final class DirectoryLock implements AutoCloseable {
   private static FileChannel lockedChannel(Path directory, String fileName) throws IOException {
     FileChannel channel =
         FileChannel.open(
-            directory.resolve(fileName), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            directory.resolve(fileName),
+            StandardOpenOption.CREATE,
+            StandardOpenOption.WRITE,
+            LinkOption.NOFOLLOW_LINKS);
     try {
       @Nullable FileLock lock = Uninterrupted.<@Nullable FileLock>run(channel::tryLock);
       if (lock == null) {

@@ -11,6 +11,7 @@ import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -153,7 +154,8 @@ public record StoredLog(Path directory) {
             + " were never acknowledged, unless the disk lost synced data.",
         file,
         next);
-    try (FileChannel segment = FileChannel.open(file, StandardOpenOption.WRITE)) {
+    try (FileChannel segment =
+        FileChannel.open(file, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
       segment.truncate(end.offset()).force(true);
     }
   }
