@@ -144,7 +144,13 @@ public final class Context {
         });
   }
 
-  void requireClient() {
+  /** Cancels the future if the client disconnects. Only the latest one is remembered. */
+  public void cancelOnDisconnect(CompletableFuture<?> awaited) {
+    request.lease().cancelOnAbandon(awaited);
+  }
+
+  /** Throws {@code CLIENT_DISCONNECTED} if nobody is waiting for the response. */
+  public void requireClient() {
     if (request.lease().isAbandoned()) {
       throw new Fault(Sentinel.CLIENT_DISCONNECTED, "The connection has been closed.");
     }

@@ -7,6 +7,8 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Shares a number of bytes between accounts, by one rule: <b>an account may hold no more than it
@@ -68,6 +70,7 @@ public final class MemoryBudget {
     private long bytes;
 
     private volatile boolean isAbandoned;
+    private volatile @Nullable Future<?> awaited;
 
     private Lease(Account account, Pool pool, long ceiling) {
       this.account = account;
@@ -119,6 +122,20 @@ public final class MemoryBudget {
     /** Asks the holder to stop, because its client is gone. It holds its bytes until it has. */
     public void abandon() {
       isAbandoned = true;
+      cancelIfAbandoned();
+    }
+
+    /** Replaces the previous future, because the holder waits for one thing at a time. */
+    void cancelOnAbandon(Future<?> future) {
+      awaited = future;
+      cancelIfAbandoned();
+    }
+
+    private void cancelIfAbandoned() {
+      Future<?> future = awaited;
+      if (isAbandoned && future != null) {
+        future.cancel(false);
+      }
     }
 
     boolean isAbandoned() {

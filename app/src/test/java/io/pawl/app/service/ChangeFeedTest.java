@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.base.Strings;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.app.pipeline.MemoryBudget.Lease;
+import io.pawl.app.pipeline.Request;
 import io.pawl.app.service.values.ChangeFeed;
 import io.pawl.app.service.values.ChangeFeed.Batch;
 import io.pawl.app.service.values.ChangeFeed.Event;
@@ -210,6 +212,37 @@ final class ChangeFeedTest {
     assertThat(catchingUp).filteredOn(CompletableFuture::isDone).hasSizeLessThan(10);
   }
 
+  @Test
+  void a_disconnect_cancels_an_idle_feed() {
+    Lease lease = member.lease(InMemoryMember.OPERATOR);
+    CompletableFuture<Batch> idle = watch(lease).next();
+    settle();
+
+    lease.abandon();
+
+    assertThat(idle).isCompletedExceptionally();
+    follower.barriers = 0;
+    sleep(Duration.ofSeconds(5));
+    assertThat(follower.barriers).as("the ticker stops without idle feeds").isEqualTo(1);
+  }
+
+  @Test
+  void a_disconnected_feed_gives_up_its_turn() {
+    Lease lease = member.lease(InMemoryMember.OPERATOR);
+    ChangeFeed leaving = watch(lease);
+    ChangeFeed staying = watch("app/", Optional.empty());
+    put("app/a");
+    CompletableFuture<Batch> first = feed.next();
+    CompletableFuture<Batch> second = leaving.next();
+    CompletableFuture<Batch> third = staying.next();
+
+    lease.abandon();
+
+    assertThat(second).isCompletedExceptionally();
+    assertThat(names(follower.await(first))).containsExactly("app/a");
+    assertThat(names(follower.await(third))).containsExactly("app/a");
+  }
+
   /** Feeds start at any revision and read at their own pace, between writes and heartbeats. */
   @Test
   void every_feed_delivers_exactly_the_changes_under_its_prefix() {
@@ -286,6 +319,13 @@ final class ChangeFeedTest {
   private ChangeFeed watch(String prefix, Optional<Long> after) {
     return InMemoryMember.resultOf(
         follower.run(InMemoryMember.certificate("bob"), member.reads.watch(prefix, after)));
+  }
+
+  private ChangeFeed watch(Lease lease) {
+    Request request =
+        new Request(InMemoryMember.OPERATOR, "TEST /", Optional.empty(), 0, Runnable::run, lease);
+    return InMemoryMember.resultOf(
+        follower.await(member.serve(request, () -> member.reads.watch("app/", Optional.empty()))));
   }
 
   private List<CompletableFuture<Batch>> idleFeeds(int count, IntFunction<String> prefix) {

@@ -3,19 +3,20 @@ package io.pawl.app.service.values;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import java.util.ArrayDeque;
-import java.util.Queue;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** A fair semaphore whose callers wait without blocking a thread. Thread-safe. */
 final class AsyncSemaphore {
-  private final Queue<CompletableFuture<Void>> waiting = new ArrayDeque<>();
+  private final Set<CompletableFuture<Void>> waiting = new LinkedHashSet<>();
   private int available;
 
   AsyncSemaphore(int permits) {
     this.available = permits;
   }
 
+  /** A caller that cancels the future leaves the queue, and has no permit to release. */
   synchronized CompletableFuture<Void> acquire() {
     if (available > 0) {
       available--;
@@ -23,18 +24,25 @@ final class AsyncSemaphore {
     }
     CompletableFuture<Void> permit = new CompletableFuture<>();
     waiting.add(permit);
+    var unused = permit.whenComplete((granted, cancellation) -> leave(permit));
     return permit;
+  }
+
+  private synchronized void leave(CompletableFuture<Void> permit) {
+    waiting.remove(permit);
   }
 
   void release() {
     CompletableFuture<Void> next;
-    synchronized (this) {
-      next = waiting.poll();
-      if (next == null) {
-        available++;
-        return;
+    do {
+      synchronized (this) {
+        if (waiting.isEmpty()) {
+          available++;
+          return;
+        }
+        next = waiting.iterator().next();
+        waiting.remove(next);
       }
-    }
-    next.complete(null);
+    } while (!next.complete(null));
   }
 }

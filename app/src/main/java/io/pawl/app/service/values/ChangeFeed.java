@@ -102,7 +102,8 @@ public final class ChangeFeed {
 
   /** Empty if there is more to read first. */
   private Optional<CompletableFuture<Batch>> awaitChange() {
-    return hub.awaitChange(prefix, after).map(wakeup -> wakeup.thenCompose(this::readAfter));
+    return hub.awaitChange(context, prefix, after)
+        .map(wakeup -> wakeup.thenCompose(this::readAfter));
   }
 
   private CompletableFuture<Batch> readAfter(long unmatched) {

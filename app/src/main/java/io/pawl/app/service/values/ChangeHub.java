@@ -78,11 +78,19 @@ public final class ChangeHub {
   <T> CompletableFuture<T> inTurn(Context context, long after, Supplier<T> read) {
     start();
     AsyncSemaphore turns = after >= head || cached(after).isPresent() ? cachedReads : storeReads;
+    CompletableFuture<Void> turn = turns.acquire();
+    context.cancelOnDisconnect(turn);
     // Not context.blocking, where the turn would be held up by the principal's other requests.
     return context
-        .resume(turns.acquire())
+        .resume(turn)
+        .thenRun(context::requireClient)
         .thenCompose(acquired -> context.resume(scheduler.blocking(read)))
-        .whenComplete((result, failure) -> turns.release());
+        .whenComplete(
+            (result, failure) -> {
+              if (!turn.isCancelled()) {
+                turns.release();
+              }
+            });
   }
 
   /** The changes after a revision, or empty if none have been dispatched. May block. */
@@ -96,18 +104,31 @@ public final class ChangeHub {
   }
 
   /**
-   * Waits for a matching change, a heartbeat or an outage.
+   * Waits for a matching change, a heartbeat or an outage. A disconnect cancels the wait.
    *
    * @return a revision up to which nothing matched, or empty if there is more to read first
    */
-  synchronized Optional<CompletableFuture<Long>> awaitChange(String prefix, long after) {
+  synchronized Optional<CompletableFuture<Long>> awaitChange(
+      Context context, String prefix, long after) {
     start();
     if (after < head) {
       return Optional.empty();
     }
     CompletableFuture<Long> wakeup = new CompletableFuture<>();
     idle.add(prefix, wakeup);
+    var unused =
+        wakeup.whenComplete(
+            (unmatched, cancellation) -> {
+              if (cancellation != null) {
+                forget(wakeup);
+              }
+            });
+    context.cancelOnDisconnect(wakeup);
     return Optional.of(wakeup);
+  }
+
+  private synchronized void forget(CompletableFuture<Long> wakeup) {
+    idle.remove(wakeup);
   }
 
   private synchronized void start() {

@@ -51,8 +51,12 @@ final class PrefixIndex<T> {
     return oldest;
   }
 
-  private void remove(T item) {
-    String prefix = requireNonNull(byAge.remove(item));
+  /** Removes the item, if it is present. */
+  void remove(T item) {
+    String prefix = byAge.remove(item);
+    if (prefix == null) {
+      return;
+    }
     Set<T> items = requireNonNull(byPrefix.get(prefix));
     items.remove(item);
     if (items.isEmpty()) {
