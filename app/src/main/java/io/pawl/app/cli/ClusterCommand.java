@@ -27,8 +27,10 @@ abstract class ClusterCommand extends PawlCommand {
   @Option(
       names = "--timeout",
       paramLabel = "DURATION",
-      description = "Request timeout including retries, such as 30s or 2m. Default: 10s.")
-  private String timeout = "10s";
+      description =
+          "Request timeout including retries, such as 30s or 2m. Default: 10s, and 1h for work that"
+              + " copies the whole state.")
+  private @Nullable String timeout;
 
   @Mixin private final TlsOptions tls = new TlsOptions();
 
@@ -61,7 +63,10 @@ abstract class ClusterCommand extends PawlCommand {
         urls != null,
         "No cluster address. Pass --addr or set PAWL_ADDR, for example to http://127.0.0.1:8200.");
 
-    ClientSettings settings = connection(urls).withTimeout(TimeArguments.parseTimeout(timeout));
+    ClientSettings settings = connection(urls);
+    if (timeout != null) {
+      settings = settings.withTimeout(TimeArguments.parseTimeout(timeout));
+    }
     // There is deliberately no --token option: other users can see a process's arguments.
     String token = Strings.nullToEmpty(System.getenv("PAWL_TOKEN"));
     return token.isEmpty() || !usesToken() ? settings : settings.withToken(token);

@@ -82,8 +82,8 @@ final class KekCommand extends PawlCommand {
         "Rewrap all data encryption keys with a new KEK.",
         "First restart every node with both the new KEK and the old one (--old-kek-file or"
             + " --old-pkcs11-key). The data encryption keys themselves do not change. Every member"
-            + " then takes a snapshot and compacts its log, so a large store needs a longer"
-            + " --timeout. Keep the old KEK until this command succeeds. It is idempotent."
+            + " then takes a snapshot and compacts its log. Keep the old KEK until this command"
+            + " succeeds. It is idempotent."
       },
       footer = "pawl kek replace")
   static final class Replace extends ClusterCommand {

@@ -22,10 +22,17 @@ import javax.net.ssl.SSLContext;
  * @param tls the TLS context; empty for plain HTTP
  * @param token the bearer token; empty if the client authenticates with a certificate
  * @param timeout the time limit for each request, including its retries
+ * @param bulkTimeout how long to wait for a member that copies the whole state, as in a backup,
+ *     restore, recovery, snapshot or compaction. Connecting to it is limited by {@code timeout}
  */
 public record ClientSettings(
-    List<URI> members, Optional<SSLContext> tls, Optional<String> token, Duration timeout) {
+    List<URI> members,
+    Optional<SSLContext> tls,
+    Optional<String> token,
+    Duration timeout,
+    Duration bulkTimeout) {
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration DEFAULT_BULK_TIMEOUT = Duration.ofHours(1);
 
   public ClientSettings {
     members = List.copyOf(members);
@@ -82,7 +89,8 @@ public record ClientSettings(
               ? "uses plain HTTP, but TLS is configured (check PAWL_TLS_*)"
               : "uses HTTPS, but TLS is not configured");
     }
-    return new ClientSettings(members, tls, Optional.empty(), DEFAULT_TIMEOUT);
+    return new ClientSettings(
+        members, tls, Optional.empty(), DEFAULT_TIMEOUT, DEFAULT_BULK_TIMEOUT);
   }
 
   private static URI parse(String address) {
@@ -121,16 +129,16 @@ public record ClientSettings(
         || !members.stream().allMatch(configured -> isLoopback(configured.getHost()));
   }
 
-  /** Returns a copy of these settings with the given timeout. */
+  /** Returns a copy of these settings with the given timeout, which also limits bulk requests. */
   public ClientSettings withTimeout(Duration newTimeout) {
-    return new ClientSettings(members, tls, token, newTimeout);
+    return new ClientSettings(members, tls, token, newTimeout, newTimeout);
   }
 
   /** Returns a copy of these settings that authenticates with the given token. */
   public ClientSettings withToken(String secret) {
     checkArgument(
         secret.matches("[!-~]+"), "Token must be non-empty printable ASCII without spaces.");
-    return new ClientSettings(members, tls, Optional.of(secret), timeout);
+    return new ClientSettings(members, tls, Optional.of(secret), timeout, bulkTimeout);
   }
 
   /** Omits the token. */

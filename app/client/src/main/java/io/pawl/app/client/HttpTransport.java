@@ -158,7 +158,7 @@ final class HttpTransport implements AutoCloseable {
   }
 
   /**
-   * Sends a request to the current member without failing over, and waits up to the full timeout
+   * Sends a request to the current member without failing over, and waits up to the bulk timeout
    * for the response. A write is retried only if no connection could be established. It carries no
    * idempotency key, so do not use this to modify replicated state.
    */
@@ -167,7 +167,7 @@ final class HttpTransport implements AutoCloseable {
     long deadline = System.nanoTime() + settings.timeout().toNanos();
     for (int attempt = 0; ; attempt++) {
       try {
-        return attempt(call.toRequest(member, settings.timeout().toNanos()));
+        return attempt(call.toRequest(member, settings.bulkTimeout().toNanos()));
       } catch (IOException e) {
         Fault failure = Failures.of(member, e, call.isRead());
         if (failure.sentinel() != Sentinel.NO_LEADER || !backOff(attempt, deadline)) {

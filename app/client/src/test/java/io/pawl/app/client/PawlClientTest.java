@@ -4,6 +4,7 @@ package io.pawl.app.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import com.sun.net.httpserver.HttpExchange;
 import io.pawl.app.client.PawlClient.Value;
 import io.pawl.app.tls.Credentials;
@@ -115,6 +116,29 @@ class PawlClientTest {
     }
     try (PawlClient pawl = connect("http://127.0.0.1:" + port)) {
       assertFault(() -> pawl.put(NAME, "a")).hasMessageContaining(Sentinel.NO_LEADER.name());
+    }
+  }
+
+  @Test
+  void a_recovery_may_outlast_the_request_timeout() {
+    Duration timeout = Duration.ofMillis(10);
+    try (ScriptedMember slow =
+        ScriptedMember.start(
+            request -> {
+              Uninterruptibles.sleepUninterruptibly(timeout.multipliedBy(10));
+              ScriptedMember.problem(request, 409, Sentinel.RECOVERY_UNSAFE);
+            })) {
+      ClientSettings defaults = ClientSettings.of(slow.address());
+      ClientSettings settings =
+          new ClientSettings(
+              defaults.members(),
+              defaults.tls(),
+              defaults.token(),
+              timeout,
+              defaults.bulkTimeout());
+      try (PawlClient pawl = PawlClient.connect(settings)) {
+        assertFault(pawl::recover).hasMessageStartingWith("RECOVERY_UNSAFE");
+      }
     }
   }
 
