@@ -20,6 +20,11 @@ public record LogPosition(long term, long index) {
     return index > other.index;
   }
 
+  /** Returns {@code TERM/INDEX}, the form in which operators compare logs. */
+  public String toShortString() {
+    return term + "/" + index;
+  }
+
   @Override
   public String toString() {
     return "(term %s, index %s)".formatted(term, index);

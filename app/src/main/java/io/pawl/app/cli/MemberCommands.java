@@ -14,9 +14,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -136,15 +139,22 @@ final class MemberCommands {
                         member.term(),
                         member.applied(),
                         member.committed(),
-                        member.last() == null
-                            ? null
-                            : member.last().term() + "/" + member.last().index(),
+                        member.last() == null ? null : member.last().toShortString(),
                         member.engine(),
                         member.version(),
                         member.kekId()));
-        return members.stream()
-            .filter(member -> member.detail() != null)
-            .map(member -> "\n%s: %s".formatted(member.name(), member.detail()))
+        Map<String, List<String>> namesByDetail = new LinkedHashMap<>();
+        for (Member member : members) {
+          if (member.detail() != null) {
+            namesByDetail
+                .computeIfAbsent(member.detail(), any -> new ArrayList<>())
+                .add(member.name());
+          }
+        }
+        return namesByDetail.entrySet().stream()
+            .map(
+                detail ->
+                    "\n%s: %s".formatted(String.join(", ", detail.getValue()), detail.getKey()))
             .collect(
                 Collectors.joining(
                     "",
@@ -297,7 +307,7 @@ final class MemberCommands {
         description =
             "Recover even if the node's log is stale or damaged, or too few members are reachable"
                 + " to tell. Writes that it does not have are lost. Afterwards, start the other"
-                + " nodes with empty data directories.")
+                + " nodes with empty data directories. Implies --yes.")
     private boolean force;
 
     private record RecoveryPlan(
@@ -321,13 +331,30 @@ final class MemberCommands {
       }
     }
 
+    private record NothingToRecover(String leader) {
+      @Override
+      public String toString() {
+        return "The cluster has a leader. There is nothing to recover.";
+      }
+    }
+
+    /** Without a quorum, no node can tell whether a token has been revoked. */
+    @Override
+    boolean usesToken() {
+      return false;
+    }
+
     @Override
     protected Stream<? extends Record> run(PawlClient pawl, Console console) {
-      if (yes) {
+      if (yes || force) {
         Api.InitResponse response = force ? pawl.forceRecovery() : pawl.recover();
         return Stream.of(new Recovered(response.cluster(), pawl.status().name()));
       }
       List<Api.Member> members = pawl.members();
+      String leader = Members.ClusterStatus.of(members).leader();
+      if (leader != null) {
+        return Stream.of(new NothingToRecover(leader));
+      }
       Api.Member newest =
           withNewestLog(members).stream()
               .min(Comparator.comparing(member -> !member.toStatus().hasCompleteLog()))

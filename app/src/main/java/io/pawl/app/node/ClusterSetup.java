@@ -87,7 +87,7 @@ record ClusterSetup(NodeResources node, Supervisor supervisor) implements InitSe
     }
   }
 
-  /** Surveys this member's cluster, and refuses a recovery if it can still elect a leader. */
+  /** Surveys this member's cluster. Refuses a recovery that would leave two live clusters. */
   private Survey surveyLostCluster() {
     Optional<Replica> replica = supervisor.replica();
     if (replica.isPresent() && replica.get().log().readBarrier().join()) {
@@ -101,6 +101,7 @@ record ClusterSetup(NodeResources node, Supervisor supervisor) implements InitSe
             .or(() -> replica.map(it -> Survey.take(node, it.status(), it.log().members())))
             .orElseThrow(supervisor::refusal)
             .join();
+    survey.requireNotRecovered();
     // Each running member judges by its own configuration, which may be newer than this node's.
     for (MemberStatus running : survey.reachable().filter(it -> !it.isSuspended()).toList()) {
       List<Api.Member> members =

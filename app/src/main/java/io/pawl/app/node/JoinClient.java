@@ -28,6 +28,11 @@ record JoinClient(NodeResources node) {
           Sentinel.STORE_CLOSED,
           Sentinel.STATE_MISMATCH);
 
+  /** Returns the status of the reachable {@code --join} nodes and former peers. */
+  List<MemberStatus> findPeers(Optional<SuspendedMember> suspended) {
+    return node.peers().statuses(node.addressesOf(formerPeers(suspended))).join();
+  }
+
   /**
    * Returns a member of a cluster that this node can join. The cluster must have a leader, because
    * one without may be lost for good.
@@ -36,9 +41,10 @@ record JoinClient(NodeResources node) {
    *     own, or one that was recovered from a log at least as recent
    * @throws Fault if this node cannot unwrap that cluster's keys, and would be a useless member
    */
-  Optional<MemberStatus> findCluster(Optional<SuspendedMember> suspended) {
+  Optional<MemberStatus> chooseCluster(
+      List<MemberStatus> peers, Optional<SuspendedMember> suspended) {
     Optional<MemberStatus> self = suspended.map(SuspendedMember::status);
-    return node.peers().statuses(node.addressesOf(formerPeers(suspended))).join().stream()
+    return peers.stream()
         .filter(peer -> peer.leader().isPresent())
         .filter(peer -> self.map(it -> canReplace(peer, it)).orElse(true))
         .filter(this::verifyKek)

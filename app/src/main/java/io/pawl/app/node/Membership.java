@@ -5,7 +5,9 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.app.http.Router;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.MemberStatus;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -101,7 +103,14 @@ final class Membership implements AutoCloseable {
                 ? "Started without --join. To initialize a new cluster, run `pawl init`."
                 : "None of the --join nodes is in a cluster with a leader. Check that --join"
                     + " lists the --http addresses of members.");
-    client.findCluster(suspended).ifPresent(peer -> supervisor.join(peer, suspended));
+    List<MemberStatus> peers = client.findPeers(suspended);
+    Optional<MemberStatus> peer = client.chooseCluster(peers, suspended);
+    if (peer.isPresent()) {
+      supervisor.join(peer.get(), suspended);
+    } else if (suspended.isPresent()) {
+      Survey.earlierRecovery(suspended.get().status(), peers)
+          .ifPresent(reason -> supervisor.updateReason(suspended.get(), reason));
+    }
   }
 
   /**

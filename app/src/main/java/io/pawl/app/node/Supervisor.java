@@ -172,6 +172,13 @@ final class Supervisor implements AutoCloseable {
     start(next);
   }
 
+  /** Replaces the reason that a suspended member reports, unless a transition came first. */
+  synchronized void updateReason(SuspendedMember member, String reason) {
+    if (member.equals(suspended)) {
+      suspended = member.withReason(reason);
+    }
+  }
+
   /** Gives up a member that was never accepted. Its predecessor, if any, stays suspended. */
   synchronized void abandonJoin(Replica joining) {
     if (joining.equals(replica)) {

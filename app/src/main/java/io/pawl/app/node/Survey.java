@@ -35,11 +35,54 @@ record Survey(MemberStatus self, List<Member> members, List<MemberStatus> others
 
   /** Whether a node belongs to a cluster that was recovered from all that this member has. */
   static boolean supersedes(MemberStatus other, MemberStatus member) {
+    return recoveredUpTo(other, member)
+        .filter(last -> !isNewer(member.log().last(), last))
+        .isPresent();
+  }
+
+  /** The last entry recovered, if the other node's cluster was recovered from this member's. */
+  private static Optional<LogPosition> recoveredUpTo(MemberStatus other, MemberStatus member) {
     return other
         .origin()
         .filter(origin -> origin.cluster().equals(member.cluster().toString()))
-        .filter(origin -> !isNewer(member.log().last(), origin.last()))
-        .isPresent();
+        .map(MemberStatus.Origin::last);
+  }
+
+  /**
+   * Describes an earlier recovery of this member's cluster, if any of the other nodes reports one.
+   * That recovery lost no acknowledged write, so whatever this log has beyond it was never
+   * committed.
+   */
+  static Optional<String> earlierRecovery(MemberStatus self, List<MemberStatus> others) {
+    for (MemberStatus other : others) {
+      Optional<LogPosition> recovered = recoveredUpTo(other, self);
+      if (recovered.isPresent()) {
+        String action =
+            self.isSuspended() && supersedes(other, self)
+                ? "This node joins the new cluster automatically."
+                : "Start this node with an empty data directory.";
+        return Optional.of(
+            "%s has already recovered this cluster, up to %s. This log ends at %s. %s"
+                .formatted(
+                    other.member().node(),
+                    recovered.get().toShortString(),
+                    self.log().last().toShortString(),
+                    action));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * Checks that no reachable node belongs to a cluster that was recovered from this one.
+   *
+   * @throws Fault {@code ALREADY_RECOVERED}
+   */
+  void requireNotRecovered() {
+    Optional<String> recovery = earlierRecovery(self, others);
+    if (recovery.isPresent()) {
+      throw new Fault(Sentinel.ALREADY_RECOVERED, recovery.get());
+    }
   }
 
   private static boolean isNewer(LogPosition one, LogPosition other) {
@@ -76,11 +119,6 @@ record Survey(MemberStatus self, List<Member> members, List<MemberStatus> others
    * @throws Fault {@code RECOVERY_UNSAFE}
    */
   void requireLossless() {
-    for (MemberStatus other : others) {
-      if (supersedes(other, self)) {
-        throw unsafe("%s has already recovered this cluster.", other.member().node());
-      }
-    }
     MemberStatus newest =
         reachable()
             .max(Comparator.comparing(status -> status.log().last(), LogPosition.BY_RECENCY))

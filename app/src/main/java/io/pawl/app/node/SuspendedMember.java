@@ -24,8 +24,7 @@ record SuspendedMember(
     implements StandbyService.StoredMember {
 
   private static final String REJOINS =
-      " It rejoins as a new member once its cluster has a leader. If that cannot happen, see `pawl"
-          + " recover`. After `pawl recover --force`, start it with an empty data directory.";
+      " It rejoins as a new member once its cluster has a leader. Otherwise, see `pawl recover`.";
 
   /** Suspends the member in a copied data directory. */
   static SuspendedMember copied(NodeResources node, MemberIdentity identity) {
@@ -61,6 +60,10 @@ record SuspendedMember(
         "This member's data was copied or damaged." + REJOINS);
   }
 
+  SuspendedMember withReason(String newReason) {
+    return new SuspendedMember(node, identity, log, role, newReason);
+  }
+
   @Override
   public MemberStatus status() {
     LogPosition last = log.last();
@@ -74,6 +77,11 @@ record SuspendedMember(
 
   @Override
   public CompletableFuture<List<Report>> survey() {
-    return Survey.take(node, status(), log.members()).thenApply(Survey::reports);
+    return Survey.take(node, status(), log.members())
+        .thenApply(
+            survey -> {
+              survey.requireNotRecovered();
+              return survey.reports();
+            });
   }
 }

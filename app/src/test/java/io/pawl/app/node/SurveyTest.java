@@ -59,24 +59,42 @@ final class SurveyTest {
     "copied down down, 'later writes: n1, n2'",
     "copied damaged foreign, 'later writes: n1, n2'",
     "damaged, later writes: n0",
-    "copied:2:5 recovered:2:5 copied:2:5, n1 has already recovered",
-    "copied:2:6 recovered:2:5 copied:2:5,",
   })
   void recovery_needs_the_newest_log_and_no_majority_left_out(String members, String refusal) {
-    List<Optional<MemberStatus>> statuses = statuses(members);
-    Survey survey =
-        new Survey(
-            statuses.get(0).orElseThrow(),
-            IntStream.range(0, statuses.size()).mapToObj(SurveyTest::member).toList(),
-            statuses.stream().skip(1).flatMap(Optional::stream).toList());
-
-    Fault fault = catchThrowableOfType(Fault.class, survey::requireLossless);
+    Fault fault = catchThrowableOfType(Fault.class, survey(members)::requireLossless);
 
     if (refusal == null) {
       assertThat(fault).isNull();
     } else {
       assertThat(fault).hasMessageStartingWith("RECOVERY_UNSAFE").hasMessageContaining(refusal);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "copied:2:5 foreign:2:5 copied:2:5,",
+    "copied:2:5 recovered:2:5 copied:2:5, joins the new cluster automatically",
+    "copied:2:6 recovered:2:5 copied:2:5, empty data directory",
+    "up:2:4 recovered:2:5 down, empty data directory",
+  })
+  void a_cluster_is_recovered_only_once(String members, String action) {
+    Fault fault = catchThrowableOfType(Fault.class, survey(members)::requireNotRecovered);
+
+    if (action == null) {
+      assertThat(fault).isNull();
+    } else {
+      assertThat(fault)
+          .hasMessageStartingWith("ALREADY_RECOVERED: n1")
+          .hasMessageContaining(action);
+    }
+  }
+
+  private static Survey survey(String members) {
+    List<Optional<MemberStatus>> statuses = statuses(members);
+    return new Survey(
+        statuses.get(0).orElseThrow(),
+        IntStream.range(0, statuses.size()).mapToObj(SurveyTest::member).toList(),
+        statuses.stream().skip(1).flatMap(Optional::stream).toList());
   }
 
   private static Member member(int i) {

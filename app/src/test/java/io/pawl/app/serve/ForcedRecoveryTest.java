@@ -62,6 +62,13 @@ final class ForcedRecoveryTest {
       node.data = directory.resolve("copy");
       cluster.start(survivor);
       assertThat(node.http().get("/v1/status").body()).contains("MEMBER_SUSPENDED");
+      TestHttpClient tokenHolder =
+          new TestHttpClient(node.port(), Credentials.trusting(cluster.memberCa().file()));
+      String[] token = {"Authorization", "Bearer unverifiable"};
+      assertThat(node.http().send("GET", "/v1/members", "", token).statusCode()).isEqualTo(200);
+      assertThat(tokenHolder.send("GET", "/v1/members", "", token).statusCode())
+          .as("a caller that depends on its token fails over")
+          .isEqualTo(503);
       assertThat(oscar.send("POST", RECOVER, "").statusCode()).isEqualTo(403);
       assertThat(node.http().send("POST", RECOVER, "").statusCode()).isEqualTo(200);
     }

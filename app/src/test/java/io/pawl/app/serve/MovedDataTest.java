@@ -5,6 +5,7 @@ import static io.pawl.app.serve.TestCluster.SECRET;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.pawl.app.cli.Output;
 import io.pawl.app.client.Api;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.serve.TestCluster.Kind;
@@ -66,7 +67,7 @@ final class MovedDataTest {
                 .member(2)
                 .send("GET", "/v1/members", "", "Authorization", "Bearer " + token)
                 .statusCode())
-        .isEqualTo(503);
+        .isEqualTo(200);
     assertThat(cluster.member(2).send("POST", RECOVER, "").body())
         .contains("RECOVERY_UNSAFE", "has a newer one");
 
@@ -74,7 +75,7 @@ final class MovedDataTest {
 
     assertThat(cluster.member(0).send("POST", RECOVER, "").body())
         .as("a second recovery")
-        .contains("RECOVERY_");
+        .containsAnyOf("ALREADY_RECOVERED", "RECOVERY_REFUSED");
     cluster.awaitMembers(0, 1, 2);
     assertThat(
             cluster
@@ -92,7 +93,9 @@ final class MovedDataTest {
     try (PawlClient stale = PawlClient.connect(cluster.member(2).url());
         PawlClient newer = PawlClient.connect(cluster.member(0).url())) {
       assertThatThrownBy(stale::recover).hasMessageContaining("RECOVERY_UNSAFE");
-      String forced = stale.forceRecovery().cluster();
+      assertThat(Output.of("recover", "--force", "--addr", cluster.member(2).url()).out())
+          .contains("n3 is the first member");
+      String forced = stale.keys().cluster();
       assertThat(stale.get("late")).isEmpty();
 
       assertThat(newer.recover().cluster()).isNotEqualTo(forced);

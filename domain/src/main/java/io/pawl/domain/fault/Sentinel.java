@@ -195,6 +195,10 @@ public enum Sentinel {
       "The cluster is already initialized.",
       "To create another cluster, start a node with"
           + " an empty data directory and without --join."),
+  ALREADY_RECOVERED(
+      ExitClass.REFUSED,
+      "Another node has already recovered this cluster.",
+      "Use the recovered cluster. A second recovery would cause a split brain, even with --force."),
   RECOVERY_REFUSED(
       ExitClass.REFUSED,
       "The cluster has a leader or can elect one, so recovery could cause a split brain.",

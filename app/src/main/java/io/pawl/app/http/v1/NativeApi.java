@@ -2,12 +2,13 @@
 package io.pawl.app.http.v1;
 
 import io.pawl.app.client.Api;
+import io.pawl.app.http.Call;
 import io.pawl.app.http.Response;
 import io.pawl.app.http.Routes;
 import io.pawl.app.service.Services;
 import io.pawl.app.service.cluster.InitService;
 import io.pawl.app.service.cluster.StandbyService;
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.fault.Fault;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,13 +31,11 @@ public final class NativeApi {
 
   /** The API of a node that belongs to no cluster, or whose member is suspended. */
   public static Routes ofStandby(StandbyService standby, InitService init) {
-    // Without state, every token is unknown. The client must try another member, not give up.
     Routes routes =
         new Routes(
             call -> true,
             (call, fault) ->
-                Response.problem(
-                    fault.sentinel() == Sentinel.TOKEN_UNKNOWN ? standby.reason().get() : fault));
+                Response.problem(needsState(call, fault) ? standby.reason().get() : fault));
     new InitRoutes(init).addTo(routes);
     routes.get("/healthz", call -> Routes.probe(ClusterRoutes.readiness(List.of())));
     routes.get(
@@ -56,5 +55,17 @@ public final class NativeApi {
     routes.post("/v1/members", call -> standby.refuse());
     routes.otherwise(call -> standby.refuse());
     return routes;
+  }
+
+  /**
+   * Whether a request was denied only because this node cannot verify its token. The client must
+   * then try another member, not give up.
+   */
+  private static boolean needsState(Call call, Fault fault) {
+    return switch (fault.sentinel()) {
+      case TOKEN_UNKNOWN -> true;
+      case NOT_AUTHENTICATED -> call.method().equals("GET") && call.token().isPresent();
+      default -> false;
+    };
   }
 }

@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 
 /**
  * Reports on a node that serves no state, because it has none or because its member is suspended.
+ * Without state it cannot verify a token, so only the client certificate counts.
  */
 public final class StandbyService {
   private final Supplier<Fault> reason;
@@ -24,7 +25,10 @@ public final class StandbyService {
   public interface StoredMember {
     MemberStatus status();
 
-    /** Asks the other members for their status. Never fails. */
+    /**
+     * Asks the other members for their status. Fails with {@code ALREADY_RECOVERED} if they have
+     * moved on to a new cluster, because they would otherwise appear to be down.
+     */
     CompletableFuture<List<ClusterView.Report>> survey();
   }
 
@@ -43,11 +47,12 @@ public final class StandbyService {
   }
 
   public Operation<MemberStatus> status() {
-    return StatusService.monitor("status", context -> completedFuture(member().status()));
+    return StatusService.monitor("status", context -> completedFuture(member().status()))
+        .certificateOnly();
   }
 
   public Operation<List<ClusterView.Report>> members() {
-    return StatusService.listMembers(surveys, () -> member().survey());
+    return StatusService.listMembers(surveys, () -> member().survey()).certificateOnly();
   }
 
   /** Refuses a request regardless of its credentials. */
