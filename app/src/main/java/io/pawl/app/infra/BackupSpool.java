@@ -44,7 +44,7 @@ public final class BackupSpool implements BackupService.Spool {
       lastUsedNanos = System.nanoTime();
       return backup;
     } catch (IOException e) {
-      throw failure(e);
+      throw DiskFaults.unavailable(file, e);
     } finally {
       if (current.isEmpty()) {
         var unused = file.toFile().delete();
@@ -72,7 +72,7 @@ public final class BackupSpool implements BackupService.Spool {
       }
       return Bytes.wrap(part);
     } catch (IOException e) {
-      throw failure(e);
+      throw DiskFaults.unavailable(file, e);
     }
   }
 
@@ -86,9 +86,5 @@ public final class BackupSpool implements BackupService.Spool {
       current = Optional.empty();
       var unused = file.toFile().delete();
     }
-  }
-
-  private Fault failure(IOException cause) {
-    return new Fault(Sentinel.STORE_UNAVAILABLE, "%s: %s.".formatted(file, cause), cause);
   }
 }

@@ -5,6 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import io.pawl.adapters.ratis.RatisLog;
 import io.pawl.app.client.Api;
+import io.pawl.app.infra.DiskFaults;
 import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.service.cluster.InitService;
 import io.pawl.app.service.keys.Keys;
@@ -180,7 +181,7 @@ record ClusterSetup(NodeResources node, Supervisor supervisor) implements InitSe
       }
       Channels.newOutputStream(backup.position(offset)).write(chunk.toArray());
     } catch (IOException e) {
-      throw new Fault(Sentinel.STORE_UNAVAILABLE, "%s: %s.".formatted(file, e), e);
+      throw DiskFaults.unavailable(file, e);
     }
   }
 
@@ -215,7 +216,7 @@ record ClusterSetup(NodeResources node, Supervisor supervisor) implements InitSe
       authorization.accept(new State(replayed));
       var unused = replay.writeSnapshot(directory.backup());
     } catch (IOException e) {
-      throw new Fault(Sentinel.STORE_UNAVAILABLE, "%s: %s.".formatted(directory.backup(), e), e);
+      throw DiskFaults.unavailable(directory.backup(), e);
     } finally {
       directory.discard(scratch);
     }
@@ -252,7 +253,7 @@ record ClusterSetup(NodeResources node, Supervisor supervisor) implements InitSe
       keys.load(new State(store).keys().ring().orElseThrow());
       Files.delete(directory.backup());
     } catch (IOException e) {
-      throw new Fault(Sentinel.STORE_UNAVAILABLE, "%s: %s.".formatted(directory.backup(), e), e);
+      throw DiskFaults.unavailable(directory.backup(), e);
     }
   }
 }

@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import io.pawl.adapters.ratis.LogSummary;
+import io.pawl.app.infra.DiskFaults;
 import io.pawl.app.json.Json;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
@@ -101,12 +102,8 @@ final class DataDirectory implements AutoCloseable {
       }
       return opened;
     } catch (IOException e) {
-      throw failure(root, e);
+      throw DiskFaults.unavailable(root, e);
     }
-  }
-
-  private static Fault failure(Path file, IOException cause) {
-    return new Fault(Sentinel.STORE_UNAVAILABLE, "%s: %s.".formatted(file, cause), cause);
   }
 
   private void readIdentity() throws IOException {
@@ -162,7 +159,7 @@ final class DataDirectory implements AutoCloseable {
       return "%s at %s"
           .formatted(Files.getAttribute(marker, "unix:ino"), Files.getLastModifiedTime(marker));
     } catch (IOException e) {
-      throw failure(marker, e);
+      throw DiskFaults.unavailable(marker, e);
     }
   }
 
@@ -173,7 +170,7 @@ final class DataDirectory implements AutoCloseable {
       // Recorded before the directory exists, so that a crash cannot leave an unrecorded one.
       DurableFile.create(root.resolve(CREATED).resolve(id), Bytes.EMPTY);
     } catch (IOException e) {
-      throw failure(root, e);
+      throw DiskFaults.unavailable(root, e);
     }
     return new MemberIdentity(
         id,
@@ -193,7 +190,7 @@ final class DataDirectory implements AutoCloseable {
           root.resolve(NODE), Bytes.wrap(Json.write(member).getBytes(StandardCharsets.UTF_8)));
       identity = Optional.of(member);
     } catch (IOException e) {
-      throw failure(root, e);
+      throw DiskFaults.unavailable(root, e);
     }
   }
 
@@ -203,7 +200,7 @@ final class DataDirectory implements AutoCloseable {
       Files.delete(root.resolve(NODE));
       identity = Optional.empty();
     } catch (IOException e) {
-      throw failure(root, e);
+      throw DiskFaults.unavailable(root, e);
     }
   }
 
@@ -224,7 +221,7 @@ final class DataDirectory implements AutoCloseable {
         }
       }
     } catch (IOException e) {
-      throw failure(root, e);
+      throw DiskFaults.unavailable(root, e);
     }
   }
 
@@ -233,7 +230,7 @@ final class DataDirectory implements AutoCloseable {
     try {
       deleteMember(unadopted.id());
     } catch (IOException e) {
-      throw failure(root, e);
+      throw DiskFaults.unavailable(root, e);
     }
   }
 
@@ -326,7 +323,7 @@ final class DataDirectory implements AutoCloseable {
       DurableFile.createDirectories(store);
       return engine.open(store);
     } catch (IOException e) {
-      throw failure(store, e);
+      throw DiskFaults.unavailable(store, e);
     }
   }
 
@@ -345,7 +342,7 @@ final class DataDirectory implements AutoCloseable {
       }
       DurableFile.sync(root.resolve(member.id()));
     } catch (IOException e) {
-      throw failure(store, e);
+      throw DiskFaults.unavailable(store, e);
     }
   }
 
@@ -357,7 +354,7 @@ final class DataDirectory implements AutoCloseable {
     try {
       deleteTree(quarantine(member.id()));
     } catch (IOException e) {
-      throw failure(root, e);
+      throw DiskFaults.unavailable(root, e);
     }
   }
 
@@ -370,7 +367,7 @@ final class DataDirectory implements AutoCloseable {
         }
       }
     } catch (IOException e) {
-      throw failure(root, e);
+      throw DiskFaults.unavailable(root, e);
     }
   }
 

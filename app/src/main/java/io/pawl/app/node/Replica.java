@@ -264,10 +264,6 @@ final class Replica implements AutoCloseable {
     return log;
   }
 
-  ClusterView cluster() {
-    return cluster;
-  }
-
   /** Returns a fault if this member's state has diverged from that of the others. */
   Optional<Fault> checkDivergence() {
     return cluster.compareDigests(applier.applied().index()).join();

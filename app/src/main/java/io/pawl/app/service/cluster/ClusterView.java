@@ -43,6 +43,7 @@ public record ClusterView(
   public CompletableFuture<List<Report>> survey() {
     MemberStatus own = self.get();
     return all(
+        log.members(),
         member ->
             (member.id().equals(own.member().id()) ? completedFuture(own) : peers.status(member))
                 .handle((status, unreachable) -> Optional.ofNullable(status))
@@ -58,7 +59,9 @@ public record ClusterView(
    *     majority agrees. An unreachable member never causes a halt
    */
   public CompletableFuture<Optional<Fault>> compareDigests(long index) {
-    return all(member -> peers.digest(member, index).exceptionally(down -> Optional.empty()))
+    return all(
+            log.members(),
+            member -> peers.digest(member, index).exceptionally(down -> Optional.empty()))
         .thenApply(responses -> divergence(index, responses));
   }
 
@@ -79,9 +82,11 @@ public record ClusterView(
         : Optional.empty();
   }
 
-  private <T> CompletableFuture<List<T>> all(Function<Member, CompletableFuture<T>> query) {
+  /** Queries the members in parallel, and returns the responses in the same order. */
+  static <M, T> CompletableFuture<List<T>> all(
+      List<M> members, Function<M, CompletableFuture<T>> query) {
     CompletableFuture<List<T>> all = completedFuture(new ArrayList<>());
-    for (Member member : log.members()) {
+    for (M member : members) {
       all =
           all.thenCombine(
               query.apply(member),

@@ -11,6 +11,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.Member;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -28,34 +29,33 @@ public record CompactionService(ClusterView cluster) {
   }
 
   private CompletableFuture<List<String>> compact(List<ClusterView.Report> members) {
-    CompletableFuture<String> failures = completedFuture("");
-    for (ClusterView.Report report : members) {
-      failures = failures.thenCombine(compact(report), String::concat);
-    }
-    return failures.thenApply(
-        detail -> {
-          if (!detail.isEmpty()) {
-            throw new Fault(Sentinel.COMPACTION_INCOMPLETE, detail.strip());
-          }
-          return members.stream().map(report -> report.member().node()).toList();
-        });
+    return ClusterView.all(members, this::compact)
+        .thenApply(
+            outcomes -> {
+              List<String> failures = outcomes.stream().flatMap(Optional::stream).toList();
+              if (!failures.isEmpty()) {
+                throw new Fault(Sentinel.COMPACTION_INCOMPLETE, String.join(" ", failures));
+              }
+              return members.stream().map(report -> report.member().node()).toList();
+            });
   }
 
-  /** Completes with a sentence that describes the failure, or with an empty string. */
-  private CompletableFuture<String> compact(ClusterView.Report report) {
+  /** Completes with a sentence that describes the failure, if there is one. */
+  private CompletableFuture<Optional<String>> compact(ClusterView.Report report) {
     String node = report.member().node();
-    String unreachable = node + " is unreachable. ";
+    Optional<String> unreachable = Optional.of(node + " is unreachable.");
     if (report.status().isEmpty()) {
       return completedFuture(unreachable);
     }
     return cluster
         .peers()
         .compact(report.member())
-        .thenApply(done -> "")
+        .thenApply(done -> Optional.<String>empty())
         .exceptionally(
             failure ->
                 Throwables.getRootCause(failure) instanceof Fault fault
-                    ? "%s failed with %s: %s ".formatted(node, fault.sentinel(), fault.detail())
+                    ? Optional.of(
+                        "%s failed with %s: %s".formatted(node, fault.sentinel(), fault.detail()))
                     : unreachable);
   }
 

@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.infra;
+
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** Translates I/O errors in the data directory into faults. */
+public final class DiskFaults {
+  private DiskFaults() {}
+
+  public static Fault unavailable(Path file, IOException cause) {
+    return new Fault(Sentinel.STORE_UNAVAILABLE, "%s: %s.".formatted(file, cause), cause);
+  }
+}
