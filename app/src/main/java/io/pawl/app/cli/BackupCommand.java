@@ -36,8 +36,8 @@ final class BackupCommand extends ClusterCommand {
   private record Written(String file, long length) {
     @Override
     public String toString() {
-      return "Wrote %s bytes to %s. Verify the backup with `pawl backup check`."
-          .formatted(length, file);
+      return "Wrote %s bytes to %s. Verify it with `pawl backup check %s --kek-file KEK`."
+          .formatted(length, file, file);
     }
   }
 

@@ -49,6 +49,7 @@ abstract class ClusterCommand extends PawlCommand {
 
   @Override
   protected final Stream<? extends Record> run(Console console) throws IOException {
+    checkUsage();
     PawlClient pawl = PawlClient.connect(parseArgument(this::settings));
     try {
       return run(pawl, console).onClose(pawl::close);
@@ -57,6 +58,9 @@ abstract class ClusterCommand extends PawlCommand {
       throw e;
     }
   }
+
+  /** Rejects arguments that picocli cannot check, before any connection setting is read. */
+  void checkUsage() {}
 
   private ClientSettings settings() {
     checkArgument(

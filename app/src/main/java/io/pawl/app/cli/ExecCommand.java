@@ -76,6 +76,13 @@ final class ExecCommand extends ClusterCommand {
       description = "Command to run and its arguments. Put -- before it.")
   private List<String> command = List.of();
 
+  @Override
+  void checkUsage() {
+    if (valuesByVariable.isEmpty() && valuesByVariablePrefix.isEmpty()) {
+      throw usageError("Choose the variables with --env or --env-prefix.");
+    }
+  }
+
   /** Prints no result of its own, because standard output belongs to the child process. */
   @Override
   protected Stream<Exit> run(PawlClient pawl, Console console) {
@@ -114,9 +121,6 @@ final class ExecCommand extends ClusterCommand {
   }
 
   private void checkNames() {
-    if (valuesByVariable.isEmpty() && valuesByVariablePrefix.isEmpty()) {
-      throw malformed("Choose the variables with --env or --env-prefix.");
-    }
     for (String variable : valuesByVariable.keySet()) {
       if (!VARIABLE.matcher(variable).matches()) {
         throw malformed("'%s' is not a valid variable name.", variable);

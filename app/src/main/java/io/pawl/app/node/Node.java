@@ -6,6 +6,7 @@ import io.pawl.app.infra.FileAuditLog;
 import io.pawl.app.infra.HttpPeers;
 import io.pawl.app.infra.PrometheusMetrics;
 import io.pawl.app.infra.SystemScheduler;
+import io.pawl.app.kek.KekSource;
 import io.pawl.app.pipeline.Authenticator;
 import io.pawl.app.pipeline.Environment;
 import io.pawl.app.tls.Credentials;
@@ -65,6 +66,11 @@ public final class Node implements AutoCloseable {
           Sentinel.TLS_REQUIRED,
           "%s would listen on a non-loopback address without TLS."
               .formatted(settings.name().value()));
+    }
+    if (settings.kek() instanceof KekSource.Unconfigured) {
+      throw new Fault(
+          Sentinel.KEK_REQUIRED,
+          "No KEK is configured. For a new cluster, generate one with `pawl kek generate FILE`.");
     }
     var kek = closeables.add(settings.kek().open());
     DataDirectory directory = closeables.add(DataDirectory.open(settings));

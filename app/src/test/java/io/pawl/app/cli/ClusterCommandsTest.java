@@ -155,7 +155,14 @@ final class ClusterCommandsTest {
           .as(prefix)
           .startsWith("INPUT_MALFORMED");
     }
-    assertThat(pawl("exec", "evil/", "true").err()).contains("--env or --env-prefix");
+  }
+
+  @Test
+  void exec_without_variables_is_a_usage_error_even_without_an_address() {
+    Output output = Output.of("exec", "app/", "--", "env");
+
+    assertThat(output.code()).isEqualTo(2);
+    assertThat(output.err()).contains("--env or --env-prefix");
   }
 
   @Test

@@ -174,6 +174,20 @@ final class OfflineCommandsTest {
   }
 
   @Test
+  void the_nonce_check_reports_a_missing_kek_once() {
+    Output check = Output.of("check-nonces", data.toString());
+
+    assertThat(check.out() + check.err())
+        .containsOnlyOnce("KEK_REQUIRED")
+        .doesNotContain("generate");
+  }
+
+  @Test
+  void the_nonce_check_fails_if_it_finds_no_ciphertexts(@TempDir Path empty) {
+    assertFails(withKek("check-nonces", empty.toString()), "No ciphertexts were found");
+  }
+
+  @Test
   void the_log_contains_no_names() throws IOException {
     assertThat(Files.readString(segment(), StandardCharsets.ISO_8859_1)).doesNotContain("app/");
   }

@@ -402,7 +402,7 @@ public enum Sentinel {
   KEK_REQUIRED(
       ExitClass.KEK,
       "A key encryption key (KEK) is required.",
-      "Pass --kek-file or the --pkcs11 options. `pawl kek generate FILE` generates a KEK."),
+      "Pass the cluster's KEK with --kek-file or the --pkcs11 options."),
   KEK_INSECURE(
       ExitClass.KEK,
       "Other users could read or replace the KEK or its PIN.",

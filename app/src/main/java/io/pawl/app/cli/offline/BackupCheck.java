@@ -16,10 +16,10 @@ import java.nio.file.Path;
  * A summary of a backup that is authentic, and whose every ciphertext decrypts.
  *
  * @param values the number of values, including deleted ones
- * @param texts the number of ciphertexts, across all retained versions
+ * @param ciphertexts the number of ciphertexts, across all retained versions
  */
 public record BackupCheck(
-    String file, String cluster, long revision, long values, long texts, int keys) {
+    String file, String cluster, long revision, long values, long ciphertexts, int keys) {
 
   /**
    * Verifies a backup.
@@ -47,7 +47,7 @@ public record BackupCheck(
     %s: revision %s of cluster %s, %s values, %s ciphertexts, %s keys. \
     The backup is authentic, and all ciphertexts were decrypted successfully.\
     """
-        .formatted(file, revision, cluster, values, texts, keys);
+        .formatted(file, revision, cluster, values, ciphertexts, keys);
   }
 
   private static final class RowVisitor {

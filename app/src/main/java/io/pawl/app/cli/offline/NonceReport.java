@@ -84,6 +84,12 @@ public record NonceReport(
                 repeated.add(header.bytes());
               }
             });
+    if (digests.isEmpty() && problems.isEmpty()) {
+      problems.add(
+          new Problem(
+              Sentinel.FILE_UNREADABLE.name(),
+              "No ciphertexts were found in %s.".formatted(paths)));
+    }
     if (!repeated.isEmpty()) {
       problems.add(
           new Problem(
