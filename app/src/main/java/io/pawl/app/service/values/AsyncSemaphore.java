@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** A fair semaphore whose callers wait without blocking a thread. Thread-safe. */
+@SuppressWarnings("CollectionUndefinedEquality") // Waiters are compared by identity.
 final class AsyncSemaphore {
   private final Set<CompletableFuture<Void>> waiting = new LinkedHashSet<>();
   private int available;
