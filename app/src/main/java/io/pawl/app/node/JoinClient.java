@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /** The requests with which a node finds its cluster and joins it. All methods block. */
@@ -27,6 +28,14 @@ record JoinClient(NodeResources node) {
           Sentinel.MEMBER_SUSPENDED,
           Sentinel.STORE_CLOSED,
           Sentinel.STATE_MISMATCH);
+
+  /** Responses from a running member that cannot tell yet who belongs to the cluster. */
+  private static final Set<Sentinel> UNDECIDED =
+      Set.of(
+          Sentinel.NO_LEADER,
+          Sentinel.OUTCOME_UNKNOWN,
+          Sentinel.OVERLOADED,
+          Sentinel.MEMBERS_CHANGING);
 
   /** Returns the status of the reachable {@code --join} nodes and former peers. */
   List<MemberStatus> findPeers(Optional<SuspendedMember> suspended) {
@@ -94,6 +103,12 @@ record JoinClient(NodeResources node) {
         return node.peers().join(address, request).join().acknowledged();
       } catch (CompletionException e) {
         if (Throwables.getRootCause(e) instanceof Fault refusal) {
+          if (refusal.sentinel() == Sentinel.MEMBER_REMOVED && hasMajority(replica, request)) {
+            throw new Fault(
+                Sentinel.NO_LEADER,
+                "%s reports that this member was removed, but a majority does not confirm it."
+                    .formatted(address));
+          }
           if (!TRY_NEXT_NODE.contains(refusal.sentinel())) {
             throw refusal;
           }
@@ -106,5 +121,30 @@ record JoinClient(NodeResources node) {
       }
     }
     throw last;
+  }
+
+  /**
+   * Whether a majority of the replica's own configuration is running and knows of no removal.
+   * Configuration entries are not authenticated, so a single member's report may be forged. A real
+   * removal was committed by a majority, whose members confirm it, or have been removed themselves.
+   */
+  private boolean hasMajority(Replica replica, Api.JoinRequest request) {
+    List<Member> members = replica.log().members();
+    List<CompletableFuture<Boolean>> answers =
+        members.stream().map(member -> knowsOfNoRemoval(member, request)).toList();
+    return 2 * answers.stream().filter(CompletableFuture::join).count() > members.size();
+  }
+
+  private CompletableFuture<Boolean> knowsOfNoRemoval(Member member, Api.JoinRequest request) {
+    if (member.id().equals(request.id())) {
+      return CompletableFuture.completedFuture(true);
+    }
+    return node.peers()
+        .join(member.http(), request)
+        .thenApply(confirmed -> true)
+        .exceptionally(
+            failure ->
+                Throwables.getRootCause(failure) instanceof Fault refusal
+                    && UNDECIDED.contains(refusal.sentinel()));
   }
 }

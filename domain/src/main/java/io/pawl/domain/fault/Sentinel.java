@@ -223,8 +223,9 @@ public enum Sentinel {
   MEMBER_REMOVED(
       ExitClass.HALTED,
       "This node has been removed from the cluster or replaced.",
-      "If this was intended, no action is needed. To rejoin, start the node with an empty data"
-          + " directory."),
+      "Check with `pawl members` that the removal was intended. If it was not, keep this data"
+          + " directory, which may be the only good copy. If it was, the node can rejoin with an"
+          + " empty one."),
   MEMBER_SUSPENDED(
       ExitClass.NO_QUORUM,
       "This member has stopped serving, because its data is damaged or is a copy.",

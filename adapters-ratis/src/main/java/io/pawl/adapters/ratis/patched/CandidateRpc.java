@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.patched;
 
+import static java.util.Objects.requireNonNull;
+
 import io.pawl.adapters.ratis.patched.Interceptor.Handler;
 import io.pawl.adapters.ratis.patched.Interceptor.Invocation;
 import java.io.IOException;
@@ -9,6 +11,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.server.RaftServerRpc;
 
 /**
@@ -17,6 +20,9 @@ import org.apache.ratis.server.RaftServerRpc;
  *
  * <p>Ratis has no hook that runs before an election, so this class fails the outgoing vote requests
  * instead. The pre-vote then fails, and the candidate retries later without increasing its term.
+ *
+ * <p>It also ignores a reply's demand to shut down. Ratis obeys any single voter, whose
+ * configuration may be forged. A removed member finds out through its join requests instead.
  */
 final class CandidateRpc {
   private CandidateRpc() {}
@@ -33,7 +39,8 @@ final class CandidateRpc {
           if (reason.isPresent()) {
             throw new IOException("This member is not eligible for election. " + reason.get());
           }
-          return invocation.proceed();
+          var reply = (RequestVoteReplyProto) requireNonNull(invocation.proceed());
+          return reply.toBuilder().setShouldShutdown(false).build();
         };
     return new Interceptor<>(
             GrpcServices.class, Map.of("requestVote", requestVote), Invocation::proceed)

@@ -81,7 +81,7 @@
  *     <td>{@code entries_in_the_open_segment_cannot_be_purged}
  *   <tr>
  *     <td>{@link CandidateRpc}
- *     <td>Has no hook that runs before an election.
+ *     <td>Has no hook that runs before an election, and lets one voter shut a candidate down.
  *     <td>{@code a_state_machine_cannot_veto_its_own_candidacy}
  *   <tr>
  *     <td>{@link MemberTls}
