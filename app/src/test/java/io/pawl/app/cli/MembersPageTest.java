@@ -25,7 +25,7 @@ final class MembersPageTest {
             "stored: app/db/password, version 1",
             "removed: n3",
             " bytes to pawl.backup.",
-            "All ciphertexts were decrypted successfully.",
+            "all ciphertexts were decrypted successfully.",
             "m1 is the first member of cluster ",
             "s3cret",
             "no majority",
