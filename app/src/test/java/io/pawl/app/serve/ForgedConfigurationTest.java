@@ -8,6 +8,7 @@ import io.pawl.app.client.PawlClient;
 import io.pawl.app.serve.TestCluster.Kind;
 import io.pawl.domain.fault.Sentinel;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,6 +34,19 @@ final class ForgedConfigurationTest {
   void start() throws IOException {
     cluster = new TestCluster(directory, Kind.IN_PROCESS, "mvstore", "mvstore", "mvstore");
     cluster.awaitMembers(0, 1, 2);
+    // A node that has not recorded its acceptance yet would join again after a removal.
+    TestHttpClient.await(
+        () -> "n2 and n3 know that they are members",
+        () -> isAccepted(cluster.node(1)) && isAccepted(cluster.node(2)));
+  }
+
+  private static boolean isAccepted(TestNode node) {
+    try {
+      String identity = Files.readString(node.data.resolve("pawl.internal/node"));
+      return identity.replace(" ", "").contains("\"accepted\":true");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Also asserts that no node has halted unexpectedly. */
