@@ -19,9 +19,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -138,20 +139,40 @@ public final class Demo {
     cluster.start("n3", "mvstore");
     transcript.add("(restart n3 with --store mvstore)");
     cluster.awaitConvergence();
-    Set<HashCode> hashes = new HashSet<>();
+    Map<String, HashCode> hashes;
+    long revision;
+    do {
+      // The restarted member registers an epoch in the background, which changes the state.
+      revision = latestRevision();
+      hashes = hashStates();
+    } while (revision != latestRevision());
+    checkState(
+        Set.copyOf(hashes.values()).size() == 1, "The members have different states: %s.", hashes);
+    checkState(hashes.containsKey("n3 on mvstore"), "n3 did not switch its engine.");
+    hashes.forEach(
+        (member, hash) ->
+            transcript.add("%s: SHA-256 of all rows is %.16s...".formatted(member, hash)));
+    transcript.endStep("A member switches from RocksDB to MVStore, and its state is identical.");
+  }
+
+  private long latestRevision() {
+    return client.members().stream()
+        .mapToLong(member -> member.revision().orElse(0L))
+        .max()
+        .orElseThrow();
+  }
+
+  private Map<String, HashCode> hashStates() throws IOException {
+    Map<String, HashCode> hashes = new TreeMap<>();
     for (String node : ENGINES.keySet()) {
       try (PawlClient member = cluster.connect(node)) {
-        String engine = member.status().engine().orElseThrow();
-        checkState(!node.equals("n3") || engine.equals("mvstore"), "n3 still runs on %s.", engine);
         Path backup = cluster.home().resolve(node + ".backup");
+        Files.deleteIfExists(backup);
         var unused = member.backup(backup);
-        HashCode hash = hashRows(backup);
-        hashes.add(hash);
-        transcript.add("%s on %s: SHA-256 of all rows is %.16s...".formatted(node, engine, hash));
+        hashes.put(node + " on " + member.status().engine().orElseThrow(), hashRows(backup));
       }
     }
-    checkState(hashes.size() == 1, "The members have different states: %s.", hashes);
-    transcript.endStep("A member switches from RocksDB to MVStore, and its state is identical.");
+    return hashes;
   }
 
   /** Equal states yield different ciphertexts, so this decrypts the backup and hashes its rows. */

@@ -300,7 +300,7 @@ final class HttpServerTest {
     String last = part(second, second.length());
     assertThat(http.get(last).statusCode()).isEqualTo(200);
     // A client retries after losing the response that carried the last part.
-    assertThat(http.get(last).body()).contains("BACKUP_UNKNOWN", "already been downloaded");
+    assertThat(http.get(last).body()).contains("BACKUP_UNKNOWN", "has been downloaded");
   }
 
   /** Downloads ten backups, verifies each one that is not refused, and returns their count. */

@@ -179,6 +179,8 @@ final class AccessControlTest {
   @Test
   void a_token_is_never_written_to_disk() throws IOException {
     Api.CreateTokenResponse token = token("dave");
+    // The log is encrypted, so the record is only visible once the store has been synced.
+    var unused = operator.takeSnapshot();
 
     assertThat(TestDirectories.filesContaining("dave", directory))
         .as("files with the token's record")

@@ -83,7 +83,7 @@ final class AuditLogTest {
               "GET /v1/values/app/none [app/none] VALUE_UNKNOWN",
               "POST /v1/transactions [app/b] started",
               "POST /v1/transactions [app/b] ok 1",
-              "GET /v1/changes [] CHANGES_FORGOTTEN");
+              "GET /v1/changes [] INPUT_MALFORMED");
       assertThat(records()).allSatisfy(line -> assertThat(line.address()).isEqualTo("127.0.0.1"));
       assertThat(Files.readString(directory.resolve("audit.log"))).doesNotContain(SECRET);
     }

@@ -9,15 +9,16 @@ import io.pawl.domain.fault.Sentinel;
 import java.util.List;
 import java.util.Optional;
 
-/** Violates three rules: it reads the state, uses the other API, and uses Ratis internals. */
+/** Violates four rules: it reads the state, and uses the other API, Ratis internals and Tink. */
 public final class RouteViolations {
   private RouteViolations() {}
 
-  static List<Object> leak(State tables, org.apache.ratis.server.leader.LogAppender appender) {
+  static List<Object> leak(State state, org.apache.ratis.server.leader.LogAppender appender) {
     return List.of(
-        tables.revision(),
+        state.revision(),
         VaultApi.ofStandby(
             new StandbyService(() -> new Fault(Sentinel.NOT_INITIALIZED, ""), Optional::empty)),
-        appender.getCallId());
+        appender.getCallId(),
+        com.google.crypto.tink.Version.class);
   }
 }
