@@ -11,8 +11,11 @@ import com.google.common.primitives.Bytes;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import javax.net.SocketFactory;
@@ -57,12 +60,31 @@ final class Flood implements AutoCloseable {
       Thread client =
           new Thread(
               () -> {
+                lowerPriority();
                 while (!isStopped) {
                   connect(attack, factory, port, request, then);
                 }
               });
       client.setDaemon(true);
       client.start();
+    }
+  }
+
+  /**
+   * A real attacker does not run on the cluster's cores. At normal priority, hundreds of these
+   * threads leave each node's event loop less than a sixth of a core. The JVM ignores thread
+   * priorities on Linux.
+   */
+  private static void lowerPriority() {
+    try {
+      Path thread = Files.readSymbolicLink(Path.of("/proc/thread-self"));
+      new ProcessBuilder("renice", "-n", "19", "-p", String.valueOf(thread.getFileName()))
+          .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+          .start()
+          .onExit()
+          .join();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

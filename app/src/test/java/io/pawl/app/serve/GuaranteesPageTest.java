@@ -9,16 +9,17 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class GuaranteesPageTest {
   private static final Path DOCS = Path.of("..", "docs");
   private static final Pattern LINK = Pattern.compile("\\[`(\\w+)`]\\((\\S+\\.java)\\)");
 
-  @Test
-  void every_test_that_the_page_cites_exists() throws IOException {
-    List<MatchResult> tests =
-        LINK.matcher(Files.readString(DOCS.resolve("guarantees.md"))).results().toList();
+  @ParameterizedTest
+  @ValueSource(strings = {"guarantees.md", "threat-model.md"})
+  void every_test_that_the_page_cites_exists(String page) throws IOException {
+    List<MatchResult> tests = LINK.matcher(Files.readString(DOCS.resolve(page))).results().toList();
 
     assertThat(tests).isNotEmpty();
     for (MatchResult test : tests) {

@@ -22,10 +22,13 @@ import javax.net.SocketFactory;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every known flood at once, against three processes with TLS and 512 MB heaps. */
 @Tag("faults")
+@EnabledOnOs(OS.LINUX)
 final class OverloadTest {
   private static final Duration FLOOD_TIME = Duration.ofSeconds(20);
   private static final Duration REVOCATION_TIME = Duration.ofSeconds(2);
