@@ -77,7 +77,7 @@ final class AccessCodec {
 
   /** Omits the digest, which is the key of the token's row. */
   static ByteWriter write(ByteWriter out, Token token) {
-    return out.string(token.name())
+    return out.string(token.principal())
         .flag(token.operator())
         .u64(token.createdAt())
         .u64(token.expiresAt());

@@ -104,7 +104,7 @@ public final class AccessTable {
         .expiry()
         .map(
             expiry ->
-                expiringPrefix(token.name())
+                expiringPrefix(token.principal())
                     .u64(token.ttlMillis())
                     .bytes(token.digest())
                     .toBytes());

@@ -44,7 +44,7 @@ import java.util.stream.Stream;
  *                 put 1       condition u64 | type_len u8 | type | len u32 | envelope
  *                 delete 2    condition u64 | with_history u8
  *                 undo 3      condition u64
- *                 reseal 4    version u64 | revision u64 | len u32 | envelope
+ *                 reencrypt 4 version u64 | revision u64 | len u32 | envelope
  *                 mark 5      mark u8 | count u8 | versions u64
  * 03 register   version u8 | writer
  * 04 bootstrap  version u8 | [created_at_ms u64] | dek_id u32 | len u32 | wrapped     for storage

@@ -16,17 +16,17 @@ import java.util.regex.Pattern;
  * REVISION-RANDOM}, for example {@code 17-f81d4fae}. Requests from different principals never share
  * an id.
  *
- * @param seen a revision that the client had seen before its first attempt, from which the {@link
- *     StateMachine} can tell whether it still retains the result
+ * @param seenRevision a revision that the client had seen before its first attempt, from which the
+ *     {@link StateMachine} can tell whether it still retains the result
  * @param high the first half of a digest of the scope and the random part
  * @param low the second half
  */
-public record RequestId(long seen, long high, long low) {
+public record RequestId(long seenRevision, long high, long low) {
 
   private static final Pattern KEY_FORMAT = Pattern.compile("(\\d{1,18})-([\\w-]{8,64})");
 
   public RequestId {
-    checkArgument(seen >= 0, "Negative revision %s.", seen);
+    checkArgument(seenRevision >= 0, "Negative revision %s.", seenRevision);
   }
 
   /**
@@ -52,6 +52,6 @@ public record RequestId(long seen, long high, long low) {
   }
 
   ByteWriter writeTo(ByteWriter out) {
-    return out.u64(seen).u64(high).u64(low);
+    return out.u64(seenRevision).u64(high).u64(low);
   }
 }

@@ -41,7 +41,7 @@ public final class StateMachine {
   public static List<Result> apply(State state, LogPosition position, List<Proposal> entry) {
     List<Result> results = new ArrayList<>();
     for (Proposal proposal : entry) {
-      results.add(settled(state, proposal).orElseGet(() -> decide(state, proposal)));
+      results.add(resultWithoutDeciding(state, proposal).orElseGet(() -> decide(state, proposal)));
     }
     state.putApplied(position);
     return results;
@@ -74,7 +74,7 @@ public final class StateMachine {
    * earlier attempt was decided. A rejected guard is not remembered, so the member can authorize
    * the request again and propose it under the same id.
    */
-  public static Optional<Result> settled(State state, Proposal proposal) {
+  public static Optional<Result> resultWithoutDeciding(State state, Proposal proposal) {
     return proposal.guard().holdsIn(state)
         ? earlierResult(state, proposal.id())
         : Optional.of(new Refused(Sentinel.AUTHORIZATION_STALE, ""));
@@ -86,18 +86,18 @@ public final class StateMachine {
    */
   public static Optional<Result> earlierResult(State state, RequestId id) {
     long revision = state.revision();
-    if (id.seen() > revision) {
+    if (id.seenRevision() > revision) {
       return Optional.of(
           new Refused(
               Sentinel.INPUT_MALFORMED,
               "The idempotency key refers to revision %s, but the latest is %s."
-                  .formatted(id.seen(), revision)));
+                  .formatted(id.seenRevision(), revision)));
     }
-    if (id.seen() < revision - RESULT_RETENTION) {
+    if (id.seenRevision() < revision - RESULT_RETENTION) {
       return Optional.of(
           new Refused(
               Sentinel.REQUEST_FORGOTTEN,
-              "Results from revision %s are no longer retained.".formatted(id.seen())));
+              "Results from revision %s are no longer retained.".formatted(id.seenRevision())));
     }
     return state.results().get(id).map(StoredResult::toResult);
   }

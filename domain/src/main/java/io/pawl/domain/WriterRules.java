@@ -22,7 +22,7 @@ final class WriterRules {
     }
     WriterTable writers = state.writers();
     RegistrationOutcome outcome =
-        WriterRegistry.decide(writers.get(registration.key()), registration);
+        WriterRegistry.decide(writers.get(registration.rowKey()), registration);
     if (outcome instanceof Refused refused) {
       return Refusal.of(
           refused.code(),
@@ -30,10 +30,10 @@ final class WriterRules {
           registration.dek().value(),
           registration.epoch().value(),
           refused.row().owner().bits(),
-          refused.row().lastSeen().value());
+          refused.row().lastEpoch().value());
     }
     if (!(outcome instanceof Replayed)) {
-      writers.put(registration.key(), outcome.row());
+      writers.put(registration.rowKey(), outcome.row());
     }
     return Done.registered(revision, (Accepted) outcome);
   }

@@ -64,7 +64,7 @@ public final class WriterTable {
   void put(WriterKey key, WriterRow row) {
     Summary before = summary(key.dek());
     long writers = before.writers() + (get(key).isPresent() ? 0 : 1);
-    int highestEpoch = Math.max(before.highestEpoch(), row.lastSeen().value());
+    int highestEpoch = Math.max(before.highestEpoch(), row.lastEpoch().value());
     rows.put(summaryKey(key.dek()), new ByteWriter().u32(writers).u16(highestEpoch).toBytes());
     rows.put(StoredRowCodec.encodeKey(key), StoredRowCodec.encodeValue(row));
   }

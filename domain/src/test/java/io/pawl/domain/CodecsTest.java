@@ -134,7 +134,7 @@ class CodecsTest {
   void a_request_id_is_scoped_to_its_principal() {
     RequestId id = RequestId.of("alice", "17-f81d4fae");
 
-    assertThat(id.seen()).isEqualTo(17);
+    assertThat(id.seenRevision()).isEqualTo(17);
     assertThat(RequestId.of("alice", "17-f81d4fae")).isEqualTo(id);
     assertThat(RequestId.of("bob", "17-f81d4fae")).isNotEqualTo(id);
     assertThat(RequestId.of("alice", "17-f81d4faf")).isNotEqualTo(id);

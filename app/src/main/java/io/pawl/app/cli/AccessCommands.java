@@ -46,7 +46,7 @@ final class AccessCommands {
         arity = "0..1",
         paramLabel = "read|write",
         description = "Access to grant. Write access includes read access.")
-    private @Nullable Level right;
+    private @Nullable Level level;
 
     @Parameters(
         index = "2",
@@ -56,26 +56,26 @@ final class AccessCommands {
             "Prefix of the value names. Without a trailing slash, app also matches apple.")
     private @Nullable String prefix;
 
-    private record Allowed(String name, @Nullable Level right, @Nullable String prefix) {
+    private record Allowed(String principal, @Nullable Level level, @Nullable String prefix) {
       @Override
       public String toString() {
-        return right == null
-            ? name + " has its default access"
-            : "%s may %s %s".formatted(name, right, prefix);
+        return level == null
+            ? principal + " has its default access"
+            : "%s may %s %s".formatted(principal, level, prefix);
       }
     }
 
     @Override
     protected Stream<Allowed> run(PawlClient pawl, Console console) {
-      if (right == null) {
+      if (level == null) {
         pawl.access().restore(principal);
       } else if (prefix == null) {
         throw usageError(
-            "Missing PREFIX. Specify which values %s may %s.".formatted(principal, right));
+            "Missing PREFIX. Specify which values %s may %s.".formatted(principal, level));
       } else {
-        pawl.access().allow(principal, right, prefix);
+        pawl.access().allow(principal, level, prefix);
       }
-      return Stream.of(new Allowed(principal, right, prefix));
+      return Stream.of(new Allowed(principal, level, prefix));
     }
   }
 
@@ -94,12 +94,12 @@ final class AccessCommands {
         description = "Remove only the rules for this prefix, as shown by `pawl access`.")
     private @Nullable String prefix;
 
-    private record Denied(String name, @Nullable String prefix) {
+    private record Denied(String principal, @Nullable String prefix) {
       @Override
       public String toString() {
         return prefix == null
-            ? name + " no longer has any permissions"
-            : "%s no longer has a rule for %s".formatted(name, prefix);
+            ? principal + " no longer has any permissions"
+            : "%s no longer has a rule for %s".formatted(principal, prefix);
       }
     }
 
@@ -131,7 +131,7 @@ final class AccessCommands {
         return Stream.concat(
                 denied ? Stream.of(name + "  denied") : defaultRule,
                 rules.stream()
-                    .map(rule -> "%s  %-5s  %s".formatted(name, rule.right(), rule.prefix())))
+                    .map(rule -> "%s  %-5s  %s".formatted(name, rule.level(), rule.prefix())))
             .collect(Collectors.joining("\n"));
       }
     }

@@ -154,7 +154,7 @@ final class KeyCommands {
               .sum();
       return Stream.of(
           new Rewritten(
-              batches.stream().mapToLong(Api.ReencryptResponse::resealed).sum(),
+              batches.stream().mapToLong(Api.ReencryptResponse::reencrypted).sum(),
               left,
               batches.stream().flatMap(batch -> batch.damaged().stream()).distinct().toList()));
     }

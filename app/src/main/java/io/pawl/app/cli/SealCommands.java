@@ -83,7 +83,7 @@ final class SealCommands {
             envelope.dek().value(),
             envelope.nonce().slot().toString(),
             envelope.nonce().epoch().value(),
-            envelope.nonce().writeCount(),
+            envelope.nonce().counter(),
             envelope.bytes().length());
       }
 

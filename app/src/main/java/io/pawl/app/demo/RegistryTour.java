@@ -71,7 +71,7 @@ final class RegistryTour {
     checkState(expected.isInstance(outcome), "Expected %s, but got %s.", expected, outcome);
     transcript.add(
         "%s: the latest epoch is %s"
-            .formatted(Api.RegisterResponse.nameOf(outcome), outcome.row().lastSeen()));
+            .formatted(Api.RegisterResponse.nameOf(outcome), outcome.row().lastEpoch()));
   }
 
   private void expect(Result result, Sentinel expected) {

@@ -112,7 +112,7 @@ public final class Routes {
   /** Responds to a probe, which needs no credential, no state and no quorum. */
   public static Operation<Response> probe(Response response) {
     return Operation.localRead("health", Permission.PUBLIC, context -> completedFuture(response))
-        .routine();
+        .auditOnlyIfDenied();
   }
 
   boolean claims(Call call) {

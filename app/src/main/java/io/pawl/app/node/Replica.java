@@ -147,7 +147,7 @@ final class Replica implements AutoCloseable {
   /** Only the leader admits proposals, so only the leader needs to know the others' free space. */
   private void surveyDisks() {
     if (log.status().role().equals("leader")) {
-      var unused = cluster.survey().thenAccept(disk::observe);
+      var unused = cluster.memberStatuses().thenAccept(disk::observe);
     } else {
       disk.observe(List.of());
     }

@@ -25,7 +25,7 @@ public record Authenticator(boolean hasTls, Set<String> operators) {
           caller
               .token()
               .map(digest -> byToken(digest, state, now))
-              .map(token -> Principal.client(token.name(), token.operator()))
+              .map(token -> Principal.client(token.principal(), token.operator()))
               .orElseGet(() -> byConnection(caller, now)));
     } catch (Fault unverified) {
       return Account.anonymous(caller.address());

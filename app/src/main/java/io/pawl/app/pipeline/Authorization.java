@@ -60,7 +60,7 @@ final class Authorization {
     token = caller.token().map(digest -> authenticator.byToken(digest, state, now));
     principal =
         token
-            .map(valid -> Principal.client(valid.name(), valid.operator()))
+            .map(valid -> Principal.client(valid.principal(), valid.operator()))
             .orElseGet(() -> authenticator.byConnection(caller, now));
   }
 

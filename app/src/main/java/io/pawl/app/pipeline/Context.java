@@ -215,7 +215,7 @@ public final class Context {
    */
   public CompletableFuture<Result> propose(Command command, int alternative) {
     RequestId id = requestId(idempotencyKey());
-    return propose(new RequestId(id.seen(), id.high(), id.low() + alternative), command);
+    return propose(new RequestId(id.seenRevision(), id.high(), id.low() + alternative), command);
   }
 
   /** Proposes a command whose response cannot be replayed, ignoring the client's key. */
@@ -308,7 +308,7 @@ public final class Context {
   }
 
   CompletableFuture<Void> audit(String outcome) {
-    if (operation.is(Trait.ROUTINE) && !isDenied()) {
+    if (operation.is(Trait.AUDIT_ONLY_IF_DENIED) && !isDenied()) {
       return completedFuture(null);
     }
     AuditRecord record =

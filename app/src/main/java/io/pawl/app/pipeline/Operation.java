@@ -35,7 +35,7 @@ public final class Operation<T> {
     WRITES,
     BARRIER_FIRST,
     LOCAL,
-    ROUTINE,
+    AUDIT_ONLY_IF_DENIED,
     REFUSES,
     OUTLASTS_AUDIT_LOG,
     CERTIFICATE_ONLY
@@ -111,13 +111,13 @@ public final class Operation<T> {
    * Names what the operation concerns, by default the values in its permissions. The names appear
    * in the audit log and scope the idempotency key.
    */
-  public Operation<T> about(String... names) {
+  public Operation<T> withResources(String... names) {
     return new Operation<>(name, permissions, List.of(names), traits, body);
   }
 
   /** Marks monitoring and cluster traffic, which is only audited when it is denied. */
-  public Operation<T> routine() {
-    return with(Trait.ROUTINE);
+  public Operation<T> auditOnlyIfDenied() {
+    return with(Trait.AUDIT_ONLY_IF_DENIED);
   }
 
   /**

@@ -45,7 +45,7 @@ public final class Pipeline {
       Operation.of(
           "authenticate",
           List.of(Permission.CLUSTER_STATUS),
-          EnumSet.of(Trait.ROUTINE),
+          EnumSet.of(Trait.AUDIT_ONLY_IF_DENIED),
           context -> completedFuture(null));
 
   private final Environment environment;

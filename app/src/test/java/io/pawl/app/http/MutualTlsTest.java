@@ -148,7 +148,7 @@ final class MutualTlsTest {
   /** Such a log entry could not be decoded, which would halt every member. */
   @ParameterizedTest
   @CsvSource({
-    "POST, /v1/access/a, '{\"right\": \"read\", \"prefix\": \"%s\"}'",
+    "POST, /v1/access/a, '{\"level\": \"read\", \"prefix\": \"%s\"}'",
     "POST, /v1/tokens, '{\"name\": \"%s\", \"operator\": false}'",
     "DELETE, /v1/access/%.513s, ''",
     "DELETE, /v1/access/a?prefix=%.513s, ''",

@@ -52,7 +52,7 @@ final class DisasterRecoveryTest {
         .extracting(Api.Key::purpose)
         .containsExactlyInAnyOrder(Purpose.STORAGE, Purpose.RAFT);
     assertThat(pawl.put("a", SECRET + 3).orThrow().version()).isEqualTo(3);
-    assertThat(pawl.reencryptValues().mapToLong(Api.ReencryptResponse::resealed).sum())
+    assertThat(pawl.reencryptValues().mapToLong(Api.ReencryptResponse::reencrypted).sum())
         .isEqualTo(2);
     assertThat(pawl.get("a", 1).orElseThrow().text()).isEqualTo(SECRET + 1);
   }

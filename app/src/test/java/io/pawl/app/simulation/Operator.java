@@ -64,7 +64,7 @@ final class Operator {
         .thenCompose(
             token -> {
               String id = token.token().id();
-              return lend(
+              return issueThenRevoke(
                   new Credential(id, InMemoryMember.token(token.secret())),
                   member -> member.tokens.revoke(id),
                   Event.TOKEN_REVOKED);
@@ -77,14 +77,14 @@ final class Operator {
         .callAsOperator(member -> member.access.allow(name, new Rule(Rule.Level.WRITE, PREFIX)))
         .thenCompose(
             allowed ->
-                lend(
+                issueThenRevoke(
                     new Credential(name, InMemoryMember.certificate(name)),
                     member -> member.access.deny(name),
                     Event.PRINCIPAL_DENIED));
   }
 
   /** Hands out a credential, and revokes it shortly afterwards. */
-  private CompletableFuture<Void> lend(
+  private CompletableFuture<Void> issueThenRevoke(
       Credential credential, Function<InMemoryMember, Operation<Done>> revocation, Event event) {
     issued.add(credential);
     return world

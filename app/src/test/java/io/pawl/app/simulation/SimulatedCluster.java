@@ -95,7 +95,7 @@ final class SimulatedCluster {
     if (result instanceof Result.Done done) {
       acknowledgedRevision = Math.max(acknowledgedRevision, done.revision());
       boolean isReplay = done.revision() <= revisionBefore;
-      world.record(isReplay ? Event.PROPOSAL_REPLAYED : Event.PROPOSAL_APPLIED, detail);
+      world.record(isReplay ? Event.PROPOSAL_DEDUPLICATED : Event.PROPOSAL_APPLIED, detail);
     } else if (result instanceof Result.Refused refused) {
       Event event =
           switch (refused.sentinel()) {

@@ -13,12 +13,13 @@ import java.util.Optional;
  * usable token.
  *
  * @param digest the SHA-256 hash of the secret
- * @param name the principal that the token authenticates
+ * @param principal the principal that the token authenticates
  * @param operator whether it grants operator access
  * @param createdAt the issuing member's clock, in Unix milliseconds
  * @param expiresAt in Unix milliseconds, or 0 if it never expires
  */
-public record Token(Bytes digest, String name, boolean operator, long createdAt, long expiresAt) {
+public record Token(
+    Bytes digest, String principal, boolean operator, long createdAt, long expiresAt) {
   public static final int DIGEST_LENGTH = 32;
   public static final int MAX_NAME_LENGTH = 100;
 
@@ -27,9 +28,9 @@ public record Token(Bytes digest, String name, boolean operator, long createdAt,
 
   public Token {
     requireDigest(digest);
-    Rule.checkLength(name);
+    Rule.checkLength(principal);
     checkArgument(
-        !name.isEmpty() && name.length() <= MAX_NAME_LENGTH,
+        !principal.isEmpty() && principal.length() <= MAX_NAME_LENGTH,
         "A token's name must have 1 to %s characters.",
         MAX_NAME_LENGTH);
   }
@@ -65,6 +66,6 @@ public record Token(Bytes digest, String name, boolean operator, long createdAt,
 
   @Override
   public String toString() {
-    return "token %s of %s".formatted(id(), name);
+    return "token %s of %s".formatted(id(), principal);
   }
 }

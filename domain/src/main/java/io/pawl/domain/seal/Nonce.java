@@ -19,7 +19,7 @@ import io.pawl.domain.writer.NodeSlot;
  * Constructing a nonce does not allow encrypting with it: a {@link Sealer} only takes nonces from a
  * {@link NonceSequence}.
  */
-public record Nonce(NodeSlot slot, LocalEpoch epoch, long writeCount) {
+public record Nonce(NodeSlot slot, LocalEpoch epoch, long counter) {
   public static final int LENGTH = XaesGcm.NONCE_LENGTH;
 
   public static Decoded<Nonce> decode(Bytes bytes) {
@@ -32,11 +32,11 @@ public record Nonce(NodeSlot slot, LocalEpoch epoch, long writeCount) {
   }
 
   public Bytes bytes() {
-    return new ByteWriter().u16(slot.value()).u16(epoch.value()).u64(writeCount).toBytes();
+    return new ByteWriter().u16(slot.value()).u16(epoch.value()).u64(counter).toBytes();
   }
 
   @Override
   public String toString() {
-    return "slot %s, epoch %s, count %s".formatted(slot, epoch, Long.toUnsignedString(writeCount));
+    return "slot %s, epoch %s, count %s".formatted(slot, epoch, Long.toUnsignedString(counter));
   }
 }

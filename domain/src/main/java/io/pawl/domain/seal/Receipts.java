@@ -36,13 +36,13 @@ public final class Receipts {
         registration.incarnation() instanceof Incarnation.Present,
         "The registration has no incarnation: %s.",
         registration);
-    LocalEpoch latest = last.get(registration.key());
+    LocalEpoch latest = last.get(registration.rowKey());
     checkArgument(
         latest == null || registration.epoch().isAfter(latest),
         "Epoch %s has already been redeemed: %s.",
         latest,
         registration);
-    last.put(registration.key(), registration.epoch());
+    last.put(registration.rowKey(), registration.epoch());
     return new NonceSequence(cluster, registration, NonceSequence.FIRST);
   }
 }

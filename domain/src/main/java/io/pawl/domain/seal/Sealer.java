@@ -61,7 +61,7 @@ public final class Sealer {
   public byte[] seal(byte[] plaintext, byte[] context) {
     Dek dek = keys.get(nonces.dek());
     Nonce nonce = nonces.next();
-    DerivedKey derivedKey = derivedKey(dek, nonce.writeCount());
+    DerivedKey derivedKey = derivedKey(dek, nonce.counter());
     byte[] nonceBytes = nonce.bytes().toArray();
     byte[] envelope =
         ByteBuffer.allocate(Envelope.lengthOf(plaintext.length))

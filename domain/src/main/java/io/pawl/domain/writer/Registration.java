@@ -6,7 +6,7 @@ import io.pawl.domain.key.DekId;
 /** A process's request to use an epoch under a key. */
 public record Registration(DekId dek, NodeId node, LocalEpoch epoch, Incarnation incarnation) {
 
-  public WriterKey key() {
+  public WriterKey rowKey() {
     return new WriterKey(dek, node.slot());
   }
 

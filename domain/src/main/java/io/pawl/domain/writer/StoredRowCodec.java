@@ -54,8 +54,8 @@ public final class StoredRowCodec {
     ByteWriter out =
         new ByteWriter()
             .u64(row.owner().bits())
-            .u16(row.firstSeen().value())
-            .u16(row.lastSeen().value());
+            .u16(row.firstEpoch().value())
+            .u16(row.lastEpoch().value());
     if (row.incarnation() instanceof Incarnation.Present incarnation) {
       out.u64(incarnation.high()).u64(incarnation.low());
     }

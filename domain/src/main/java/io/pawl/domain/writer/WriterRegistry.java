@@ -34,10 +34,10 @@ public final class WriterRegistry {
     if (!row.owner().equals(registration.node())) {
       return new SlotCollision(row);
     }
-    if (registration.epoch().isAfter(row.lastSeen())) {
+    if (registration.epoch().isAfter(row.lastEpoch())) {
       return new Advanced(row.advancedBy(registration));
     }
-    if (row.lastSeen().isAfter(registration.epoch())) {
+    if (row.lastEpoch().isAfter(registration.epoch())) {
       return new EpochRollback(row);
     }
     return row.incarnation().equals(registration.incarnation())

@@ -8,14 +8,14 @@ import static com.google.common.base.Preconditions.checkArgument;
  * epochs that it registered, and the incarnation that registered the latest.
  */
 public record WriterRow(
-    NodeId owner, LocalEpoch firstSeen, LocalEpoch lastSeen, Incarnation incarnation) {
+    NodeId owner, LocalEpoch firstEpoch, LocalEpoch lastEpoch, Incarnation incarnation) {
 
   public WriterRow {
     checkArgument(
-        !firstSeen.isAfter(lastSeen),
+        !firstEpoch.isAfter(lastEpoch),
         "The first epoch (%s) is after the last (%s).",
-        firstSeen,
-        lastSeen);
+        firstEpoch,
+        lastEpoch);
   }
 
   static WriterRow first(Registration registration) {
@@ -27,12 +27,12 @@ public record WriterRow(
   }
 
   WriterRow advancedBy(Registration registration) {
-    return new WriterRow(owner, firstSeen, registration.epoch(), registration.incarnation());
+    return new WriterRow(owner, firstEpoch, registration.epoch(), registration.incarnation());
   }
 
   @Override
   public String toString() {
     return "node %s, epochs %s to %s, incarnation %s"
-        .formatted(owner, firstSeen, lastSeen, incarnation);
+        .formatted(owner, firstEpoch, lastEpoch, incarnation);
   }
 }

@@ -42,7 +42,7 @@ class TokenTest {
 
   @Test
   void a_name_must_have_1_to_100_well_formed_characters() {
-    assertThat(token("a".repeat(100), 0).name()).hasSize(100);
+    assertThat(token("a".repeat(100), 0).principal()).hasSize(100);
     for (String invalid : List.of("", "a".repeat(101), "\ud83d")) {
       assertThatIllegalArgumentException().isThrownBy(() -> token(invalid, 0));
     }

@@ -113,7 +113,7 @@ public class DomainArbitraries extends DomainContextBase {
         Tuple.of(1, bootstraps(presentIncarnations(), recorded())),
         Tuple.of(1, rotations(Arbitraries.just(Incarnation.ABSENT), unrecorded())),
         Tuple.of(3, rotations(presentIncarnations(), recorded())),
-        Tuple.of(1, keyChangesWithoutBytes()),
+        Tuple.of(1, unsupportedRotations()),
         Tuple.of(
             1,
             wrappedKeys()
@@ -137,7 +137,7 @@ public class DomainArbitraries extends DomainContextBase {
                         List.of(digest(seed + 1))));
     Arbitrary<AccessChange> permissions =
         Combinators.combine(names, Arbitraries.of(Level.class), names)
-            .as((name, right, prefix) -> new AccessChange.Allow(name, new Rule(right, prefix)));
+            .as((name, level, prefix) -> new AccessChange.Allow(name, new Rule(level, prefix)));
     return Arbitraries.oneOf(
             creations,
             permissions,
@@ -175,7 +175,7 @@ public class DomainArbitraries extends DomainContextBase {
                     proposer));
   }
 
-  private Arbitrary<Rotate> keyChangesWithoutBytes() {
+  private Arbitrary<Rotate> unsupportedRotations() {
     return Combinators.combine(Arbitraries.of(Purpose.class), registrations(presentIncarnations()))
         .as(
             (purpose, proposer) ->
@@ -219,14 +219,14 @@ public class DomainArbitraries extends DomainContextBase {
     Arbitrary<ValueChange> deletes =
         Combinators.combine(valueNames(), conditions, choice(true, false)).as(Delete::new);
     Arbitrary<ValueChange> undos = Combinators.combine(valueNames(), conditions).as(Undo::new);
-    Arbitrary<ValueChange> reseals =
+    Arbitrary<ValueChange> reencryptions =
         Combinators.combine(valueNames(), choice(1L, 2L), choice(1L, 2L, 3L), envelopes())
             .as(Reencrypt::new);
     Arbitrary<ValueChange> marks =
         Combinators.combine(valueNames(), Arbitraries.of(Mark.Kind.class), choice(1L, 2L))
             .as((name, kind, version) -> new Mark(name, kind, List.of(version)));
     Arbitrary<List<ValueChange>> batches =
-        Arbitraries.oneOf(puts, puts, deletes, marks, reseals)
+        Arbitraries.oneOf(puts, puts, deletes, marks, reencryptions)
             .list()
             .uniqueElements(ValueChange::name)
             .ofMinSize(1)

@@ -146,8 +146,8 @@ final class Exploration {
   private static boolean advances(WriterRow before, Optional<WriterRow> after) {
     return after
         .filter(row -> row.owner().equals(before.owner()))
-        .filter(row -> row.firstSeen().equals(before.firstSeen()))
-        .filter(row -> !before.lastSeen().isAfter(row.lastSeen()))
+        .filter(row -> row.firstEpoch().equals(before.firstEpoch()))
+        .filter(row -> !before.lastEpoch().isAfter(row.lastEpoch()))
         .isPresent();
   }
 }

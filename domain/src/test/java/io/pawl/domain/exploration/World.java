@@ -66,7 +66,7 @@ record World(
 
   /** The highest epoch in the registry, or 0. */
   int lastEpoch() {
-    return row.map(stored -> stored.lastSeen().value()).orElse(0);
+    return row.map(stored -> stored.lastEpoch().value()).orElse(0);
   }
 
   World with(int process, Session session) {

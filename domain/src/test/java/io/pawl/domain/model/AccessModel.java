@@ -110,7 +110,7 @@ final class AccessModel {
           .as("expiring tokens")
           .containsExactlyInAnyOrderElementsOf(
               tokens.values().stream()
-                  .filter(token -> token.name().equals(principal) && token.expiresAt() != 0)
+                  .filter(token -> token.principal().equals(principal) && token.expiresAt() != 0)
                   .toList());
     }
     assertThat(state.access().rulesVersion()).as("rules version").isEqualTo(rulesVersion);

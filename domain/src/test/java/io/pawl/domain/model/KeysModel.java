@@ -96,15 +96,15 @@ final class KeysModel {
       registry.put(slot, inserted);
       return new Inserted(inserted);
     }
-    int last = stored.lastSeen().value();
-    Object[] bothSides = {node.bits(), key, epoch.value(), stored.owner().bits(), last};
-    require(node.equals(stored.owner()), RefusalCode.SLOT_TAKEN, bothSides);
-    require(epoch.value() >= last, RefusalCode.EPOCH_ROLLBACK, bothSides);
+    int last = stored.lastEpoch().value();
+    Object[] arguments = {node.bits(), key, epoch.value(), stored.owner().bits(), last};
+    require(node.equals(stored.owner()), RefusalCode.SLOT_TAKEN, arguments);
+    require(epoch.value() >= last, RefusalCode.EPOCH_ROLLBACK, arguments);
     if (epoch.value() == last) {
-      require(incarnation.equals(stored.incarnation()), RefusalCode.WRITER_CLONED, bothSides);
+      require(incarnation.equals(stored.incarnation()), RefusalCode.WRITER_CLONED, arguments);
       return new Replayed(stored);
     }
-    WriterRow advanced = new WriterRow(node, stored.firstSeen(), epoch, incarnation);
+    WriterRow advanced = new WriterRow(node, stored.firstEpoch(), epoch, incarnation);
     registry.put(slot, advanced);
     return new Advanced(advanced);
   }
@@ -116,8 +116,8 @@ final class KeysModel {
           requireNonNull(active.get(Purpose.STORAGE)),
           requireNonNull(active.get(Purpose.RAFT)));
     }
-    requireBytes(command.storage());
-    requireBytes(command.raft());
+    requireNonEmpty(command.storage());
+    requireNonEmpty(command.raft());
     requireDistinct(command.raft(), List.of(command.storage()));
     registerAll(command.cohort(), List.of(command.storage().id(), command.raft().id()));
     activateBoth(command, revision);
@@ -148,7 +148,7 @@ final class KeysModel {
         ids.size(),
         keys.size());
     for (WrappedKey key : rewrapped) {
-      requireBytes(key);
+      requireNonEmpty(key);
     }
     require(
         rewrapped.stream().map(WrappedKey::wrapped).distinct().count() == ids.size(),
@@ -173,7 +173,7 @@ final class KeysModel {
     activateBoth(newKeys, revision);
   }
 
-  private static void requireBytes(WrappedKey key) throws Rejection {
+  private static void requireNonEmpty(WrappedKey key) throws Rejection {
     require(!key.wrapped().bytes().isEmpty(), RefusalCode.KEY_EMPTY, key.id().value());
   }
 
@@ -227,7 +227,7 @@ final class KeysModel {
           id, new Key(key.purpose(), key.wrapped(), key.createdAt(), key.revision(), key.origin()));
       storedActive.put(key.purpose(), ring.orElseThrow().active(key.purpose()).id().value());
       List<StoredRow> rows = state.writers().list(key.id(), Optional.empty()).items();
-      int highestEpoch = rows.stream().mapToInt(it -> it.row().lastSeen().value()).max().orElse(0);
+      int highestEpoch = rows.stream().mapToInt(it -> it.row().lastEpoch().value()).max().orElse(0);
       assertThat(state.writers().summary(key.id()))
           .isEqualTo(new WriterTable.Summary(rows.size(), highestEpoch));
       for (StoredRow stored : rows) {

@@ -60,7 +60,7 @@ final class Model {
       return new Refused(Sentinel.AUTHORIZATION_STALE, "");
     }
     Coverage.record(proposal.guard().getClass());
-    if (id.seen() > revision) {
+    if (id.seenRevision() > revision) {
       Coverage.record(Scenario.FUTURE_ID);
       return new Refused(Sentinel.INPUT_MALFORMED, "");
     }
@@ -88,7 +88,7 @@ final class Model {
   }
 
   private boolean isForgotten(RequestId id) {
-    return revision - id.seen() > RETRY_WINDOW;
+    return revision - id.seenRevision() > RETRY_WINDOW;
   }
 
   private Result remember(RequestId id, Result result) {

@@ -45,7 +45,7 @@ final class ValueCommands {
                 Tuple.of(14, puts()),
                 Tuple.of(2, deletes()),
                 Tuple.of(3, marks()),
-                Tuple.of(3, reseals())));
+                Tuple.of(3, reencryptions())));
     Arbitrary<List<NamedChange>> changes =
         frequencyOf(
             Tuple.of(5, change.map(List::of)),
@@ -112,7 +112,7 @@ final class ValueCommands {
                     new Mark(name, kind, Lists.transform(ages, age -> number(model, name, age))));
   }
 
-  private static Arbitrary<ForValue<ValueChange>> reseals() {
+  private static Arbitrary<ForValue<ValueChange>> reencryptions() {
     return combine(ages(), KeyCommands.keyIds(), frequency(Tuple.of(5, false), Tuple.of(1, true)))
         .as(ValueCommands::reencrypt);
   }

@@ -205,7 +205,7 @@ final class ValuesModel {
             && version.ciphertext().isPresent()) {
           versions.set(i, version.withCiphertext(key, Optional.of(reencrypt.envelope())));
           if (key != version.key()) {
-            Coverage.record(Scenario.RESEALED_UNDER_NEW_KEY);
+            Coverage.record(Scenario.REENCRYPTED_UNDER_NEW_KEY);
           }
         }
       }

@@ -50,6 +50,6 @@ class NonceSequenceTest {
   }
 
   private static List<Long> counts(NonceSequence nonces, int count) {
-    return Stream.generate(nonces::next).limit(count).map(Nonce::writeCount).toList();
+    return Stream.generate(nonces::next).limit(count).map(Nonce::counter).toList();
   }
 }

@@ -50,7 +50,7 @@ public final class SealFixtures {
     Registration registration =
         new Registration(
             dek, new NodeId(1L << 16 | first.slot().value()), first.epoch(), INCARNATION);
-    return new NonceSequence(cluster, registration, first.writeCount());
+    return new NonceSequence(cluster, registration, first.counter());
   }
 
   public static Keystore keystore(ClusterId cluster, DekId dek, SecretBytes key) {

@@ -63,7 +63,7 @@ class SealingTest {
       byte[] plaintext = new byte[envelope.length - Envelope.OVERHEAD];
       assertThat(opener.open(envelope, context)).isEqualTo(plaintext);
     }
-    assertThat(envelopes.stream().map(envelope -> decode(envelope).nonce().writeCount()))
+    assertThat(envelopes.stream().map(envelope -> decode(envelope).nonce().counter()))
         .containsExactly(7L, 6L, 5L, 4L, 3L, 2L, 1L);
   }
 

@@ -258,7 +258,7 @@ class VectorsTest {
     if (vector.has("existing_row")) {
       Decoded<StoredRow> decoded =
           StoredRowCodec.decode(
-              StoredRowCodec.encodeKey(incoming.key()), vector.bytes("existing_row"));
+              StoredRowCodec.encodeKey(incoming.rowKey()), vector.bytes("existing_row"));
       if (vector.text("name").equals("malformed-row")) {
         assertMalformed(decoded, Sentinel.REGISTRY_ROW_MALFORMED);
         return;

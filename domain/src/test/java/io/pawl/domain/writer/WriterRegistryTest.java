@@ -92,7 +92,7 @@ class WriterRegistryTest {
     List<Registration> granted = registrations.stream().filter(registry::register).toList();
 
     assertThat(granted).startsWith(registrations.get(0));
-    assertThat(granted.stream().distinct().map(each -> List.of(each.key(), each.epoch())))
+    assertThat(granted.stream().distinct().map(each -> List.of(each.rowKey(), each.epoch())))
         .doesNotHaveDuplicates();
   }
 
@@ -104,10 +104,10 @@ class WriterRegistryTest {
     Registry registry = new Registry();
     registrations.forEach(registry::register);
     Registration first = registrations.get(0);
-    WriterRow row = requireNonNull(registry.rows.get(first.key()));
-    Assume.that(row.lastSeen().value() < 0xffff);
+    WriterRow row = requireNonNull(registry.rows.get(first.rowKey()));
+    Assume.that(row.lastEpoch().value() < 0xffff);
 
-    LocalEpoch next = new LocalEpoch(row.lastSeen().value() + 1);
+    LocalEpoch next = new LocalEpoch(row.lastEpoch().value() + 1);
 
     assertThat(registry.register(new Registration(first.dek(), first.node(), next, incarnation)))
         .isTrue();
@@ -119,8 +119,8 @@ class WriterRegistryTest {
     /** Returns whether the epoch was granted. */
     boolean register(Registration registration) {
       RegistrationOutcome outcome =
-          WriterRegistry.decide(Optional.ofNullable(rows.get(registration.key())), registration);
-      rows.put(registration.key(), outcome.row());
+          WriterRegistry.decide(Optional.ofNullable(rows.get(registration.rowKey())), registration);
+      rows.put(registration.rowKey(), outcome.row());
       return outcome instanceof Accepted;
     }
   }

@@ -47,8 +47,8 @@ public final class AccessControl {
   }
 
   /** Grants a principal a permission on all values under a prefix. */
-  public void allow(String principal, Level right, String prefix) {
-    write(Call.of("POST", Call.path(RULES, principal), new Api.Rule(right, prefix)));
+  public void allow(String principal, Level level, String prefix) {
+    write(Call.of("POST", Call.path(RULES, principal), new Api.Rule(level, prefix)));
   }
 
   /** Removes a principal's rules for exactly this prefix. */

@@ -237,11 +237,11 @@ public final class Api {
   /**
    * The result of re-encrypting one batch of values.
    *
-   * @param resealed the number of versions that were re-encrypted
+   * @param reencrypted the number of versions that were re-encrypted
    * @param damaged the names of the values that could not be decrypted
    * @param next the name to continue after; empty after the last batch
    */
-  public record ReencryptResponse(long resealed, List<String> damaged, Optional<String> next) {}
+  public record ReencryptResponse(long reencrypted, List<String> damaged, Optional<String> next) {}
 
   /** A {@linkplain Page page} of the writers registered under a key. */
   public record WriterList(List<Writer> writers, Optional<String> next) {}
@@ -461,7 +461,7 @@ public final class Api {
       String id, String name, boolean operator, Instant created, Optional<Instant> expires) {}
 
   /** Grants a permission on all values under a prefix. */
-  public record Rule(Level right, String prefix) {}
+  public record Rule(Level level, String prefix) {}
 
   /** A principal's access rules, which add to the default access to its own prefix. */
   public record PrincipalRules(String name, boolean denied, List<Rule> rules) {}

@@ -100,7 +100,7 @@ public final class WriterSessions {
   }
 
   private static LocalEpoch nextEpoch(Optional<WriterRow> row) {
-    int last = row.map(existing -> existing.lastSeen().value()).orElse(-1);
+    int last = row.map(existing -> existing.lastEpoch().value()).orElse(-1);
     if (last == LocalEpoch.MAX) {
       throw new Fault(
           Sentinel.EPOCH_EXHAUSTED,

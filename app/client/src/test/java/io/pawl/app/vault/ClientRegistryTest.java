@@ -98,8 +98,8 @@ final class ClientRegistryTest {
         key,
         row.owner().slot().toString(),
         row.owner().toString(),
-        row.firstSeen().value(),
-        row.lastSeen().value(),
+        row.firstEpoch().value(),
+        row.lastEpoch().value(),
         Optional.of(row.incarnation().toString()));
   }
 

@@ -119,8 +119,8 @@ record EnvelopeSearch(
         String location = "value %s, %s in %s".formatted(change.name(), part.location(), file);
         if (change instanceof Put put) {
           onEnvelope(put.envelope(), location);
-        } else if (change instanceof Reencrypt reseal) {
-          onEnvelope(reseal.envelope(), location);
+        } else if (change instanceof Reencrypt reencrypt) {
+          onEnvelope(reencrypt.envelope(), location);
         }
       }
     }

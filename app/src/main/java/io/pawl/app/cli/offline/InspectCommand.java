@@ -31,14 +31,14 @@ public final class InspectCommand extends PawlCommand {
 
   @Mixin private final KekOptions options = new KekOptions();
 
-  private record Inspected(String place, String content) {
+  private record Inspected(String location, String content) {
     static Inspected of(StoredFile.Part part) {
       return new Inspected(part.location(), part.content().toString());
     }
 
     @Override
     public String toString() {
-      return place + ": " + content;
+      return location + ": " + content;
     }
   }
 

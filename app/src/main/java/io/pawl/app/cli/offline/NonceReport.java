@@ -54,7 +54,7 @@ public record NonceReport(
           header.dek().value(),
           header.nonce().slot().toString(),
           header.nonce().epoch().value(),
-          header.nonce().writeCount(),
+          header.nonce().counter(),
           List.copyOf(places.values()));
     }
 

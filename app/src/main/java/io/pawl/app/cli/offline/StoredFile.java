@@ -95,8 +95,8 @@ final class StoredFile {
    */
   private static boolean isEnvelope(Bytes prefix) {
     return Envelope.decode(prefix) instanceof Decoded.Value<Envelope> header
-        && header.value().nonce().writeCount() > 0
-        && header.value().nonce().writeCount() < 1L << 48;
+        && header.value().nonce().counter() > 0
+        && header.value().nonce().counter() < 1L << 48;
   }
 
   static Envelope envelope(Bytes bytes) {

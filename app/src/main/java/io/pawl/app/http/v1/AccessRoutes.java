@@ -59,7 +59,7 @@ record AccessRoutes(TokenService tokens, AccessService access) {
 
   private Operation<Response> allow(Call call) {
     Api.Rule rule = call.json(Api.Rule.class);
-    return changed(access.allow(principal(call), new Rule(rule.right(), rule.prefix())));
+    return changed(access.allow(principal(call), new Rule(rule.level(), rule.prefix())));
   }
 
   private Operation<Response> deny(Call call) {
@@ -87,7 +87,7 @@ record AccessRoutes(TokenService tokens, AccessService access) {
   private static Api.TokenInfo token(Token token) {
     return new Api.TokenInfo(
         token.id(),
-        token.name(),
+        token.principal(),
         token.operator(),
         Instant.ofEpochMilli(token.createdAt()),
         token.expiry().map(Instant::ofEpochMilli));

@@ -136,8 +136,8 @@ record KeyRoutes(KeyService keys, WriterService writers, Reencryption reencrypti
         stored.key().dek().value(),
         stored.key().slot().toString(),
         row.owner().toString(),
-        row.firstSeen().value(),
-        row.lastSeen().value(),
+        row.firstEpoch().value(),
+        row.lastEpoch().value(),
         Optional.of(row.incarnation())
             .filter(Incarnation.Present.class::isInstance)
             .map(Incarnation::toString));

@@ -66,7 +66,7 @@ record AuthRoutes(TokenService tokens) {
             token.id(),
             policies,
             policies,
-            Map.of("cert_name", token.name()),
+            Map.of("cert_name", token.principal()),
             token.ttlMillis() / 1000,
             false);
     return VaultResponse.of(200, null, auth);

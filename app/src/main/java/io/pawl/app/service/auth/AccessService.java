@@ -30,13 +30,13 @@ public final class AccessService {
 
   public Operation<Done> allow(String principal, Rule rule) {
     return change("access.allow", new AccessChange.Allow(principal, rule))
-        .about(principal, rule.level().toString(), rule.prefix());
+        .withResources(principal, rule.level().toString(), rule.prefix());
   }
 
   /** Removes a principal's rules for exactly this prefix, which may be empty. */
   public Operation<Done> remove(String principal, String prefix) {
     return change("access.remove", new AccessChange.RemoveRules(principal, prefix))
-        .about(principal, prefix)
+        .withResources(principal, prefix)
         .evenIfAuditFails();
   }
 
@@ -53,13 +53,13 @@ public final class AccessService {
                   principal);
               return propose(change, context);
             })
-        .about(principal)
+        .withResources(principal)
         .evenIfAuditFails();
   }
 
   /** Lifts a denial. */
   public Operation<Done> restore(String principal) {
-    return change("access.restore", new AccessChange.Restore(principal)).about(principal);
+    return change("access.restore", new AccessChange.Restore(principal)).withResources(principal);
   }
 
   private static Operation<Done> change(String operation, AccessChange change) {

@@ -72,7 +72,7 @@ public record TokenService(Entropy entropy) {
             "token.create",
             Permission.OPERATOR,
             context -> issue(secret, Principal.client(name, isOperator), ttl, context))
-        .about(isOperator ? name + " (operator)" : name);
+        .withResources(isOperator ? name + " (operator)" : name);
   }
 
   /** Issues a token to the holder of a client certificate. */
@@ -120,7 +120,7 @@ public record TokenService(Entropy entropy) {
    */
   private static List<Bytes> toEvict(AccessTable table, Token added) {
     List<Token> candidates =
-        table.expiringTokens(added.name()).items().stream()
+        table.expiringTokens(added.principal()).items().stream()
             .filter(token -> token.ttlMillis() <= added.ttlMillis())
             .sorted(Comparator.comparing(Token::createdAt))
             .toList();
@@ -160,7 +160,7 @@ public record TokenService(Entropy entropy) {
                 context
                     .blocking(() -> find(id, context.state()))
                     .thenCompose(token -> revoke(token, context)))
-        .about(id)
+        .withResources(id)
         .evenIfAuditFails();
   }
 

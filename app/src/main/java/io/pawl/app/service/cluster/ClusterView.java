@@ -40,7 +40,7 @@ public record ClusterView(
   public record Report(Member member, Optional<MemberStatus> status) {}
 
   /** Asks every member for its status. Never fails. */
-  public CompletableFuture<List<Report>> survey() {
+  public CompletableFuture<List<Report>> memberStatuses() {
     MemberStatus own = self.get();
     return all(
         log.members(),

@@ -25,7 +25,7 @@ public record CompactionService(ClusterView cluster) {
     return Operation.readThenWrite(
         "compaction",
         Permission.OPERATOR,
-        context -> context.resume(cluster.survey().thenCompose(this::compact)));
+        context -> context.resume(cluster.memberStatuses().thenCompose(this::compact)));
   }
 
   private CompletableFuture<List<String>> compact(List<ClusterView.Report> members) {
@@ -77,6 +77,6 @@ public record CompactionService(ClusterView cluster) {
                     return self.node();
                   });
             })
-        .routine();
+        .auditOnlyIfDenied();
   }
 }

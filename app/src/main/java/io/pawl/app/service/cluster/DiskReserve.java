@@ -123,12 +123,12 @@ public final class DiskReserve {
   }
 
   private Optional<Result> admit(Proposal proposal, State state, Shortage shortage) {
-    if (proposal.id().seen() > state.revision()) {
+    if (proposal.id().seenRevision() > state.revision()) {
       // The key may be valid, because a follower can apply an entry before the leader does.
       return refusal(Sentinel.OVERLOADED, "The leader has not reached the revision in the key.");
     }
     // An earlier attempt may have taken effect while there was more space.
-    Optional<Result> settled = StateMachine.settled(state, proposal);
+    Optional<Result> settled = StateMachine.resultWithoutDeciding(state, proposal);
     if (settled.isPresent()) {
       return settled;
     }

@@ -51,7 +51,7 @@ public record InitService(Initializer node) {
 
   public Operation<ClusterId> restore(boolean keepTokens) {
     return operation("cluster.restore", context -> node.restore(keepTokens))
-        .about(keepTokens ? "with tokens" : "without tokens");
+        .withResources(keepTokens ? "with tokens" : "without tokens");
   }
 
   public Operation<ClusterId> recover(boolean force) {

@@ -34,8 +34,8 @@ public record MembershipService(ClusterId cluster, ReplicatedLog log) {
                   }
                   return context.resume(log.join(node, wasMember));
                 })
-            .about(node.id());
-    return wasMember ? step.routine() : step;
+            .withResources(node.id());
+    return wasMember ? step.auditOnlyIfDenied() : step;
   }
 
   /** Removes a member, which may be down. Returns the current revision. */
@@ -51,6 +51,6 @@ public record MembershipService(ClusterId cluster, ReplicatedLog log) {
               long revision = context.state().revision();
               return context.stepOutsideLog(log.remove(id)).thenApply(removed -> revision);
             })
-        .about(id);
+        .withResources(id);
   }
 }

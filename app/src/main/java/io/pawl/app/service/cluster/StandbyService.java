@@ -57,7 +57,7 @@ public final class StandbyService {
 
   /** Refuses a request regardless of its credentials. */
   public <T> Operation<T> refuse() {
-    return Operation.<T>refused(Permission.PUBLIC, reason.get()).routine();
+    return Operation.<T>refused(Permission.PUBLIC, reason.get()).auditOnlyIfDenied();
   }
 
   private StoredMember member() {

@@ -51,7 +51,7 @@ public record StatusService(
 
   public Operation<Health> health() {
     return Operation.localRead("health", Permission.PUBLIC, context -> completedFuture(check()))
-        .routine();
+        .auditOnlyIfDenied();
   }
 
   /**
@@ -70,7 +70,7 @@ public record StatusService(
                       .thenApply(isCurrent -> isCurrent ? problems : List.of(NO_QUORUM))
                   : completedFuture(problems);
             })
-        .routine();
+        .auditOnlyIfDenied();
   }
 
   public Operation<MemberStatus> status() {
@@ -78,7 +78,7 @@ public record StatusService(
   }
 
   public Operation<List<ClusterView.Report>> members() {
-    return listMembers(surveys, cluster::survey);
+    return listMembers(surveys, cluster::memberStatuses);
   }
 
   /**
@@ -107,7 +107,7 @@ public record StatusService(
             "revision",
             Permission.CLUSTER_STATUS,
             context -> completedFuture(context.state().revision()))
-        .routine();
+        .auditOnlyIfDenied();
   }
 
   /** This member's state digest after a log entry, if it still knows it. */
@@ -116,11 +116,11 @@ public record StatusService(
             "digest",
             Permission.STATE_DIGEST,
             context -> completedFuture(cluster.digests().apply(index)))
-        .routine();
+        .auditOnlyIfDenied();
   }
 
   static <T> Operation<T> monitor(String name, Operation.Body<T> body) {
-    return Operation.localRead(name, Permission.CLUSTER_STATUS, body).routine();
+    return Operation.localRead(name, Permission.CLUSTER_STATUS, body).auditOnlyIfDenied();
   }
 
   private Health check() {

@@ -75,7 +75,7 @@ public record KeyService(KeyGenerator generator, ClusterView cluster) {
                     .blocking(() -> generator.rotate(purpose, context.state()))
                     .thenCompose(context::propose)
                     .thenCompose(result -> addedBy(result.orThrow(), context)))
-        .about(Ascii.toLowerCase(purpose.name()));
+        .withResources(Ascii.toLowerCase(purpose.name()));
   }
 
   /** Looks the key up, because a retry must return the key of the attempt that took effect. */
@@ -97,7 +97,7 @@ public record KeyService(KeyGenerator generator, ClusterView cluster) {
         Permission.OPERATOR,
         context ->
             context
-                .resume(cluster.survey())
+                .resume(cluster.memberStatuses())
                 .thenAccept(members -> members.forEach(this::requireKek))
                 .thenCompose(ready -> context.blocking(() -> generator.rewrap(context.state())))
                 .thenCompose(

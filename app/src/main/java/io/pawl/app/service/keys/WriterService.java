@@ -42,7 +42,7 @@ public record WriterService(ReplicatedLog log) {
             "writer.get",
             Permission.readWriter(writer),
             context -> completedFuture(rowOf(key, context.state())))
-        .about(writer.value());
+        .withResources(writer.value());
   }
 
   private static StoredRow rowOf(WriterKey key, State state) {
@@ -69,7 +69,7 @@ public record WriterService(ReplicatedLog log) {
               requireNoMember(writer, context.principal());
               return context.propose(command).thenApply(Result::orThrow);
             })
-        .about(writer.value(), "%s/%s/%s".formatted(key, epoch, incarnation));
+        .withResources(writer.value(), "%s/%s/%s".formatted(key, epoch, incarnation));
   }
 
   /** A client that is named like a member could otherwise use up that member's epochs. */
