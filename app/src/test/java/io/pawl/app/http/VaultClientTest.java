@@ -233,10 +233,10 @@ final class VaultClientTest {
   @Test
   void an_unsupported_endpoint_and_an_invalid_token_get_clear_errors() {
     assertThat(run("vault secrets list", pawlEnv))
-        .contains("Pawl has the engine kv, version 2, at secret/")
+        .contains("Pawl supports Vault's KV version 2 engine at secret/")
         .endsWith("exit 2");
     assertThat(run("VAULT_TOKEN=wrong vault kv get secret/a", pawlEnv))
-        .contains("Code: 403", "There is no such token")
+        .contains("Code: 403", "TOKEN_UNKNOWN")
         .endsWith("exit 2");
   }
 }

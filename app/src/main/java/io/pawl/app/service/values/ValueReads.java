@@ -185,7 +185,7 @@ public record ValueReads(ValueCipher cipher, ChangeHub changes) {
         Permission.readValues(prefix),
         context -> {
           long newest = context.state().revision();
-          long start = Math.max(0, after.orElse(newest));
+          long start = after.orElse(newest);
           checkArgument(start >= 0, "The revision must not be negative.");
           checkArgument(
               start <= newest, "Revision %s is in the future. The newest is %s.", start, newest);
