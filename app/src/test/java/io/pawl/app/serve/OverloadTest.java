@@ -27,7 +27,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every known flood at once, against three processes with TLS and 512 MB heaps. */
-@Tag("faults")
+@Tag("flood")
 @EnabledOnOs(OS.LINUX)
 final class OverloadTest {
   private static final Duration FLOOD_TIME = Duration.ofSeconds(20);
