@@ -151,7 +151,8 @@ final class LeadershipTest {
   @ParameterizedTest
   @EnumSource(names = {"NO_REPLY", "DISCONNECT"})
   void the_last_entry_is_resent_if_its_acknowledgement_is_lost(Loss loss) throws IOException {
-    try (TestLeader leader = leader(1, SHORT_ELECTION_TIMEOUT)) {
+    // With its only follower silent, the leader must not step down before it has resent the entry.
+    try (TestLeader leader = leader(1, Duration.ofSeconds(3))) {
       leader.follower(0).loseNextReply(loss);
 
       assertThat(leader.append()).succeedsWithin(TIMEOUT).isEqualTo(1L);
