@@ -9,6 +9,7 @@ import io.pawl.domain.Proposal;
 import io.pawl.domain.Result;
 import io.pawl.ports.Applier;
 import io.pawl.ports.Member;
+import io.pawl.ports.ReplicatedLog;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,12 +17,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 
 final class InMemoryLogTest extends ReplicatedLogContract {
 
   @Override
   protected Cluster startCluster() {
-    Cluster cluster = new VirtualCluster();
+    return startCluster(log -> log);
+  }
+
+  static Cluster startCluster(UnaryOperator<ReplicatedLog> decorator) {
+    Cluster cluster = new VirtualCluster(decorator);
     NAMES.forEach(cluster::restart);
     return cluster;
   }
@@ -38,9 +44,15 @@ final class InMemoryLogTest extends ReplicatedLogContract {
     private final Map<String, Recorder> appliers = Maps.toMap(NAMES, name -> new Recorder());
     private final Map<String, InMemoryLog> logs = new HashMap<>();
 
+    private final UnaryOperator<ReplicatedLog> decorator;
+
+    VirtualCluster(UnaryOperator<ReplicatedLog> decorator) {
+      this.decorator = decorator;
+    }
+
     @Override
-    public InMemoryLog log(String name) {
-      return requireNonNull(logs.get(name));
+    public ReplicatedLog log(String name) {
+      return decorator.apply(requireNonNull(logs.get(name)));
     }
 
     @Override
@@ -50,12 +62,12 @@ final class InMemoryLogTest extends ReplicatedLogContract {
 
     @Override
     public void pause(String name) {
-      log(name).setPaused(true);
+      requireNonNull(logs.get(name)).setPaused(true);
     }
 
     @Override
     public void resume(String name) {
-      log(name).setPaused(false);
+      requireNonNull(logs.get(name)).setPaused(false);
     }
 
     @Override

@@ -78,4 +78,14 @@ final class DirectoryLockTest {
             Fault.class,
             refused -> assertThat(refused.sentinel()).isEqualTo(Sentinel.STORE_LOCKED));
   }
+
+  @Test
+  void a_symbolic_link_in_place_of_the_lock_file_is_not_followed(@TempDir Path home)
+      throws IOException {
+    Path target = home.resolve("elsewhere");
+    Files.createSymbolicLink(home.resolve("lock"), target);
+
+    assertThatThrownBy(() -> DirectoryLock.acquire(home, "lock")).isInstanceOf(IOException.class);
+    assertThat(target).doesNotExist();
+  }
 }
