@@ -214,6 +214,45 @@ class StateMachineTest {
         .containsExactlyElementsOf(state.rows("!result|").keySet());
   }
 
+  @Test
+  void only_a_purge_that_would_succeed_removes_rows() {
+    TestState state = TestState.bootstrapped();
+    state.write(put("a"));
+    ValueName name = new ValueName("a");
+
+    assertThat(
+            StateMachine.removesRows(
+                state.view(), new ValueChange.Delete(name, Condition.NONE, true)))
+        .isTrue();
+    assertThat(
+            List.<ValueChange>of(
+                new ValueChange.Delete(name, Condition.NONE, false),
+                new ValueChange.Delete(name, new Condition(1), true),
+                new ValueChange.Delete(new ValueName("missing"), Condition.NONE, true)))
+        .noneMatch(change -> StateMachine.removesRows(state.view(), change));
+  }
+
+  @Test
+  void only_commands_that_withdraw_access_are_revocations() {
+    Token token = new Token(Token.digestOf("secret"), "app", false, 5, 0);
+
+    assertThat(
+            List.of(
+                new AccessChange.RevokeToken(token.digest()),
+                new AccessChange.Deny("app"),
+                new AccessChange.RemoveRules("app", "a/")))
+        .allMatch(StateMachineTest::isRevocation);
+    assertThat(
+            List.of(
+                new AccessChange.CreateToken(token, List.of()), new AccessChange.Restore("app")))
+        .noneMatch(StateMachineTest::isRevocation);
+    assertThat(proposal(new RequestId(0, 0, 0), "a").isRevocation()).isFalse();
+  }
+
+  private static boolean isRevocation(AccessChange change) {
+    return new Proposal(new RequestId(0, 0, 0), new Command.ChangeAccess(change)).isRevocation();
+  }
+
   private static Command.Bootstrap newKeys(long storage, long raft) {
     return new Command.Bootstrap(
         TestState.TIME,

@@ -73,4 +73,13 @@ class KeystoreTest {
       assertThat(opened.get(30, TimeUnit.SECONDS)).isEqualTo(plaintext);
     }
   }
+
+  @Test
+  void a_key_is_copied_only_for_its_own_binding() {
+    keys.add(BINDING, secret(1));
+
+    assertThat(keys.copyOf(BINDING).orElseThrow().isSameAs(secret(1))).isTrue();
+    assertThat(keys.copyOf(new KeyBinding(CLUSTER, DEK, Purpose.RAFT))).isEmpty();
+    assertThat(keys.copyOf(OTHER_BINDING)).isEmpty();
+  }
 }
