@@ -46,7 +46,7 @@ final class KeyCommands {
             key.wrapped(),
             key.created().map(Instant::toEpochMilli).orElse(null),
             key.revision(),
-            key.texts(),
+            key.versions(),
             key.writers(),
             key.epochsLeft());
       }
@@ -150,7 +150,7 @@ final class KeyCommands {
       long left =
           pawl.keys().keys().stream()
               .filter(key -> key.state() == KeyState.OLD)
-              .mapToLong(Api.Key::texts)
+              .mapToLong(Api.Key::versions)
               .sum();
       return Stream.of(
           new Rewritten(

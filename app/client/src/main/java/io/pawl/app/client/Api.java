@@ -192,7 +192,7 @@ public final class Api {
    *
    * @param revision the revision that added the key
    * @param wrapped the key material, encrypted with the KEK
-   * @param texts the number of ciphertexts under this key, including those of older versions
+   * @param versions the number of ciphertexts under this key, including those of older versions
    * @param writers the number of writers registered under this key
    * @param epochsLeft the fewest epochs that any writer has left
    * @param origin the cluster that generated the key, if the key came from a backup
@@ -204,7 +204,7 @@ public final class Api {
       Optional<Instant> created,
       long revision,
       Bytes wrapped,
-      long texts,
+      long versions,
       int writers,
       int epochsLeft,
       Optional<String> origin) {
