@@ -77,7 +77,7 @@ public final class BackupSpool implements BackupService.Spool {
   }
 
   /**
-   * Frees the space of a backup that no client is downloading any more.
+   * Frees the space of a backup that its client has abandoned.
    *
    * @param nowNanos the time on the {@link System#nanoTime} clock
    */

@@ -20,8 +20,7 @@ import java.util.function.Supplier;
  * account has a window of work in progress, and its other tasks wait here. However long one
  * account's backlog is, another account's task finds only that window ahead of it.
  *
- * <p>This class does not limit the backlog: whoever submits a task has been charged for its memory.
- * Thread-safe.
+ * <p>This class does not limit the backlog: a task's memory is charged to its request. Thread-safe.
  */
 public final class FairQueue {
   private final long window;

@@ -14,7 +14,7 @@ import java.util.concurrent.Executor;
  * @param length of the body, in bytes
  * @param executor the thread that serves the request. It must not wait for a network, a KEK or a
  *     sync
- * @param lease the request's memory, which whoever submitted the request releases
+ * @param lease the request's memory, which the HTTP server releases
  */
 public record Request(
     Caller caller,
