@@ -4,7 +4,7 @@ package io.pawl.app.cli;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.cli.command.TextTable;
-import io.pawl.app.client.Api;
+import io.pawl.app.client.AccessApi;
 import io.pawl.app.client.PawlClient;
 import io.pawl.domain.access.Rule.Level;
 import java.time.Duration;
@@ -122,7 +122,7 @@ final class AccessCommands {
     @Parameters(arity = "0..1", paramLabel = "PRINCIPAL", description = "Show only this principal.")
     private @Nullable String principal;
 
-    private record Access(String name, boolean denied, List<Api.Rule> rules) {
+    private record Access(String name, boolean denied, List<AccessApi.Rule> rules) {
       @Override
       public String toString() {
         // A principal can write under its own name by default, unless the name contains a slash.
@@ -189,7 +189,8 @@ final class AccessCommands {
       Optional<Duration> lifetime =
           Optional.ofNullable(ttl)
               .map(text -> parseArgument(() -> TimeArguments.parseDuration(text)));
-      Api.CreateTokenResponse created = pawl.access().createToken(principal, operator, lifetime);
+      AccessApi.CreateTokenResponse created =
+          pawl.access().createToken(principal, operator, lifetime);
       return Stream.of(new CreatedToken(created.token(), created.id(), principal));
     }
   }
@@ -200,7 +201,7 @@ final class AccessCommands {
       footer = "pawl token list")
   static final class ListTokens extends ClusterCommand {
 
-    private record TokenList(List<Api.TokenInfo> tokens) {
+    private record TokenList(List<AccessApi.TokenInfo> tokens) {
       @Override
       public String toString() {
         return TextTable.format(

@@ -6,8 +6,8 @@ import com.google.common.base.CharMatcher;
 import com.google.common.collect.Sets;
 import com.google.errorprone.annotations.FormatMethod;
 import io.pawl.app.cli.command.Console;
-import io.pawl.app.client.Api;
 import io.pawl.app.client.PawlClient;
+import io.pawl.app.client.ValueApi;
 import io.pawl.app.json.Json;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
@@ -151,11 +151,11 @@ final class ExecCommand extends ClusterCommand {
 
   private static void addAll(
       Map<String, String> variables, String start, String prefix, PawlClient pawl) {
-    List<Api.Version> values = pawl.list(prefix).toList();
+    List<ValueApi.Version> values = pawl.list(prefix).toList();
     if (values.isEmpty()) {
       throw new Fault(Sentinel.VALUE_UNKNOWN, "No values match prefix '%s'.".formatted(prefix));
     }
-    for (Api.Version value : values) {
+    for (ValueApi.Version value : values) {
       String variable = start + normalize(value.name().substring(prefix.lastIndexOf('/') + 1));
       Optional<String> text = text(value.name(), pawl);
       if (text.isPresent()) {

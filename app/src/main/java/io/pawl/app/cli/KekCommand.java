@@ -4,7 +4,7 @@ package io.pawl.app.cli;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.KekOptions;
 import io.pawl.app.cli.command.PawlCommand;
-import io.pawl.app.client.Api;
+import io.pawl.app.client.KeyApi;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.kek.KekSource;
 import io.pawl.ports.Kek;
@@ -102,7 +102,7 @@ final class KekCommand extends PawlCommand {
 
     @Override
     protected Stream<Replaced> run(PawlClient pawl, Console console) {
-      Api.RewrapResponse rewrapped = pawl.rewrapKeys();
+      KeyApi.RewrapResponse rewrapped = pawl.rewrapKeys();
       return Stream.of(
           new Replaced(
               rewrapped.keys() == 0 ? "unchanged" : "accepted",

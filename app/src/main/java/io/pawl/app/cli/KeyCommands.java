@@ -3,7 +3,7 @@ package io.pawl.app.cli;
 
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.TextTable;
-import io.pawl.app.client.Api;
+import io.pawl.app.client.KeyApi;
 import io.pawl.app.client.PawlClient;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyState;
@@ -38,7 +38,7 @@ final class KeyCommands {
         int writers,
         int epochsLeft) {
 
-      static ListedKey of(Api.Key key) {
+      static ListedKey of(KeyApi.Key key) {
         return new ListedKey(
             key.id(),
             key.purpose(),
@@ -55,7 +55,7 @@ final class KeyCommands {
     private record ActiveKeys(@Nullable Long storage, @Nullable Long raft) {}
 
     private record KeyList(String clusterId, ActiveKeys active, List<ListedKey> keys) {
-      private static KeyList of(Api.KeyList response) {
+      private static KeyList of(KeyApi.KeyList response) {
         List<ListedKey> keys = response.keys().stream().map(ListedKey::of).toList();
         return new KeyList(
             response.cluster(),
@@ -120,7 +120,7 @@ final class KeyCommands {
 
     @Override
     protected Stream<Rotated> run(PawlClient pawl, Console console) {
-      Api.RotateResponse rotated = pawl.rotateKey(purpose);
+      KeyApi.RotateResponse rotated = pawl.rotateKey(purpose);
       return Stream.of(
           new Rotated("accepted", rotated.revision(), List.of(new NewKey(rotated.key(), purpose))));
     }
@@ -146,15 +146,15 @@ final class KeyCommands {
 
     @Override
     protected Stream<Rewritten> run(PawlClient pawl, Console console) {
-      List<Api.ReencryptResponse> batches = pawl.reencryptValues().toList();
+      List<KeyApi.ReencryptResponse> batches = pawl.reencryptValues().toList();
       long left =
           pawl.keys().keys().stream()
               .filter(key -> key.state() == KeyState.OLD)
-              .mapToLong(Api.Key::versions)
+              .mapToLong(KeyApi.Key::versions)
               .sum();
       return Stream.of(
           new Rewritten(
-              batches.stream().mapToLong(Api.ReencryptResponse::reencrypted).sum(),
+              batches.stream().mapToLong(KeyApi.ReencryptResponse::reencrypted).sum(),
               left,
               batches.stream().flatMap(batch -> batch.damaged().stream()).distinct().toList()));
     }
@@ -182,7 +182,7 @@ final class KeyCommands {
         int lastSeen,
         @Nullable String incarnation) {
 
-      static Writer of(Api.Writer writer) {
+      static Writer of(KeyApi.Writer writer) {
         return new Writer(
             writer.key(),
             writer.slot(),

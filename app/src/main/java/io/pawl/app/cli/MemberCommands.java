@@ -4,7 +4,7 @@ package io.pawl.app.cli;
 import com.google.common.collect.Iterables;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.TextTable;
-import io.pawl.app.client.Api;
+import io.pawl.app.client.ClusterApi;
 import io.pawl.app.client.PawlClient;
 import io.pawl.domain.LogPosition;
 import io.pawl.domain.fault.ExitClass;
@@ -34,7 +34,7 @@ final class MemberCommands {
   private MemberCommands() {}
 
   /** Returns the reachable members that have the most recent log, by last term and then index. */
-  private static List<Api.Member> withNewestLog(List<Api.Member> members) {
+  private static List<ClusterApi.Member> withNewestLog(List<ClusterApi.Member> members) {
     Optional<LogPosition> newest =
         members.stream().flatMap(member -> member.last().stream()).max(LogPosition.BY_RECENCY);
     return members.stream()
@@ -70,7 +70,7 @@ final class MemberCommands {
         @Nullable Long certificateDays,
         @Nullable String detail) {
 
-      static Member of(Api.Member member) {
+      static Member of(ClusterApi.Member member) {
         return new Member(
             member.name(),
             member.id(),
@@ -85,7 +85,7 @@ final class MemberCommands {
             member.last().orElse(null),
             member.engine().orElse(null),
             member.version().orElse(null),
-            member.kek().map(Api.KekInfo::kind).orElse(null),
+            member.kek().map(ClusterApi.KekInfo::kind).orElse(null),
             member.kek().map(kek -> Iterables.getFirst(kek.ids(), null)).orElse(null),
             member
                 .certificateExpiry()
@@ -100,7 +100,7 @@ final class MemberCommands {
         @Nullable String leader, boolean quorum, List<String> newest, List<Member> members)
         implements IExitCodeGenerator {
 
-      static ClusterStatus of(List<Api.Member> reports) {
+      static ClusterStatus of(List<ClusterApi.Member> reports) {
         List<Member> members = reports.stream().map(Member::of).toList();
         Optional<String> leader =
             members.stream()
@@ -110,7 +110,7 @@ final class MemberCommands {
         List<String> newest =
             leader.isPresent()
                 ? List.of()
-                : withNewestLog(reports).stream().map(Api.Member::name).toList();
+                : withNewestLog(reports).stream().map(ClusterApi.Member::name).toList();
         return new ClusterStatus(leader.orElse(null), leader.isPresent(), newest, members);
       }
 
@@ -127,7 +127,8 @@ final class MemberCommands {
       public String toString() {
         String table =
             TextTable.format(
-                "MEMBER, ID, HTTP, LISTEN, ROLE, TERM, APPLIED, COMMITTED, LAST, ENGINE, VERSION, KEK",
+                "MEMBER, ID, HTTP, LISTEN, ROLE, TERM, APPLIED, COMMITTED, LAST, ENGINE, VERSION,"
+                    + " KEK",
                 members,
                 member ->
                     Arrays.asList(
@@ -226,8 +227,8 @@ final class MemberCommands {
 
   /** A newly initialized cluster, printed with instructions for adding members. */
   private record Initialized(String cluster, String member, String address, String token) {
-    static Initialized of(Api.InitResponse response, PawlClient pawl) {
-      Api.Member first = pawl.status();
+    static Initialized of(ClusterApi.InitResponse response, PawlClient pawl) {
+      ClusterApi.Member first = pawl.status();
       return new Initialized(
           response.cluster(), first.name(), first.address(), createOperatorToken(pawl));
     }
@@ -278,7 +279,7 @@ final class MemberCommands {
         }
         return Stream.of(Initialized.of(pawl.init(), pawl));
       }
-      Api.InitResponse restored = pawl.init(backup, keepTokens);
+      ClusterApi.InitResponse restored = pawl.init(backup, keepTokens);
       console.warn(
           "Permissions are as of the backup. Repeat any later `pawl deny` and rule changes. "
               + (keepTokens
@@ -347,15 +348,15 @@ final class MemberCommands {
     @Override
     protected Stream<? extends Record> run(PawlClient pawl, Console console) {
       if (yes || force) {
-        Api.InitResponse response = force ? pawl.forceRecovery() : pawl.recover();
+        ClusterApi.InitResponse response = force ? pawl.forceRecovery() : pawl.recover();
         return Stream.of(new Recovered(response.cluster(), pawl.status().name()));
       }
-      List<Api.Member> members = pawl.members();
+      List<ClusterApi.Member> members = pawl.members();
       String leader = Members.ClusterStatus.of(members).leader();
       if (leader != null) {
         return Stream.of(new NothingToRecover(leader));
       }
-      Api.Member newest =
+      ClusterApi.Member newest =
           withNewestLog(members).stream()
               .min(Comparator.comparing(member -> !member.toStatus().hasCompleteLog()))
               .orElseThrow(
@@ -367,7 +368,7 @@ final class MemberCommands {
               newest.last().orElseThrow(),
               members.stream()
                   .filter(peer -> peer.state().equals("down"))
-                  .map(Api.Member::name)
+                  .map(ClusterApi.Member::name)
                   .toList()));
     }
   }

@@ -3,8 +3,8 @@ package io.pawl.app.cli;
 
 import com.google.common.collect.Streams;
 import io.pawl.app.cli.command.Console;
-import io.pawl.app.client.Api;
 import io.pawl.app.client.PawlClient;
+import io.pawl.app.client.ValueApi;
 import io.pawl.app.json.Json;
 import io.pawl.domain.Result;
 import io.pawl.domain.fault.Fault;
@@ -82,7 +82,7 @@ final class ValueCommands {
       if (expected == 0) {
         return Condition.ABSENT;
       }
-      Optional<Api.Version> current =
+      Optional<ValueApi.Version> current =
           Streams.findLast(pawl.history(name).stream()).filter(newest -> !newest.deleted());
       return current
           .filter(newest -> newest.version() == expected)
@@ -90,7 +90,7 @@ final class ValueCommands {
           .orElseThrow(() -> versionMismatch(current, expected));
     }
 
-    private Fault versionMismatch(Optional<Api.Version> current, long expected) {
+    private Fault versionMismatch(Optional<ValueApi.Version> current, long expected) {
       String detail =
           current
               .map(
@@ -191,7 +191,7 @@ final class ValueCommands {
       boolean deleted,
       long keyId) {
 
-    static Version of(Api.Version metadata) {
+    static Version of(ValueApi.Version metadata) {
       return new Version(
           metadata.name(),
           metadata.version(),
@@ -225,7 +225,7 @@ final class ValueCommands {
   static final class History extends SingleValueCommand {
     @Override
     protected Stream<Version> run(PawlClient pawl, Console console) {
-      List<Api.Version> versions = pawl.history(name);
+      List<ValueApi.Version> versions = pawl.history(name);
       if (versions.isEmpty()) {
         throw notFound();
       }
@@ -260,7 +260,7 @@ final class ValueCommands {
     @Override
     protected Stream<Applied> run(PawlClient pawl, Console console) {
       byte[] json = ValueInput.read(file, console, MAX_INPUT_LENGTH, Sentinel.INPUT_TOO_LARGE);
-      List<Api.Change> changes = Json.read(json, Api.Transaction.class).changes();
+      List<ValueApi.Change> changes = Json.read(json, ValueApi.Transaction.class).changes();
       return Stream.of(new Applied(pawl.apply(changes).orThrow().revision(), changes.size()));
     }
   }

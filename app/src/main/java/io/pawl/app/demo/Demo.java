@@ -8,8 +8,8 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
-import io.pawl.app.client.Api;
 import io.pawl.app.client.PawlClient;
+import io.pawl.app.client.ValueApi;
 import io.pawl.app.json.Json;
 import io.pawl.app.kek.KekSource;
 import io.pawl.app.replica.SnapshotFile;
@@ -223,9 +223,9 @@ public final class Demo {
 
   private static String transaction() {
     return Json.write(
-        new Api.Transaction(
+        new ValueApi.Transaction(
             IntStream.range(0, VALUES)
-                .mapToObj(n -> Api.Change.put("app/" + n, SECRET + " " + n))
+                .mapToObj(n -> ValueApi.Change.put("app/" + n, SECRET + " " + n))
                 .toList()));
   }
 

@@ -8,7 +8,7 @@ import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import com.google.common.net.HostAndPort;
 import com.google.common.util.concurrent.Uninterruptibles;
-import io.pawl.app.client.Api;
+import io.pawl.app.client.ClusterApi;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.kek.KekSource;
 import io.pawl.app.node.Node;
@@ -108,7 +108,7 @@ public final class LocalCluster implements AutoCloseable {
   void awaitConvergence() {
     try (PawlClient client = connect()) {
       Stopwatch elapsed = Stopwatch.createStarted();
-      for (List<Api.Member> members = client.members();
+      for (List<ClusterApi.Member> members = client.members();
           !hasConverged(members);
           members = client.members()) {
         checkState(
@@ -118,9 +118,9 @@ public final class LocalCluster implements AutoCloseable {
     }
   }
 
-  private boolean hasConverged(List<Api.Member> members) {
-    return members.stream().filter(Api.Member::isLeaderOrFollower).count() == nodes.size()
-        && members.stream().map(Api.Member::applied).distinct().count() == 1;
+  private boolean hasConverged(List<ClusterApi.Member> members) {
+    return members.stream().filter(ClusterApi.Member::isLeaderOrFollower).count() == nodes.size()
+        && members.stream().map(ClusterApi.Member::applied).distinct().count() == 1;
   }
 
   public void start(String name) {

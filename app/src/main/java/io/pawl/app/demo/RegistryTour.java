@@ -3,7 +3,7 @@ package io.pawl.app.demo;
 
 import static com.google.common.base.Preconditions.checkState;
 
-import io.pawl.app.client.Api;
+import io.pawl.app.client.KeyApi;
 import io.pawl.app.client.PawlClient;
 import io.pawl.domain.Result;
 import io.pawl.domain.fault.Sentinel;
@@ -71,7 +71,7 @@ final class RegistryTour {
     checkState(expected.isInstance(outcome), "Expected %s, but got %s.", expected, outcome);
     transcript.add(
         "%s: the latest epoch is %s"
-            .formatted(Api.RegisterResponse.nameOf(outcome), outcome.row().lastEpoch()));
+            .formatted(KeyApi.RegisterResponse.nameOf(outcome), outcome.row().lastEpoch()));
   }
 
   private void expect(Result result, Sentinel expected) {

@@ -3,8 +3,9 @@ package io.pawl.app.infra;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.pawl.app.client.Api;
+import io.pawl.app.client.ClusterApi;
 import io.pawl.app.client.Failures;
+import io.pawl.app.client.KeyApi;
 import io.pawl.app.json.Json;
 import io.pawl.domain.fault.Fault;
 import io.pawl.ports.Member;
@@ -71,14 +72,15 @@ public final class HttpPeers implements Peers {
   }
 
   private CompletableFuture<MemberStatus> status(String address) {
-    return send(to(address, "/v1/status?suspended=true", STATUS_TIMEOUT), Api.Member.class)
-        .thenApply(Api.Member::toStatus);
+    return send(to(address, "/v1/status?suspended=true", STATUS_TIMEOUT), ClusterApi.Member.class)
+        .thenApply(ClusterApi.Member::toStatus);
   }
 
   @Override
   public CompletableFuture<Optional<Long>> digest(Member member, long index) {
-    return send(to(member.http(), "/v1/digest?index=" + index, STATUS_TIMEOUT), Api.Digest.class)
-        .thenApply(Api.Digest::digest);
+    return send(
+            to(member.http(), "/v1/digest?index=" + index, STATUS_TIMEOUT), ClusterApi.Digest.class)
+        .thenApply(ClusterApi.Digest::digest);
   }
 
   @Override
@@ -86,21 +88,22 @@ public final class HttpPeers implements Peers {
     String target = "/v1/compaction?member=" + URLEncoder.encode(member.id(), UTF_8);
     return send(
         to(member.http(), target, COMPACTION_TIMEOUT).POST(BodyPublishers.noBody()),
-        Api.Compacted.class);
+        ClusterApi.Compacted.class);
   }
 
-  public CompletableFuture<Api.MemberList> members(String address) {
-    return send(to(address, "/v1/members", CLUSTER_TIMEOUT), Api.MemberList.class);
+  public CompletableFuture<ClusterApi.MemberList> members(String address) {
+    return send(to(address, "/v1/members", CLUSTER_TIMEOUT), ClusterApi.MemberList.class);
   }
 
-  public CompletableFuture<Api.KeyList> keys(String address) {
-    return send(to(address, "/v1/keys", CLUSTER_TIMEOUT), Api.KeyList.class);
+  public CompletableFuture<KeyApi.KeyList> keys(String address) {
+    return send(to(address, "/v1/keys", CLUSTER_TIMEOUT), KeyApi.KeyList.class);
   }
 
-  public CompletableFuture<Api.JoinResponse> join(String address, Api.JoinRequest node) {
+  public CompletableFuture<ClusterApi.JoinResponse> join(
+      String address, ClusterApi.JoinRequest node) {
     return send(
         to(address, "/v1/members", CLUSTER_TIMEOUT).POST(BodyPublishers.ofString(Json.write(node))),
-        Api.JoinResponse.class);
+        ClusterApi.JoinResponse.class);
   }
 
   /** Where clients reach a member. */

@@ -4,7 +4,7 @@ package io.pawl.app.node;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import io.pawl.adapters.ratis.RatisLog;
-import io.pawl.app.client.Api;
+import io.pawl.app.client.ClusterApi;
 import io.pawl.app.infra.DiskFaults;
 import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.service.cluster.InitService;
@@ -105,10 +105,10 @@ record ClusterSetup(NodeResources node, Supervisor supervisor) implements InitSe
     survey.requireNotRecovered();
     // Each running member judges by its own configuration, which may be newer than this node's.
     for (MemberStatus running : survey.reachable().filter(it -> !it.isSuspended()).toList()) {
-      List<Api.Member> members =
+      List<ClusterApi.Member> members =
           node.peers()
               .members(running.member().http())
-              .thenApply(Api.MemberList::members)
+              .thenApply(ClusterApi.MemberList::members)
               .exceptionally(unreachable -> List.of())
               .join();
       Survey.requireMajorityLost(

@@ -2,7 +2,7 @@
 package io.pawl.app.node;
 
 import com.google.common.base.Throwables;
-import io.pawl.app.client.Api;
+import io.pawl.app.client.ClusterApi;
 import io.pawl.app.service.keys.Keys;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
@@ -87,8 +87,8 @@ record JoinClient(NodeResources node) {
    */
   long requestJoin(Replica replica, MemberIdentity identity, Optional<SuspendedMember> suspended) {
     Member self = replica.self();
-    Api.JoinRequest request =
-        new Api.JoinRequest(
+    ClusterApi.JoinRequest request =
+        new ClusterApi.JoinRequest(
             identity.cluster(), self.id(), self.http(), self.address(), identity.accepted());
     List<Member> members = new ArrayList<>();
     // The others may not know a leader's new address yet.
@@ -128,14 +128,15 @@ record JoinClient(NodeResources node) {
    * Configuration entries are not authenticated, so a single member's report may be forged. A real
    * removal was committed by a majority, whose members confirm it, or have been removed themselves.
    */
-  private boolean hasMajority(Replica replica, Api.JoinRequest request) {
+  private boolean hasMajority(Replica replica, ClusterApi.JoinRequest request) {
     List<Member> members = replica.log().members();
     List<CompletableFuture<Boolean>> answers =
         members.stream().map(member -> knowsOfNoRemoval(member, request)).toList();
     return 2 * answers.stream().filter(CompletableFuture::join).count() > members.size();
   }
 
-  private CompletableFuture<Boolean> knowsOfNoRemoval(Member member, Api.JoinRequest request) {
+  private CompletableFuture<Boolean> knowsOfNoRemoval(
+      Member member, ClusterApi.JoinRequest request) {
     if (member.id().equals(request.id())) {
       return CompletableFuture.completedFuture(true);
     }

@@ -3,7 +3,7 @@ package io.pawl.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.client.Api;
+import io.pawl.app.client.AccessApi;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.serve.TestDirectories;
 import io.pawl.app.serve.TestNode;
@@ -38,7 +38,8 @@ final class RestoreTest {
       original.engine = "mvstore";
       kek = original.start().kek;
       pawl.put("app/db", "s3cret").orThrow();
-      Api.CreateTokenResponse token = pawl.access().createToken("fired", true, Optional.empty());
+      AccessApi.CreateTokenResponse token =
+          pawl.access().createToken("fired", true, Optional.empty());
       var unused = pawl.backup(backup);
       pawl.access().revokeToken(token.id());
       revoked = token.token();

@@ -4,7 +4,11 @@ package io.pawl.app.fuzz;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.app.client.AccessApi;
 import io.pawl.app.client.Api;
+import io.pawl.app.client.ClusterApi;
+import io.pawl.app.client.KeyApi;
+import io.pawl.app.client.ValueApi;
 import io.pawl.app.json.Json;
 import io.pawl.domain.access.Rule;
 import io.pawl.domain.wire.Bytes;
@@ -20,7 +24,8 @@ import java.util.stream.Stream;
  */
 final class JsonTarget implements FuzzTarget {
   private final List<Class<? extends Record>> types =
-      Stream.of(Api.class.getClasses())
+      Stream.of(Api.class, ValueApi.class, KeyApi.class, AccessApi.class, ClusterApi.class)
+          .flatMap(api -> Stream.of(api.getClasses()))
           .filter(Class::isRecord)
           .sorted(Comparator.comparing(Class::getName))
           .<Class<? extends Record>>map(type -> type.asSubclass(Record.class))
@@ -28,12 +33,13 @@ final class JsonTarget implements FuzzTarget {
 
   @Override
   public List<Bytes> seeds() {
-    Api.Change binary = Api.Change.put("a", Bytes.ofHex("00ff"), "image/png");
-    Api.Version version = new Api.Version("a", 1, "2", 3, "text/plain", Instant.EPOCH, false, 4);
+    ValueApi.Change binary = ValueApi.Change.put("a", Bytes.ofHex("00ff"), "image/png");
+    ValueApi.Version version =
+        new ValueApi.Version("a", 1, "2", 3, "text/plain", Instant.EPOCH, false, 4);
     return Stream.of(
-            Json.write(new Api.Transaction(List.of(binary, Api.Change.delete("b")))),
-            Json.write(new Api.History("a", List.of(version))),
-            Json.write(new Api.Rule(Rule.Level.READ, "a/")),
+            Json.write(new ValueApi.Transaction(List.of(binary, ValueApi.Change.delete("b")))),
+            Json.write(new ValueApi.History("a", List.of(version))),
+            Json.write(new AccessApi.Rule(Rule.Level.READ, "a/")),
             "[null, true, -1.5e3, 18446744073709551616, {\"\\ud83d\\ude00\": \"\\n\"}]")
         .map(Bytes::utf8)
         .toList();

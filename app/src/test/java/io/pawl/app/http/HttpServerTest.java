@@ -6,7 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.handler.codec.http.DefaultHttpHeaders;
-import io.pawl.app.client.Api;
+import io.pawl.app.client.AccessApi;
+import io.pawl.app.client.ClusterApi;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.json.Json;
 import io.pawl.app.kek.KekSource;
@@ -169,7 +170,7 @@ final class HttpServerTest {
   private static String createToken(String name) {
     String spec = "{\"name\": \"%s\", \"operator\": false}".formatted(name);
     byte[] created = http.send("POST", "/v1/tokens", spec).body().getBytes(StandardCharsets.UTF_8);
-    return Json.readResponse(created, Api.CreateTokenResponse.class).token();
+    return Json.readResponse(created, AccessApi.CreateTokenResponse.class).token();
   }
 
   /** Uses a new connection, because a refusal delays the next request on the same one. */
@@ -294,8 +295,8 @@ final class HttpServerTest {
     assertThat(IntStream.range(0, 4).parallel().map(HttpServerTest::downloadBackups).sum())
         .isPositive();
 
-    Api.Backup first = backup();
-    Api.Backup second = backup();
+    ClusterApi.Backup first = backup();
+    ClusterApi.Backup second = backup();
     assertThat(http.get(part(first, 0)).body()).contains("BACKUP_UNKNOWN", "replaced by a newer");
     String last = part(second, second.length());
     assertThat(http.get(last).statusCode()).isEqualTo(200);
@@ -326,13 +327,13 @@ final class HttpServerTest {
     }
   }
 
-  private static Api.Backup backup() {
+  private static ClusterApi.Backup backup() {
     return Json.readResponse(
         http.send("POST", "/v1/backup", "").body().getBytes(StandardCharsets.UTF_8),
-        Api.Backup.class);
+        ClusterApi.Backup.class);
   }
 
-  private static String part(Api.Backup backup, long from) {
+  private static String part(ClusterApi.Backup backup, long from) {
     return "/v1/backup?id=%s&from=%s".formatted(backup.id(), from);
   }
 

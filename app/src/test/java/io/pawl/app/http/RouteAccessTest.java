@@ -10,6 +10,7 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.Lists;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.Resources;
+import io.pawl.app.client.AccessApi;
 import io.pawl.app.client.Api;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.http.v1.NativeApi;
@@ -127,7 +128,8 @@ final class RouteAccessTest {
   static void start() throws IOException {
     cluster = new TestCluster(directory, TestCluster.Kind.AUDITED, "mvstore", "mvstore");
     operator = cluster.client(0);
-    Api.CreateTokenResponse revoked = operator.access().createToken("ops", true, Optional.empty());
+    AccessApi.CreateTokenResponse revoked =
+        operator.access().createToken("ops", true, Optional.empty());
     revokedToken = revoked.token();
     operator.access().revokeToken(revoked.id());
     operator.access().deny("oscar");

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Timeout.ThreadMode.SEPARATE_THREAD;
 
-import io.pawl.app.client.Api;
+import io.pawl.app.client.AccessApi;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.serve.TestCluster.Kind;
 import io.pawl.domain.access.Rule.Level;
@@ -55,11 +55,11 @@ final class AccessControlTest {
     cluster.close();
   }
 
-  private static Api.CreateTokenResponse token(String principal) {
+  private static AccessApi.CreateTokenResponse token(String principal) {
     return operator.access().createToken(principal, false, Optional.empty());
   }
 
-  private static List<Integer> read(Api.CreateTokenResponse token, String target) {
+  private static List<Integer> read(AccessApi.CreateTokenResponse token, String target) {
     return IntStream.range(0, cluster.size())
         .map(
             i ->
@@ -76,7 +76,7 @@ final class AccessControlTest {
     private final Socket socket;
     private final BufferedReader response;
 
-    ChangeStream(TestHttpClient member, Api.CreateTokenResponse token, String prefix)
+    ChangeStream(TestHttpClient member, AccessApi.CreateTokenResponse token, String prefix)
         throws IOException {
       socket = member.connect();
       response = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
@@ -94,7 +94,7 @@ final class AccessControlTest {
   }
 
   /** Opens a change stream on every member, and confirms that each one delivers changes. */
-  private void openStreams(Api.CreateTokenResponse token, String prefix) throws IOException {
+  private void openStreams(AccessApi.CreateTokenResponse token, String prefix) throws IOException {
     for (int i = 0; i < cluster.size(); i++) {
       streams.add(new ChangeStream(cluster.member(i), token, prefix));
     }
@@ -111,8 +111,8 @@ final class AccessControlTest {
   void a_revoked_token_loses_access_immediately_even_on_open_connections_and_streams()
       throws IOException {
     operator.put("alice/a", "text").orThrow();
-    Api.CreateTokenResponse token = token("alice");
-    Api.CreateTokenResponse other = token("alice");
+    AccessApi.CreateTokenResponse token = token("alice");
+    AccessApi.CreateTokenResponse other = token("alice");
     assertThat(read(token, "/v1/values/alice/a")).containsOnly(200);
     assertThat(read(token, "/v1/values/bob/a")).containsOnly(403);
     openStreams(token, "alice/");
@@ -127,7 +127,7 @@ final class AccessControlTest {
   @Test
   void a_denied_principal_loses_access_immediately() throws IOException {
     operator.put("shared/a", "text").orThrow();
-    Api.CreateTokenResponse token = token("bob");
+    AccessApi.CreateTokenResponse token = token("bob");
     operator.access().allow("bob", Level.READ, "shared/");
     assertThat(read(token, "/v1/values/shared/a")).containsOnly(200);
     assertThat(cluster.member(0).put("shared/a", "text", "X-Vault-Token", token.token()).body())
@@ -144,9 +144,9 @@ final class AccessControlTest {
   @Test
   void a_token_expires_after_its_ttl() {
     operator.put("carol/a", "text").orThrow();
-    Api.CreateTokenResponse longLived =
+    AccessApi.CreateTokenResponse longLived =
         operator.access().createToken("carol", false, Optional.of(Duration.ofHours(1)));
-    Api.CreateTokenResponse shortLived =
+    AccessApi.CreateTokenResponse shortLived =
         operator.access().createToken("carol", false, Optional.of(Duration.ofSeconds(1)));
 
     TestHttpClient.await(
@@ -163,7 +163,7 @@ final class AccessControlTest {
   /** Otherwise, a client could fill the disk by logging in repeatedly. */
   @Test
   void a_principal_keeps_at_most_a_hundred_expiring_tokens() {
-    Api.CreateTokenResponse nonExpiring = token("erin");
+    AccessApi.CreateTokenResponse nonExpiring = token("erin");
     for (int i = 0; i < 102; i++) {
       var unused = operator.access().createToken("erin", false, Optional.of(Duration.ofHours(1)));
     }
@@ -171,14 +171,14 @@ final class AccessControlTest {
     assertThat(operator.access().tokens())
         .filteredOn(listed -> listed.name().equals("erin"))
         .hasSize(101)
-        .extracting(Api.TokenInfo::id)
+        .extracting(AccessApi.TokenInfo::id)
         .contains(nonExpiring.id());
   }
 
   /** Members store only a digest of each token. */
   @Test
   void a_token_is_never_written_to_disk() throws IOException {
-    Api.CreateTokenResponse token = token("dave");
+    AccessApi.CreateTokenResponse token = token("dave");
     // The log is encrypted, so the record is only visible once the store has been synced.
     var unused = operator.takeSnapshot();
 
@@ -192,7 +192,7 @@ final class AccessControlTest {
   @Test
   void removing_the_rule_with_the_empty_prefix_removes_only_that_rule() {
     operator.put("frank/a", "text").orThrow();
-    Api.CreateTokenResponse token = token("frank");
+    AccessApi.CreateTokenResponse token = token("frank");
     operator.access().allow("frank", Level.READ, "");
 
     operator.access().removeRules("frank", "");
@@ -205,7 +205,7 @@ final class AccessControlTest {
 
   @Test
   void a_get_neither_issues_nor_revokes_a_token() {
-    Api.CreateTokenResponse token = token("grace");
+    AccessApi.CreateTokenResponse token = token("grace");
 
     assertThat(read(token, "/v1/auth/token/revoke-self")).containsOnly(405);
     assertThat(read(token, "/v1/auth/cert/login")).containsOnly(405);

@@ -10,7 +10,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import com.google.common.base.Strings;
-import io.pawl.app.client.Api;
+import io.pawl.app.client.AccessApi;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.json.Json;
 import io.pawl.ports.AuditRecord;
@@ -155,7 +155,7 @@ final class AuditLogTest {
       String created =
           http.send("POST", "/v1/tokens", "{\"name\": \"eve\", \"operator\": false}").body();
       String token =
-          Json.readResponse(created.getBytes(UTF_8), Api.CreateTokenResponse.class).token();
+          Json.readResponse(created.getBytes(UTF_8), AccessApi.CreateTokenResponse.class).token();
       http.send("DELETE", "/v1/access/eve", "");
       for (int i = 0; i < 70; i++) {
         http.send("GET", "/v1/values/eve/" + "x".repeat(500), "", "X-Vault-Token", token);

@@ -5,7 +5,7 @@ import static io.pawl.app.serve.TestCluster.SECRET;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pawl.app.client.Api;
+import io.pawl.app.client.KeyApi;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.serve.TestCluster.Kind;
 import io.pawl.domain.fault.Sentinel;
@@ -49,10 +49,10 @@ final class DisasterRecoveryTest {
     assertThat(pawl.get("a", 1).orElseThrow().text()).isEqualTo(SECRET + 1);
     assertThat(pawl.keys().keys())
         .filteredOn(key -> key.origin().isEmpty())
-        .extracting(Api.Key::purpose)
+        .extracting(KeyApi.Key::purpose)
         .containsExactlyInAnyOrder(Purpose.STORAGE, Purpose.RAFT);
     assertThat(pawl.put("a", SECRET + 3).orThrow().version()).isEqualTo(3);
-    assertThat(pawl.reencryptValues().mapToLong(Api.ReencryptResponse::reencrypted).sum())
+    assertThat(pawl.reencryptValues().mapToLong(KeyApi.ReencryptResponse::reencrypted).sum())
         .isEqualTo(2);
     assertThat(pawl.get("a", 1).orElseThrow().text()).isEqualTo(SECRET + 1);
   }

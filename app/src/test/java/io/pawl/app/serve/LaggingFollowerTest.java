@@ -4,7 +4,7 @@ package io.pawl.app.serve;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.client.Api;
+import io.pawl.app.client.AccessApi;
 import io.pawl.app.client.PawlClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -29,7 +29,7 @@ final class LaggingFollowerTest {
       int lagging = (leader + 1) % 3;
       TestHttpClient follower = cluster.member(lagging);
       PawlClient operator = cluster.client(leader);
-      Api.CreateTokenResponse revoked =
+      AccessApi.CreateTokenResponse revoked =
           operator.access().createToken("app", false, Optional.empty());
       assertThat(
               follower

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.net.HostAndPort;
-import io.pawl.app.client.Api;
+import io.pawl.app.client.ClusterApi;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.serve.TestCluster.Kind;
 import io.pawl.domain.Result;
@@ -264,6 +264,6 @@ final class MembershipTest {
     cluster.start(clone);
     TestHttpClient.await(() -> "the clone exits", () -> !cluster.node(clone).isRunning());
     awaitChange("Starting a clone of a running member", 0, 1, 2, fourth, fifth, sixth);
-    assertThat(cluster.member(0).members()).extracting(Api.Member::state).containsOnly("up");
+    assertThat(cluster.member(0).members()).extracting(ClusterApi.Member::state).containsOnly("up");
   }
 }

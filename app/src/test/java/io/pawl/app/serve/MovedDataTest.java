@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.app.cli.Output;
-import io.pawl.app.client.Api;
+import io.pawl.app.client.ClusterApi;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.serve.TestCluster.Kind;
 import java.io.IOException;
@@ -60,7 +60,7 @@ final class MovedDataTest {
     cluster.start(0);
     cluster.start(1);
     assertThat(cluster.member(2).members())
-        .extracting(Api.Member::role)
+        .extracting(ClusterApi.Member::role)
         .containsOnly(Optional.of("copied"));
     assertThat(
             cluster

@@ -6,7 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.client.Api;
+import io.pawl.app.client.AccessApi;
 import io.pawl.app.json.Json;
 import io.pawl.app.serve.Flood.Then;
 import io.pawl.app.tls.Credentials;
@@ -64,7 +64,7 @@ final class OverloadTest {
       SocketFactory sockets = FleetTest.socketsTrusting(cluster.memberCa());
       int leader = cluster.leader();
       int follower = (leader + 1) % cluster.size();
-      Api.CreateTokenResponse attacker = createToken(cluster.member(leader), "low");
+      AccessApi.CreateTokenResponse attacker = createToken(cluster.member(leader), "low");
       String token = createToken(cluster.member(leader), "app").token();
       storeAmmunition(cluster.member(leader));
 
@@ -148,11 +148,11 @@ final class OverloadTest {
         .isEqualTo(value);
   }
 
-  private static Api.CreateTokenResponse createToken(TestHttpClient operator, String name) {
+  private static AccessApi.CreateTokenResponse createToken(TestHttpClient operator, String name) {
     String spec = "{\"name\": \"%s\", \"operator\": false}".formatted(name);
     return Json.readResponse(
         operator.send("POST", "/v1/tokens", spec).body().getBytes(UTF_8),
-        Api.CreateTokenResponse.class);
+        AccessApi.CreateTokenResponse.class);
   }
 
   private static String transaction(String change) {

@@ -4,7 +4,7 @@ package io.pawl.app.serve;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Lists;
-import io.pawl.app.client.Api;
+import io.pawl.app.client.KeyApi;
 import io.pawl.app.client.PawlClient;
 import io.pawl.domain.Page;
 import io.pawl.domain.access.Rule.Level;
@@ -32,7 +32,7 @@ final class PaginationTest {
     try (TestNode node = new TestNode(directory).start();
         PawlClient pawl = PawlClient.connect(node.http().url())) {
       DekId key = new DekId(pawl.rotateKey(Purpose.STORAGE).key());
-      Set<String> slots = new HashSet<>(Lists.transform(pawl.writers(key), Api.Writer::slot));
+      Set<String> slots = new HashSet<>(Lists.transform(pawl.writers(key), KeyApi.Writer::slot));
       for (int i = 0; i < PRINCIPALS; i++) {
         NodeName name = new NodeName("app-" + i);
         NodeId id = NodeId.of(name);
@@ -48,7 +48,7 @@ final class PaginationTest {
       assertThat(pawl.access().tokens()).hasSize(PRINCIPALS).doesNotHaveDuplicates();
       assertThat(pawl.access().rules()).hasSize(PRINCIPALS).doesNotHaveDuplicates();
       assertThat(pawl.writers(key))
-          .map(Api.Writer::slot)
+          .map(KeyApi.Writer::slot)
           .isEqualTo(slots.stream().sorted().toList());
       for (String first : Set.of("/v1/tokens", "/v1/access", "/v1/writers?key=" + key)) {
         assertThat(node.http().get(first).body()).contains("\"next\"");

@@ -7,8 +7,8 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.pawl.app.client.Api;
 import io.pawl.app.client.ClientSettings;
+import io.pawl.app.client.ClusterApi;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.node.NodeSettings.Security;
 import io.pawl.app.tls.Credentials;
@@ -186,7 +186,7 @@ public final class TestCluster implements AutoCloseable {
                 .allMatch(
                     i ->
                         member(i).members().stream()
-                            .map(Api.Member::name)
+                            .map(ClusterApi.Member::name)
                             .sorted()
                             .toList()
                             .equals(names)));

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.serve;
 
-import io.pawl.app.client.Api;
+import io.pawl.app.client.ClusterApi;
 import io.pawl.app.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
@@ -140,15 +140,15 @@ public final class TestHttpClient {
   }
 
   /** Returns the status that the node reports for itself. */
-  public Api.Member status() {
+  public ClusterApi.Member status() {
     return Json.readResponse(
-        get("/v1/status").body().getBytes(StandardCharsets.UTF_8), Api.Member.class);
+        get("/v1/status").body().getBytes(StandardCharsets.UTF_8), ClusterApi.Member.class);
   }
 
   /** Returns the member list as this node sees it. */
-  List<Api.Member> members() {
+  List<ClusterApi.Member> members() {
     return Json.readResponse(
-            get("/v1/members").body().getBytes(StandardCharsets.UTF_8), Api.MemberList.class)
+            get("/v1/members").body().getBytes(StandardCharsets.UTF_8), ClusterApi.MemberList.class)
         .members();
   }
 

@@ -25,18 +25,18 @@ public final class AccessControl {
    * @param operator whether the token grants all permissions
    * @param ttl the TTL; empty if the token never expires
    */
-  public Api.CreateTokenResponse createToken(
+  public AccessApi.CreateTokenResponse createToken(
       String principal, boolean operator, Optional<Duration> ttl) {
-    Api.CreateTokenRequest request =
-        new Api.CreateTokenRequest(principal, operator, ttl.map(Duration::toSeconds));
-    return pawl.read(Api.CreateTokenResponse.class, Call.of("POST", TOKENS, request));
+    AccessApi.CreateTokenRequest request =
+        new AccessApi.CreateTokenRequest(principal, operator, ttl.map(Duration::toSeconds));
+    return pawl.read(AccessApi.CreateTokenResponse.class, Call.of("POST", TOKENS, request));
   }
 
   /** Lists all tokens, without their secrets. */
-  public List<Api.TokenInfo> tokens() {
+  public List<AccessApi.TokenInfo> tokens() {
     return PawlClient.paginate(
-            after -> pawl.read(Api.TokenList.class, Call.get(TOKENS + "?after=" + after)),
-            Api.TokenList::next)
+            after -> pawl.read(AccessApi.TokenList.class, Call.get(TOKENS + "?after=" + after)),
+            AccessApi.TokenList::next)
         .flatMap(page -> page.tokens().stream())
         .toList();
   }
@@ -48,7 +48,7 @@ public final class AccessControl {
 
   /** Grants a principal a permission on all values under a prefix. */
   public void allow(String principal, Level level, String prefix) {
-    write(Call.of("POST", Call.path(RULES, principal), new Api.Rule(level, prefix)));
+    write(Call.of("POST", Call.path(RULES, principal), new AccessApi.Rule(level, prefix)));
   }
 
   /** Removes a principal's rules for exactly this prefix. */
@@ -67,10 +67,10 @@ public final class AccessControl {
   }
 
   /** Lists the rules of every principal that has any. */
-  public List<Api.PrincipalRules> rules() {
+  public List<AccessApi.PrincipalRules> rules() {
     return PawlClient.paginate(
-            after -> pawl.read(Api.RuleList.class, Call.get(RULES + "?after=" + after)),
-            Api.RuleList::next)
+            after -> pawl.read(AccessApi.RuleList.class, Call.get(RULES + "?after=" + after)),
+            AccessApi.RuleList::next)
         .flatMap(page -> page.names().stream())
         .toList();
   }

@@ -33,10 +33,10 @@ record BackupTransfer(HttpTransport transport) {
   }
 
   /** Creates a backup and downloads it to a new file. A failed download leaves no file behind. */
-  Api.Backup download(Path file) throws IOException {
-    Api.Backup backup =
+  ClusterApi.Backup download(Path file) throws IOException {
+    ClusterApi.Backup backup =
         PawlClient.read(
-            Api.Backup.class, transport.sendWithoutFailover(Call.of("POST", "/v1/backup")));
+            ClusterApi.Backup.class, transport.sendWithoutFailover(Call.of("POST", "/v1/backup")));
     try (OutputStream out = Files.newOutputStream(file, StandardOpenOption.CREATE_NEW)) {
       download(backup, out);
     } catch (FileAlreadyExistsException e) {
@@ -49,7 +49,7 @@ record BackupTransfer(HttpTransport transport) {
     return backup;
   }
 
-  private void download(Api.Backup backup, OutputStream out) throws IOException {
+  private void download(ClusterApi.Backup backup, OutputStream out) throws IOException {
     for (long offset = 0; offset < backup.length(); ) {
       HttpResponse<byte[]> chunk =
           transport.sendWithoutFailover(

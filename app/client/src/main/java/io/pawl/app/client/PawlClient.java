@@ -157,9 +157,10 @@ public final class PawlClient implements AutoCloseable {
   }
 
   /** Applies the changes atomically: either all of them take effect, or none does. */
-  public Result apply(List<Api.Change> changes) {
+  public Result apply(List<ValueApi.Change> changes) {
     return write(
-        Call.of("POST", "/v1/transactions", new Api.Transaction(changes)), PawlClient::revision);
+        Call.of("POST", "/v1/transactions", new ValueApi.Transaction(changes)),
+        PawlClient::revision);
   }
 
   private static Result.Done revision(HttpResponse<byte[]> done) {
@@ -167,24 +168,24 @@ public final class PawlClient implements AutoCloseable {
   }
 
   /** Returns the retained versions of a value, oldest first, or an empty list if there are none. */
-  public List<Api.Version> history(String name) {
+  public List<ValueApi.Version> history(String name) {
     HttpResponse<byte[]> response =
         transport.send(Call.get(Call.path(VALUES, name) + "?history=true"));
     return exists(response)
-        ? Json.readResponse(response.body(), Api.History.class).versions()
+        ? Json.readResponse(response.body(), ValueApi.History.class).versions()
         : List.of();
   }
 
   /** Lists the values under a prefix, sorted by name. Pages are fetched lazily. */
-  public Stream<Api.Version> list(String prefix) {
+  public Stream<ValueApi.Version> list(String prefix) {
     return paginate(
             after ->
                 read(
-                    Api.Page.class,
+                    ValueApi.Page.class,
                     Call.get(
                         "%s?prefix=%s&after=%s"
                             .formatted(VALUES, Call.encodeQuery(prefix), after))),
-            Api.Page::next)
+            ValueApi.Page::next)
         .flatMap(page -> page.values().stream());
   }
 
@@ -215,40 +216,42 @@ public final class PawlClient implements AutoCloseable {
   }
 
   /** Returns the cluster's data encryption keys, wrapped with the KEK. */
-  public Api.KeyList keys() {
-    return read(Api.KeyList.class, Call.get(KEYS));
+  public KeyApi.KeyList keys() {
+    return read(KeyApi.KeyList.class, Call.get(KEYS));
   }
 
   /** Generates a new key and makes it the active one for the given purpose. */
-  public Api.RotateResponse rotateKey(Purpose purpose) {
-    return read(Api.RotateResponse.class, Call.of("POST", KEYS, new Api.RotateRequest(purpose)));
+  public KeyApi.RotateResponse rotateKey(Purpose purpose) {
+    return read(
+        KeyApi.RotateResponse.class, Call.of("POST", KEYS, new KeyApi.RotateRequest(purpose)));
   }
 
   /**
    * Rewraps all keys with the KEK of the member that serves the request. Members need the old KEK
    * until {@link #compact} has succeeded.
    */
-  public Api.RewrapResponse rewrapKeys() {
-    return read(Api.RewrapResponse.class, Call.of("POST", KEYS + "/rewrap"));
+  public KeyApi.RewrapResponse rewrapKeys() {
+    return read(KeyApi.RewrapResponse.class, Call.of("POST", KEYS + "/rewrap"));
   }
 
   /**
    * Re-encrypts the values that still use an old key, in batches. Each element reports one
    * completed batch. Consume the whole stream to finish the job.
    */
-  public Stream<Api.ReencryptResponse> reencryptValues() {
+  public Stream<KeyApi.ReencryptResponse> reencryptValues() {
     return paginate(
         after ->
-            read(Api.ReencryptResponse.class, Call.of("POST", KEYS + "/reseal?after=" + after)),
-        Api.ReencryptResponse::next);
+            read(KeyApi.ReencryptResponse.class, Call.of("POST", KEYS + "/reseal?after=" + after)),
+        KeyApi.ReencryptResponse::next);
   }
 
   /** Returns the writers that are registered under a key, sorted by slot. */
-  public List<Api.Writer> writers(DekId key) {
+  public List<KeyApi.Writer> writers(DekId key) {
     return paginate(
             after ->
-                read(Api.WriterList.class, Call.get(WRITERS + "?key=" + key + "&after=" + after)),
-            Api.WriterList::next)
+                read(
+                    KeyApi.WriterList.class, Call.get(WRITERS + "?key=" + key + "&after=" + after)),
+            KeyApi.WriterList::next)
         .flatMap(page -> page.writers().stream())
         .toList();
   }
@@ -258,7 +261,7 @@ public final class PawlClient implements AutoCloseable {
     HttpResponse<byte[]> response =
         transport.send(Call.get(Call.path(WRITERS, name.value()) + "?key=" + key));
     return exists(response)
-        ? Optional.of(Json.readResponse(response.body(), Api.Writer.class).toRow())
+        ? Optional.of(Json.readResponse(response.body(), KeyApi.Writer.class).toRow())
         : Optional.empty();
   }
 
@@ -267,14 +270,14 @@ public final class PawlClient implements AutoCloseable {
    * it is accepted, {@link Result.Done#registration} holds the outcome.
    */
   public Result registerWriter(NodeName name, Registration registration) {
-    Api.RegisterRequest epoch =
-        new Api.RegisterRequest(
+    KeyApi.RegisterRequest epoch =
+        new KeyApi.RegisterRequest(
             registration.dek().value(),
             registration.epoch().value(),
             registration.incarnation().toString());
     return write(
         Call.of("POST", Call.path(WRITERS, name.value()), epoch),
-        done -> Json.readResponse(done.body(), Api.RegisterResponse.class).toResult());
+        done -> Json.readResponse(done.body(), KeyApi.RegisterResponse.class).toResult());
   }
 
   /** Returns the client for tokens and access rules. */
@@ -283,13 +286,13 @@ public final class PawlClient implements AutoCloseable {
   }
 
   /** Returns all members, each with the status that it reports. */
-  public List<Api.Member> members() {
-    return read(Api.MemberList.class, Call.get("/v1/members")).members();
+  public List<ClusterApi.Member> members() {
+    return read(ClusterApi.MemberList.class, Call.get("/v1/members")).members();
   }
 
   /** Returns the status of the member that serves the request. Works without a quorum. */
-  public Api.Member status() {
-    return read(Api.Member.class, Call.get("/v1/status"));
+  public ClusterApi.Member status() {
+    return read(ClusterApi.Member.class, Call.get("/v1/status"));
   }
 
   /** Takes a snapshot on the member that serves the request, and compacts its log. */
@@ -302,9 +305,10 @@ public final class PawlClient implements AutoCloseable {
    *
    * @throws Fault {@code COMPACTION_INCOMPLETE}, which names the members that did not
    */
-  public Api.Compacted compact() {
+  public ClusterApi.Compacted compact() {
     return read(
-        Api.Compacted.class, transport.sendWithoutFailover(Call.of("POST", "/v1/compaction")));
+        ClusterApi.Compacted.class,
+        transport.sendWithoutFailover(Call.of("POST", "/v1/compaction")));
   }
 
   /**
@@ -314,7 +318,7 @@ public final class PawlClient implements AutoCloseable {
    *     the remaining members would not have a quorum
    */
   public void removeMember(String name) {
-    Api.Member removed =
+    ClusterApi.Member removed =
         members().stream()
             .filter(member -> member.name().equals(name))
             .findFirst()
@@ -324,7 +328,7 @@ public final class PawlClient implements AutoCloseable {
   }
 
   /** Initializes a new cluster, with the node at the first address as its only member. */
-  public Api.InitResponse init() {
+  public ClusterApi.InitResponse init() {
     return initialize("new");
   }
 
@@ -335,7 +339,7 @@ public final class PawlClient implements AutoCloseable {
    * @param keepTokens whether the backup's tokens stay valid, including any that have been revoked
    *     since. If false, this client must not authenticate with one of them
    */
-  public Api.InitResponse init(Path backup, boolean keepTokens) throws IOException {
+  public ClusterApi.InitResponse init(Path backup, boolean keepTokens) throws IOException {
     new BackupTransfer(transport).upload(backup);
     return initialize("backup&keep_tokens=" + keepTokens);
   }
@@ -346,19 +350,19 @@ public final class PawlClient implements AutoCloseable {
    *
    * @throws Fault {@code RECOVERY_UNSAFE} if that could lose an acknowledged write
    */
-  public Api.InitResponse recover() {
+  public ClusterApi.InitResponse recover() {
     return initialize("data");
   }
 
   /** Like {@link #recover}, but accepts the loss of writes that the node does not have. */
-  public Api.InitResponse forceRecovery() {
+  public ClusterApi.InitResponse forceRecovery() {
     return initialize("data&force=true");
   }
 
-  private Api.InitResponse initialize(String source) {
-    Api.InitResponse response =
+  private ClusterApi.InitResponse initialize(String source) {
+    ClusterApi.InitResponse response =
         read(
-            Api.InitResponse.class,
+            ClusterApi.InitResponse.class,
             transport.sendWithoutFailover(Call.of("POST", "/v1/cluster?from=" + source)));
     transport.await(
         () -> keys().keys().stream().anyMatch(key -> key.origin().isEmpty()),
@@ -372,7 +376,7 @@ public final class PawlClient implements AutoCloseable {
    * writer registry and the wrapped keys, and includes every write that was acknowledged before
    * this call.
    */
-  public Api.Backup backup(Path file) throws IOException {
+  public ClusterApi.Backup backup(Path file) throws IOException {
     return new BackupTransfer(transport).download(file);
   }
 

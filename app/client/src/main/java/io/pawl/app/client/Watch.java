@@ -78,7 +78,7 @@ final class Watch implements AutoCloseable {
     if (status != 200) {
       throw Failures.of(Json.readResponse(json, Api.Problem.class));
     }
-    Api.ChangeEvent line = Json.readResponse(json, Api.ChangeEvent.class);
+    ValueApi.ChangeEvent line = Json.readResponse(json, ValueApi.ChangeEvent.class);
     if (line.revision() > revision) {
       revision = line.revision();
       delivered.clear();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.vault;
 
-import io.pawl.app.client.Api;
+import io.pawl.app.client.KeyApi;
 import io.pawl.app.client.PawlClient;
 import io.pawl.domain.Result;
 import io.pawl.domain.fault.Fault;
@@ -20,7 +20,7 @@ record ClientRegistry(PawlClient client, NodeName writer) implements Vault.Clust
 
   @Override
   public WrappedKeys keys() {
-    Api.KeyList keys = client.keys();
+    KeyApi.KeyList keys = client.keys();
     return keys.ring()
         .map(ring -> new WrappedKeys(keys.clusterId(), ring))
         .orElseThrow(() -> new Fault(Sentinel.NOT_BOOTSTRAPPED, "The cluster has no keys yet."));

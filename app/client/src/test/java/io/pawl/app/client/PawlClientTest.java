@@ -201,7 +201,8 @@ class PawlClientTest {
                           .formatted(last));
                 });
         PawlClient pawl = PawlClient.connect(member.address())) {
-      assertThat(pawl.list("a").limit(3).map(Api.Version::name)).containsExactly("a", "aa", "aaa");
+      assertThat(pawl.list("a").limit(3).map(ValueApi.Version::name))
+          .containsExactly("a", "aa", "aaa");
       assertThat(member.requests()).hasSize(3);
     }
   }
@@ -215,9 +216,9 @@ class PawlClientTest {
       assertThat(
               pawl.apply(
                   List.of(
-                      Api.Change.put("a", "b"),
-                      Api.Change.put("c", Bytes.ofHex("00"), "x/y").onlyIf(Condition.ABSENT),
-                      Api.Change.delete("d").onlyIf(new Condition(9)))))
+                      ValueApi.Change.put("a", "b"),
+                      ValueApi.Change.put("c", Bytes.ofHex("00"), "x/y").onlyIf(Condition.ABSENT),
+                      ValueApi.Change.delete("d").onlyIf(new Condition(9)))))
           .isEqualTo(new Result.Done(18, 0));
       assertThat(member.requests())
           .containsExactly(

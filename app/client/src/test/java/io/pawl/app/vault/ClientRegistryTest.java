@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Lists;
 import com.sun.net.httpserver.HttpExchange;
-import io.pawl.app.client.Api;
+import io.pawl.app.client.KeyApi;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.client.ScriptedMember;
 import io.pawl.app.json.Json;
@@ -70,8 +70,8 @@ final class ClientRegistryTest {
     }
     NodeId node = NodeId.of(new NodeName(path.substring(WRITERS.length())));
     if (request.getRequestMethod().equals("POST")) {
-      Api.RegisterRequest asked =
-          Json.read(request.getRequestBody().readAllBytes(), Api.RegisterRequest.class);
+      KeyApi.RegisterRequest asked =
+          Json.read(request.getRequestBody().readAllBytes(), KeyApi.RegisterRequest.class);
       Registration registration =
           new Registration(
               new DekId(asked.key()),
@@ -79,8 +79,8 @@ final class ClientRegistryTest {
               new LocalEpoch(asked.epoch()),
               Incarnation.Present.parse(asked.incarnation()));
       Result.Done done = cluster.decide(new Command.Register(registration)).orThrow();
-      Api.Writer writer = writer(asked.key(), done.registration().orElseThrow().row());
-      ScriptedMember.json(request, 200, Json.write(Api.RegisterResponse.of(done, writer)));
+      KeyApi.Writer writer = writer(asked.key(), done.registration().orElseThrow().row());
+      ScriptedMember.json(request, 200, Json.write(KeyApi.RegisterResponse.of(done, writer)));
       return;
     }
     long key = Long.parseLong(request.getRequestURI().getQuery().substring("key=".length()));
@@ -93,8 +93,8 @@ final class ClientRegistryTest {
     }
   }
 
-  private static Api.Writer writer(long key, WriterRow row) {
-    return new Api.Writer(
+  private static KeyApi.Writer writer(long key, WriterRow row) {
+    return new KeyApi.Writer(
         key,
         row.owner().slot().toString(),
         row.owner().toString(),
@@ -103,13 +103,13 @@ final class ClientRegistryTest {
         Optional.of(row.incarnation().toString()));
   }
 
-  private static Api.KeyList keys(KeyRing ring) {
-    return new Api.KeyList(
+  private static KeyApi.KeyList keys(KeyRing ring) {
+    return new KeyApi.KeyList(
         TestCluster.ID.toString(),
         Lists.transform(
             ring.keys(),
             key ->
-                new Api.Key(
+                new KeyApi.Key(
                     key.id().value(),
                     key.purpose(),
                     ring.stateOf(key),

@@ -4,6 +4,7 @@ package io.pawl.app.http.v1;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.collect.Lists;
+import io.pawl.app.client.AccessApi;
 import io.pawl.app.client.Api;
 import io.pawl.app.http.Call;
 import io.pawl.app.http.Response;
@@ -47,18 +48,19 @@ record AccessRoutes(TokenService tokens, AccessService access) {
   }
 
   private Operation<Response> createToken(Call call) {
-    Api.CreateTokenRequest spec = call.json(Api.CreateTokenRequest.class);
+    AccessApi.CreateTokenRequest spec = call.json(AccessApi.CreateTokenRequest.class);
     checkArgument(
         spec.seconds().orElse(1L) > 0, "seconds must be positive. Omit it for no expiry.");
     return tokens
         .create(spec.name(), spec.operator(), Duration.ofSeconds(spec.seconds().orElse(0L)))
         .map(
             issued ->
-                Response.json(new Api.CreateTokenResponse(issued.secret(), issued.token().id())));
+                Response.json(
+                    new AccessApi.CreateTokenResponse(issued.secret(), issued.token().id())));
   }
 
   private Operation<Response> allow(Call call) {
-    Api.Rule rule = call.json(Api.Rule.class);
+    AccessApi.Rule rule = call.json(AccessApi.Rule.class);
     return changed(access.allow(principal(call), new Rule(rule.level(), rule.prefix())));
   }
 
@@ -79,13 +81,13 @@ record AccessRoutes(TokenService tokens, AccessService access) {
 
   private static Response tokenList(Page<Token> page) {
     return Response.json(
-        new Api.TokenList(
+        new AccessApi.TokenList(
             Lists.transform(page.items(), AccessRoutes::token),
             page.next(token -> token.digest().toHex())));
   }
 
-  private static Api.TokenInfo token(Token token) {
-    return new Api.TokenInfo(
+  private static AccessApi.TokenInfo token(Token token) {
+    return new AccessApi.TokenInfo(
         token.id(),
         token.principal(),
         token.operator(),
@@ -95,15 +97,15 @@ record AccessRoutes(TokenService tokens, AccessService access) {
 
   private static Response ruleList(Page<Map.Entry<String, Grants>> page) {
     return Response.json(
-        new Api.RuleList(
+        new AccessApi.RuleList(
             Lists.transform(page.items(), entry -> rules(entry.getKey(), entry.getValue())),
             page.next(Map.Entry::getKey)));
   }
 
-  private static Api.PrincipalRules rules(String principal, Grants grants) {
-    return new Api.PrincipalRules(
+  private static AccessApi.PrincipalRules rules(String principal, Grants grants) {
+    return new AccessApi.PrincipalRules(
         principal,
         grants.denied(),
-        Lists.transform(grants.rules(), rule -> new Api.Rule(rule.level(), rule.prefix())));
+        Lists.transform(grants.rules(), rule -> new AccessApi.Rule(rule.level(), rule.prefix())));
   }
 }

@@ -5,6 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.collect.Lists;
 import io.pawl.app.client.Api;
+import io.pawl.app.client.ClusterApi;
 import io.pawl.app.http.Call;
 import io.pawl.app.http.Response;
 import io.pawl.app.http.Routes;
@@ -32,14 +33,15 @@ record ClusterRoutes(
     routes.get(
         "/metrics",
         call -> status.export().map(text -> Response.of(200, PROMETHEUS, Bytes.utf8(text))));
-    routes.get("/v1/status", call -> status.status().map(Api.Member::of).map(Response::json));
+    routes.get(
+        "/v1/status", call -> status.status().map(ClusterApi.Member::of).map(Response::json));
     routes.get("/v1/revision", call -> status.revision().map(ClusterRoutes::revision));
     routes.get(
         "/v1/digest",
         call ->
             status
                 .digest(call.number("index").orElse(0L))
-                .map(digest -> Response.json(new Api.Digest(digest))));
+                .map(digest -> Response.json(new ClusterApi.Digest(digest))));
 
     routes.get("/v1/members", call -> status.members().map(ClusterRoutes::members));
     routes.post("/v1/members", this::join);
@@ -52,13 +54,14 @@ record ClusterRoutes(
         call ->
             compaction
                 .compactLocally(call.parameter("member").orElseThrow())
-                .map(name -> Response.json(new Api.Compacted(List.of(name)))));
+                .map(name -> Response.json(new ClusterApi.Compacted(List.of(name)))));
     routes.post(
         "/v1/compaction",
-        call -> compaction.compactAll().map(Api.Compacted::new).map(Response::json));
+        call -> compaction.compactAll().map(ClusterApi.Compacted::new).map(Response::json));
     routes.post(
         "/v1/backup",
-        call -> backups.create().map(it -> Response.json(new Api.Backup(it.id(), it.length()))));
+        call ->
+            backups.create().map(it -> Response.json(new ClusterApi.Backup(it.id(), it.length()))));
     routes.get(
         "/v1/backup",
         call ->
@@ -78,18 +81,22 @@ record ClusterRoutes(
   }
 
   static Response members(List<ClusterView.Report> reports) {
-    return Response.json(new Api.MemberList(Lists.transform(reports, ClusterRoutes::member)));
+    return Response.json(
+        new ClusterApi.MemberList(Lists.transform(reports, ClusterRoutes::member)));
   }
 
-  private static Api.Member member(ClusterView.Report report) {
-    return report.status().map(Api.Member::of).orElseGet(() -> Api.Member.down(report.member()));
+  private static ClusterApi.Member member(ClusterView.Report report) {
+    return report
+        .status()
+        .map(ClusterApi.Member::of)
+        .orElseGet(() -> ClusterApi.Member.down(report.member()));
   }
 
   private Operation<Response> join(Call call) {
-    Api.JoinRequest node = call.json(Api.JoinRequest.class);
+    ClusterApi.JoinRequest node = call.json(ClusterApi.JoinRequest.class);
     return membership
         .join(new Member(node.id(), node.listen(), node.address()), node.cluster(), node.member())
-        .map(acknowledged -> Response.json(new Api.JoinResponse(acknowledged)));
+        .map(acknowledged -> Response.json(new ClusterApi.JoinResponse(acknowledged)));
   }
 
   private static String memberId(Call call) {

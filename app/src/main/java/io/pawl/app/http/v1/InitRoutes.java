@@ -2,6 +2,7 @@
 package io.pawl.app.http.v1;
 
 import io.pawl.app.client.Api;
+import io.pawl.app.client.ClusterApi;
 import io.pawl.app.http.Response;
 import io.pawl.app.http.Routes;
 import io.pawl.app.service.cluster.InitService;
@@ -31,6 +32,6 @@ record InitRoutes(InitService init) {
   }
 
   private static Response started(ClusterId cluster) {
-    return Response.json(new Api.InitResponse(cluster.toString()));
+    return Response.json(new ClusterApi.InitResponse(cluster.toString()));
   }
 }

@@ -4,7 +4,7 @@ package io.pawl.app.http.v1;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.collect.Lists;
-import io.pawl.app.client.Api;
+import io.pawl.app.client.KeyApi;
 import io.pawl.app.http.Call;
 import io.pawl.app.http.Response;
 import io.pawl.app.http.Routes;
@@ -37,15 +37,16 @@ record KeyRoutes(KeyService keys, WriterService writers, Reencryption reencrypti
     routes.post(
         "/v1/keys",
         call ->
-            keys.rotate(call.json(Api.RotateRequest.class).purpose())
+            keys.rotate(call.json(KeyApi.RotateRequest.class).purpose())
                 .map(
                     key ->
-                        Response.json(new Api.RotateResponse(key.revision(), key.id().value()))));
+                        Response.json(
+                            new KeyApi.RotateResponse(key.revision(), key.id().value()))));
     routes.post(
         "/v1/keys/rewrap",
         call ->
             keys.rewrap()
-                .map(it -> Response.json(new Api.RewrapResponse(it.revision(), it.keys()))));
+                .map(it -> Response.json(new KeyApi.RewrapResponse(it.revision(), it.keys()))));
     routes.post(
         "/v1/keys/reseal",
         call ->
@@ -54,7 +55,7 @@ record KeyRoutes(KeyService keys, WriterService writers, Reencryption reencrypti
                 .map(
                     it ->
                         Response.json(
-                            new Api.ReencryptResponse(it.versions(), it.damaged(), it.next()))));
+                            new KeyApi.ReencryptResponse(it.versions(), it.damaged(), it.next()))));
 
     routes.get("/v1/writers", this::listWriters);
     routes.get(
@@ -78,13 +79,13 @@ record KeyRoutes(KeyService keys, WriterService writers, Reencryption reencrypti
 
   private static Response writerList(Page<StoredRow> page) {
     return Response.json(
-        new Api.WriterList(
+        new KeyApi.WriterList(
             Lists.transform(page.items(), KeyRoutes::writer),
             page.next(row -> row.key().slot().toString())));
   }
 
   private Operation<Response> register(Call call) {
-    Api.RegisterRequest epoch = call.json(Api.RegisterRequest.class);
+    KeyApi.RegisterRequest epoch = call.json(KeyApi.RegisterRequest.class);
     DekId dek = new DekId(epoch.key());
     return writers
         .register(
@@ -98,7 +99,7 @@ record KeyRoutes(KeyService keys, WriterService writers, Reencryption reencrypti
   private static Response registered(DekId dek, Done done) {
     WriterRow row = done.registration().orElseThrow().row();
     StoredRow stored = new StoredRow(new WriterKey(dek, row.owner().slot()), row);
-    return Response.json(Api.RegisterResponse.of(done, writer(stored)));
+    return Response.json(KeyApi.RegisterResponse.of(done, writer(stored)));
   }
 
   private static DekId keyId(Call call) {
@@ -109,13 +110,13 @@ record KeyRoutes(KeyService keys, WriterService writers, Reencryption reencrypti
 
   private static Response keyList(KeyService.Listing listing) {
     return Response.json(
-        new Api.KeyList(
+        new KeyApi.KeyList(
             listing.cluster().toString(), Lists.transform(listing.keys(), KeyRoutes::key)));
   }
 
-  private static Api.Key key(KeyService.KeyUsage usage) {
+  private static KeyApi.Key key(KeyService.KeyUsage usage) {
     RingKey key = usage.key();
-    return new Api.Key(
+    return new KeyApi.Key(
         key.id().value(),
         key.purpose(),
         usage.state(),
@@ -130,9 +131,9 @@ record KeyRoutes(KeyService keys, WriterService writers, Reencryption reencrypti
         key.origin().map(ClusterId::toString));
   }
 
-  private static Api.Writer writer(StoredRow stored) {
+  private static KeyApi.Writer writer(StoredRow stored) {
     WriterRow row = stored.row();
-    return new Api.Writer(
+    return new KeyApi.Writer(
         stored.key().dek().value(),
         stored.key().slot().toString(),
         row.owner().toString(),

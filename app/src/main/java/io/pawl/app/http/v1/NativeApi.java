@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.http.v1;
 
-import io.pawl.app.client.Api;
+import io.pawl.app.client.ClusterApi;
 import io.pawl.app.http.Call;
 import io.pawl.app.http.Response;
 import io.pawl.app.http.Routes;
@@ -49,7 +49,7 @@ public final class NativeApi {
         "/v1/status",
         call ->
             call.parameter("suspended").equals(Optional.of("true"))
-                ? standby.status().map(Api.Member::of).map(Response::json)
+                ? standby.status().map(ClusterApi.Member::of).map(Response::json)
                 : standby.refuse());
     routes.get("/v1/members", call -> standby.members().map(ClusterRoutes::members));
     routes.post("/v1/members", call -> standby.refuse());

@@ -7,6 +7,7 @@ import static java.util.stream.Collectors.joining;
 import com.google.common.collect.Lists;
 import com.google.common.primitives.Longs;
 import io.pawl.app.client.Api;
+import io.pawl.app.client.ValueApi;
 import io.pawl.app.http.Call;
 import io.pawl.app.http.Response;
 import io.pawl.app.http.Routes;
@@ -72,7 +73,7 @@ record ValueRoutes(ValueReads reads, ValueWrites writes) {
     return reads
         .history(name)
         .map(history -> Lists.transform(history.versions(), version -> describe(name, version)))
-        .map(versions -> Response.json(new Api.History(name.value(), versions)));
+        .map(versions -> Response.json(new ValueApi.History(name.value(), versions)));
   }
 
   private Operation<Response> list(Call call) {
@@ -82,9 +83,9 @@ record ValueRoutes(ValueReads reads, ValueWrites writes) {
         .list(call.parameter("prefix").orElse(""), call.parameter("after").orElse(""), (int) limit)
         .map(
             page -> {
-              List<Api.Version> values =
+              List<ValueApi.Version> values =
                   Lists.transform(page.entries(), it -> describe(it.name(), it.version()));
-              return Response.json(new Api.Page(values, page.next()));
+              return Response.json(new ValueApi.Page(values, page.next()));
             });
   }
 
@@ -103,13 +104,13 @@ record ValueRoutes(ValueReads reads, ValueWrites writes) {
   }
 
   private Operation<Response> transact(Call call) {
-    List<Api.Change> changes = call.json(Api.Transaction.class).changes();
+    List<ValueApi.Change> changes = call.json(ValueApi.Transaction.class).changes();
     return writes
         .transact(changes.stream().map(ValueRoutes::edit).toList())
         .map(written -> Response.json(new Api.WriteResponse(written.revision())));
   }
 
-  private static Edit edit(Api.Change change) {
+  private static Edit edit(ValueApi.Change change) {
     boolean isPut = change.put().isPresent();
     checkArgument(
         isPut != change.delete().isPresent()
@@ -139,25 +140,25 @@ record ValueRoutes(ValueReads reads, ValueWrites writes) {
   }
 
   private static Bytes lines(ChangeFeed.Batch batch) {
-    List<Api.ChangeEvent> lines =
+    List<ValueApi.ChangeEvent> lines =
         batch.events().isEmpty()
             ? List.of(
-                new Api.ChangeEvent(
+                new ValueApi.ChangeEvent(
                     batch.revision(), Optional.empty(), Optional.empty(), Optional.empty()))
             : Lists.transform(batch.events(), ValueRoutes::line);
     return Bytes.utf8(lines.stream().map(Json::write).collect(joining("\n", "", "\n")));
   }
 
-  private static Api.ChangeEvent line(ChangeFeed.Event event) {
-    return new Api.ChangeEvent(
+  private static ValueApi.ChangeEvent line(ChangeFeed.Event event) {
+    return new ValueApi.ChangeEvent(
         event.revision(),
         Optional.of(event.value().name().value()),
         Optional.of(event.value().version()),
         Optional.of(event.value().deleted() ? "deleted" : "stored"));
   }
 
-  private static Api.Version describe(ValueName name, ValueVersion version) {
-    return new Api.Version(
+  private static ValueApi.Version describe(ValueName name, ValueVersion version) {
+    return new ValueApi.Version(
         name.value(),
         version.number(),
         Long.toString(version.revision()),

@@ -1,0 +1,167 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.client;
+
+import io.pawl.domain.Result;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.key.CreatedAt;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.key.KeyState;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.key.RingKey;
+import io.pawl.domain.key.WrappedDek;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.domain.writer.Incarnation;
+import io.pawl.domain.writer.LocalEpoch;
+import io.pawl.domain.writer.NodeId;
+import io.pawl.domain.writer.RegistrationOutcome.Accepted;
+import io.pawl.domain.writer.RegistrationOutcome.Advanced;
+import io.pawl.domain.writer.RegistrationOutcome.Inserted;
+import io.pawl.domain.writer.RegistrationOutcome.Replayed;
+import io.pawl.domain.writer.WriterRow;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+
+/** The JSON bodies for keys and the writer registry. See {@link Api}. */
+public final class KeyApi {
+  private KeyApi() {}
+
+  /** The data encryption keys of a cluster. */
+  public record KeyList(String cluster, List<Key> keys) {
+
+    public ClusterId clusterId() {
+      return ClusterId.parse(cluster);
+    }
+
+    /** Returns the cluster's key ring, or empty if it has no keys yet. */
+    public Optional<KeyRing> ring() {
+      return keys.isEmpty()
+          ? Optional.empty()
+          : Optional.of(
+              new KeyRing(
+                  active(Purpose.STORAGE),
+                  active(Purpose.RAFT),
+                  keys.stream().map(Key::toRingKey).toList()));
+    }
+
+    private DekId active(Purpose purpose) {
+      return keys.stream()
+          .filter(key -> key.purpose() == purpose && key.state() == KeyState.ACTIVE)
+          .map(key -> new DekId(key.id()))
+          .findFirst()
+          .orElseThrow(() -> new IllegalArgumentException("No active key for " + purpose + "."));
+    }
+  }
+
+  /**
+   * A wrapped data encryption key and its usage.
+   *
+   * @param revision the revision that added the key
+   * @param wrapped the key material, encrypted with the KEK
+   * @param versions the number of ciphertexts under this key, including those of older versions
+   * @param writers the number of writers registered under this key
+   * @param epochsLeft the fewest epochs that any writer has left
+   * @param origin the cluster that generated the key, if the key came from a backup
+   */
+  public record Key(
+      long id,
+      Purpose purpose,
+      KeyState state,
+      Optional<Instant> created,
+      long revision,
+      Bytes wrapped,
+      long versions,
+      int writers,
+      int epochsLeft,
+      Optional<String> origin) {
+
+    private RingKey toRingKey() {
+      return new RingKey(
+          new DekId(id),
+          purpose,
+          new WrappedDek(wrapped),
+          created
+              .<CreatedAt>map(time -> new CreatedAt.Recorded(time.toEpochMilli()))
+              .orElse(CreatedAt.UNRECORDED),
+          revision,
+          origin.map(ClusterId::parse));
+    }
+  }
+
+  /** A request to rotate the key for a purpose. */
+  public record RotateRequest(Purpose purpose) {}
+
+  /** The id of the new active key, and the revision that added it. */
+  public record RotateResponse(long revision, long key) {}
+
+  /** The number of keys that were rewrapped, and the revision that stored them. */
+  public record RewrapResponse(long revision, int keys) {}
+
+  /**
+   * The result of re-encrypting one batch of values.
+   *
+   * @param reencrypted the number of versions that were re-encrypted
+   * @param damaged the names of the values that could not be decrypted
+   * @param next the name to continue after; empty after the last batch
+   */
+  public record ReencryptResponse(long reencrypted, List<String> damaged, Optional<String> next) {}
+
+  /** A {@linkplain Page page} of the writers registered under a key. */
+  public record WriterList(List<Writer> writers, Optional<String> next) {}
+
+  /**
+   * A row of the writer registry: the node that owns a slot under a key, and the first and last
+   * epoch that it registered. {@code slot}, {@code node} and {@code incarnation} are hexadecimal.
+   */
+  public record Writer(
+      long key, String slot, String node, int first, int last, Optional<String> incarnation) {
+
+    public WriterRow toRow() {
+      return new WriterRow(
+          new NodeId(HexFormat.fromHexDigitsToLong(node)),
+          new LocalEpoch(first),
+          new LocalEpoch(last),
+          incarnation.<Incarnation>map(Incarnation.Present::parse).orElse(Incarnation.ABSENT));
+    }
+  }
+
+  /** A request to register an epoch. */
+  public record RegisterRequest(long key, int epoch, String incarnation) {}
+
+  /**
+   * The response to an accepted registration.
+   *
+   * @param outcome {@code inserted}, {@code advanced} or {@code replayed}
+   * @param writer the slot's row after the registration
+   */
+  public record RegisterResponse(long revision, String outcome, Writer writer) {
+
+    public static RegisterResponse of(Result.Done done, Writer writer) {
+      return new RegisterResponse(
+          done.revision(), nameOf(done.registration().orElseThrow()), writer);
+    }
+
+    public static String nameOf(Accepted outcome) {
+      return outcome instanceof Inserted
+          ? "inserted"
+          : outcome instanceof Advanced ? "advanced" : "replayed";
+    }
+
+    Result.Done toResult() {
+      return Result.Done.registered(
+          revision,
+          switch (outcome) {
+            case "inserted" -> new Inserted(writer.toRow());
+            case "advanced" -> new Advanced(writer.toRow());
+            case "replayed" -> new Replayed(writer.toRow());
+            default ->
+                throw new Fault(
+                    Sentinel.INPUT_MALFORMED, "Unknown outcome '%s'.".formatted(outcome));
+          });
+    }
+  }
+}
