@@ -49,7 +49,7 @@ final class BackupCommand extends ClusterCommand {
     if (Files.exists(file)) {
       throw usageError("%s already exists. Choose a different file name.".formatted(file));
     }
-    return Stream.of(new Written(file.toString(), pawl.backup(file).length()));
+    return Stream.of(new Written(file.toString(), pawl.cluster().backup(file).length()));
   }
 
   @Command(

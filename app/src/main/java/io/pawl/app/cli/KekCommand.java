@@ -108,7 +108,7 @@ final class KekCommand extends PawlCommand {
               rewrapped.keys() == 0 ? "unchanged" : "accepted",
               rewrapped.revision(),
               rewrapped.keys(),
-              pawl.compact().members()));
+              pawl.cluster().compact().members()));
     }
   }
 }

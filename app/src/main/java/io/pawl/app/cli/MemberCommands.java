@@ -169,7 +169,7 @@ final class MemberCommands {
 
     @Override
     protected Stream<ClusterStatus> run(PawlClient pawl, Console console) {
-      return Stream.of(ClusterStatus.of(pawl.members()));
+      return Stream.of(ClusterStatus.of(pawl.cluster().members()));
     }
   }
 
@@ -194,7 +194,7 @@ final class MemberCommands {
 
     @Override
     protected Stream<Removed> run(PawlClient pawl, Console console) {
-      pawl.removeMember(name);
+      pawl.cluster().removeMember(name);
       return Stream.of(new Removed(name));
     }
   }
@@ -212,8 +212,8 @@ final class MemberCommands {
 
     @Override
     protected Stream<SnapshotTaken> run(PawlClient pawl, Console console) {
-      String member = pawl.status().name();
-      LogPosition position = pawl.takeSnapshot();
+      String member = pawl.cluster().status().name();
+      LogPosition position = pawl.cluster().takeSnapshot();
       return Stream.of(new SnapshotTaken(member, position.term(), position.index()));
     }
   }
@@ -228,7 +228,7 @@ final class MemberCommands {
   /** A newly initialized cluster, printed with instructions for adding members. */
   private record Initialized(String cluster, String member, String address, String token) {
     static Initialized of(ClusterApi.InitResponse response, PawlClient pawl) {
-      ClusterApi.Member first = pawl.status();
+      ClusterApi.Member first = pawl.cluster().status();
       return new Initialized(
           response.cluster(), first.name(), first.address(), createOperatorToken(pawl));
     }
@@ -277,9 +277,9 @@ final class MemberCommands {
         if (keepTokens) {
           throw usageError("--keep-tokens requires --from.");
         }
-        return Stream.of(Initialized.of(pawl.init(), pawl));
+        return Stream.of(Initialized.of(pawl.cluster().init(), pawl));
       }
-      ClusterApi.InitResponse restored = pawl.init(backup, keepTokens);
+      ClusterApi.InitResponse restored = pawl.cluster().init(backup, keepTokens);
       console.warn(
           "Permissions are as of the backup. Repeat any later `pawl deny` and rule changes. "
               + (keepTokens
@@ -348,10 +348,11 @@ final class MemberCommands {
     @Override
     protected Stream<? extends Record> run(PawlClient pawl, Console console) {
       if (yes || force) {
-        ClusterApi.InitResponse response = force ? pawl.forceRecovery() : pawl.recover();
-        return Stream.of(new Recovered(response.cluster(), pawl.status().name()));
+        ClusterApi.InitResponse response =
+            force ? pawl.cluster().forceRecovery() : pawl.cluster().recover();
+        return Stream.of(new Recovered(response.cluster(), pawl.cluster().status().name()));
       }
-      List<ClusterApi.Member> members = pawl.members();
+      List<ClusterApi.Member> members = pawl.cluster().members();
       String leader = Members.ClusterStatus.of(members).leader();
       if (leader != null) {
         return Stream.of(new NothingToRecover(leader));

@@ -115,7 +115,7 @@ public final class Demo {
   }
 
   private void failOver() {
-    String leader = client.status().leader().orElseThrow();
+    String leader = client.cluster().status().leader().orElseThrow();
     cluster.stop(leader);
     transcript.add("(stop %s)".formatted(leader));
     run(SECRET + ", again", "version 3", "put", NAME);
@@ -156,7 +156,7 @@ public final class Demo {
   }
 
   private long latestRevision() {
-    return client.members().stream()
+    return client.cluster().members().stream()
         .mapToLong(member -> member.revision().orElse(0L))
         .max()
         .orElseThrow();
@@ -168,8 +168,9 @@ public final class Demo {
       try (PawlClient member = cluster.connect(node)) {
         Path backup = cluster.home().resolve(node + ".backup");
         Files.deleteIfExists(backup);
-        var unused = member.backup(backup);
-        hashes.put(node + " on " + member.status().engine().orElseThrow(), hashRows(backup));
+        var unused = member.cluster().backup(backup);
+        hashes.put(
+            node + " on " + member.cluster().status().engine().orElseThrow(), hashRows(backup));
       }
     }
     return hashes;

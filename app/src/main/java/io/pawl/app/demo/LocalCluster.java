@@ -99,7 +99,7 @@ public final class LocalCluster implements AutoCloseable {
   public void start() {
     nodes.keySet().forEach(this::start);
     try (PawlClient pawl = connect()) {
-      var unused = pawl.init();
+      var unused = pawl.cluster().init();
     }
     awaitConvergence();
   }
@@ -108,9 +108,9 @@ public final class LocalCluster implements AutoCloseable {
   void awaitConvergence() {
     try (PawlClient client = connect()) {
       Stopwatch elapsed = Stopwatch.createStarted();
-      for (List<ClusterApi.Member> members = client.members();
+      for (List<ClusterApi.Member> members = client.cluster().members();
           !hasConverged(members);
-          members = client.members()) {
+          members = client.cluster().members()) {
         checkState(
             elapsed.elapsed().compareTo(TIMEOUT) < 0, "The members did not converge: %s", members);
         Uninterruptibles.sleepUninterruptibly(PAUSE);

@@ -55,7 +55,7 @@ final class OfflineCommandsTest {
       pawl.put("app/a", SECRET).orThrow();
       pawl.put("app/a", SECRET + 2).orThrow();
       pawl.put("app/b", SECRET).orThrow();
-      assertThat(pawl.takeSnapshot().index()).isPositive();
+      assertThat(pawl.cluster().takeSnapshot().index()).isPositive();
       pawl.put("app/c", SECRET).orThrow();
       whileRunning = withKek("check-nonces", data.toString());
     }

@@ -40,7 +40,7 @@ final class RestoreTest {
       pawl.put("app/db", "s3cret").orThrow();
       AccessApi.CreateTokenResponse token =
           pawl.access().createToken("fired", true, Optional.empty());
-      var unused = pawl.backup(backup);
+      var unused = pawl.cluster().backup(backup);
       pawl.access().revokeToken(token.id());
       revoked = token.token();
     }

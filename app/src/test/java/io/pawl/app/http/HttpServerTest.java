@@ -311,7 +311,7 @@ final class HttpServerTest {
       for (int i = 0; i < 10; i++) {
         Path file = directory.resolve("backup-%s-%s".formatted(client, i));
         try {
-          var unused = pawl.backup(file);
+          var unused = pawl.cluster().backup(file);
         } catch (Fault refusal) {
           assertThat(refusal.sentinel()).isEqualTo(Sentinel.BACKUP_UNKNOWN);
           continue;

@@ -180,7 +180,7 @@ final class AccessControlTest {
   void a_token_is_never_written_to_disk() throws IOException {
     AccessApi.CreateTokenResponse token = token("dave");
     // The log is encrypted, so the record is only visible once the store has been synced.
-    var unused = operator.takeSnapshot();
+    var unused = operator.cluster().takeSnapshot();
 
     assertThat(TestDirectories.filesContaining("dave", directory))
         .as("files with the token's record")

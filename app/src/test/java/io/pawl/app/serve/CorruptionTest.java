@@ -177,7 +177,7 @@ final class CorruptionTest {
 
     assertThat(cluster.member(0).notReadyReason()).contains("pawl recover --force");
     try (PawlClient pawl = cluster.client(0)) {
-      var unused = pawl.forceRecovery();
+      var unused = pawl.cluster().forceRecovery();
     }
     assertServesEverything(0);
   }

@@ -64,15 +64,16 @@ final class DisasterRecoveryTest {
     try (PawlClient old = cluster.client(0);
         TestNode other = new TestNode(Files.createDirectories(directory.resolve("other")))) {
       var unused = old.access().createToken("app", false, Optional.empty());
-      assertThat(old.backup(backup).length()).isEqualTo(Files.size(backup));
+      assertThat(old.cluster().backup(backup).length()).isEqualTo(Files.size(backup));
       other.name = "m1";
       other.kek = cluster.node(0).kek;
       other.launch();
       try (PawlClient restored = PawlClient.connect(other.http().url())) {
-        assertThat(restored.init(backup, false).cluster()).isNotEqualTo(old.keys().cluster());
+        assertThat(restored.cluster().init(backup, false).cluster())
+            .isNotEqualTo(old.keys().cluster());
         assertFullyRestored(restored);
         assertThat(restored.access().tokens()).isEmpty();
-        assertThatThrownBy(restored::init).hasMessageContaining("ALREADY_INITIALIZED");
+        assertThatThrownBy(restored.cluster()::init).hasMessageContaining("ALREADY_INITIALIZED");
       }
       assertThat(old.get("a").orElseThrow().text()).isEqualTo(SECRET + 2);
     }
@@ -95,8 +96,8 @@ final class DisasterRecoveryTest {
         () -> "there is no leader", () -> cluster.member(2).status().leader().orElse("").isEmpty());
 
     try (PawlClient survivor = PawlClient.connect(cluster.member(2).url())) {
-      assertThatThrownBy(survivor::recover).hasMessageContaining("RECOVERY_UNSAFE");
-      assertThat(survivor.forceRecovery().cluster()).hasSize(32);
+      assertThatThrownBy(survivor.cluster()::recover).hasMessageContaining("RECOVERY_UNSAFE");
+      assertThat(survivor.cluster().forceRecovery().cluster()).hasSize(32);
       assertFullyRestored(survivor);
       assertThat(survivor.access().tokens()).hasSize(1);
       // The wiped node has been waiting for a cluster with a leader, and joins the new one.

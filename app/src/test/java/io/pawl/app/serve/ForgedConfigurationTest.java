@@ -77,8 +77,8 @@ final class ForgedConfigurationTest {
   void removed_members_exit_down_to_the_last_one() {
     cluster.stop(2);
     try (PawlClient pawl = cluster.client(0)) {
-      pawl.removeMember("n3");
-      pawl.removeMember("n2");
+      pawl.cluster().removeMember("n3");
+      pawl.cluster().removeMember("n2");
     }
     assertThat(cluster.node(1).awaitHalt().sentinel()).isEqualTo(Sentinel.MEMBER_REMOVED);
 

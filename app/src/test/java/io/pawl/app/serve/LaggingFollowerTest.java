@@ -58,7 +58,7 @@ final class LaggingFollowerTest {
           () -> "the follower has lost the leader",
           () -> follower.status().leader().orElse("").isEmpty());
       assertThat(follower.status().revision().orElseThrow())
-          .isLessThan(operator.status().revision().orElseThrow());
+          .isLessThan(operator.cluster().status().revision().orElseThrow());
       cluster.network().release();
 
       assertThat(read.join().body()).endsWith("new");

@@ -123,7 +123,7 @@ final class MembershipTest {
 
   private void remove(int i) {
     try (PawlClient pawl = cluster.client(cluster.leader())) {
-      pawl.removeMember(cluster.node(i).name);
+      pawl.cluster().removeMember(cluster.node(i).name);
     }
   }
 
@@ -213,7 +213,7 @@ final class MembershipTest {
     cluster.kill(dead);
     for (int removed : new int[] {leader, (leader + 2) % 3}) {
       try (PawlClient pawl = cluster.client(leader)) {
-        assertThatThrownBy(() -> pawl.removeMember(cluster.node(removed).name))
+        assertThatThrownBy(() -> pawl.cluster().removeMember(cluster.node(removed).name))
             .hasMessageContaining("MEMBERS_MISSING");
       }
     }

@@ -92,13 +92,13 @@ final class MovedDataTest {
     }
     try (PawlClient stale = PawlClient.connect(cluster.member(2).url());
         PawlClient newer = PawlClient.connect(cluster.member(0).url())) {
-      assertThatThrownBy(stale::recover).hasMessageContaining("RECOVERY_UNSAFE");
+      assertThatThrownBy(stale.cluster()::recover).hasMessageContaining("RECOVERY_UNSAFE");
       assertThat(Output.of("recover", "--force", "--addr", cluster.member(2).url()).out())
           .contains("n3 is the first member");
       String forced = stale.keys().cluster();
       assertThat(stale.get("late")).isEmpty();
 
-      assertThat(newer.recover().cluster()).isNotEqualTo(forced);
+      assertThat(newer.cluster().recover().cluster()).isNotEqualTo(forced);
 
       assertThat(newer.get("late").orElseThrow().text()).isEqualTo(SECRET);
       cluster.awaitMembers(0, 1);

@@ -159,7 +159,7 @@ final class ReplicationTest {
   void a_change_stream_has_no_gaps_or_duplicates_during_a_rolling_restart() throws IOException {
     try (PawlClient client = cluster.client(0);
         Stream<PawlClient.Event> events =
-            client.watch("watched", client.status().revision().orElseThrow())) {
+            client.watch("watched", client.cluster().status().revision().orElseThrow())) {
       int changes = 3 * cluster.size();
       CompletableFuture<List<Long>> versions =
           CompletableFuture.supplyAsync(

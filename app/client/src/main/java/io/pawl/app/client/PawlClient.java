@@ -6,7 +6,6 @@ import com.google.common.primitives.Longs;
 import com.google.errorprone.annotations.CheckReturnValue;
 import io.pawl.app.client.HttpTransport.Call;
 import io.pawl.app.json.Json;
-import io.pawl.domain.LogPosition;
 import io.pawl.domain.Result;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
@@ -17,10 +16,8 @@ import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.domain.writer.Registration;
 import io.pawl.domain.writer.WriterRow;
-import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -228,7 +225,7 @@ public final class PawlClient implements AutoCloseable {
 
   /**
    * Rewraps all keys with the KEK of the member that serves the request. Members need the old KEK
-   * until {@link #compact} has succeeded.
+   * until {@link ClusterAdmin#compact} has succeeded.
    */
   public KeyApi.RewrapResponse rewrapKeys() {
     return read(KeyApi.RewrapResponse.class, Call.of("POST", KEYS + "/rewrap"));
@@ -285,99 +282,9 @@ public final class PawlClient implements AutoCloseable {
     return new AccessControl(this);
   }
 
-  /** Returns all members, each with the status that it reports. */
-  public List<ClusterApi.Member> members() {
-    return read(ClusterApi.MemberList.class, Call.get("/v1/members")).members();
-  }
-
-  /** Returns the status of the member that serves the request. Works without a quorum. */
-  public ClusterApi.Member status() {
-    return read(ClusterApi.Member.class, Call.get("/v1/status"));
-  }
-
-  /** Takes a snapshot on the member that serves the request, and compacts its log. */
-  public LogPosition takeSnapshot() {
-    return read(LogPosition.class, transport.sendWithoutFailover(Call.of("POST", "/v1/snapshot")));
-  }
-
-  /**
-   * Makes every member replace its log entries and snapshots with one new snapshot.
-   *
-   * @throws Fault {@code COMPACTION_INCOMPLETE}, which names the members that did not
-   */
-  public ClusterApi.Compacted compact() {
-    return read(
-        ClusterApi.Compacted.class,
-        transport.sendWithoutFailover(Call.of("POST", "/v1/compaction")));
-  }
-
-  /**
-   * Removes a member, which may be down. Returns once the member has been removed.
-   *
-   * @throws Fault {@code MEMBER_UNKNOWN} if no member has this name, or {@code MEMBERS_MISSING} if
-   *     the remaining members would not have a quorum
-   */
-  public void removeMember(String name) {
-    ClusterApi.Member removed =
-        members().stream()
-            .filter(member -> member.name().equals(name))
-            .findFirst()
-            .orElseThrow(
-                () -> new Fault(Sentinel.MEMBER_UNKNOWN, "No member is named %s.".formatted(name)));
-    var unused = read(Api.WriteResponse.class, Call.of("DELETE", "/v1/members/" + removed.id()));
-  }
-
-  /** Initializes a new cluster, with the node at the first address as its only member. */
-  public ClusterApi.InitResponse init() {
-    return initialize("new");
-  }
-
-  /**
-   * Initializes a new cluster from a backup. The node must have the KEK of the cluster that was
-   * backed up. Access rules are restored as they were when the backup was taken.
-   *
-   * @param keepTokens whether the backup's tokens stay valid, including any that have been revoked
-   *     since. If false, this client must not authenticate with one of them
-   */
-  public ClusterApi.InitResponse init(Path backup, boolean keepTokens) throws IOException {
-    new BackupTransfer(transport).upload(backup);
-    return initialize("backup&keep_tokens=" + keepTokens);
-  }
-
-  /**
-   * Initializes a new cluster from the data of the node at the first address, after the old one has
-   * lost its quorum or was moved.
-   *
-   * @throws Fault {@code RECOVERY_UNSAFE} if that could lose an acknowledged write
-   */
-  public ClusterApi.InitResponse recover() {
-    return initialize("data");
-  }
-
-  /** Like {@link #recover}, but accepts the loss of writes that the node does not have. */
-  public ClusterApi.InitResponse forceRecovery() {
-    return initialize("data&force=true");
-  }
-
-  private ClusterApi.InitResponse initialize(String source) {
-    ClusterApi.InitResponse response =
-        read(
-            ClusterApi.InitResponse.class,
-            transport.sendWithoutFailover(Call.of("POST", "/v1/cluster?from=" + source)));
-    transport.await(
-        () -> keys().keys().stream().anyMatch(key -> key.origin().isEmpty()),
-        "Cluster %s was created, but its leader has not generated its keys yet."
-            .formatted(response.cluster()));
-    return response;
-  }
-
-  /**
-   * Writes a backup of the cluster to a new file. It contains all values with their history, the
-   * writer registry and the wrapped keys, and includes every write that was acknowledged before
-   * this call.
-   */
-  public ClusterApi.Backup backup(Path file) throws IOException {
-    return new BackupTransfer(transport).download(file);
+  /** Returns the client for members, recovery and backups. */
+  public ClusterAdmin cluster() {
+    return new ClusterAdmin(this, transport);
   }
 
   /** Closes all watches. Subsequent requests throw {@link IllegalStateException}. */

@@ -137,7 +137,7 @@ class PawlClientTest {
               timeout,
               defaults.bulkTimeout());
       try (PawlClient pawl = PawlClient.connect(settings)) {
-        assertFault(pawl::recover).hasMessageStartingWith("RECOVERY_UNSAFE");
+        assertFault(pawl.cluster()::recover).hasMessageStartingWith("RECOVERY_UNSAFE");
       }
     }
   }
@@ -243,7 +243,7 @@ class PawlClientTest {
                   }
                 });
         PawlClient pawl = PawlClient.connect(member.address())) {
-      assertFault(() -> pawl.backup(directory.resolve("backup")));
+      assertFault(() -> pawl.cluster().backup(directory.resolve("backup")));
       assertThat(directory).isEmptyDirectory();
     }
   }

@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.client;
+
+import com.google.errorprone.annotations.CheckReturnValue;
+import io.pawl.app.client.HttpTransport.Call;
+import io.pawl.domain.LogPosition;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Manages the cluster itself: its members, initialization, recovery, snapshots and backups. */
+@CheckReturnValue
+public final class ClusterAdmin {
+  private final PawlClient pawl;
+  private final HttpTransport transport;
+
+  ClusterAdmin(PawlClient pawl, HttpTransport transport) {
+    this.pawl = pawl;
+    this.transport = transport;
+  }
+
+  /** Returns all members, each with the status that it reports. */
+  public List<ClusterApi.Member> members() {
+    return pawl.read(ClusterApi.MemberList.class, Call.get("/v1/members")).members();
+  }
+
+  /** Returns the status of the member that serves the request. Works without a quorum. */
+  public ClusterApi.Member status() {
+    return pawl.read(ClusterApi.Member.class, Call.get("/v1/status"));
+  }
+
+  /** Takes a snapshot on the member that serves the request, and compacts its log. */
+  public LogPosition takeSnapshot() {
+    return PawlClient.read(
+        LogPosition.class, transport.sendWithoutFailover(Call.of("POST", "/v1/snapshot")));
+  }
+
+  /**
+   * Makes every member replace its log entries and snapshots with one new snapshot.
+   *
+   * @throws Fault {@code COMPACTION_INCOMPLETE}, which names the members that did not
+   */
+  public ClusterApi.Compacted compact() {
+    return PawlClient.read(
+        ClusterApi.Compacted.class,
+        transport.sendWithoutFailover(Call.of("POST", "/v1/compaction")));
+  }
+
+  /**
+   * Removes a member, which may be down. Returns once the member has been removed.
+   *
+   * @throws Fault {@code MEMBER_UNKNOWN} if no member has this name, or {@code MEMBERS_MISSING} if
+   *     the remaining members would not have a quorum
+   */
+  public void removeMember(String name) {
+    ClusterApi.Member removed =
+        members().stream()
+            .filter(member -> member.name().equals(name))
+            .findFirst()
+            .orElseThrow(
+                () -> new Fault(Sentinel.MEMBER_UNKNOWN, "No member is named %s.".formatted(name)));
+    var unused =
+        pawl.read(Api.WriteResponse.class, Call.of("DELETE", "/v1/members/" + removed.id()));
+  }
+
+  /** Initializes a new cluster, with the node at the first address as its only member. */
+  public ClusterApi.InitResponse init() {
+    return initialize("new");
+  }
+
+  /**
+   * Initializes a new cluster from a backup. The node must have the KEK of the cluster that was
+   * backed up. Access rules are restored as they were when the backup was taken.
+   *
+   * @param keepTokens whether the backup's tokens stay valid, including any that have been revoked
+   *     since. If false, this client must not authenticate with one of them
+   */
+  public ClusterApi.InitResponse init(Path backup, boolean keepTokens) throws IOException {
+    new BackupTransfer(transport).upload(backup);
+    return initialize("backup&keep_tokens=" + keepTokens);
+  }
+
+  /**
+   * Initializes a new cluster from the data of the node at the first address, after the old one has
+   * lost its quorum or was moved.
+   *
+   * @throws Fault {@code RECOVERY_UNSAFE} if that could lose an acknowledged write
+   */
+  public ClusterApi.InitResponse recover() {
+    return initialize("data");
+  }
+
+  /** Like {@link #recover}, but accepts the loss of writes that the node does not have. */
+  public ClusterApi.InitResponse forceRecovery() {
+    return initialize("data&force=true");
+  }
+
+  private ClusterApi.InitResponse initialize(String source) {
+    ClusterApi.InitResponse response =
+        PawlClient.read(
+            ClusterApi.InitResponse.class,
+            transport.sendWithoutFailover(Call.of("POST", "/v1/cluster?from=" + source)));
+    transport.await(
+        () -> pawl.keys().keys().stream().anyMatch(key -> key.origin().isEmpty()),
+        "Cluster %s was created, but its leader has not generated its keys yet."
+            .formatted(response.cluster()));
+    return response;
+  }
+
+  /**
+   * Writes a backup of the cluster to a new file. It contains all values with their history, the
+   * writer registry and the wrapped keys, and includes every write that was acknowledged before
+   * this call.
+   */
+  public ClusterApi.Backup backup(Path file) throws IOException {
+    return new BackupTransfer(transport).download(file);
+  }
+}
