@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.client;
 
-
 /**
  * The JSON bodies that all resources of the HTTP API share. The others are in {@link ValueApi},
  * {@link KeyApi}, {@link AccessApi} and {@link ClusterApi}. Field names are the record components
