@@ -29,4 +29,13 @@ public interface LogCipher extends EnvelopeCipher {
    * @throws io.pawl.domain.fault.Fault if this member has no raft key yet
    */
   BinaryOperator<byte[]> mac(List<Proposal> entry);
+
+  /**
+   * Authenticates one of Raft's configuration entries, under a key that every member has.
+   *
+   * @param context the entry
+   * @return an envelope that {@link #open} accepts with this context only
+   * @throws io.pawl.domain.fault.Fault if this member cannot unwrap the key
+   */
+  byte[] macConfiguration(byte[] context);
 }

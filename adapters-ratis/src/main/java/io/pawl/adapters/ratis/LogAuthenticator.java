@@ -12,10 +12,12 @@ import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Applier;
 import io.pawl.ports.LogCipher;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiConsumer;
-import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 
 /**
  * Authenticates every entry in a stopped member's log, without modifying it. That includes applied
@@ -28,8 +30,8 @@ final class LogAuthenticator implements LogVisitor {
   private final LogCipher cipher;
   private final boolean allowsTornTail;
   private final BiConsumer<LogPosition, Bytes> onEntry;
+  private final AuthenticatedHistory history = new AuthenticatedHistory();
   private String segment = "";
-  private long lastIndex = RaftLog.INVALID_LOG_INDEX;
 
   private LogAuthenticator(
       Path directory,
@@ -46,13 +48,32 @@ final class LogAuthenticator implements LogVisitor {
   /**
    * Leaves an unreadable tail to {@link StoredLog#truncateTornWrite}, which must follow.
    *
-   * @return the index of the last readable entry, or -1 if there is none
+   * @param withConfigurationFile whether to authenticate {@link StoredLog#configurationFile} too
    */
-  static long check(Path groupDirectory, LogCipher cipher) throws IOException {
+  static AuthenticatedHistory check(
+      Path groupDirectory, LogCipher cipher, boolean withConfigurationFile) throws IOException {
     LogAuthenticator log =
         new LogAuthenticator(groupDirectory, cipher, true, (position, entry) -> {});
-    log.run();
-    return log.lastIndex;
+    if (Files.isDirectory(groupDirectory.resolve(StoredLog.SEGMENT_DIRECTORY))) {
+      log.run();
+    }
+    if (withConfigurationFile) {
+      log.checkConfigurationFile();
+    }
+    return log.history;
+  }
+
+  private void checkConfigurationFile() throws IOException {
+    StoredLog log = new StoredLog(directory);
+    try {
+      Optional<StoredEntry> entry = log.readConfiguration();
+      if (entry.isPresent()) {
+        var unused = entry.get().open(group, cipher);
+        history.addConfiguration(entry.get());
+      }
+    } catch (InvalidProtocolBufferException e) {
+      throw new Fault(Sentinel.LOG_DAMAGED, "%s is corrupt.".formatted(log.configurationFile()), e);
+    }
   }
 
   /** Applies each entry once it is authenticated. */
@@ -75,11 +96,11 @@ final class LogAuthenticator implements LogVisitor {
 
   @Override
   public void entry(StoredEntry entry) {
-    lastIndex = entry.index();
     entry
         .open(group, cipher)
         .ifPresent(
             content -> onEntry.accept(new LogPosition(entry.term(), entry.index()), content));
+    history.append(entry);
   }
 
   @Override

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis;
 
+import io.pawl.adapters.ratis.patched.LogHook;
+import io.pawl.adapters.ratis.sealed.ConfigurationMac;
 import io.pawl.adapters.ratis.sealed.SealedLog;
 import io.pawl.domain.LogPosition;
 import io.pawl.domain.Proposal;
@@ -40,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * state diverge. Never return a failed future for an entry: Ratis would treat the failure as the
  * entry's result and move on to the next one.
  */
-final class LogStateMachine extends BaseStateMachine {
+final class LogStateMachine extends BaseStateMachine implements LogHook.Authenticator {
   private final Applier applier;
   private final LogCipher cipher;
   private final SealedLog sealedLog;
@@ -175,6 +177,12 @@ final class LogStateMachine extends BaseStateMachine {
       if (latest.getIndex() > applier.applied().index()) {
         snapshotter.read(latest.getFile().getPath());
       }
+      if (latest.getTerm() > applier.applied().term()) {
+        // While the log is empty, Ratis uses the term in the file name for elections.
+        throw new Fault(
+            Sentinel.SNAPSHOT_MALFORMED,
+            "%s has been renamed to a later term.".formatted(latest.getFile().getPath()));
+      }
     }
     refreshAppliedIndex();
   }
@@ -212,6 +220,17 @@ final class LogStateMachine extends BaseStateMachine {
     } catch (Fault noKey) {
       // Ratis would never reply if this method threw.
       return transaction.setException(noKey);
+    }
+  }
+
+  @Override
+  public LogEntryProto withMac(LogEntryProto configuration) {
+    try {
+      return ConfigurationMac.add(configuration, getGroupId(), cipher);
+    } catch (Fault noKey) {
+      // Ratis would keep the leader's role without ever becoming ready.
+      halt.accept(noKey);
+      throw noKey;
     }
   }
 

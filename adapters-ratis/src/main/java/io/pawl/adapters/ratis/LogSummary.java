@@ -10,11 +10,9 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.ports.Member;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
-import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 import org.apache.ratis.util.ProtoUtils;
@@ -58,17 +56,16 @@ public record LogSummary(LogPosition last, List<Member> members, boolean isIntac
     private long configurationIndex;
     private boolean isIntact = true;
 
-    /** Ratis keeps this configuration in a file of its own, because the log may be purged. */
     void readAppliedConfiguration(Path group) throws IOException {
-      Path file = group.resolve(StoredLog.SEGMENT_DIRECTORY).resolve("raft-meta.conf");
       try {
-        if (Files.exists(file)) {
-          LogEntryProto entry = LogEntryProto.parseFrom(Files.readAllBytes(file));
-          configure(entry.getIndex(), entry.getConfigurationEntry());
-        }
+        new StoredLog(group).readConfiguration().ifPresent(this::configureFrom);
       } catch (InvalidProtocolBufferException e) {
         isIntact = false;
       }
+    }
+
+    private void configureFrom(StoredEntry entry) {
+      entry.configuration().ifPresent(configuration -> configure(entry.index(), configuration));
     }
 
     private void configure(long index, RaftConfigurationProto configuration) {
@@ -97,7 +94,7 @@ public record LogSummary(LogPosition last, List<Member> members, boolean isIntac
     @Override
     public void entry(StoredEntry entry) {
       advance(entry.term(), entry.index());
-      entry.configuration().ifPresent(configuration -> configure(entry.index(), configuration));
+      configureFrom(entry);
     }
 
     @Override

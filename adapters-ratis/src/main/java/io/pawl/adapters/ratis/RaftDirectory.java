@@ -89,14 +89,15 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
    * Checks that the log, the snapshots and the store fit together, authenticates the log, and only
    * then repairs what a crash may have left behind, so that Ratis can start.
    *
-   * @param bootstrap whether this member bootstraps the cluster, in which case a store restored
-   *     from a backup may exist without a log
+   * @param bootstrap whether this member bootstraps the cluster, in which case its store may exist
+   *     without a log
    * @throws Fault {@code LOG_DAMAGED} if entries are missing from the log, the snapshots and the
    *     store alike, or if the log is corrupted at or before the last applied entry, {@code
    *     LOG_ENTRY_ALTERED} if any entry is not authentic, or {@code LOG_FAILED} if a file cannot be
    *     read or written
    */
-  void prepare(LogStateMachine machine, Applier applier, LogCipher cipher, boolean bootstrap) {
+  AuthenticatedHistory prepare(
+      LogStateMachine machine, Applier applier, LogCipher cipher, boolean bootstrap) {
     long applied = applier.applied().index();
     boolean isLogLost = isLogEmpty() && applied > Math.max(snapshotIndex, 0) && !bootstrap;
     if (isLogLost || firstIndex > Math.max(snapshotIndex, applied) + 1) {
@@ -104,25 +105,38 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
       throw new Fault(Sentinel.LOG_DAMAGED, describe(applied));
     }
     try {
-      if (!isLogEmpty()) {
-        prepareLog(applier, cipher, applied);
-      }
+      AuthenticatedHistory history = prepareLog(applier, cipher, applied);
       if (firstIndex > snapshotIndex + 1) {
         LOG.warn("Writing a snapshot to cover the purged part of the log. {}", describe(applied));
         machine.writeSnapshot();
       } else if (snapshotIndex != NONE && snapshotIndex <= applied) {
         replaceSnapshotIfCorrupt(machine, applier);
       }
+      return history;
     } catch (IOException | UncheckedIOException e) {
       throw new Fault(Sentinel.LOG_FAILED, "Cannot recover the log in %s.".formatted(directory), e);
     }
   }
 
-  private void prepareLog(Applier applier, LogCipher cipher, long applied) throws IOException {
+  private AuthenticatedHistory prepareLog(Applier applier, LogCipher cipher, long applied)
+      throws IOException {
     syncAll(directory.resolve(StoredLog.SEGMENT_DIRECTORY));
     syncAll(new SnapshotDirectory(directory).path());
     readSnapshotIfAhead(applier);
-    long last = Math.max(firstIndex - 1, LogAuthenticator.check(directory, cipher));
+    boolean hasState = applier.applied().index() > 0;
+    AuthenticatedHistory history = LogAuthenticator.check(directory, cipher, hasState);
+    if (!hasState) {
+      // The file repeats an entry of the log, or came with a snapshot that never arrived in full.
+      // In that case, this member has no key to authenticate it with.
+      Files.deleteIfExists(new StoredLog(directory).configurationFile());
+    }
+    if (!isLogEmpty()) {
+      repairTail(Math.max(firstIndex - 1, history.lastIndex()), applied);
+    }
+    return history;
+  }
+
+  private void repairTail(long last, long applied) throws IOException {
     // An empty store reports index 0, although it has not applied that entry.
     long lastApplied = applied == 0 ? NONE : applied;
     if (lastApplied > Math.max(last, snapshotIndex)) {

@@ -4,6 +4,7 @@ package io.pawl.adapters.ratis;
 import com.google.common.base.Throwables;
 import com.google.common.primitives.Ints;
 import com.google.common.primitives.Longs;
+import io.pawl.adapters.ratis.patched.LogHook;
 import io.pawl.adapters.ratis.patched.PatchedRpc;
 import io.pawl.adapters.ratis.patched.ReadConfirmation;
 import io.pawl.adapters.ratis.sealed.StoredEntry;
@@ -30,11 +31,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.apache.ratis.io.CorruptedFileException;
 import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.protocol.exceptions.ChecksumException;
 import org.apache.ratis.rpc.CallId;
 import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.RaftStorage;
@@ -69,6 +72,7 @@ public final class RatisLog implements ReplicatedLog {
   }
 
   private final Path groupDirectory;
+  private final AuthenticatedHistory history;
   private final RaftServer server;
   private final RaftServer.Division division;
   private final LogStateMachine stateMachine;
@@ -84,18 +88,24 @@ public final class RatisLog implements ReplicatedLog {
       throws IOException {
     groupDirectory = settings.groupDirectory();
     stateMachine = new LogStateMachine(settings, applier, cipher, halted::complete);
-    RaftDirectory.of(settings.directory(), settings.cluster())
-        .prepare(stateMachine, applier, cipher, settings.bootstrap());
+    history =
+        RaftDirectory.of(settings.directory(), settings.cluster())
+            .prepare(stateMachine, applier, cipher, settings.bootstrap() && isInitial(applier));
+    // Ratis falls back on this group whenever it has no configuration entry.
+    RaftGroup group =
+        history.isEmpty() && isInitial(applier)
+            ? settings.group()
+            : RaftGroup.valueOf(settings.group().getGroupId());
     ReadConfirmation confirmation = new ReadConfirmation();
     server =
         RaftServer.newBuilder()
             .setServerId(settings.selfId())
-            .setGroup(settings.group())
+            .setGroup(group)
             .setProperties(settings.properties())
             .setParameters(
                 new PatchedRpc.Dependencies(
                         confirmation,
-                        settings.notReadyReason(),
+                        () -> settings.notReadyReason().get().or(this::outdatedConfiguration),
                         settings.tls(),
                         clock,
                         new RelayService(settings, this::localLeader)::addTo)
@@ -104,11 +114,28 @@ public final class RatisLog implements ReplicatedLog {
             .setOption(RaftStorage.StartupOption.RECOVER)
             .build();
     division = server.getDivision(settings.group().getGroupId());
+    RaftConfiguration fallback = division.getRaftConf();
+    LogHook.install(
+        division,
+        log ->
+            history.checkLoaded(
+                log.getLastEntryTermIndex(),
+                division.getRaftConf().equals(fallback) ? null : division.getRaftConf(),
+                applier.applied().term()));
     local = new LocalLeader(division, confirmation, cipher, settings.admission());
     remote = new RemoteLeader(settings, this::leader, division.getInfo()::getCurrentTerm);
     barrier =
         new ReadBarrier(
             () -> route().readIndex(), stateMachine.appliedIndex(), ReadBarrier.TIMEOUT);
+  }
+
+  /** Returns whether the state is empty, or has just been restored from a backup. */
+  private static boolean isInitial(Applier applier) {
+    return applier.applied().index() <= 1;
+  }
+
+  private Optional<String> outdatedConfiguration() {
+    return history.notReadyReason(division.getRaftConf());
   }
 
   private LocalLeader localLeader() {

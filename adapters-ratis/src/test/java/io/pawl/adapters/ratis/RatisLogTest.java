@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Execution(ExecutionMode.CONCURRENT)
@@ -119,9 +120,11 @@ final class RatisLogTest {
     }
   }
 
-  /** Ratis trusts the name, so it would skip the entries between the two positions. */
-  @Test
-  void a_snapshot_that_was_renamed_to_a_later_position_is_rejected() throws IOException {
+  /** Ratis trusts the name, so it would skip entries or win elections with a stale log. */
+  @ParameterizedTest
+  @CsvSource({"0, 1", "1, 0"})
+  void a_snapshot_that_was_renamed_to_a_later_position_is_rejected(int terms, int entries)
+      throws IOException {
     try (TestCluster cluster = TestCluster.started(directory, 1)) {
       cluster.append(1);
       LogPosition actual = cluster.log("n1").takeSnapshot().join();
@@ -131,7 +134,7 @@ final class RatisLogTest {
           new SnapshotDirectory(cluster.settings("n1", null).groupDirectory())
               .newest()
               .orElseThrow();
-      String name = "snapshot.%s_%s".formatted(actual.term(), actual.index() + 1);
+      String name = "snapshot.%s_%s".formatted(actual.term() + terms, actual.index() + entries);
       Files.move(snapshot, snapshot.resolveSibling(name));
 
       assertThatThrownBy(() -> cluster.start("n1", new MemoryApplier()))

@@ -21,7 +21,6 @@ import io.pawl.ports.MemberStatus;
 import io.pawl.ports.MemberStatus.Origin;
 import io.pawl.ports.WriterRegistryStore;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -118,8 +117,9 @@ record ClusterSetup(NodeResources node, Supervisor supervisor) implements InitSe
   }
 
   private MemberIdentity allocateFirstMember() {
-    ByteBuffer random = node.environment().entropy().nextBytes(2 * Long.BYTES);
-    return node.directory().allocateMember(new ClusterId(random.getLong(), random.getLong()), true);
+    long random = node.environment().entropy().nextBytes(Long.BYTES).getLong();
+    return node.directory()
+        .allocateMember(ClusterId.initializedBy(node.settings().name().value(), random), true);
   }
 
   private ClusterId startFromBackup(MemberIdentity first, boolean keepTokens) {

@@ -123,17 +123,21 @@ final class Replica implements AutoCloseable {
     diskSpace = Suppliers.memoizeWithExpiration(node::diskSpace, DISK_CHECK_INTERVAL);
     disk = new DiskReserve(self.node(), diskSpace);
     applier = new StoreApplier(identity.clusterId(), store, keys::find, diskSpace.get().floor());
+    raftCipher = new RaftCipher(keys, this::ring);
+    boolean bootstraps = mayBootstrap();
+    if (bootstraps && ring().isEmpty()) {
+      raftCipher.offer(node.keyGenerator(keys).bootstrap(new State(store)));
+    }
     RatisSettings ratis =
         new RatisSettings(
             self,
-            identity.bootstrapper(),
+            bootstraps,
             node.directory().log(identity),
             identity.clusterId(),
             settings.limits().snapshotEvery(),
-            () -> keys.problem().map(Fault::getMessage),
+            this::notReadyReason,
             node.memberCredentials() == null ? null : node.memberCredentials().context(),
             proposal -> disk.admit(proposal, store));
-    raftCipher = new RaftCipher(keys, this::ring);
     log = closeables.add(RatisLog.start(ratis, applier, raftCipher, failure::complete));
     node.directory().deleteOtherStores(identity, node.engine());
     registry = new MemberRegistry(log, applier.readableState(), node.environment().entropy());
@@ -142,6 +146,22 @@ final class Replica implements AutoCloseable {
     cluster = new ClusterView(log, node.peers(), this::status, applier::digestAt);
     closeables.add(node.scheduler().repeat(this::maintainKeys, KEY_CHECK_INTERVAL));
     closeables.add(node.scheduler().repeat(this::surveyDisks, DISK_SURVEY_INTERVAL));
+  }
+
+  /**
+   * The identity file is not authenticated, so its flag is not enough. Nor is an applied index of
+   * 0, because that row can be deleted from a store that has the cluster's keys.
+   */
+  private boolean mayBootstrap() {
+    return identity.bootstrapper()
+        && identity.clusterId().isInitializedBy(node.settings().name().value())
+        && (ring().isEmpty() || applier.applied().index() > 0);
+  }
+
+  private Optional<String> notReadyReason() {
+    return raftCipher.canLead()
+        ? keys.problem().map(Fault::getMessage)
+        : Optional.of("It has no raft key yet.");
   }
 
   /** Only the leader admits proposals, so only the leader needs to know the others' free space. */
@@ -225,12 +245,12 @@ final class Replica implements AutoCloseable {
 
   /**
    * Unwraps newly added keys, and registers an epoch under the active raft key, so that this member
-   * can append as soon as it is elected. In a new cluster, the leader generates the initial keys.
+   * can append as soon as it is elected. In a new cluster, the leader proposes the initial keys.
    */
   private void maintainKeys() {
     try {
       if (ring().isEmpty() && log.status().role().equals("leader")) {
-        registry.bootstrap(node.keyGenerator(keys)).join();
+        raftCipher.bootstrap().map(registry::bootstrap).ifPresent(CompletableFuture::join);
       }
       Optional<KeyRing> ring = ring();
       if (ring.isPresent()) {

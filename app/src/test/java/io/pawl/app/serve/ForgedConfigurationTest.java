@@ -2,11 +2,13 @@
 package io.pawl.app.serve;
 
 import static io.pawl.app.serve.TestCluster.SECRET;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.serve.TestCluster.Kind;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.Purpose;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -21,8 +23,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** A member exits after a real removal, but not because one peer has a forged configuration. */
+/** Forges the term and the membership on one member's disk. Real removals must still work. */
 @Tag("faults")
 final class ForgedConfigurationTest {
   private static final long FORGED_TERM = 1000;
@@ -56,21 +61,106 @@ final class ForgedConfigurationTest {
   }
 
   @Test
-  void a_majority_outlasts_a_member_that_claims_to_be_the_only_one() throws IOException {
+  void a_stale_member_with_a_forged_term_does_not_overwrite_committed_entries() throws IOException {
     cluster.stop(2);
-    forgeSoleMembership(cluster.node(2));
+    try (PawlClient pawl = cluster.client(0)) {
+      pawl.put("committed", SECRET).orThrow();
+    }
+    cluster.stopAll();
+    TestNode stale = cluster.node(2);
+    append(stale, latestConfiguration(stale).toBuilder().setTerm(FORGED_TERM));
 
     cluster.start(2);
+    cluster.start(0);
+    cluster.start(1);
+
+    cluster.awaitReady();
+    for (int member = 0; member < cluster.size(); member++) {
+      assertThat(cluster.member(member).get("/v1/values/committed").body()).isEqualTo(SECRET);
+      assertThat(cluster.member(member).status().toStatus().log().term()).isLessThan(FORGED_TERM);
+    }
+  }
+
+  /** A documented limit: n1 was once the only member, and its log still says so. */
+  @Test
+  void the_first_member_can_be_rewound_to_lead_alone_but_cannot_impose_that_history()
+      throws IOException {
+    try (PawlClient pawl = cluster.client(0)) {
+      pawl.put("committed", SECRET).orThrow();
+    }
+    cluster.stopAll();
+    TestNode first = cluster.node(0);
+    LogEntryProto allMembers = latestConfiguration(first);
+    rewindToBootstrap(first);
+    cluster.start(0);
+    first.awaitReady();
+    cluster.stop(0);
+    Files.write(logOf(first).resolve("raft-meta.conf"), allMembers.toByteArray());
+
+    cluster.start(0);
+    cluster.start(1);
+    cluster.start(2);
+
+    cluster.node(1).awaitReady();
+    assertThat(cluster.member(1).get("/v1/values/committed").body()).isEqualTo(SECRET);
+  }
+
+  @Test
+  void a_majority_outlasts_a_member_that_claims_to_be_the_only_one() throws IOException {
+    cluster.stop(0);
+    rewindToBootstrap(cluster.node(0));
+
+    cluster.start(0);
 
     TestHttpClient.await(
         () -> "the majority elects a leader in a later term",
-        () -> hasLeaderAfterForgedTerm(0) && hasLeaderAfterForgedTerm(1));
-    try (PawlClient pawl = cluster.client(0)) {
+        () -> hasLeaderAfterForgedTerm(1) && hasLeaderAfterForgedTerm(2));
+    try (PawlClient pawl = cluster.client(1)) {
       pawl.put("after", SECRET).orThrow();
     }
     TestHttpClient.await(
         () -> "the other healthy member has the write",
-        () -> cluster.member(1).get("/v1/values/after").body().equals(SECRET));
+        () -> cluster.member(2).get("/v1/values/after").body().equals(SECRET));
+  }
+
+  /** Ways to make a member believe that it is the only one. */
+  enum Forgery {
+    LOG_ENTRY,
+    APPLIED_CONFIGURATION,
+    /** Ratis reads a segment with this name, but Pawl's own reader does not. */
+    HIDDEN_SEGMENT,
+    BOOTSTRAP_FLAG
+  }
+
+  /** Only n1, which initialized the cluster, has ever been entitled to bootstrap it. */
+  @ParameterizedTest
+  @CsvSource({
+    "LOG_ENTRY, 2",
+    "APPLIED_CONFIGURATION, 2",
+    "HIDDEN_SEGMENT, 2",
+    "BOOTSTRAP_FLAG, 2",
+    "BOOTSTRAP_FLAG, 0"
+  })
+  void a_member_with_a_forged_configuration_steps_aside_instead_of_electing_itself(
+      Forgery forgery, int member) throws IOException {
+    cluster.stopAll();
+    forgeSoleMembership(cluster.node(member), forgery);
+
+    cluster.start(member);
+
+    assertThat(cluster.member(member).notReadyReason()).contains("MEMBER_SUSPENDED");
+  }
+
+  @Test
+  void only_the_node_that_initialized_the_cluster_can_bootstrap_it() throws IOException {
+    cluster.stopAll();
+    TestNode node = cluster.node(2);
+    forgeSoleMembership(node, Forgery.BOOTSTRAP_FLAG);
+    TestDirectories.delete(node.memberDirectory().resolve("store-mvstore"));
+
+    cluster.start(2);
+
+    assertThat(cluster.member(2).status().toStatus().log().role()).isEqualTo("joining");
   }
 
   @Test
@@ -101,30 +191,101 @@ final class ForgedConfigurationTest {
     assertThat(cluster.node(2).awaitHalt().sentinel()).isEqualTo(Sentinel.MEMBER_REMOVED);
   }
 
+  /** The configuration reaches the disk with the first chunk, and the keys with the last. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void a_crash_while_receiving_a_snapshot_is_not_mistaken_for_a_forgery(boolean hasState)
+      throws IOException {
+    cluster.stop(2);
+    try (PawlClient pawl = cluster.client(0)) {
+      assertThat(pawl.rotateKey(Purpose.RAFT).key()).isPositive();
+    }
+    cluster.stopAll();
+    cluster.start(0);
+    cluster.start(1);
+    cluster.node(0).awaitReady();
+    cluster.stopAll();
+    TestNode stale = cluster.node(2);
+    Path log = logOf(stale);
+    Files.write(log.resolve("raft-meta.conf"), latestConfiguration(cluster.node(0)).toByteArray());
+    if (!hasState) {
+      TestDirectories.delete(stale.memberDirectory().resolve("store-mvstore"));
+      for (Path segment : LogFiles.segments(log)) {
+        Files.delete(segment);
+      }
+    }
+
+    cluster.start(2);
+
+    assertThat(cluster.member(2).notReadyReason()).doesNotContain("MEMBER_SUSPENDED");
+  }
+
+  /** Rewinds the first member to when it was the only one, in a term that outranks the others. */
+  private static void rewindToBootstrap(TestNode first) throws IOException {
+    List<LogEntryProto> upToBootstrap = LogFiles.read(first.data).subList(0, 2);
+    LogFiles.write(first.data, upToBootstrap.stream().map(LogEntryProto::toByteArray).toList(), 0);
+    TestDirectories.delete(first.memberDirectory().resolve("store-mvstore"));
+    setTerm(first, FORGED_TERM);
+  }
+
   private boolean hasLeaderAfterForgedTerm(int member) {
     var status = cluster.member(member).status().toStatus();
     return status.log().term() > FORGED_TERM && status.leader().isPresent();
   }
 
-  /** Appends a configuration with only this node, which needs no key. */
-  private static void forgeSoleMembership(TestNode node) throws IOException {
-    List<LogEntryProto> entries = new ArrayList<>(LogFiles.read(node.data));
+  private static void forgeSoleMembership(TestNode node, Forgery forgery) throws IOException {
+    LogEntryProto genuine = latestConfiguration(node);
     RaftPeerProto self =
-        entries.stream()
-            .flatMap(entry -> entry.getConfigurationEntry().getPeersList().stream())
+        genuine.getConfigurationEntry().getPeersList().stream()
             .filter(peer -> peer.getId().toStringUtf8().startsWith(node.name))
             .findFirst()
             .orElseThrow();
+    int next = LogFiles.read(node.data).size();
+    LogEntryProto.Builder forged =
+        genuine.toBuilder()
+            .setIndex(next)
+            .setConfigurationEntry(RaftConfigurationProto.newBuilder().addPeers(self));
+    Path log = logOf(node);
+    switch (forgery) {
+      case LOG_ENTRY -> append(node, forged);
+      case APPLIED_CONFIGURATION ->
+          Files.write(log.resolve("raft-meta.conf"), forged.build().toByteArray());
+      case HIDDEN_SEGMENT -> {
+        append(node, forged);
+        Path open = log.resolve("log_inprogress_" + next);
+        Files.move(open, log.resolve("log_%020d-%s".formatted(next, next)));
+      }
+      case BOOTSTRAP_FLAG -> {
+        TestDirectories.delete(log);
+        Path identity = node.data.resolve("pawl.internal/node");
+        Files.writeString(
+            identity,
+            Files.readString(identity).replaceAll("(\"bootstrapper\" *: *)false", "$1true"));
+      }
+    }
+  }
+
+  private static LogEntryProto latestConfiguration(TestNode node) throws IOException {
+    return LogFiles.read(node.data).stream()
+        .filter(LogEntryProto::hasConfigurationEntry)
+        .reduce((earlier, later) -> later)
+        .orElseThrow();
+  }
+
+  /** Appends an entry in a segment of its own, and advances the member's term to match. */
+  private static void append(TestNode node, LogEntryProto.Builder entry) throws IOException {
+    List<LogEntryProto> entries = new ArrayList<>(LogFiles.read(node.data));
     int index = entries.size();
-    entries.add(
-        LogEntryProto.newBuilder()
-            .setTerm(FORGED_TERM)
-            .setIndex(index)
-            .setConfigurationEntry(RaftConfigurationProto.newBuilder().addPeers(self))
-            .build());
+    entries.add(entry.setIndex(index).build());
     LogFiles.write(node.data, entries.stream().map(LogEntryProto::toByteArray).toList(), index);
-    Files.writeString(
-        LogFiles.segments(node.data).get(0).resolveSibling("raft-meta"),
-        "term=%s\nvotedFor=\n".formatted(FORGED_TERM));
+    setTerm(node, entry.getTerm());
+  }
+
+  private static void setTerm(TestNode node, long term) throws IOException {
+    Files.writeString(logOf(node).resolve("raft-meta"), "term=%s\nvotedFor=\n".formatted(term));
+  }
+
+  private static Path logOf(TestNode node) throws IOException {
+    return requireNonNull(LogFiles.segments(node.data).get(0).getParent());
   }
 }

@@ -60,6 +60,7 @@ final class LogTamperingProperties {
     EDIT,
     PLANT_TOKEN,
     PLANT_COMMIT_INDEX,
+    PLANT_CONFIGURATION,
     DUPLICATE,
     SWAP,
     REMOVE,
@@ -107,10 +108,7 @@ final class LogTamperingProperties {
     assertThat(new State(member.store).access().token(Token.digestOf("evil"))).isEmpty();
   }
 
-  /**
-   * Undetected changes are the documented limits: entries can be cut off the end, or be replaced by
-   * configuration entries. Neither makes a member apply anything that a leader did not append.
-   */
+  /** The documented limit is that entries can be cut off the end. */
   @Property(tries = 300, shrinking = ShrinkingMode.OFF)
   void a_change_is_detected_before_ratis_starts_unless_it_is_harmless_or_a_documented_limit(
       @ForAll Attack attack, @ForAll Random random) throws IOException {
@@ -129,16 +127,14 @@ final class LogTamperingProperties {
       assertThat(contents(copy)).isEqualTo(before);
       return;
     }
-    assertThat(attack).isNotIn(Attack.PLANT_TOKEN, Attack.PLANT_COMMIT_INDEX);
+    assertThat(attack)
+        .isNotIn(Attack.PLANT_TOKEN, Attack.PLANT_COMMIT_INDEX, Attack.PLANT_CONFIGURATION);
     List<LogEntryProto> accepted = LogFiles.read(copy);
     assertThat(accepted)
-        .filteredOn(entry -> !entry.hasConfigurationEntry())
         .allSatisfy(entry -> assertThat(dataOf(entry)).isEqualTo(dataOf(originalOf(entry))));
-    if (accepted.stream().noneMatch(LogTamperingProperties::replacesProposals)) {
-      StoreApplier replayed = new EmptyMember().replay(copy);
-      long index = replayed.applied().index();
-      assertThat(replayed.digestAt(index)).isEqualTo(genuine.digestAt(index));
-    }
+    StoreApplier replayed = new EmptyMember().replay(copy);
+    long index = replayed.applied().index();
+    assertThat(replayed.digestAt(index)).isEqualTo(genuine.digestAt(index));
   }
 
   private static Path copyOfLog() throws IOException {
@@ -160,6 +156,8 @@ final class LogTamperingProperties {
               entry.toBuilder()
                   .setMetadataEntry(MetadataProto.newBuilder().setCommitIndex(target))
                   .build());
+      case PLANT_CONFIGURATION ->
+          entries.set(target, original.get(0).toBuilder().setTerm(entry.getTerm() + 1).build());
       case DUPLICATE -> entries.add(place, entry);
       case SWAP -> Collections.swap(entries, target, detail % entries.size());
       case REMOVE -> entries.remove(target);
@@ -181,13 +179,10 @@ final class LogTamperingProperties {
   }
 
   private static List<Object> dataOf(LogEntryProto entry) {
-    return List.of(entry.getTerm(), entry.getStateMachineLogEntry().getLogData());
-  }
-
-  private static boolean replacesProposals(LogEntryProto entry) {
-    return entry.hasConfigurationEntry()
-        && entry.getIndex() < original.size()
-        && originalOf(entry).hasStateMachineLogEntry();
+    return List.of(
+        entry.getTerm(),
+        entry.getStateMachineLogEntry().getLogData(),
+        entry.getConfigurationEntry());
   }
 
   private static Map<Path, Bytes> contents(Path directory) throws IOException {

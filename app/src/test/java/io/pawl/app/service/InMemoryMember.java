@@ -32,6 +32,7 @@ import io.pawl.app.service.values.ValueReads;
 import io.pawl.app.service.values.ValueWrites;
 import io.pawl.app.vault.WriterSessions;
 import io.pawl.domain.Result;
+import io.pawl.domain.State;
 import io.pawl.domain.access.Token;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.seal.Keystore;
@@ -169,7 +170,7 @@ public final class InMemoryMember {
 
   /** Proposes the cluster's first keys. */
   public CompletableFuture<Result> bootstrap() {
-    return registry.bootstrap(generator);
+    return registry.bootstrap(generator.bootstrap(new State(applier.readableState())));
   }
 
   /** Returns a lease on an unlimited budget. */

@@ -45,7 +45,7 @@ final class RaftCipherTest {
   private final Kek kek = new InMemoryKek(1);
   private final WrappedKey storage = newKey(kek, 1, Purpose.STORAGE);
   private final WrappedKey raft = newKey(kek, 2, Purpose.RAFT);
-  private final Command bootstrap = new Command.Bootstrap(NOW, storage, raft, List.of());
+  private final Command.Bootstrap bootstrap = new Command.Bootstrap(NOW, storage, raft, List.of());
   private final KeyRing ring =
       KeyRing.initial(
           new RingKey(storage, Purpose.STORAGE, NOW, 1), new RingKey(raft, Purpose.RAFT, NOW, 1));
@@ -84,6 +84,33 @@ final class RaftCipherTest {
     empty.open(mac(ring, rotate(next, Purpose.RAFT)), CONTEXT);
 
     assertThat(empty.open(underNext, CONTEXT)).isEqualTo(encode(register(next)));
+  }
+
+  @Test
+  void the_first_configuration_carries_the_bootstrap_which_a_restarted_member_then_keeps() {
+    RaftCipher first = new RaftCipher(keys(kek), Optional::empty);
+    first.offer(bootstrap);
+    byte[] mac = first.macConfiguration(CONTEXT);
+    RaftCipher restarted = new RaftCipher(keys(kek), Optional::empty);
+    restarted.offer(new Command.Bootstrap(NOW, storage, newKey(kek, 3, Purpose.RAFT), List.of()));
+    assertThat(restarted.canLead()).isFalse();
+
+    restarted.open(mac, CONTEXT);
+
+    assertThat(restarted.bootstrap()).contains(bootstrap);
+    RaftCipher bootstrapped = cipher(keys(kek), ring);
+    assertThat(bootstrapped.open(mac, CONTEXT)).isEqualTo(encode(bootstrap));
+    assertThat(bootstrapped.open(restarted.macConfiguration(CONTEXT), CONTEXT)).isEmpty();
+  }
+
+  /** Wiping the first member makes it bootstrap the same cluster id again, with other keys. */
+  @Test
+  void a_configuration_from_another_bootstrap_is_not_authentic() {
+    RaftCipher wiped = new RaftCipher(keys(kek), Optional::empty);
+    wiped.offer(new Command.Bootstrap(NOW, storage, newKey(kek, 3, Purpose.RAFT), List.of()));
+    byte[] mac = wiped.macConfiguration(CONTEXT);
+
+    assertFault(() -> cipher(keys(kek), ring).open(mac, CONTEXT), Sentinel.INTEGRITY);
   }
 
   @Test

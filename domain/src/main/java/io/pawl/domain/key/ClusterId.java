@@ -2,15 +2,28 @@
 package io.pawl.domain.key;
 
 import static com.google.common.base.Preconditions.checkArgument;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.hash.Hashing;
 import java.util.HexFormat;
 
 /**
- * A random 128-bit cluster id. Keys and snapshots are bound to it, so that those of one cluster are
+ * A 128-bit cluster id. Keys and snapshots are bound to it, so that those of one cluster are
  * rejected by another.
  */
 public record ClusterId(long high, long low) {
   private static final int HALF = 16;
+
+  /** Returns an id whose second half commits to the name of the node that starts the cluster. */
+  public static ClusterId initializedBy(String node, long random) {
+    return new ClusterId(
+        random,
+        Hashing.sha256().newHasher().putLong(random).putString(node, UTF_8).hash().asLong());
+  }
+
+  public boolean isInitializedBy(String node) {
+    return equals(initializedBy(node, high));
+  }
 
   /** Parses the output of {@link #toString}. */
   public static ClusterId parse(String hex) {

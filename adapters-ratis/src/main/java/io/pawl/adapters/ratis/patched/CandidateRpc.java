@@ -22,7 +22,7 @@ import org.apache.ratis.server.RaftServerRpc;
  * instead. The pre-vote then fails, and the candidate retries later without increasing its term.
  *
  * <p>It also ignores a reply's demand to shut down. Ratis obeys any single voter, whose
- * configuration may be forged. A removed member finds out through its join requests instead.
+ * configuration may be replayed. A removed member finds out through its join requests instead.
  */
 final class CandidateRpc {
   private CandidateRpc() {}

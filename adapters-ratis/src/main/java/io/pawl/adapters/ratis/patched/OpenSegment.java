@@ -20,11 +20,12 @@ public final class OpenSegment {
    *
    * @return the index of the last entry in the log
    */
-  public static long close(RaftLog log) {
-    AutoCloseableLock lock = ((SegmentedRaftLog) log).writeLock();
+  public static long close(RaftLog hooked) {
+    SegmentedRaftLog log = (SegmentedRaftLog) Interceptor.unwrap(hooked);
+    AutoCloseableLock lock = log.writeLock();
     try (lock) {
-      Object cache = field(log, "cache");
-      Object worker = field(log, "fileLogWorker");
+      Object cache = field(log, "cache").get(log);
+      Object worker = field(log, "fileLogWorker").get(log);
       if (method(cache, "getOpenSegment").invoke(cache) instanceof LogSegment open
           && (boolean) method(open, "hasEntries").invoke(open)) {
         // Both are looked up first, so that a failure cannot leave the segment half closed.
@@ -39,10 +40,10 @@ public final class OpenSegment {
     }
   }
 
-  private static Object field(Object owner, String name) throws ReflectiveOperationException {
+  static Field field(Object owner, String name) throws ReflectiveOperationException {
     Field field = owner.getClass().getDeclaredField(name);
     field.setAccessible(true);
-    return field.get(owner);
+    return field;
   }
 
   private static Method method(Object owner, String name, Class<?>... parameters)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.patched;
 
+import com.google.common.collect.Iterables;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -245,7 +246,9 @@ final class ResendingAppender extends GrpcLogAppender {
       String requestId, SnapshotInfo snapshot) {
     source.verify(snapshot);
     Iterable<InstallSnapshotRequestProto> requests =
-        super.newInstallSnapshotRequests(requestId, snapshot);
+        Iterables.transform(
+            super.newInstallSnapshotRequests(requestId, snapshot),
+            request -> LogHook.withMac(getServer(), request));
     int maxInFlight =
         GrpcConfigKeys.Server.installSnapshotRequestElementLimit(
             getServer().getRaftServer().getProperties());

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Workarounds for defects and missing features in Ratis 3.3.0. {@link PatchedRpc} installs them.
+ * Workarounds for defects and missing features in Ratis 3.3.0. {@link PatchedRpc} installs them,
+ * except for {@link LogHook}.
  *
  * <p>{@code StockRatisTest} reproduces each defect without the patches. After upgrading Ratis, run
  * it with {@code -Pfaults}: each failure names a patch that may no longer be needed.
@@ -84,6 +85,10 @@
  *     <td>Has no hook that runs before an election, and lets one voter shut a candidate down.
  *     <td>{@code a_state_machine_cannot_veto_its_own_candidacy}
  *   <tr>
+ *     <td>{@link LogHook}
+ *     <td>Writes and trusts configuration entries without consulting the state machine.
+ *     <td>{@code ForgedConfigurationTest}, with the patch removed
+ *   <tr>
  *     <td>{@link MemberTls}
  *     <td>Cannot use an {@code SSLContext}.
  *     <td>{@code the_tls_configuration_does_not_accept_an_ssl_context}
@@ -94,7 +99,8 @@
  * </table>
  *
  * <p>Patches that select a method by name do so through {@link Interceptor}, which fails at startup
- * if the method is missing. The exception is {@link OpenSegment}, which fails when it is used.
+ * if the method is missing. {@link LogHook} fails at startup too, and {@link OpenSegment} when it
+ * is used.
  */
 @NullMarked
 package io.pawl.adapters.ratis.patched;

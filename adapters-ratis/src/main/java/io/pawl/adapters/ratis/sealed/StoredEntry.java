@@ -64,19 +64,20 @@ public final class StoredEntry {
 
   /**
    * Authenticates the entry, and returns its plaintext. Returns empty for a configuration entry,
-   * which Ratis writes without involving the application, and which cannot be authenticated.
+   * which must have a {@link ConfigurationMac}.
    *
-   * @throws Fault {@code LOG_ENTRY_ALTERED} for any other entry that a leader of this group did not
-   *     seal at this term and index, or the cipher's own fault if it cannot get the key
+   * @throws Fault {@code LOG_ENTRY_ALTERED} for an entry that a leader of this group did not seal
+   *     at this term and index, or the cipher's own fault if it cannot get the key
    */
   public Optional<Bytes> open(UUID group, EnvelopeCipher cipher) {
-    if (entry.hasConfigurationEntry()) {
-      return Optional.empty();
-    }
-    if (!SealedEntry.isSealed(entry) || SealedEntry.hasExternalData(body)) {
-      throw altered("It is not authenticated.");
-    }
     try {
+      if (entry.hasConfigurationEntry()) {
+        ConfigurationMac.verify(entry, RaftGroupId.valueOf(group), cipher);
+        return Optional.empty();
+      }
+      if (!SealedEntry.isSealed(entry) || SealedEntry.hasExternalData(body)) {
+        throw altered("It is not authenticated.");
+      }
       LogEntryProto opened = SealedEntry.open(entry, RaftGroupId.valueOf(group), cipher);
       return Optional.of(new StoredEntry(opened).data());
     } catch (Fault fault) {

@@ -24,6 +24,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -90,6 +91,23 @@ public record StoredLog(Path directory) {
       }
       segment = segmentFrom(next);
     }
+  }
+
+  /** The file in which Ratis keeps the configuration, because the log may be purged. */
+  public Path configurationFile() {
+    return directory.resolve(SEGMENT_DIRECTORY).resolve("raft-meta.conf");
+  }
+
+  /**
+   * Reads the {@link #configurationFile}, if there is one.
+   *
+   * @throws InvalidProtocolBufferException if it is malformed
+   */
+  public Optional<StoredEntry> readConfiguration() throws IOException {
+    Path file = configurationFile();
+    return Files.exists(file)
+        ? Optional.of(new StoredEntry(LogEntryProto.parseFrom(Files.readAllBytes(file))))
+        : Optional.empty();
   }
 
   /** Returns whether a segment file is the one that Ratis was appending to. */

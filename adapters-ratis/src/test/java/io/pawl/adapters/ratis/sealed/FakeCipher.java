@@ -41,6 +41,11 @@ public final class FakeCipher implements LogCipher {
   }
 
   @Override
+  public byte[] macConfiguration(byte[] context) {
+    return seal(new byte[0], context);
+  }
+
+  @Override
   public boolean canSeal() {
     return canSeal;
   }
@@ -60,6 +65,9 @@ public final class FakeCipher implements LogCipher {
     if (!hasKey) {
       failedOpens.incrementAndGet();
       throw new Fault(Sentinel.KEK_MISMATCH, "");
+    }
+    if (envelope.length < Envelope.OVERHEAD) {
+      throw new Fault(Sentinel.ENVELOPE_SHORT, "");
     }
     byte[] plaintext = masked(Arrays.copyOfRange(envelope, Envelope.OVERHEAD, envelope.length));
     if (Arrays.equals(seal(plaintext, context), envelope)) {

@@ -52,8 +52,8 @@ public record MemberRegistry(ReplicatedLog log, OrderedBytes state, Entropy entr
   }
 
   /** Proposes the first keys of a new cluster. If it already has keys, nothing changes. */
-  public CompletableFuture<Result> bootstrap(KeyGenerator generator) {
-    return propose(generator.bootstrap(new State(state)));
+  public CompletableFuture<Result> bootstrap(Command.Bootstrap keys) {
+    return propose(keys);
   }
 
   private CompletableFuture<Result> propose(Command command) {

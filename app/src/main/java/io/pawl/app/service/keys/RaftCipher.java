@@ -7,6 +7,7 @@ import io.pawl.app.vault.WriterSessions;
 import io.pawl.domain.Command;
 import io.pawl.domain.Guard;
 import io.pawl.domain.Proposal;
+import io.pawl.domain.RequestId;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
@@ -45,6 +46,11 @@ public final class RaftCipher implements LogCipher {
 
   private volatile @Nullable Sealer sealer;
 
+  /** The bootstrap in this member's log, unless that part has been purged. */
+  private volatile Optional<Command.Bootstrap> bootstrap = Optional.empty();
+
+  private volatile Optional<Command.Bootstrap> offered = Optional.empty();
+
   /**
    * @param ring supplies the key ring of the applied state, or empty before the bootstrap
    */
@@ -61,6 +67,48 @@ public final class RaftCipher implements LogCipher {
   public CompletableFuture<?> sealUnder(DekId key, WriterSessions sessions) {
     load(key);
     return sessions.sealer(key).thenAccept(session -> sealer = session);
+  }
+
+  /** Supplies the keys for a new cluster. They are used only if the log turns out to be empty. */
+  public void offer(Command.Bootstrap keys) {
+    offered = Optional.of(keys);
+  }
+
+  /** The bootstrap to propose while there is no key ring. The log depends on its raft key. */
+  public Optional<Command.Bootstrap> bootstrap() {
+    return bootstrap;
+  }
+
+  /** Whether this member has the key for {@link #macConfiguration}, which a leader needs. */
+  public boolean canLead() {
+    return firstKey().isPresent();
+  }
+
+  @Override
+  public byte[] macConfiguration(byte[] context) {
+    Optional<RingKey> key = firstKey();
+    if (key.isPresent()) {
+      return macUnder(load(key.get())).apply(new byte[0], context);
+    }
+    // The first entry of a cluster precedes the bootstrap, so it carries a copy of it.
+    List<Proposal> entry = List.of(new Proposal(new RequestId(0, 0, 0), offered.orElseThrow()));
+    byte[] envelope = mac(entry).apply(Proposal.encode(entry).toArray(), context);
+    bootstrap = offered;
+    return envelope;
+  }
+
+  /**
+   * The cluster's first raft key. A later one will not do: a follower stores the configuration that
+   * comes with a snapshot before it has the snapshot's keys.
+   */
+  private Optional<RingKey> firstKey() {
+    return ring.get()
+        .flatMap(
+            current ->
+                current.keys().stream()
+                    .filter(RaftCipher::isRaftKey)
+                    .min(Comparator.comparingLong(RingKey::revision)))
+        .or(() -> bootstrap.flatMap(RaftCipher::raftKeyIn));
   }
 
   @Override
@@ -82,7 +130,7 @@ public final class RaftCipher implements LogCipher {
       return proposal.guard().equals(Guard.NONE)
           && inRing(register.registration().dek()).filter(RaftCipher::isRaftKey).isPresent();
     }
-    return raftKeyIn(proposal).isPresent();
+    return raftKeyIn(proposal.command()).isPresent();
   }
 
   @Override
@@ -90,8 +138,12 @@ public final class RaftCipher implements LogCipher {
     DekId key =
         ring.get()
             .map(this::newestUnwrapped)
-            .orElseGet(() -> initialKeyIn(entry).map(this::load))
+            .orElseGet(() -> bootstrapIn(entry).flatMap(RaftCipher::raftKeyIn).map(this::load))
             .orElseThrow(() -> new Fault(Sentinel.NO_LEADER, "The leader has no raft key yet."));
+    return macUnder(key);
+  }
+
+  private BinaryOperator<byte[]> macUnder(DekId key) {
     return (content, context) ->
         MacEnvelope.of(keys.keystore(), key, Bytes.copyOf(content), context).bytes().toArray();
   }
@@ -116,13 +168,15 @@ public final class RaftCipher implements LogCipher {
 
   private byte[] verify(MacEnvelope envelope, byte[] context) {
     List<Proposal> entry = Proposal.decode(envelope.content()).orElse(malformed -> List.of());
-    if (proposed.isEmpty() && ring.get().isEmpty()) {
+    if (bootstrap.isEmpty() && ring.get().isEmpty()) {
       // The bootstrap carries its own key, which only a holder of the KEK can have wrapped.
-      initialKeyIn(entry).ifPresent(this::load);
+      bootstrapIn(entry).flatMap(RaftCipher::raftKeyIn).ifPresent(this::load);
     }
     load(envelope.dek());
     envelope.verify(keys.keystore(), context);
-    entry.forEach(proposal -> raftKeyIn(proposal).ifPresent(key -> proposed.put(key.id(), key)));
+    bootstrap = bootstrap.or(() -> bootstrapIn(entry));
+    entry.forEach(
+        proposal -> raftKeyIn(proposal.command()).ifPresent(key -> proposed.put(key.id(), key)));
     return envelope.content().toArray();
   }
 
@@ -153,20 +207,20 @@ public final class RaftCipher implements LogCipher {
     return key.purpose() == Purpose.RAFT;
   }
 
-  private static Optional<RingKey> initialKeyIn(List<Proposal> entry) {
+  private static Optional<Command.Bootstrap> bootstrapIn(List<Proposal> entry) {
     return entry.stream()
-        .filter(proposal -> proposal.command() instanceof Command.Bootstrap)
-        .findFirst()
-        .flatMap(RaftCipher::raftKeyIn);
+        .map(Proposal::command)
+        .filter(Command.Bootstrap.class::isInstance)
+        .map(Command.Bootstrap.class::cast)
+        .findFirst();
   }
 
-  /** Returns the raft key that a proposal would add. It has no revision yet. */
-  private static Optional<RingKey> raftKeyIn(Proposal proposal) {
-    if (proposal.command() instanceof Command.Bootstrap bootstrap
-        && !bootstrap.raft().wrapped().isEmpty()) {
+  /** Returns the raft key that a command would add. It has no revision yet. */
+  private static Optional<RingKey> raftKeyIn(Command command) {
+    if (command instanceof Command.Bootstrap bootstrap && !bootstrap.raft().wrapped().isEmpty()) {
       return Optional.of(new RingKey(bootstrap.raft(), Purpose.RAFT, bootstrap.createdAt(), 0));
     }
-    if (proposal.command() instanceof Command.Rotate rotate
+    if (command instanceof Command.Rotate rotate
         && rotate.kind() == Command.Rotate.Kind.ROTATE
         && rotate.purpose() == Purpose.RAFT) {
       return Optional.of(new RingKey(rotate.key(), Purpose.RAFT, rotate.createdAt(), 0));

@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis;
+
+import io.pawl.adapters.ratis.sealed.StoredEntry;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.LogProtoUtils;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a member authenticated before it started Ratis, as far as it decides elections: the last
+ * entry and the configurations.
+ */
+final class AuthenticatedHistory {
+  /** The latest term in which a leader vouched for each configuration. */
+  private final Map<RaftConfiguration, Long> terms = new HashMap<>();
+
+  private TermIndex last = TermIndex.valueOf(0, RaftLog.INVALID_LOG_INDEX);
+  private volatile @Nullable RaftConfiguration outdated;
+
+  /** Records the next entry of the log. */
+  void append(StoredEntry entry) {
+    last = TermIndex.valueOf(entry.term(), entry.index());
+    addConfiguration(entry);
+  }
+
+  /** Records the configuration in an entry, if it has one. */
+  void addConfiguration(StoredEntry entry) {
+    entry
+        .configuration()
+        .ifPresent(members -> terms.merge(parse(entry.index(), members), entry.term(), Math::max));
+  }
+
+  private static RaftConfiguration parse(long index, RaftConfigurationProto members) {
+    return LogProtoUtils.toRaftConfiguration(
+        LogEntryProto.newBuilder().setIndex(index).setConfigurationEntry(members).build());
+  }
+
+  /** Returns the index of the last entry, or -1 if there is none. */
+  long lastIndex() {
+    return last.getIndex();
+  }
+
+  boolean isEmpty() {
+    return terms.isEmpty() && lastIndex() == RaftLog.INVALID_LOG_INDEX;
+  }
+
+  /**
+   * Checks what Ratis has read. It reads the files again, and may find others than were
+   * authenticated.
+   *
+   * @param loadedLast the last entry of Ratis' log, or null if that is empty
+   * @param loaded Ratis' configuration, or null if it found none
+   * @param appliedTerm the term of the last applied entry
+   * @throws Fault {@code LOG_ENTRY_ALTERED} if either was not authenticated
+   */
+  void checkLoaded(
+      @Nullable TermIndex loadedLast, @Nullable RaftConfiguration loaded, long appliedTerm) {
+    if ((loadedLast != null && loadedLast.compareTo(last) > 0)
+        || (loaded != null && !terms.containsKey(loaded))) {
+      throw new Fault(
+          Sentinel.LOG_ENTRY_ALTERED,
+          "Ratis read entries that were not authenticated. Its log ends at %s, with configuration %s."
+              .formatted(loadedLast, loaded));
+    }
+    if (terms.getOrDefault(loaded, 0L) < Math.max(last.getTerm(), appliedTerm)) {
+      outdated = loaded;
+    }
+  }
+
+  /**
+   * Returns why this member must not request votes under a configuration, if it must not. Every
+   * term starts with a configuration entry, so an older one may have been combined with entries of
+   * another history, which this member would then impose on the cluster.
+   */
+  Optional<String> notReadyReason(RaftConfiguration current) {
+    return current.equals(outdated)
+        ? Optional.of("Its configuration is older than its last entry.")
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.sealed;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import com.google.common.primitives.Bytes;
+import io.pawl.ports.EnvelopeCipher;
+import io.pawl.ports.LogCipher;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.com.google.protobuf.UnknownFieldSet;
+
+/**
+ * The MAC of a configuration entry in Pawl's own log, stored in a protobuf field unknown to Ratis.
+ * It covers the group and the whole entry: its term, its index and its members.
+ */
+public final class ConfigurationMac {
+  private static final int FIELD = 20_546;
+  private static final byte[] LABEL = "pawl.configuration.v1".getBytes(US_ASCII);
+
+  private ConfigurationMac() {}
+
+  /** Returns the entry with its MAC. */
+  public static LogEntryProto add(LogEntryProto entry, RaftGroupId group, LogCipher cipher) {
+    ByteString mac = ByteString.copyFrom(cipher.macConfiguration(context(entry, group)));
+    return entry.toBuilder()
+        .setUnknownFields(
+            UnknownFieldSet.newBuilder().mergeLengthDelimitedField(FIELD, mac).build())
+        .build();
+  }
+
+  /** Throws the cipher's fault if the MAC is missing or wrong. */
+  static void verify(LogEntryProto entry, RaftGroupId group, EnvelopeCipher cipher) {
+    ByteString mac =
+        ByteString.copyFrom(entry.getUnknownFields().getField(FIELD).getLengthDelimitedList());
+    var unused = cipher.open(mac.toByteArray(), context(entry, group));
+  }
+
+  private static byte[] context(LogEntryProto entry, RaftGroupId group) {
+    LogEntryProto withoutMac =
+        entry.toBuilder().setUnknownFields(UnknownFieldSet.getDefaultInstance()).build();
+    return Bytes.concat(LABEL, group.toByteString().toByteArray(), withoutMac.toByteArray());
+  }
+}
