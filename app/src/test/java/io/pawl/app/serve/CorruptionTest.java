@@ -4,6 +4,7 @@ package io.pawl.app.serve;
 import static io.pawl.app.serve.TestHttpClient.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.io.MoreFiles;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.serve.TestCluster.Kind;
 import io.pawl.domain.wire.Bytes;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Flips bits in the files of real members, which must step aside and repair themselves. */
+/** Damages the files of real members, which must step aside and repair themselves. */
 @Tag("faults")
 final class CorruptionTest {
   private static final int VALUES = 8;
@@ -61,6 +62,14 @@ final class CorruptionTest {
     TestDirectories.corrupt(
         file, files.startsWith("log_") ? CONTENT.length() / 2 : Files.size(file) / 2);
     return file;
+  }
+
+  /** Corrupts both the snapshot and the store, which the scan for a backup then runs into. */
+  private void damageBeyondLocalRepair(int member) throws IOException {
+    takeSnapshot(member);
+    corrupt(member, SNAPSHOT);
+    corrupt(member, STORE);
+    assertThat(cluster.member(member).send("POST", "/v1/backup", "").statusCode()).isEqualTo(503);
   }
 
   /** Reads the values lazily and without retries, and returns the statuses. */
@@ -115,16 +124,66 @@ final class CorruptionTest {
   void a_member_that_cannot_repair_itself_rejoins_under_a_new_id() throws IOException {
     start(3);
     String id = cluster.member(0).status().id();
-    takeSnapshot(0);
-    corrupt(0, SNAPSHOT);
-    Path store = corrupt(0, STORE);
+    Path files = cluster.node(0).memberDirectory();
 
-    // The scan for a backup runs into the corruption. This node was started without --join.
-    assertThat(cluster.member(0).send("POST", "/v1/backup", "").statusCode()).isEqualTo(503);
+    damageBeyondLocalRepair(0); // This node was started without --join.
 
     assertServesEverything(0);
     assertThat(cluster.member(0).status().id()).isNotEqualTo(id);
-    assertThat(store.resolve("../..").normalize()).doesNotExist();
+    assertThat(files).doesNotExist();
+    cluster.awaitMembers(0, 1, 2);
+  }
+
+  @Test
+  void a_member_rejoins_only_twice_until_its_node_is_restarted() throws IOException {
+    start(3);
+    for (int rejoins = 0; rejoins < 2; rejoins++) {
+      damageBeyondLocalRepair(2);
+      assertServesEverything(2);
+    }
+    Path files = cluster.node(2).memberDirectory();
+
+    damageBeyondLocalRepair(2);
+
+    await(
+        () -> "the member has given up",
+        () -> cluster.member(2).notReadyReason().contains("Replace its disk"));
+    // By the time the leader has responded to another node, this one could have started to rejoin.
+    cluster.start(cluster.add("rocksdb"));
+    await(
+        () -> "the leader has responded",
+        () -> cluster.member(3).notReadyReason().contains("MEMBERS_"));
+    cluster.stop(3);
+    assertThat(MoreFiles.listFiles(cluster.node(2).data))
+        .containsExactlyInAnyOrder(files, files.resolveSibling("pawl.internal"));
+
+    cluster.stop(2);
+    cluster.start(2);
+    assertServesEverything(2);
+  }
+
+  /** Its files are consistent, so only the leader can tell that the member has lost entries. */
+  @Test
+  void a_member_whose_disk_was_rolled_back_rejoins_under_a_new_id() throws IOException {
+    start(3);
+    int follower = (cluster.leader() + 1) % 3;
+    String id = cluster.member(follower).status().id();
+    Path files = cluster.node(follower).memberDirectory();
+    cluster.stop(follower);
+    TestDirectories.copy(files, directory.resolve("earlier"));
+    cluster.start(follower);
+    cluster.node(follower).awaitReady();
+    assertThat(cluster.member(follower).put("late", "acknowledged").statusCode()).isEqualTo(204);
+    assertThat(cluster.member(follower).get("/v1/values/late").body()).isEqualTo("acknowledged");
+    cluster.stop(follower);
+    TestDirectories.copy(directory.resolve("earlier"), files);
+
+    cluster.start(follower);
+
+    await(() -> "the rolled-back files are replaced", () -> !Files.exists(files));
+    assertServesEverything(follower);
+    assertThat(cluster.member(follower).get("/v1/values/late").body()).isEqualTo("acknowledged");
+    assertThat(cluster.member(follower).status().id()).isNotEqualTo(id);
     cluster.awaitMembers(0, 1, 2);
   }
 
