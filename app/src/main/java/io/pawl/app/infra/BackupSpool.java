@@ -3,15 +3,16 @@ package io.pawl.app.infra;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import com.google.common.primitives.Longs;
 import io.pawl.app.service.cluster.BackupService;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Applier;
 import java.io.IOException;
-import java.io.RandomAccessFile;
+import java.nio.channels.Channels;
+import java.nio.channels.SeekableByteChannel;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
@@ -61,12 +62,9 @@ public final class BackupSpool implements BackupService.Spool {
           "This backup has been downloaded, has expired, or was replaced by a newer one.");
     }
     lastUsedNanos = System.nanoTime();
-    try (RandomAccessFile backup = new RandomAccessFile(file.toFile(), "r")) {
-      byte[] part =
-          new byte[(int) Longs.constrainToRange(backup.length() - offset, 0, MAX_PART_BYTES)];
-      backup.seek(offset);
-      backup.readFully(part);
-      if (offset + part.length == backup.length()) {
+    try (SeekableByteChannel backup = Files.newByteChannel(file, LinkOption.NOFOLLOW_LINKS)) {
+      byte[] part = Channels.newInputStream(backup.position(offset)).readNBytes(MAX_PART_BYTES);
+      if (offset + part.length == backup.size()) {
         Files.delete(file);
         current = Optional.empty();
       }
