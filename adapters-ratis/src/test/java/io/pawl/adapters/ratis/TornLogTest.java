@@ -108,6 +108,19 @@ final class TornLogTest {
     }
   }
 
+  @Test
+  void a_torn_segment_is_not_truncated_through_a_symlink() throws IOException {
+    Path segment = segment("log_inprogress_");
+    byte[] torn = Arrays.copyOf(original, end(0) - 1);
+    Path victim = Files.write(directory.resolve("victim"), torn);
+    Files.delete(segment);
+    Files.createSymbolicLink(segment, victim);
+
+    assertThatThrownBy(() -> log().truncateTornWrite(0, 0)).isInstanceOf(IOException.class);
+
+    assertThat(victim).hasBinaryContent(torn);
+  }
+
   /** Returns the end offset of the last intact entry. */
   private int intactLength(byte[] torn) {
     return ends.stream()
