@@ -27,8 +27,8 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
-import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -81,12 +81,14 @@ final class DataDirectory implements AutoCloseable {
    * Creates the directory if necessary, and locks it. Call this after all other startup checks, so
    * that a failed start leaves no directory behind.
    *
-   * @throws Fault {@code STORE_LOCKED}, {@code STATE_MISMATCH} or {@code FILESYSTEM_UNSUPPORTED}
+   * @throws Fault {@code STORE_LOCKED}, {@code STATE_MISMATCH}, {@code SYMLINK_FOUND} or {@code
+   *     FILESYSTEM_UNSUPPORTED}
    */
   static DataDirectory open(NodeSettings settings) {
     Path root = settings.data();
     try {
-      requireDurableRename(root.toAbsolutePath());
+      FileSystemChecks.requireDurableRename(root.toAbsolutePath());
+      FileSystemChecks.requireNoLinks(root.resolve(INTERNAL));
       DurableFile.createDirectories(root.resolve(CREATED));
       // Ratis names the files of a snapshot relative to its storage directory. The transfer fails
       // unless that path is absolute and normalized.
@@ -123,7 +125,18 @@ final class DataDirectory implements AutoCloseable {
           Sentinel.STATE_MISMATCH,
           "%s belongs to %s, not to %s.".formatted(root, stored.id(), settings.name().value()));
     }
+    requireNoLinks(stored);
     identity = Optional.of(stored);
+  }
+
+  private void requireNoLinks(MemberIdentity member) throws IOException {
+    FileSystemChecks.requireNotLink(root.resolve(member.id()));
+    for (Path directory : directoriesOf(member.id())) {
+      FileSystemChecks.requireNoLinks(directory);
+    }
+    if (member.predecessor().isPresent()) {
+      requireNoLinks(member.predecessor().get());
+    }
   }
 
   /** Returns the member stored here, even in a copied directory, or empty if there is none. */
@@ -237,10 +250,8 @@ final class DataDirectory implements AutoCloseable {
   private void deleteMember(String id) throws IOException {
     // Pawl never creates symbolic links, and following one could delete anything.
     if (Files.isDirectory(root.resolve(id), LinkOption.NOFOLLOW_LINKS)) {
-      deleteTree(log(id));
-      deleteTree(quarantine(id));
-      for (Engine engine : installedEngines()) {
-        deleteTree(store(id, engine));
+      for (Path directory : directoriesOf(id)) {
+        deleteTree(directory);
       }
       try {
         Files.delete(root.resolve(id));
@@ -251,22 +262,12 @@ final class DataDirectory implements AutoCloseable {
     Files.delete(root.resolve(CREATED).resolve(id));
   }
 
-  /** Probes the file system in the directory, or in its nearest existing ancestor. */
-  private static void requireDurableRename(Path root) {
-    Path existing = root;
-    while (!Files.isDirectory(existing) && existing.getParent() != null) {
-      existing = existing.getParent();
-    }
-    try {
-      Path file = existing.resolve(".pawl-probe-" + UUID.randomUUID());
-      DurableFile.replace(file, Bytes.EMPTY);
-      Files.delete(file);
-    } catch (IOException e) {
-      throw new Fault(
-          Sentinel.FILESYSTEM_UNSUPPORTED,
-          "A test write in %s failed: %s.".formatted(existing, e),
-          e);
-    }
+  /** Returns the directories that Pawl may have created for a member. */
+  private List<Path> directoriesOf(String id) {
+    return Stream.concat(
+            Stream.of(log(id), quarantine(id)),
+            installedEngines().stream().map(engine -> store(id, engine)))
+        .toList();
   }
 
   Path log(MemberIdentity member) {

@@ -304,6 +304,11 @@ public enum Sentinel {
       ExitClass.REFUSED,
       "The data directory's file system cannot write, sync and rename files durably.",
       "Put the data directory on a local file system."),
+  SYMLINK_FOUND(
+      ExitClass.REFUSED,
+      "A symbolic link has replaced one of Pawl's files in the data directory.",
+      "Pawl creates no links, so find out who did. Put the file back, or start the node with an"
+          + " empty data directory."),
   ADDRESS_UNAVAILABLE(
       ExitClass.REFUSED,
       "The node cannot listen on its address.",
