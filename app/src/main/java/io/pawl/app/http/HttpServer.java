@@ -96,11 +96,13 @@ public final class HttpServer implements AutoCloseable {
             .group(threads)
             .channel(epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class)
             .option(ChannelOption.SO_BACKLOG, BACKLOG)
-            // By default, a busy event loop accepts only 16 connections per turn, so that a new
-            // client waits behind a flood.
+            // Empties the backlog in every turn. By default, the epoll transport accepts only one
+            // connection per turn, so that on a busy event loop a new client waits for seconds.
             .option(
                 ChannelOption.RECVBUF_ALLOCATOR,
-                new ServerChannelRecvByteBufAllocator().maxMessagesPerRead(BACKLOG))
+                new ServerChannelRecvByteBufAllocator()
+                    .respectMaybeMoreData(false)
+                    .maxMessagesPerRead(BACKLOG))
             .childOption(ChannelOption.TCP_NODELAY, true)
             .childOption(ChannelOption.SO_SNDBUF, SEND_BUFFER_BYTES)
             .childOption(
