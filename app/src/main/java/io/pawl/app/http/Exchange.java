@@ -28,7 +28,9 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -132,8 +134,16 @@ final class Exchange {
       incoming = null;
       connection.enter(Phase.PROCESSING);
       Call call = call(request.head(), request.body().toBytes());
-      whenReady(() -> router.get().serve(call, caller, channel.eventLoop()), this::respond);
+      whenReady(() -> serve(call), this::respond);
     }
+  }
+
+  private CompletableFuture<Response> serve(Call call) {
+    Executor steps = step -> connection.executorFor(lease).execute(step);
+    Supplier<CompletableFuture<Response>> start = () -> router.get().serve(call, caller, steps);
+    return connection.executorFor(lease).equals(channel.eventLoop())
+        ? start.get()
+        : CompletableFuture.supplyAsync(start, steps).thenCompose(Function.identity());
   }
 
   private Call call(HttpRequest head, Bytes body) {

@@ -17,6 +17,7 @@ import io.pawl.app.pipeline.Caller.Certificate;
 import io.pawl.app.pipeline.MemoryBudget.Lease;
 import io.pawl.domain.access.Token;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -27,9 +28,12 @@ import org.jspecify.annotations.Nullable;
  * when to read from it. Confined to the connection's event loop.
  */
 final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
+  private static final long MAX_EVENT_LOOP_BYTES = 256 << 10;
+
   private final Channel channel;
   private final Tracked tracked;
   private final Transport transport;
+  private final Executor largeRequests;
   private final Supplier<Router> router;
   private final RequestDecoder decoder = new RequestDecoder();
 
@@ -47,17 +51,27 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
       String address, Supplier<Optional<Certificate>> certificate, LongSupplier footprint) {}
 
   private HttpConnection(
-      Channel channel, Tracked tracked, Transport transport, Supplier<Router> router) {
+      Channel channel,
+      Tracked tracked,
+      Transport transport,
+      Executor largeRequests,
+      Supplier<Router> router) {
     this.channel = channel;
     this.tracked = tracked;
     this.transport = transport;
+    this.largeRequests = largeRequests;
     this.router = router;
   }
 
   /** Adds the handlers that serve HTTP to the end of the channel's pipeline. */
   static void serve(
-      Channel channel, Tracked tracked, Transport transport, Supplier<Router> router) {
-    HttpConnection connection = new HttpConnection(channel, tracked, transport, router);
+      Channel channel,
+      Tracked tracked,
+      Transport transport,
+      Executor largeRequests,
+      Supplier<Router> router) {
+    HttpConnection connection =
+        new HttpConnection(channel, tracked, transport, largeRequests, router);
     channel.pipeline().addLast(connection.decoder, new HttpResponseEncoder(), connection);
   }
 
@@ -89,6 +103,14 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
             Call.token(head.headers()).map(Token::digestOf));
     Lease lease = tracked.beginRequest(router.get().pipeline().accountOf(caller));
     return new Exchange(this, channel, router, head, caller, lease);
+  }
+
+  /**
+   * Where the next step of a request runs. Its CPU time grows with its memory, so a large request
+   * would delay every other connection of the event loop. Any thread may call this.
+   */
+  Executor executorFor(Lease lease) {
+    return lease.bytes() > MAX_EVENT_LOOP_BYTES ? largeRequests : channel.eventLoop();
   }
 
   void enter(Phase phase) {

@@ -84,10 +84,9 @@ public final class HttpServer implements AutoCloseable {
     int loops = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
     EventLoopGroup threads =
         eventLoops(loops, epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
-    ExecutorService pool =
-        Executors.newFixedThreadPool(loops, task -> new Thread(task, "pawl-handshake"));
-    threads.terminationFuture().addListener(terminated -> pool.shutdownNow());
-    Handshakes handshakes = new Handshakes(pool, new FairQueue(loops));
+    Handshakes handshakes =
+        new Handshakes(pool("pawl-handshake", loops, threads), new FairQueue(loops));
+    Executor largeRequests = pool("pawl-large-request", loops, threads);
     ConnectionLimiter connections = ConnectionLimiter.forThisProcess();
     threads.scheduleWithFixedDelay(
         () -> connections.closeTimedOut(System.nanoTime()), 1, 1, TimeUnit.SECONDS);
@@ -111,7 +110,7 @@ public final class HttpServer implements AutoCloseable {
                 ChannelOption.RECVBUF_ALLOCATOR,
                 new AdaptiveRecvByteBufAllocator(64, 2048, MAX_READ_BYTES)
                     .maxMessagesPerRead(READS_PER_TURN))
-            .childHandler(pipeline(tls, handshakes, connections, router));
+            .childHandler(pipeline(tls, handshakes, largeRequests, connections, router));
     try {
       server.bind(address).syncUninterruptibly();
       return new HttpServer(threads);
@@ -123,6 +122,13 @@ public final class HttpServer implements AutoCloseable {
           "Cannot serve HTTP on %s: %s.".formatted(address, e.getMessage()),
           e);
     }
+  }
+
+  /** Returns a pool for work that would stall the event loops. It stops when they do. */
+  private static Executor pool(String name, int size, EventLoopGroup loops) {
+    ExecutorService pool = Executors.newFixedThreadPool(size, task -> new Thread(task, name));
+    loops.terminationFuture().addListener(terminated -> pool.shutdownNow());
+    return pool;
   }
 
   private static EventLoopGroup eventLoops(int count, IoHandlerFactory io) {
@@ -143,6 +149,7 @@ public final class HttpServer implements AutoCloseable {
   private static ChannelHandler pipeline(
       @Nullable Tls tls,
       Handshakes handshakes,
+      Executor largeRequests,
       ConnectionLimiter connections,
       Supplier<Router> router) {
     return new ChannelInitializer<SocketChannel>() {
@@ -161,7 +168,7 @@ public final class HttpServer implements AutoCloseable {
           transport =
               new Transport(address, Suppliers.memoize(handler::certificate), handler::footprint);
         }
-        HttpConnection.serve(channel, tracked, transport, router);
+        HttpConnection.serve(channel, tracked, transport, largeRequests, router);
       }
     };
   }

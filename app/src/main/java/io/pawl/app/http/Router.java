@@ -26,7 +26,7 @@ public record Router(
   private static final String IDEMPOTENCY_KEY = "Idempotency-Key";
 
   /** Serves a request. The future never fails. */
-  CompletableFuture<Response> serve(Call call, Caller caller, Executor eventLoop) {
+  CompletableFuture<Response> serve(Call call, Caller caller, Executor steps) {
     Routes api = apiFor(call);
     Request request =
         new Request(
@@ -34,7 +34,7 @@ public record Router(
             call.method() + " " + call.path(),
             call.header(IDEMPOTENCY_KEY),
             call.body().length(),
-            eventLoop,
+            steps,
             call.lease());
     return pipeline
         .run(request, () -> charged(operation(api, call), call.lease()))

@@ -82,6 +82,10 @@ public final class MemoryBudget {
       return account;
     }
 
+    public synchronized long bytes() {
+      return bytes;
+    }
+
     /**
      * Adds to the lease, before the memory is allocated.
      *

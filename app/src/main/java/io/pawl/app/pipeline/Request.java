@@ -12,8 +12,7 @@ import java.util.concurrent.Executor;
  * @param line the method and the path, for the audit log
  * @param idempotencyKey identifies a write across the client's retries, see {@link RequestId}
  * @param length of the body, in bytes
- * @param executor the thread that serves the request. It must not wait for a network, a KEK or a
- *     sync
+ * @param executor runs the steps of the request. They must not wait for a network, a KEK or a sync
  * @param lease the request's memory, which the HTTP server releases
  */
 public record Request(

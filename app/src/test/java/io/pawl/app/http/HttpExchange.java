@@ -104,6 +104,7 @@ final class HttpExchange {
         server,
         tracked,
         new HttpConnection.Transport(ADDRESS, () -> certificate, () -> 0),
+        Runnable::run,
         member::router);
     server.writeInbound(Unpooled.wrappedBuffer(sent));
 

@@ -15,12 +15,15 @@ import io.pawl.domain.seal.Sealer;
 import io.pawl.domain.value.ValueName;
 import io.pawl.domain.wire.Bytes;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * Encrypts values under this member's own registered epoch, and decrypts them. An envelope is bound
  * to the name of its value.
  */
 public record ValueCipher(Keys keys, WriterSessions sessions) {
+  /** A longer value is decrypted in the background, so that it does not delay other requests. */
+  private static final int MAX_INLINE_BYTES = 96 << 10;
 
   /** Encrypts the plaintexts of one command under one key. */
   record Encryptor(Sealer sealer) {
@@ -43,7 +46,10 @@ public record ValueCipher(Keys keys, WriterSessions sessions) {
   }
 
   CompletableFuture<Bytes> decrypt(ValueName name, DekId key, Bytes envelope, Context context) {
-    return load(key, context).thenApply(loaded -> decrypt(keys.keystore(), name, envelope));
+    Supplier<Bytes> plaintext = () -> decrypt(keys.keystore(), name, envelope);
+    return envelope.length() > MAX_INLINE_BYTES
+        ? load(key, context).thenCompose(loaded -> context.blocking(plaintext))
+        : load(key, context).thenApply(loaded -> plaintext.get());
   }
 
   /** Decrypts an envelope whose key is in the keystore. */
