@@ -61,7 +61,7 @@
 
     <pawl.app.forks>2</pawl.app.forks>
     <!-- Tests with these tags are slow, and run only in the profile of the same name. -->
-    <pawl.excluded.tags>faults,flood,fuzz</pawl.excluded.tags>
+    <pawl.excluded.tags>faults,fuzz</pawl.excluded.tags>
     <pawl.included.tags/>
     <pawl.jqwik.tries>100</pawl.jqwik.tries>
   </properties>
@@ -435,16 +435,6 @@
         <pawl.app.forks>1</pawl.app.forks>
         <pawl.excluded.tags/>
         <pawl.included.tags>faults</pawl.included.tags>
-      </properties>
-    </profile>
-
-    <!-- Runs only the flood test, which needs spare cores. See docs/testing.md. -->
-    <profile>
-      <id>flood</id>
-      <properties>
-        <pawl.app.forks>1</pawl.app.forks>
-        <pawl.excluded.tags/>
-        <pawl.included.tags>flood</pawl.included.tags>
       </properties>
     </profile>
 

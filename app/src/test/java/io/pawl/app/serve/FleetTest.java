@@ -59,16 +59,16 @@ final class FleetTest {
     node.jvmOptions =
         List.of("-Xmx512m", "-XX:+ExitOnOutOfMemoryError", "-Djava.io.tmpdir=" + directory);
     node.start();
-    sockets = socketsTrusting(memberCa);
+    sockets = socketsTrusting(memberCa.file());
     try (PawlClient pawl = operator()) {
       token = pawl.access().createToken("app", false, Optional.empty()).token();
     }
   }
 
-  static SSLSocketFactory socketsTrusting(TestCa ca) throws IOException, GeneralSecurityException {
+  static SSLSocketFactory socketsTrusting(Path ca) throws IOException, GeneralSecurityException {
     KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
     trusted.load(null, null);
-    try (InputStream pem = Files.newInputStream(ca.file())) {
+    try (InputStream pem = Files.newInputStream(ca)) {
       trusted.setCertificateEntry(
           "ca", CertificateFactory.getInstance("X.509").generateCertificate(pem));
     }

@@ -3,41 +3,70 @@ package io.pawl.app.serve;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
 
-import com.google.common.collect.ConcurrentHashMultiset;
-import com.google.common.collect.Multiset;
 import com.google.common.net.InetAddresses;
 import com.google.common.primitives.Bytes;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 import javax.net.SocketFactory;
 
 /**
- * Hostile clients. Each repeats one request, ignores {@code Retry-After}, and reconnects. After
- * {@link #close}, a client ends with its current request.
+ * Every known kind of hostile client. Each repeats one request, ignores {@code Retry-After}, and
+ * reconnects.
+ *
+ * <p>They run in a process of their own. In the test's JVM, every garbage collection would make the
+ * well-behaved client wait for hundreds of their threads.
  */
-final class Flood implements AutoCloseable {
+final class Flood {
+  /** 1 MB of JSON that takes 20 times as much memory once it is parsed. */
+  static final String NESTED =
+      "{\"data\":{\"pad\":\"%s\",\"a\":[%s0]}}"
+          .formatted(
+              "x".repeat(600_000),
+              ("{\"\":".repeat(20) + "{}" + "}".repeat(20) + ",").repeat(4000));
+
+  private static final String REFUSED_DELETIONS =
+      transaction("{\"delete\": \"low/%04d" + "x".repeat(500) + "\"}");
+
   /**
    * Another host, as far as the nodes can tell. Before a handshake, they can only tell clients
    * apart by address.
    */
   private static final InetAddress SOURCE = InetAddresses.forString("127.0.0.2");
 
-  /** The status of every response, as "attack status", or "attack closed" if there was none. */
-  final Multiset<String> outcomes = ConcurrentHashMultiset.create();
+  /** The statuses seen so far, as "attack status", or "attack closed" if there was no response. */
+  private final Set<String> outcomes = ConcurrentHashMap.newKeySet();
 
-  private volatile boolean isStopped;
+  /** A flood in progress. It also ends if this JVM does. */
+  record Running(Process process) implements AutoCloseable {
+    /** Ends the flood, and returns its outcomes. */
+    List<String> stop() throws IOException {
+      process.getOutputStream().close();
+      return process.inputReader().lines().toList();
+    }
+
+    @Override
+    public void close() {
+      process.destroyForcibly().onExit().join();
+    }
+  }
 
   /** What a client does once it has sent its request. */
-  enum Then {
+  private enum Then {
     /** Reads the response, and sends the request again. */
     REPEAT,
     /** Disconnects without waiting for the response. */
@@ -46,7 +75,62 @@ final class Flood implements AutoCloseable {
     STALL
   }
 
-  static byte[] request(String line, String token, String body) {
+  static Running launch(Path ca, String token, List<Integer> ports) throws IOException {
+    List<String> command = new ArrayList<>();
+
+    command.add(Path.of(System.getProperty("java.home"), "bin/java").toString());
+    command.addAll(List.of("-Xmx512m", "-XX:+UseSerialGC"));
+    command.addAll(List.of("-cp", System.getProperty("java.class.path"), Flood.class.getName()));
+    command.addAll(List.of(ca.toString(), token));
+    ports.forEach(port -> command.add(port.toString()));
+    return new Running(new ProcessBuilder(command).redirectError(Redirect.DISCARD).start());
+  }
+
+  /** Floods until standard input closes. The arguments are those of {@link #launch}. */
+  public static void main(String[] args) throws IOException, GeneralSecurityException {
+    Flood flood = new Flood();
+    SocketFactory tls = FleetTest.socketsTrusting(Path.of(args[0]));
+    for (int i = 2; i < args.length; i++) {
+      flood.floodWithToken(tls, Integer.parseInt(args[i]), args[1]);
+      flood.floodAnonymously(tls, Integer.parseInt(args[i]));
+    }
+    System.in.readAllBytes();
+    flood.outcomes.stream().sorted().forEach(System.out::println);
+  }
+
+  private void floodWithToken(SocketFactory tls, int port, String token) {
+    byte[] changes = request("GET /v1/changes?prefix=low/&after=0", token, "");
+    byte[] patch = request("PATCH /v1/secret/data/low/a", token, NESTED);
+    byte[] storedJson = request("GET /v1/secret/data/low/nested", token, "");
+    byte[] deletions = request("POST /v1/transactions", token, REFUSED_DELETIONS);
+    byte[] reads =
+        new String(request("GET /v1/values/low/large", token, ""), UTF_8)
+            .repeat(99)
+            .getBytes(UTF_8);
+    start("changes", tls, port, 16, changes, Then.STALL);
+    start("json", tls, port, 24, patch, Then.REPEAT);
+    start("stored json", tls, port, 4, storedJson, Then.REPEAT);
+    start("deletions", tls, port, 4, deletions, Then.REPEAT);
+    start("unread", tls, port, 4, reads, Then.STALL);
+  }
+
+  private void floodAnonymously(SocketFactory tls, int port) {
+    byte[] upload = request("PUT /v1/values/a", "made-up", "x".repeat(2_000_000));
+    byte[] junk = request("GET /" + "%01".repeat(600), "made-up", "");
+    byte[] partialHandshake = {22, 3, 1};
+    start("upload", tls, port, 8, upload, Then.REPEAT);
+    start("abandoned upload", tls, port, 16, upload, Then.DISCONNECT);
+    start("junk", tls, port, 2, junk, Then.REPEAT);
+    start("handshake", SocketFactory.getDefault(), port, 100, partialHandshake, Then.STALL);
+  }
+
+  static String transaction(String change) {
+    return IntStream.range(0, 1000)
+        .mapToObj(change::formatted)
+        .collect(joining(",", "{\"changes\": [", "]}"));
+  }
+
+  private static byte[] request(String line, String token, String body) {
     byte[] content = body.getBytes(UTF_8);
     String head =
         "%s HTTP/1.1\r\nX-Vault-Token: %s\r\nContent-Length: %s\r\n\r\n"
@@ -54,14 +138,13 @@ final class Flood implements AutoCloseable {
     return Bytes.concat(head.getBytes(UTF_8), content);
   }
 
-  void start(
+  private void start(
       String attack, SocketFactory factory, int port, int clients, byte[] request, Then then) {
     for (int i = 0; i < clients; i++) {
       Thread client =
           new Thread(
               () -> {
-                lowerPriority();
-                while (!isStopped) {
+                while (true) {
                   connect(attack, factory, port, request, then);
                 }
               });
@@ -70,30 +153,12 @@ final class Flood implements AutoCloseable {
     }
   }
 
-  /**
-   * A real attacker does not run on the cluster's cores. At normal priority, hundreds of these
-   * threads leave each node's event loop less than a sixth of a core. The JVM ignores thread
-   * priorities on Linux.
-   */
-  private static void lowerPriority() {
-    try {
-      Path thread = Files.readSymbolicLink(Path.of("/proc/thread-self"));
-      new ProcessBuilder("renice", "-n", "19", "-p", String.valueOf(thread.getFileName()))
-          .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-          .start()
-          .onExit()
-          .join();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
   private void connect(String attack, SocketFactory factory, int port, byte[] request, Then then) {
     try (Socket socket = factory.createSocket("127.0.0.1", port, SOURCE, 0)) {
       socket.getOutputStream().write(request);
       BufferedReader in =
           new BufferedReader(new InputStreamReader(socket.getInputStream(), ISO_8859_1));
-      while (then == Then.REPEAT && !isStopped) {
+      while (then == Then.REPEAT) {
         outcomes.add(attack + " " + readResponse(in));
         socket.getOutputStream().write(request);
       }
@@ -128,10 +193,5 @@ final class Flood implements AutoCloseable {
       throw new IOException("The node has closed the connection.");
     }
     return line;
-  }
-
-  @Override
-  public void close() {
-    isStopped = true;
   }
 }
