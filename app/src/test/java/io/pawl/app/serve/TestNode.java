@@ -104,7 +104,9 @@ public final class TestNode implements AutoCloseable {
 
   void awaitReady() {
     TestHttpClient.await(
-        () -> "%s is ready: %s".formatted(data, http.notReadyReason()),
+        () ->
+            "%s is ready: %s%n%s"
+                .formatted(data, http.notReadyReason(), process == null ? "" : output()),
         () -> {
           assertThat(process == null || process.isAlive()).as(this::output).isTrue();
           return http.notReadyReason().isEmpty();
