@@ -68,13 +68,13 @@ class ModelCheckerTest {
 
   @Test
   void with_all_rules_no_acknowledged_entry_is_lost() {
-    assertThat(check("Joining", "joining_safe")).hasSize(2);
+    assertThat(checkAllStates("joining_safe")).hasSize(2);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"joining_safe_init", "joining_safe_grow", "joining_safe_writes"})
   void the_membership_invariants_hold_in_other_scenarios(String configuration) {
-    assertThat(check("Joining", configuration)).hasSize(2);
+    assertThat(checkAllStates(configuration)).hasSize(2);
   }
 
   private void assertViolated(String module, String configuration, String invariant, int steps) {
@@ -88,23 +88,33 @@ class ModelCheckerTest {
     return Exploration.of(Configuration.named(configuration), Decision.PRODUCTION);
   }
 
+  /** A single worker finds the shortest counterexample, and a short run is faster without C2. */
+  private List<String> check(String module, String configuration) {
+    return runTlc(module, configuration, "1", "-XX:TieredStopAtLevel=1");
+  }
+
+  /** For the large models, of which only the verdict matters. */
+  private List<String> checkAllStates(String configuration) {
+    return runTlc("Joining", configuration, "auto", "-XX:TieredStopAtLevel=4");
+  }
+
   /**
    * Runs TLC and returns the parts of its output that state the result. It needs a separate process
-   * because it calls {@link System#exit}, and a single worker to find the shortest counterexample.
+   * because it calls {@link System#exit}.
    */
-  private List<String> check(String module, String configuration) {
+  private List<String> runTlc(String module, String configuration, String workers, String jit) {
     Path log = workDirectory.resolve("tlc.log");
     List<String> command =
         List.of(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1",
+            jit,
             "-Xmx1g",
             "-cp",
             jar().toString(),
             TLC.class.getName(),
             "-workers",
-            "1",
+            workers,
             "-metadir",
             workDirectory.toString(),
             "-config",
