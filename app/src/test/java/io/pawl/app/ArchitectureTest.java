@@ -32,8 +32,8 @@ import io.pawl.domain.Command;
 import io.pawl.domain.OrderedBytes;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.State;
-import io.pawl.domain.access.Grants;
-import io.pawl.domain.access.Policy;
+import io.pawl.domain.access.Acl;
+import io.pawl.domain.access.Permission;
 import io.pawl.domain.seal.NonceSequence;
 import io.pawl.domain.seal.Receipts;
 import io.pawl.ports.Applier;
@@ -279,8 +279,8 @@ class ArchitectureTest {
 
   private static boolean isReservedForPipeline(AccessTarget target) {
     JavaClass owner = target.getOwner();
-    return owner.isEquivalentTo(Policy.class)
-        || (owner.isEquivalentTo(Grants.class) && target.getName().equals("permit"))
+    return (owner.isAssignableTo(Permission.class) && target.getName().equals("isGrantedTo"))
+        || (owner.isEquivalentTo(Acl.class) && target.getName().equals("permits"))
         || (owner.isAssignableTo(AuditLog.class) && target.getName().startsWith("append"))
         || (owner.isEquivalentTo(Context.class)
             && target.getName().equals(JavaConstructor.CONSTRUCTOR_NAME));

@@ -3,13 +3,17 @@ package io.pawl.domain;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import io.pawl.domain.access.AccessChange;
+import io.pawl.domain.access.Policy;
+import io.pawl.domain.access.PolicyName;
+import io.pawl.domain.access.TokenChange;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.WrappedKey;
+import io.pawl.domain.mount.Mount;
 import io.pawl.domain.value.ValueChange;
 import io.pawl.domain.value.ValueName;
+import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.Registration;
 import java.util.List;
 
@@ -132,11 +136,80 @@ public sealed interface Command {
     }
   }
 
-  /** Changes a token or a principal's access rules. */
-  record ChangeAccess(AccessChange change) implements Command {
+  /** Creates, renews, uses, revokes or sweeps tokens. */
+  record ChangeTokens(TokenChange change) implements Command {
     @Override
     public StoredResult decide(State state, long revision) {
-      return AccessRules.decide(state, change, revision);
+      return new TokenRules(state.tokens(), revision).decide(change);
+    }
+  }
+
+  /** Creates or replaces a policy, for every token and certificate that names it. */
+  record PutPolicy(Policy policy) implements Command {
+    @Override
+    public StoredResult decide(State state, long revision) {
+      return PolicyRules.put(state, policy, revision);
+    }
+  }
+
+  /** Removes a policy, if it exists. */
+  record DeletePolicy(PolicyName name) implements Command {
+    public DeletePolicy {
+      checkArgument(
+          !name.equals(PolicyName.ROOT) && !name.equals(PolicyName.DEFAULT),
+          "The %s policy cannot be deleted.",
+          name);
+    }
+
+    @Override
+    public StoredResult decide(State state, long revision) {
+      return PolicyRules.delete(state, name, revision);
+    }
+  }
+
+  /** Adds a mount. Its id is replaced with the revision of this command. */
+  record AddMount(Mount mount) implements Command {
+    @Override
+    public StoredResult decide(State state, long revision) {
+      return MountRules.add(state, mount, revision);
+    }
+  }
+
+  /** Replaces the settings of a mount, and may upgrade it from KV version 1 to 2. */
+  record TuneMount(Mount mount) implements Command {
+    @Override
+    public StoredResult decide(State state, long revision) {
+      return MountRules.tune(state, mount, revision);
+    }
+  }
+
+  /** Removes a mount, if it exists. Its data is unreachable at once, and is swept later. */
+  record RemoveMount(String path) implements Command {
+    @Override
+    public StoredResult decide(State state, long revision) {
+      return MountRules.remove(state, path, revision);
+    }
+  }
+
+  /**
+   * Deletes some of the data of a removed mount.
+   *
+   * @param keys of its rows; empty once none are left, which ends the sweep
+   */
+  record SweepMount(long mount, List<Bytes> keys) implements Command {
+    public static final int MAX_KEYS = 100;
+
+    public SweepMount {
+      keys = List.copyOf(keys);
+      checkArgument(keys.size() <= MAX_KEYS, "A sweep must not exceed %s rows.", MAX_KEYS);
+      checkArgument(
+          keys.stream().allMatch(key -> MountTable.dataPrefixes(mount).anyMatch(key::startsWith)),
+          "A sweep must only name rows of its mount.");
+    }
+
+    @Override
+    public StoredResult decide(State state, long revision) {
+      return MountRules.sweep(state, this, revision);
     }
   }
 

@@ -3,12 +3,18 @@ package io.pawl.domain;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import io.pawl.domain.Command.AddMount;
 import io.pawl.domain.Command.Bootstrap;
-import io.pawl.domain.Command.ChangeAccess;
+import io.pawl.domain.Command.ChangeTokens;
+import io.pawl.domain.Command.DeletePolicy;
 import io.pawl.domain.Command.Noop;
+import io.pawl.domain.Command.PutPolicy;
 import io.pawl.domain.Command.Register;
+import io.pawl.domain.Command.RemoveMount;
 import io.pawl.domain.Command.Rewrap;
 import io.pawl.domain.Command.Rotate;
+import io.pawl.domain.Command.SweepMount;
+import io.pawl.domain.Command.TuneMount;
 import io.pawl.domain.Command.Write;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.CreatedAt;
@@ -40,7 +46,7 @@ import java.util.stream.Stream;
  *
  * <pre>
  * 01 write      version u8 = 2 | at_ms u64 | changes, each:
- *                 kind u8 | name_len u16 | name
+ *                 kind u8 | mount u64 | name_len u16 | name
  *                 put 1       condition u64 | type_len u8 | type | len u32 | envelope
  *                 delete 2    condition u64 | with_history u8
  *                 undo 3      condition u64
@@ -55,8 +61,14 @@ import java.util.stream.Stream;
  *    rewrap     version u8 = 2 | created_at_ms u64 | kind u8 = 2
  *                 | count u32 | each: dek_id u32 | len u32 | wrapped
  *    writer     dek_id u32 | node_id u64 | epoch u16 | [incarnation 16]
- * 08 access     version u8 = 2 | change, see {@link AccessCodec}
+ * 08 tokens     version u8 = 2 | change, see {@link TokenCodec}
  * 09 noop       version u8 = 2
+ * 0a policy     version u8 = 2 | policy, see {@link PolicyCodec}
+ * 0b no policy  version u8 = 2 | name_len u16 | name
+ * 0c mount      version u8 = 2 | mount, see {@link MountCodec}
+ * 0d tune       version u8 = 2 | mount
+ * 0e unmount    version u8 = 2 | path_len u16 | path
+ * 0f sweep      version u8 = 2 | mount u64 | rows, each: len u32 | key
  * </pre>
  *
  * <p>Decoding is strict. A decoder that skipped unknown bytes would let members diverge. Encoding a
@@ -67,8 +79,14 @@ public final class CommandCodec {
   private static final int REGISTER = 0x03;
   private static final int BOOTSTRAP = 0x04;
   private static final int CHANGE_KEYS = 0x05;
-  private static final int CHANGE_ACCESS = 0x08;
+  private static final int CHANGE_TOKENS = 0x08;
   private static final int NOOP = 0x09;
+  private static final int PUT_POLICY = 0x0a;
+  private static final int DELETE_POLICY = 0x0b;
+  private static final int ADD_MOUNT = 0x0c;
+  private static final int TUNE_MOUNT = 0x0d;
+  private static final int REMOVE_MOUNT = 0x0e;
+  private static final int SWEEP_MOUNT = 0x0f;
   private static final int REWRAP = 2;
 
   private CommandCodec() {}
@@ -87,8 +105,21 @@ public final class CommandCodec {
       write(out, bootstrap.raft());
       out.u32(bootstrap.cohort().size());
       bootstrap.cohort().forEach(writer -> write(out, writer, version));
-    } else if (command instanceof ChangeAccess access) {
-      AccessCodec.write(out.u8(CHANGE_ACCESS).u8(2), access.change());
+    } else if (command instanceof ChangeTokens tokens) {
+      TokenCodec.write(out.u8(CHANGE_TOKENS).u8(2), tokens.change());
+    } else if (command instanceof PutPolicy put) {
+      PolicyCodec.write(out.u8(PUT_POLICY).u8(2), put.policy());
+    } else if (command instanceof DeletePolicy delete) {
+      out.u8(DELETE_POLICY).u8(2).string(delete.name().value());
+    } else if (command instanceof AddMount add) {
+      MountCodec.write(out.u8(ADD_MOUNT).u8(2), add.mount());
+    } else if (command instanceof TuneMount tune) {
+      MountCodec.write(out.u8(TUNE_MOUNT).u8(2), tune.mount());
+    } else if (command instanceof RemoveMount remove) {
+      out.u8(REMOVE_MOUNT).u8(2).string(remove.path());
+    } else if (command instanceof SweepMount sweep) {
+      out.u8(SWEEP_MOUNT).u8(2).u64(sweep.mount());
+      sweep.keys().forEach(key -> write(out, key));
     } else if (command instanceof Noop) {
       out.u8(NOOP).u8(2);
     } else if (command instanceof Rewrap rewrap) {
@@ -134,10 +165,14 @@ public final class CommandCodec {
         yield new Noop();
       }
       case CHANGE_KEYS -> readKeyChange(in);
-      case CHANGE_ACCESS -> {
-        requireVersion2(in);
-        yield new ChangeAccess(AccessCodec.read(in));
-      }
+      case CHANGE_TOKENS -> new ChangeTokens(TokenCodec.read(requireVersion2(in)));
+      case PUT_POLICY -> new PutPolicy(PolicyCodec.read(requireVersion2(in)));
+      case DELETE_POLICY -> new DeletePolicy(PolicyCodec.readName(requireVersion2(in)));
+      case ADD_MOUNT -> new AddMount(MountCodec.read(requireVersion2(in)));
+      case TUNE_MOUNT -> new TuneMount(MountCodec.read(requireVersion2(in)));
+      case REMOVE_MOUNT -> new RemoveMount(requireVersion2(in).string("path"));
+      case SWEEP_MOUNT ->
+          new SweepMount(requireVersion2(in).u64("mount"), in.listToEnd(CommandCodec::readBytes));
       default -> throw in.malformed(Sentinel.ENTRY_OPCODE_UNKNOWN, "Unknown opcode %02x.", opcode);
     };
   }
@@ -162,11 +197,12 @@ public final class CommandCodec {
     return version;
   }
 
-  private static void requireVersion2(ByteReader in) {
+  private static ByteReader requireVersion2(ByteReader in) {
     in.require(
         readVersion(in) == 2,
         Sentinel.ENTRY_VERSION_UNKNOWN,
         "This command does not exist in version 1.");
+    return in;
   }
 
   private static CreatedAt readCreatedAt(ByteReader in, int version) {
@@ -174,28 +210,30 @@ public final class CommandCodec {
   }
 
   private static void write(ByteWriter out, ValueChange change) {
-    String name = change.name().value();
+    ValueName name = change.name();
     if (change instanceof Put put) {
-      out.u8(1).string(name).u64(put.condition().revision());
+      ValueCodec.write(out.u8(1), name).u64(put.condition().revision());
       ValueCodec.write(out, put.type());
       write(out, put.envelope());
     } else if (change instanceof Delete delete) {
-      out.u8(2).string(name).u64(delete.condition().revision()).flag(delete.withHistory());
+      ValueCodec.write(out.u8(2), name)
+          .u64(delete.condition().revision())
+          .flag(delete.withHistory());
     } else if (change instanceof Undo undo) {
-      out.u8(3).string(name).u64(undo.condition().revision());
+      ValueCodec.write(out.u8(3), name).u64(undo.condition().revision());
     } else if (change instanceof Reencrypt reencrypt) {
-      out.u8(4).string(name).u64(reencrypt.version()).u64(reencrypt.revision());
+      ValueCodec.write(out.u8(4), name).u64(reencrypt.version()).u64(reencrypt.revision());
       write(out, reencrypt.envelope());
     } else {
       Mark mark = (Mark) change;
-      out.u8(5).string(name).u8(mark.kind().code()).u8(mark.versions().size());
+      ValueCodec.write(out.u8(5), name).u8(mark.kind().code()).u8(mark.versions().size());
       mark.versions().forEach(out::u64);
     }
   }
 
   private static ValueChange readChange(ByteReader in) {
     int kind = in.u8("kind");
-    ValueName name = new ValueName(in.string("name"));
+    ValueName name = ValueCodec.readName(in);
     return switch (kind) {
       case 1 -> new Put(name, readCondition(in), ValueCodec.readType(in), readBytes(in));
       case 2 -> new Delete(name, readCondition(in), in.flag("with_history"));

@@ -16,7 +16,7 @@ import io.pawl.domain.wire.Bytes;
  *
  * <pre>
  * none         00
- * certificate  01 | rules_version u64
+ * rules        01 | rules_version u64
  * token        02 | rules_version u64 | token_digest 32 | at_ms u64
  * </pre>
  */
@@ -28,7 +28,7 @@ public sealed interface Guard {
 
   ByteWriter writeTo(ByteWriter out);
 
-  /** For proposals that no access rule applies to, such as a member's own. */
+  /** For a member's own proposals. */
   record None() implements Guard {
     @Override
     public boolean holdsIn(State state) {
@@ -41,11 +41,11 @@ public sealed interface Guard {
     }
   }
 
-  /** For a client certificate. Only a change to the access rules can invalidate it. */
-  record ByCertificate(long rulesVersion) implements Guard {
+  /** For a request without a token. Only a change to the access rules can invalidate it. */
+  record ByRules(long rulesVersion) implements Guard {
     @Override
     public boolean holdsIn(State state) {
-      return state.access().rulesVersion() == rulesVersion;
+      return state.rulesVersion() == rulesVersion;
     }
 
     @Override
@@ -66,8 +66,7 @@ public sealed interface Guard {
 
     @Override
     public boolean holdsIn(State state) {
-      return state.access().rulesVersion() == rulesVersion
-          && state.access().token(digest).filter(token -> !token.isExpiredAt(at)).isPresent();
+      return state.rulesVersion() == rulesVersion && state.tokens().valid(digest, at).isPresent();
     }
 
     @Override
@@ -80,7 +79,7 @@ public sealed interface Guard {
     int kind = in.u8("guard");
     return switch (kind) {
       case 0 -> NONE;
-      case 1 -> new ByCertificate(in.u64("rules_version"));
+      case 1 -> new ByRules(in.u64("rules_version"));
       case 2 ->
           new ByToken(
               in.u64("rules_version"),

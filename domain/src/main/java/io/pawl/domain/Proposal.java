@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain;
 
-import io.pawl.domain.access.AccessChange.Deny;
-import io.pawl.domain.access.AccessChange.RemoveRules;
-import io.pawl.domain.access.AccessChange.RevokeToken;
+import io.pawl.domain.access.TokenChange;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.value.ValueChange.Put;
 import io.pawl.domain.value.ValueChange.Undo;
@@ -22,8 +20,8 @@ public record Proposal(RequestId id, Command command, Guard guard) {
   /** Every change to a value also rewrites its version history. */
   private static final int CHANGE_WEIGHT = 1 << 8;
 
-  /** Every access change rewrites all of the principal's rules. */
-  private static final int ACCESS_WEIGHT = 1 << 14;
+  /** A change to a token rewrites its row and its index entries. */
+  private static final int TOKEN_WEIGHT = 1 << 10;
 
   /** A proposal that a member makes on its own behalf. */
   public Proposal(RequestId id, Command command) {
@@ -32,10 +30,13 @@ public record Proposal(RequestId id, Command command, Guard guard) {
 
   /** Whether it withdraws access, which must remain possible when a resource is exhausted. */
   public boolean isRevocation() {
-    return command instanceof Command.ChangeAccess access
-        && (access.change() instanceof RevokeToken
-            || access.change() instanceof Deny
-            || access.change() instanceof RemoveRules);
+    if (command instanceof Command.ChangeTokens tokens) {
+      return tokens.change() instanceof TokenChange.Revoke;
+    }
+    // Only operators can change a principal's own policy, which is what `pawl deny` does.
+    return command instanceof Command.DeletePolicy
+        || command instanceof Command.RemoveMount
+        || (command instanceof Command.PutPolicy put && put.policy().name().isOwnedByPrincipal());
   }
 
   /**
@@ -49,7 +50,11 @@ public record Proposal(RequestId id, Command command, Guard guard) {
           .mapToInt(change -> change instanceof Undo ? Put.MAX_LENGTH : CHANGE_WEIGHT)
           .sum();
     }
-    return command instanceof Command.ChangeAccess ? ACCESS_WEIGHT : 0;
+    if (command instanceof Command.ChangeTokens tokens) {
+      return TOKEN_WEIGHT
+          * (tokens.change() instanceof TokenChange.Sweep sweep ? sweep.digests().size() : 1);
+    }
+    return command instanceof Command.SweepMount sweep ? CHANGE_WEIGHT * sweep.keys().size() : 0;
   }
 
   /**

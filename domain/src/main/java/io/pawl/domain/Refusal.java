@@ -4,9 +4,8 @@ package io.pawl.domain;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.primitives.Longs;
-import io.pawl.domain.access.AccessChange.Allow;
-import io.pawl.domain.access.AccessChange.RemoveRules;
 import io.pawl.domain.fault.RefusalCode;
+import io.pawl.domain.mount.Mount;
 import io.pawl.domain.value.ValueName;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
@@ -42,13 +41,8 @@ final class Refusal implements StoredResult {
     return new Refusal(code, List.of(name.value()), Longs.asList(numbers));
   }
 
-  static Refusal rulesFull(Allow change, long limit) {
-    return new Refusal(RefusalCode.RULES_FULL, List.of(change.principal()), List.of(limit));
-  }
-
-  static Refusal ruleUnknown(RemoveRules change) {
-    return new Refusal(
-        RefusalCode.RULE_UNKNOWN, List.of(change.principal(), change.prefix()), List.of());
+  static Refusal of(RefusalCode code, Mount mount) {
+    return new Refusal(code, List.of(mount.path()), List.of());
   }
 
   static Refusal read(ByteReader in) {

@@ -60,6 +60,47 @@ final class Rows implements OrderedBytes {
     pending.put(key, Optional.empty());
   }
 
+  /** Adds to a {@linkplain #counter counter}. */
+  void add(Bytes counter, long delta) {
+    if (delta == 0) {
+      return;
+    }
+    long sum = counter(counter) + delta;
+    if (sum == 0) {
+      remove(counter);
+    } else {
+      put(counter, u64(sum));
+    }
+  }
+
+  /** Writes a row whose size, with that of its key, is part of a counter. */
+  void putCounted(Bytes key, Bytes row, Bytes counter) {
+    add(counter, key.length() + row.length() - sizeOf(key));
+    put(key, row);
+  }
+
+  void removeCounted(Bytes key, Bytes counter) {
+    add(counter, -sizeOf(key));
+    remove(key);
+  }
+
+  private int sizeOf(Bytes key) {
+    return get(key).map(row -> key.length() + row.length()).orElse(0);
+  }
+
+  /** Removes every committed row with a key prefix. This scans, so no rule may use it. */
+  void removeCommitted(Bytes prefix) {
+    scan(
+        prefix,
+        (key, row) -> {
+          boolean matches = key.startsWith(prefix);
+          if (matches) {
+            remove(key);
+          }
+          return matches;
+        });
+  }
+
   @Override
   public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
     committed.scan(from, visitor);

@@ -8,12 +8,13 @@ import java.util.Optional;
 
 /**
  * The replicated state: typed tables over an ordered map of bytes. Each table documents its rows,
- * and only the {@link StateMachine} and the rules that it calls can change them. Two rows belong to
- * no table:
+ * and only the {@link StateMachine} and the rules that it calls can change them. Three rows belong
+ * to no table:
  *
  * <pre>
- * "!applied"     term u64 | index u64 | digest u64, of the last applied log entry
- * "!revision"    u64, the current revision
+ * "!applied"          term u64 | index u64 | digest u64, of the last applied log entry
+ * "!revision"         u64, the current revision
+ * "!rules-version"    u64, the revision that last changed the access rules
  * </pre>
  *
  * <p>Writes are buffered until the caller commits {@link #pendingWrites} atomically. Instances are
@@ -25,6 +26,8 @@ public final class State {
 
   private static final int DIGEST_OFFSET = 2 * Long.BYTES;
   private static final Bytes REVISION = Bytes.utf8("!revision");
+
+  private static final Bytes RULES_VERSION = Bytes.utf8("!rules-version");
 
   private final Rows rows;
 
@@ -48,8 +51,16 @@ public final class State {
     return new ChangeTable(rows);
   }
 
-  public AccessTable access() {
-    return new AccessTable(rows);
+  public TokenTable tokens() {
+    return new TokenTable(rows);
+  }
+
+  public PolicyTable policies() {
+    return new PolicyTable(rows);
+  }
+
+  public MountTable mounts() {
+    return new MountTable(rows);
   }
 
   ResultTable results() {
@@ -73,6 +84,18 @@ public final class State {
 
   void putRevision(long revision) {
     rows.put(REVISION, Rows.u64(revision));
+  }
+
+  /**
+   * The revision that last changed the rules by which requests are routed and authorized, such as a
+   * policy. Tokens do not affect it.
+   */
+  public long rulesVersion() {
+    return rows.counter(RULES_VERSION);
+  }
+
+  void putRulesVersion(long revision) {
+    rows.put(RULES_VERSION, Rows.u64(revision));
   }
 
   /** The position of the last applied entry, or (0, 0) if there is none. */

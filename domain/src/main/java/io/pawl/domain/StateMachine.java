@@ -62,7 +62,7 @@ public final class StateMachine {
     long revision = last + REVISIONS_SKIPPED_BY_RESTORE;
     KeyRules.restore(state, keys, origin, revision);
     if (!keepTokens) {
-      state.access().removeCommittedTokens();
+      state.tokens().removeCommitted();
     }
     state.changes().remove(last - 2 * CHANGE_RETENTION, last);
     state.putRevision(revision);

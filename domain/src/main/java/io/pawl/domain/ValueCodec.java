@@ -5,6 +5,7 @@ import io.pawl.domain.key.DekId;
 import io.pawl.domain.value.ChangedValue;
 import io.pawl.domain.value.ValueHistory;
 import io.pawl.domain.value.ValueName;
+import io.pawl.domain.value.ValueSettings;
 import io.pawl.domain.value.ValueVersion;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
@@ -18,7 +19,9 @@ import java.util.List;
  * <pre>
  * history   for each version: number u64 | revision u64 | stored_at u64 | deleted_at u64
  *                             | destroyed u8 | dek_id u32 | length u32 | type_len u8 | type
- * changes   for each value: version u64 | deleted u8 | name_len u16 | name
+ * changes   for each value: version u64 | deleted u8 | name
+ * name      mount u64 | name_len u16 | name
+ * settings  max_versions u8 | cas_required u8 | delete_after_ms u64
  * </pre>
  */
 final class ValueCodec {
@@ -74,8 +77,7 @@ final class ValueCodec {
 
   static Bytes encode(List<ChangedValue> changes) {
     ByteWriter out = new ByteWriter();
-    changes.forEach(
-        each -> out.u64(each.version()).flag(each.deleted()).string(each.name().value()));
+    changes.forEach(each -> write(out.u64(each.version()).flag(each.deleted()), each.name()));
     return out.toBytes();
   }
 
@@ -86,6 +88,25 @@ final class ValueCodec {
   private static ChangedValue readChange(ByteReader in) {
     long version = in.u64("version");
     boolean deleted = in.flag("deleted");
-    return new ChangedValue(new ValueName(in.string("name")), version, deleted);
+    return new ChangedValue(readName(in), version, deleted);
+  }
+
+  static ByteWriter write(ByteWriter out, ValueName name) {
+    return out.u64(name.mount()).string(name.value());
+  }
+
+  static ValueName readName(ByteReader in) {
+    return new ValueName(in.u64("mount"), in.string("name"));
+  }
+
+  static ByteWriter write(ByteWriter out, ValueSettings settings) {
+    return out.u8((int) settings.maxVersions())
+        .flag(settings.casRequired())
+        .u64(settings.deleteAfter());
+  }
+
+  static ValueSettings readSettings(ByteReader in) {
+    return new ValueSettings(
+        in.u8("max_versions"), in.flag("cas_required"), in.u64("delete_after_ms"));
   }
 }

@@ -148,10 +148,7 @@ final class ValueRules {
     ValueHistory existing = history.orElseThrow();
     ValueHistory after = existing.marked(Mark.Kind.DELETE, List.of(existing.newest().number()), at);
     if (delete.withHistory()) {
-      existing.versions().stream()
-          .filter(version -> !version.destroyed())
-          .forEach(version -> table.removeEnvelope(delete.name(), version));
-      table.removeHistory(delete.name());
+      table.purge(delete.name());
     } else {
       table.putHistory(delete.name(), after);
     }

@@ -23,12 +23,14 @@ import java.util.stream.Stream;
  * "!count|" dek_id u32                      u64, the number of envelopes under the key
  * "!envelope|" name | 00 | revision u64     the envelope that the revision stored
  * "!value|" name                            the value's history, see {@link ValueCodec}
+ * name                                      mount u64 | name
  * </pre>
  */
 public final class ValueTable {
+  static final Bytes HISTORIES = Bytes.utf8("!value|");
+
   private static final Bytes COUNTS = Bytes.utf8("!count|");
   private static final Bytes ENVELOPES = Bytes.utf8("!envelope|");
-  private static final Bytes HISTORIES = Bytes.utf8("!value|");
   private static final Bytes ZERO = Bytes.ofHex("00");
 
   private final Rows rows;
@@ -44,40 +46,62 @@ public final class ValueTable {
   }
 
   public Optional<ValueHistory> history(ValueName name) {
-    return rows.get(HISTORIES.concat(name.utf8()), ValueCodec::readHistory);
+    return rows.get(HISTORIES.concat(name.toBytes()), ValueCodec::readHistory);
   }
 
   void putHistory(ValueName name, ValueHistory history) {
-    rows.put(HISTORIES.concat(name.utf8()), ValueCodec.encode(history));
+    rows.put(HISTORIES.concat(name.toBytes()), ValueCodec.encode(history));
   }
 
-  void removeHistory(ValueName name) {
-    rows.remove(HISTORIES.concat(name.utf8()));
+  /** Removes a value with all its versions, if it exists. */
+  void purge(ValueName name) {
+    purge(HISTORIES.concat(name.toBytes()));
+  }
+
+  /** Removes the value whose history has this key, if it exists. */
+  void purge(Bytes key) {
+    rows.get(key, ValueCodec::readHistory).stream()
+        .flatMap(history -> history.versions().stream())
+        .filter(version -> !version.destroyed())
+        .forEach(version -> removeEnvelope(decodeName(key.suffix(HISTORIES.length())), version));
+    rows.remove(key);
   }
 
   /**
-   * Lists values in name order, including deleted ones.
+   * Lists the values of a mount in name order, including deleted ones.
    *
    * @param after an exclusive lower bound for the names
    */
-  public Page<Listed> list(String prefix, String after, int limit) {
-    Bytes first = HISTORIES.concat(Bytes.utf8(prefix));
+  public Page<Listed> list(long mount, String prefix, String after, int limit) {
+    return list(encode(mount, prefix), encode(mount, after), limit);
+  }
+
+  /** Lists the values of all mounts, by mount and then by name. */
+  public Page<Listed> listAll(Optional<ValueName> after, int limit) {
+    return list(Bytes.EMPTY, after.map(ValueName::toBytes).orElse(Bytes.EMPTY), limit);
+  }
+
+  private Page<Listed> list(Bytes prefix, Bytes after, int limit) {
+    Bytes first = HISTORIES.concat(prefix);
     return rows.page(
         first,
-        Comparators.max(first, Rows.successor(HISTORIES.concat(Bytes.utf8(after)))),
+        Comparators.max(first, Rows.successor(HISTORIES.concat(after))),
         limit,
         (suffix, row) ->
             new Listed(
-                decodeName(Bytes.utf8(prefix).concat(suffix)),
-                Rows.parse(row, ValueCodec::readHistory)));
+                decodeName(prefix.concat(suffix)), Rows.parse(row, ValueCodec::readHistory)));
+  }
+
+  private static Bytes encode(long mount, String prefix) {
+    return Rows.u64(mount).concat(Bytes.utf8(prefix));
   }
 
   /**
    * The direct children of a directory in order: names, and subdirectories with a trailing slash.
    * Deleted values are included. The stream is lazy, and each element costs one seek.
    */
-  public Stream<String> children(String directory) {
-    Bytes prefix = HISTORIES.concat(Bytes.utf8(directory));
+  public Stream<String> children(long mount, String directory) {
+    Bytes prefix = HISTORIES.concat(encode(mount, directory));
     return Stream.iterate(
             firstChild(prefix, ""),
             Optional::isPresent,
@@ -136,25 +160,19 @@ public final class ValueTable {
   }
 
   private void addToCount(DekId dek, int delta) {
-    Bytes key = new ByteWriter().bytes(COUNTS).u32(dek.value()).toBytes();
-    long count = rows.counter(key) + delta;
-    if (count == 0) {
-      rows.remove(key);
-    } else {
-      rows.put(key, Rows.u64(count));
-    }
+    rows.add(new ByteWriter().bytes(COUNTS).u32(dek.value()).toBytes(), delta);
   }
 
   private static Bytes envelopeKey(ValueName name, ValueVersion version) {
     return new ByteWriter()
         .bytes(ENVELOPES)
-        .bytes(name.utf8())
+        .bytes(name.toBytes())
         .bytes(ZERO)
         .u64(version.revision())
         .toBytes();
   }
 
-  private static ValueName decodeName(Bytes utf8) {
-    return Rows.parse(utf8, in -> new ValueName(in.remainingString("name")));
+  private static ValueName decodeName(Bytes encoded) {
+    return Rows.parse(encoded, in -> new ValueName(in.u64("mount"), in.remainingString("name")));
   }
 }

@@ -88,7 +88,7 @@ class CodecsTest {
     List<Guard> guards =
         List.of(
             new Guard.ByToken(3, Bytes.ofHex("ab".repeat(32)), 4),
-            new Guard.ByCertificate(5),
+            new Guard.ByRules(5),
             Guard.NONE);
     return IntStream.range(0, commands.size())
         .mapToObj(

@@ -3,16 +3,15 @@ package io.pawl.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.domain.Command.ChangeAccess;
 import io.pawl.domain.Command.Register;
-import io.pawl.domain.access.AccessChange;
+import io.pawl.domain.access.Policy;
 import io.pawl.domain.access.Token;
-import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -47,9 +46,10 @@ class FormatsPageTest {
     TestState state = TestState.bootstrapped();
     state.execute(new Register(TestState.registration(TestState.STORAGE, 1)));
     state.write(TestState.put("a".repeat(512)), TestState.put("b".repeat(512)));
-    state.execute(new ChangeAccess(new AccessChange.Deny("a")));
-    Token token = new Token(Bytes.ofHex("00".repeat(32)), "a", false, 5, 6);
-    state.execute(new ChangeAccess(new AccessChange.CreateToken(token, List.of())));
+    state.execute(new Command.PutPolicy(Policy.DEFAULT));
+    Token parent = TestState.token(0, 10, Optional.empty());
+    state.execute(TestState.create(parent));
+    state.execute(TestState.create(TestState.token(1, 10, Optional.of(parent))));
     // Triggers a cleanup, which writes its cursor.
     state.skipTo(StateMachine.RESULT_RETENTION + 999);
     state.apply(

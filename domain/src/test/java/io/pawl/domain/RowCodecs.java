@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain;
 
+import io.pawl.domain.access.PolicyName;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.KeyRingCodec;
 import io.pawl.domain.value.ValueName;
@@ -32,10 +33,13 @@ public final class RowCodecs {
       case "!change" ->
           ValueCodec.encode(
               view.changes().after(number(key.suffix(8)) - 1).items().get(0).values());
-      case "!grants" ->
-          AccessCodec.write(new ByteWriter(), view.access().grants(text(key.suffix(8)))).toBytes();
+      case "!policy" ->
+          PolicyCodec.write(
+                  new ByteWriter(),
+                  view.policies().get(new PolicyName(text(key.suffix(8)))).orElseThrow())
+              .toBytes();
       case "!token" ->
-          AccessCodec.write(new ByteWriter(), view.access().token(key.suffix(7)).orElseThrow())
+          TokenCodec.write(new ByteWriter(), view.tokens().stored(key.suffix(7)).orElseThrow())
               .toBytes();
       case "!result" -> {
         RequestId id = parse(key.suffix(8), RequestId::read);
@@ -47,7 +51,13 @@ public final class RowCodecs {
               .u64(view.applied().index())
               .u64(view.digest())
               .toBytes();
-      case "!count", "!revision", "!rules-version" -> Rows.u64(Rows.number(row));
+      case "!count",
+          "!policy-bytes",
+          "!revision",
+          "!rules-version",
+          "!token-bytes",
+          "!token-children" ->
+          Rows.u64(Rows.number(row));
       default -> row;
     };
   }

@@ -9,8 +9,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pawl.domain.ChangeTable.ChangeSet;
 import io.pawl.domain.Result.Done;
 import io.pawl.domain.Result.Refused;
-import io.pawl.domain.access.AccessChange;
+import io.pawl.domain.access.Policy;
+import io.pawl.domain.access.PolicyName;
 import io.pawl.domain.access.Token;
+import io.pawl.domain.access.TokenChange;
 import io.pawl.domain.arbitrary.DomainArbitraries;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
@@ -25,6 +27,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TimeZone;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -195,14 +198,12 @@ class StateMachineTest {
   void a_restore_drops_more_than_a_page_of_tokens() {
     TestState state = TestState.bootstrapped();
     for (int i = 0; i <= Page.MAX_ITEMS; i++) {
-      Token token = new Token(Token.digestOf("secret " + i), "app", false, 5, 6);
-      state.execute(new Command.ChangeAccess(new AccessChange.CreateToken(token, List.of())));
+      state.execute(TestState.create(TestState.token(i, 10, Optional.empty())));
     }
 
     state.change(view -> StateMachine.restore(view, newKeys(9, 10), new ClusterId(1, 2), false));
 
-    assertThat(state.view().access().tokens(Bytes.EMPTY, 1).items()).isEmpty();
-    assertThat(state.view().access().expiringTokens("app").items()).isEmpty();
+    assertThat(state.rows("!token")).isEmpty();
   }
 
   @Test
@@ -234,23 +235,23 @@ class StateMachineTest {
 
   @Test
   void only_commands_that_withdraw_access_are_revocations() {
-    Token token = new Token(Token.digestOf("secret"), "app", false, 5, 0);
+    Token token = TestState.token(0, 0, Optional.empty());
 
     assertThat(
             List.of(
-                new AccessChange.RevokeToken(token.digest()),
-                new AccessChange.Deny("app"),
-                new AccessChange.RemoveRules("app", "a/")))
+                new Command.ChangeTokens(new TokenChange.Revoke(token.digest())),
+                new Command.PutPolicy(
+                    Policy.of(PolicyName.ownedBy("app"), List.of(Policy.DENY_ALL))),
+                new Command.DeletePolicy(new PolicyName("app"))))
         .allMatch(StateMachineTest::isRevocation);
     assertThat(
             List.of(
-                new AccessChange.CreateToken(token, List.of()), new AccessChange.Restore("app")))
+                TestState.create(token), new Command.PutPolicy(Policy.DEFAULT), new Command.Noop()))
         .noneMatch(StateMachineTest::isRevocation);
-    assertThat(proposal(new RequestId(0, 0, 0), "a").isRevocation()).isFalse();
   }
 
-  private static boolean isRevocation(AccessChange change) {
-    return new Proposal(new RequestId(0, 0, 0), new Command.ChangeAccess(change)).isRevocation();
+  private static boolean isRevocation(Command command) {
+    return new Proposal(new RequestId(0, 0, 0), command).isRevocation();
   }
 
   private static Command.Bootstrap newKeys(long storage, long raft) {

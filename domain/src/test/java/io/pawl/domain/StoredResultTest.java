@@ -4,24 +4,23 @@ package io.pawl.domain;
 import static io.pawl.domain.TestState.RAFT;
 import static io.pawl.domain.TestState.STORAGE;
 import static io.pawl.domain.TestState.TIME;
+import static io.pawl.domain.TestState.create;
 import static io.pawl.domain.TestState.key;
 import static io.pawl.domain.TestState.registration;
 import static io.pawl.domain.TestState.rotation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.domain.Command.Bootstrap;
-import io.pawl.domain.Command.ChangeAccess;
+import io.pawl.domain.Command.ChangeTokens;
 import io.pawl.domain.Command.Register;
 import io.pawl.domain.Command.Rewrap;
 import io.pawl.domain.Command.Rotate;
 import io.pawl.domain.Command.Write;
 import io.pawl.domain.Result.Done;
 import io.pawl.domain.Result.Refused;
-import io.pawl.domain.access.AccessChange.Allow;
-import io.pawl.domain.access.AccessChange.RemoveRules;
-import io.pawl.domain.access.AccessChange.RevokeToken;
-import io.pawl.domain.access.Grants;
-import io.pawl.domain.access.Rule;
+import io.pawl.domain.access.Policy;
+import io.pawl.domain.access.Token;
+import io.pawl.domain.access.TokenChange;
 import io.pawl.domain.arbitrary.UnencryptedEnvelope;
 import io.pawl.domain.fault.RefusalCode;
 import io.pawl.domain.key.DekId;
@@ -44,7 +43,9 @@ import io.pawl.domain.writer.RegistrationOutcome.Advanced;
 import io.pawl.domain.writer.RegistrationOutcome.Inserted;
 import io.pawl.domain.writer.RegistrationOutcome.Replayed;
 import io.pawl.domain.writer.WriterRow;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -58,6 +59,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class StoredResultTest {
   private static final DekId NEXT = new DekId(9);
+  private static final Token TOKEN = TestState.token(0, 0, Optional.empty());
 
   /** Commands of which the last is refused, and the expected encoding of that refusal. */
   private record Sample(TestState state, List<Command> commands, Bytes bytes) {}
@@ -125,11 +127,19 @@ class StoredResultTest {
               new Rewrap(TIME, List.of(key(STORAGE), key(RAFT))));
       case REWRAP_DUPLICATE ->
           bootstrapped("0030", new Rewrap(TIME, List.of(key(STORAGE), withStorageBytes(RAFT))));
-      case TOKEN_UNKNOWN ->
-          bootstrapped("003c", new ChangeAccess(new RevokeToken(Bytes.ofHex("00".repeat(32)))));
-      case RULES_FULL -> sample(withFullRules(), "003d 0001 61 0000000000000064", allow("more/"));
-      case RULE_UNKNOWN ->
-          bootstrapped("003e 0001 61 0003 c3a92f", new ChangeAccess(new RemoveRules("a", "é/")));
+      case TOKEN_INVALID -> empty("003c", new ChangeTokens(new TokenChange.Use(TOKEN.digest(), 0)));
+      case TOKEN_EXISTS -> empty("003d", create(TOKEN), create(TOKEN));
+      case TOKEN_NOT_RENEWABLE ->
+          empty(
+              "003e", create(TOKEN), new ChangeTokens(new TokenChange.Renew(TOKEN.digest(), 0, 0)));
+      case TOKEN_TOO_DEEP -> empty("003f 0000000000000010", generations(17));
+      case TOKENS_FULL ->
+          sample(withFull("!token-bytes|app"), "0040 0000000004000000", create(TOKEN));
+      case POLICIES_FULL ->
+          sample(
+              withFull("!policy-bytes"),
+              "0046 0000000004000000",
+              new Command.PutPolicy(Policy.DEFAULT));
     };
   }
 
@@ -213,8 +223,12 @@ class StoredResultTest {
     return new Bootstrap(TIME, key(STORAGE), raft, List.of());
   }
 
-  private static Command allow(String prefix) {
-    return new ChangeAccess(new Allow("a", new Rule(Rule.Level.READ, prefix)));
+  private static Command[] generations(int count) {
+    List<Token> chain = new ArrayList<>(List.of(TOKEN));
+    while (chain.size() < count) {
+      chain.add(TestState.token(chain.size(), 0, Optional.of(chain.get(chain.size() - 1))));
+    }
+    return chain.stream().map(TestState::create).toArray(Command[]::new);
   }
 
   private static WrappedKey withoutBytes(DekId id) {
@@ -225,11 +239,9 @@ class StoredResultTest {
     return new WrappedKey(id, key(STORAGE).wrapped());
   }
 
-  private static TestState withFullRules() {
+  private static TestState withFull(String byteCounter) {
     TestState state = TestState.bootstrapped();
-    for (int i = 0; i < Grants.MAX_RULES; i++) {
-      state.execute(allow(i + "/"));
-    }
+    state.putCounter(byteCounter, 64 << 20);
     return state;
   }
 

@@ -4,6 +4,10 @@ package io.pawl.domain;
 import io.pawl.domain.Command.Bootstrap;
 import io.pawl.domain.Command.Rotate;
 import io.pawl.domain.Command.Write;
+import io.pawl.domain.access.Identity;
+import io.pawl.domain.access.Token;
+import io.pawl.domain.access.TokenChange;
+import io.pawl.domain.access.TokenSpec;
 import io.pawl.domain.arbitrary.UnencryptedEnvelope;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
@@ -85,6 +89,11 @@ final class TestState implements OrderedBytes {
     change(view -> view.putRevision(revision));
   }
 
+  /** Overwrites a counter, so that a test can reach a limit without storing that much. */
+  void putCounter(String key, long value) {
+    rows.put(Bytes.utf8(key), Rows.u64(value));
+  }
+
   void change(Consumer<State> change) {
     State view = view();
     change.accept(view);
@@ -114,6 +123,16 @@ final class TestState implements OrderedBytes {
         ValueChange.Condition.NONE,
         "",
         UnencryptedEnvelope.of(STORAGE, Bytes.EMPTY));
+  }
+
+  /** A token of the principal {@code app}, created at time 0. A TTL of 0 never ends. */
+  static Token token(int serial, long ttl, Optional<Token> parent) {
+    TokenSpec spec = TokenSpec.of(Identity.named("app", false), ttl);
+    return Token.issue(Token.digestOf("secret " + serial), spec, parent.map(Token::digest), 0);
+  }
+
+  static Command create(Token token) {
+    return new Command.ChangeTokens(new TokenChange.Create(token));
   }
 
   static WrappedKey key(DekId id) {

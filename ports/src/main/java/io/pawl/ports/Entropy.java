@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports;
 
+import io.pawl.domain.RequestId;
 import io.pawl.domain.seal.SaltSource;
 import io.pawl.domain.writer.Incarnation;
 import java.nio.ByteBuffer;
@@ -12,6 +13,12 @@ public interface Entropy extends SaltSource {
     byte[] bytes = new byte[length];
     fill(bytes);
     return ByteBuffer.wrap(bytes);
+  }
+
+  /** An id for a proposal that a member makes on its own behalf. */
+  default RequestId requestId(long seenRevision) {
+    ByteBuffer bytes = nextBytes(2 * Long.BYTES);
+    return new RequestId(seenRevision, bytes.getLong(), bytes.getLong());
   }
 
   default Incarnation.Present incarnation() {

@@ -7,7 +7,8 @@ import io.pawl.domain.Command;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.RequestId;
 import io.pawl.domain.Result;
-import io.pawl.domain.access.AccessChange;
+import io.pawl.domain.access.Token;
+import io.pawl.domain.access.TokenChange;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.value.ValueChange;
 import io.pawl.domain.value.ValueChange.Condition;
@@ -17,6 +18,7 @@ import io.pawl.domain.value.ValueName;
 import io.pawl.domain.wire.Bytes;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -104,8 +106,8 @@ final class ProposalBatcherTest {
         .isInstanceOfSatisfying(
             Result.Refused.class,
             refused -> assertThat(refused.sentinel()).isEqualTo(Sentinel.OVERLOADED));
-    Command denial = new Command.ChangeAccess(new AccessChange.Deny("name"));
-    assertThat(submit(new Proposal(TestCluster.proposal(0).id(), denial))).isNotDone();
+    Command revocation = new Command.ChangeTokens(new TokenChange.Revoke(Token.digestOf("")));
+    assertThat(submit(new Proposal(TestCluster.proposal(0).id(), revocation))).isNotDone();
   }
 
   @Test
@@ -115,11 +117,11 @@ final class ProposalBatcherTest {
             .<ValueChange>mapToObj(n -> new Delete(new ValueName("v" + n), Condition.NONE, true))
             .toList();
     List<ValueChange> undo = List.of(new Undo(new ValueName("name"), Condition.NONE));
+    TokenChange sweep = new TokenChange.Sweep(0, Collections.nCopies(500, Token.digestOf("")));
 
     assertThat(largestBatch(new Command.Write(0, undo))).isOne();
     assertThat(largestBatch(new Command.Write(0, deletions))).isLessThan(5);
-    assertThat(largestBatch(new Command.ChangeAccess(new AccessChange.Deny("name"))))
-        .isLessThan(65);
+    assertThat(largestBatch(new Command.ChangeTokens(sweep))).isLessThan(5);
   }
 
   /** Submits the command a hundred times, and returns the size of the largest batch. */

@@ -1,15 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli;
 
+import com.google.common.base.Joiner;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.cli.command.TextTable;
 import io.pawl.app.client.AccessApi;
 import io.pawl.app.client.PawlClient;
-import io.pawl.domain.access.Rule.Level;
+import io.pawl.domain.access.Capability;
+import io.pawl.domain.access.Level;
+import io.pawl.domain.access.PolicyName;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -35,8 +39,7 @@ final class AccessCommands {
   @Command(
       description = {
         "Grant a principal read or write access to the values under a prefix.",
-        "The change takes effect immediately. By default, a principal can read and write the values"
-            + " under its own name: billing has access to billing/. To restore that default after"
+        "This adds rules to the principal's own policy, principal:NAME, and takes effect immediately. To lift a"
             + " `pawl deny`, specify only the principal."
       },
       footer = "pawl allow billing read app/shared/")
@@ -60,7 +63,7 @@ final class AccessCommands {
       @Override
       public String toString() {
         return level == null
-            ? principal + " has its default access"
+            ? principal + " is no longer denied"
             : "%s may %s %s".formatted(principal, level, prefix);
       }
     }
@@ -82,8 +85,8 @@ final class AccessCommands {
   @Command(
       description = {
         "Revoke all of a principal's permissions, or only its rules for one prefix.",
-        "The change takes effect immediately, even on open connections. Without a prefix, the"
-            + " principal also loses access to the values under its own name."
+        "The change takes effect immediately, even on open connections. Without a prefix, it"
+            + " overrides all other policies of the principal's tokens and certificates, even root."
       },
       footer = "pawl deny billing app/shared/")
   static final class Deny extends PrincipalCommand {
@@ -116,23 +119,20 @@ final class AccessCommands {
 
   @Command(
       name = "access",
-      description = "List the principals that have access rules, and their permissions.",
-      footer = "pawl access billing")
+      description = "List the rules that `pawl allow` and `pawl deny` have given to principals.",
+      footer = "pawl access billing",
+      subcommands = Explain.class)
   static final class ListAccess extends ClusterCommand {
     @Parameters(arity = "0..1", paramLabel = "PRINCIPAL", description = "Show only this principal.")
     private @Nullable String principal;
 
-    private record Access(String name, boolean denied, List<AccessApi.Rule> rules) {
+    private record Access(String name, boolean denied, List<AccessApi.PathRule> rules) {
       @Override
       public String toString() {
-        // A principal can write under its own name by default, unless the name contains a slash.
-        Stream<String> defaultRule =
-            name.contains("/") ? Stream.of() : Stream.of("%1$s  write  %1$s/".formatted(name));
-        return Stream.concat(
-                denied ? Stream.of(name + "  denied") : defaultRule,
-                rules.stream()
-                    .map(rule -> "%s  %-5s  %s".formatted(name, rule.level(), rule.prefix())))
-            .collect(Collectors.joining("\n"));
+        if (denied || rules.isEmpty()) {
+          return name + (denied ? "  denied" : "  no rules");
+        }
+        return rules.stream().map(rule -> name + "  " + rule).collect(Collectors.joining("\n"));
       }
     }
 
@@ -149,6 +149,60 @@ final class AccessCommands {
                   .filter(entry -> entry.name().equals(principal))
                   .findFirst()
                   .orElse(new Access(principal, false, List.of())));
+    }
+  }
+
+  @Command(
+      name = "explain",
+      description = {
+        "Show which rule decides a principal's requests for a path, and why.",
+        "PRINCIPAL may also be the ID of a token, which has its own list of policies."
+      },
+      footer = "pawl access explain billing secret/data/billing/db")
+  static final class Explain extends PrincipalCommand {
+    @Parameters(
+        index = "1",
+        paramLabel = "PATH",
+        description = "Path as it appears in policies. End it with a slash for a listing.")
+    private String path = "";
+
+    private record Explained(String path, AccessApi.Explanation access) {
+      @Override
+      public String toString() {
+        return "%s has the policies %s.\n%s"
+            .formatted(access.principal(), String.join(", ", access.policies()), verdict());
+      }
+
+      private String verdict() {
+        if (access.denied()) {
+          return "Denied: `pawl deny` overrides all of them.";
+        }
+        if (access.policies().contains(PolicyName.ROOT.value())) {
+          return "Allowed: root grants everything.";
+        }
+        if (access.matches().isEmpty()) {
+          return "Denied: no rule matches %s.".formatted(path);
+        }
+        List<Capability> granted = access.matches().get(0).rule().capabilities();
+        List<String> lines = new ArrayList<>();
+        lines.add(
+            granted.isEmpty() || granted.contains(Capability.DENY)
+                ? "Denied by the most specific rule that matches:"
+                : "Allowed to %s, by the most specific rule that matches:"
+                    .formatted(Joiner.on(", ").join(granted)));
+        for (AccessApi.Match match : access.matches()) {
+          if (lines.size() == 2) {
+            lines.add("These rules also match, but do not count:");
+          }
+          lines.add("  %s  (from %s)".formatted(match.rule(), String.join(", ", match.policies())));
+        }
+        return String.join("\n", lines);
+      }
+    }
+
+    @Override
+    protected Stream<Explained> run(PawlClient pawl, Console console) {
+      return Stream.of(new Explained(path, pawl.access().explain(principal, path)));
     }
   }
 
@@ -197,7 +251,7 @@ final class AccessCommands {
 
   @Command(
       name = "list",
-      description = "List all tokens, without their secrets.",
+      description = "List the valid tokens, without their secrets.",
       footer = "pawl token list")
   static final class ListTokens extends ClusterCommand {
 
@@ -205,13 +259,13 @@ final class AccessCommands {
       @Override
       public String toString() {
         return TextTable.format(
-            "ID, PRINCIPAL, OPERATOR, CREATED, EXPIRES",
+            "ID, PRINCIPAL, POLICIES, CREATED, EXPIRES",
             tokens,
             token ->
                 Arrays.asList(
                     token.id(),
                     token.name(),
-                    token.operator() ? "yes" : "no",
+                    String.join(",", token.policies()),
                     token.created().truncatedTo(ChronoUnit.SECONDS),
                     token
                         .expires()
@@ -229,8 +283,9 @@ final class AccessCommands {
 
   @Command(
       name = "revoke",
-      description = "Revoke a token. Takes effect immediately, even on open connections.",
-      footer = "pawl token revoke 5f1c09ab3e")
+      description =
+          "Revoke a token and its child tokens. Takes effect immediately, even on open connections.",
+      footer = "pawl token revoke 5f1c09ab3e7d2046c1b98a5f")
   static final class Revoke extends ClusterCommand {
     @Parameters(paramLabel = "ID", description = "Token ID, as shown by `pawl token list`.")
     private String id = "";

@@ -14,6 +14,7 @@ import io.pawl.app.json.Json;
 import io.pawl.app.pipeline.MemoryBudget.Lease;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.mount.Mount;
 import io.pawl.domain.value.ValueName;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
@@ -31,10 +32,18 @@ public final class Call {
   private final HttpHeaders headers;
   private final Bytes body;
   private final Lease lease;
-  private final int wildcardStart;
+  private final Match match;
+
+  /**
+   * What a route found in the path.
+   *
+   * @param wildcard still percent-encoded
+   */
+  record Match(Optional<Mount> mount, String wildcard) {}
 
   Call(String method, String uri, HttpHeaders headers, Bytes body, Lease lease) {
-    this(method, decoder(percentEncode(uri)), headers, body, lease, 0);
+    this(
+        method, decoder(percentEncode(uri)), headers, body, lease, new Match(Optional.empty(), ""));
   }
 
   private Call(
@@ -43,18 +52,30 @@ public final class Call {
       HttpHeaders headers,
       Bytes body,
       Lease lease,
-      int wildcardStart) {
+      Match match) {
     this.method = method;
     this.target = target;
     this.headers = headers;
     this.body = body;
     this.lease = lease;
-    this.wildcardStart = wildcardStart;
+    this.match = match;
   }
 
-  /** The same request, matched by a route whose wildcard starts at this index of the path. */
-  Call matchedAt(int index) {
-    return new Call(method, target, headers, body, lease, index);
+  /** The same request, as a route has matched it. */
+  Call matched(Match found) {
+    return new Call(method, target, headers, body, lease, found);
+  }
+
+  /** The same request, with a method that means the same. */
+  public Call withMethod(String synonym) {
+    return new Call(synonym, target, headers, body, lease, match);
+  }
+
+  /** The same request as a {@code LIST}, whose path has no trailing slash. */
+  public Call asListing() {
+    String directory = path().endsWith("/") ? path().substring(0, path().length() - 1) : path();
+    return new Call(
+        "LIST", decoder(directory + "?" + target.rawQuery()), headers, body, lease, match);
   }
 
   private static QueryStringDecoder decoder(String uri) {
@@ -81,9 +102,14 @@ public final class Call {
     return target.rawPath();
   }
 
+  /** The mount that the route's pattern starts with. */
+  public Mount mount() {
+    return match.mount().orElseThrow();
+  }
+
   /** The part of the path that the route's wildcard matched, decoded. */
   public String wildcard() {
-    String encoded = path().substring(wildcardStart);
+    String encoded = match.wildcard();
     String decoded = decode(decoder(encoded)::path);
     // Every malformed byte decodes to U+FFFD, so different names would become the same one.
     if (decoded.indexOf('\uFFFD') >= 0

@@ -64,7 +64,7 @@ public record Response(
 
   public static int statusOf(Sentinel sentinel) {
     return switch (sentinel) {
-      case INPUT_MALFORMED, NAME_MALFORMED -> 400;
+      case INPUT_MALFORMED, NAME_MALFORMED, TOKEN_NOT_RENEWABLE -> 400;
       case NOT_AUTHENTICATED, TOKEN_UNKNOWN -> 401;
       case NOT_PERMITTED, ORIGIN_REFUSED -> 403;
       case VALUE_UNKNOWN,
@@ -72,6 +72,8 @@ public record Response(
           WRITER_UNKNOWN,
           MEMBER_UNKNOWN,
           RULE_UNKNOWN,
+          POLICY_UNKNOWN,
+          MOUNT_UNKNOWN,
           TOKEN_NOT_FOUND,
           BACKUP_UNKNOWN,
           REQUEST_MALFORMED ->
@@ -90,6 +92,7 @@ public record Response(
           NOT_INITIALIZED,
           MEMBER_SUSPENDED,
           AUTHORIZATION_STALE,
+          MOUNT_CHANGED,
           KEY_REPLACED,
           KEK_UNAVAILABLE,
           KEK_MISMATCH,

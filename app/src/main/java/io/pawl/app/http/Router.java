@@ -3,6 +3,7 @@ package io.pawl.app.http;
 
 import io.pawl.app.pipeline.Caller;
 import io.pawl.app.pipeline.MemoryBudget.Lease;
+import io.pawl.app.pipeline.MountLookup;
 import io.pawl.app.pipeline.Operation;
 import io.pawl.app.pipeline.Outcome;
 import io.pawl.app.pipeline.Pipeline;
@@ -37,7 +38,7 @@ public record Router(
             steps,
             call.lease());
     return pipeline
-        .run(request, () -> charged(operation(api, call), call.lease()))
+        .run(request, mounts -> charged(operation(api, call, mounts), call.lease()))
         .thenApply(outcome -> render(api, call, outcome));
   }
 
@@ -71,11 +72,11 @@ public record Router(
     throw new IllegalStateException("No API claims the request.");
   }
 
-  private Operation<Response> operation(Routes api, Call call) {
+  private Operation<Response> operation(Routes api, Call call, MountLookup mounts) {
     return origins
         .violation(call)
         .map(violation -> Routes.refuse(Sentinel.ORIGIN_REFUSED, violation))
-        .orElseGet(() -> api.operation(call));
+        .orElseGet(() -> api.operation(call, mounts));
   }
 
   private Response render(Routes api, Call call, Outcome<Response> outcome) {

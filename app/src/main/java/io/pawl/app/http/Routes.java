@@ -4,8 +4,7 @@ package io.pawl.app.http;
 import static com.google.common.base.Preconditions.checkState;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import com.google.common.base.CharMatcher;
-import com.google.common.base.Splitter;
+import io.pawl.app.pipeline.MountLookup;
 import io.pawl.app.pipeline.Operation;
 import io.pawl.domain.access.Permission;
 import io.pawl.domain.fault.Fault;
@@ -16,21 +15,23 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * The route table of one API. A route parses a request and selects an operation; it cannot run one.
  *
- * <p>A pattern is a path, optionally ending in a {@code *} that matches the rest, and optionally
- * followed by {@code ?name} or {@code ?name=value} to require a query parameter. The first matching
- * route wins.
+ * <p>A pattern is a path with at most one wildcard: a {@code +} for one segment, or a final {@code
+ * *} for the rest. It may be followed by {@code ?name} or {@code ?name=value} to require a query
+ * parameter. A pattern that starts with a type, such as <code>{kv2}/data/*</code>, applies below
+ * every mount of that type. The first matching route wins.
  */
 public final class Routes {
-  private static final Set<String> READ_METHODS = Set.of("GET", "LIST");
+  private static final Set<String> READ_METHODS = Set.of("GET", "HEAD", "LIST");
 
   private final Predicate<Call> claims;
   private final BiFunction<Call, Fault, Response> errorFormat;
   private final List<Route> table = new ArrayList<>();
-  private Predicate<Call> isRefused = call -> false;
+  private UnaryOperator<Call> preparation = call -> call;
   private Handler fallback = call -> refuse(Sentinel.REQUEST_MALFORMED, "There is no such path.");
 
   /** Parses a request and selects its operation. It must have no side effects. */
@@ -39,15 +40,10 @@ public final class Routes {
     Operation<Response> operation(Call call);
   }
 
-  private record Route(
-      String method,
-      String pattern,
-      String path,
-      boolean hasWildcard,
-      Predicate<Call> query,
-      Handler handler) {
-    boolean matches(String requested) {
-      return hasWildcard ? requested.startsWith(path) : requested.equals(path);
+  private record Route(String method, RoutePattern pattern, Handler handler) {
+    @Override
+    public String toString() {
+      return method + " " + pattern;
     }
   }
 
@@ -78,15 +74,7 @@ public final class Routes {
   }
 
   public void add(String method, String pattern, Handler handler) {
-    List<String> parts = Splitter.onPattern("[?=]").splitToList(pattern);
-    Predicate<Call> query =
-        switch (parts.size()) {
-          case 1 -> call -> true;
-          case 2 -> call -> call.parameter(parts.get(1)).isPresent();
-          default -> call -> call.parameter(parts.get(1)).equals(Optional.of(parts.get(2)));
-        };
-    String path = CharMatcher.is('*').trimTrailingFrom(parts.get(0));
-    table.add(new Route(method, pattern, path, parts.get(0).endsWith("*"), query, handler));
+    table.add(new Route(method, new RoutePattern(pattern), handler));
   }
 
   /** Sets the handler for paths that match no route. */
@@ -94,14 +82,14 @@ public final class Routes {
     fallback = handler;
   }
 
-  /** Treats these requests as if their path had no route. */
-  public void refuseIf(Predicate<Call> condition) {
-    isRefused = condition;
+  /** Sets a step before matching, which may rewrite a request or refuse it with a {@link Fault}. */
+  public void prepareWith(UnaryOperator<Call> step) {
+    preparation = step;
   }
 
   /** Every route, as its method and pattern. */
   public List<String> declared() {
-    return table.stream().map(route -> route.method() + " " + route.pattern()).toList();
+    return table.stream().map(Route::toString).toList();
   }
 
   /** Refuses a request regardless of its credentials. */
@@ -123,27 +111,26 @@ public final class Routes {
     return errorFormat.apply(call, fault);
   }
 
-  Operation<Response> operation(Call call) {
-    if (isRefused.test(call)) {
-      return fallback.operation(call);
-    }
+  Operation<Response> operation(Call request, MountLookup mounts) {
+    Call call = preparation.apply(request);
     for (Route route : table) {
-      if (route.method().equals(call.method())
-          && route.matches(call.path())
-          && route.query().test(call)) {
-        Operation<Response> operation =
-            route.handler().operation(call.matchedAt(route.path().length()));
+      Optional<Call.Match> match =
+          route.method().equals(call.method())
+              ? route.pattern().match(call.path(), mounts)
+              : Optional.empty();
+      if (match.isPresent() && route.pattern().matchesQuery(call)) {
+        Operation<Response> operation = route.handler().operation(call.matched(match.get()));
         checkState(
             !(operation.writes() && READ_METHODS.contains(route.method())),
             "%s must not write.",
-            route.pattern());
+            route);
         return operation;
       }
     }
     List<String> alternatives =
         table.stream()
-            .filter(route -> route.matches(call.path()))
-            .map(route -> route.method() + " " + route.pattern())
+            .filter(route -> route.pattern().match(call.path(), mounts).isPresent())
+            .map(Route::toString)
             .toList();
     return alternatives.isEmpty()
         ? fallback.operation(call)

@@ -18,6 +18,7 @@ import io.pawl.app.replica.MonitoredStore;
 import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.service.Services;
 import io.pawl.app.service.auth.AccessService;
+import io.pawl.app.service.auth.PolicyService;
 import io.pawl.app.service.auth.TokenService;
 import io.pawl.app.service.cluster.BackupService;
 import io.pawl.app.service.cluster.ClusterView;
@@ -27,11 +28,13 @@ import io.pawl.app.service.cluster.InitService;
 import io.pawl.app.service.cluster.MembershipService;
 import io.pawl.app.service.cluster.SingleFlight;
 import io.pawl.app.service.cluster.StatusService;
+import io.pawl.app.service.cluster.Sweeper;
 import io.pawl.app.service.keys.KeyService;
 import io.pawl.app.service.keys.Keys;
 import io.pawl.app.service.keys.MemberRegistry;
 import io.pawl.app.service.keys.RaftCipher;
 import io.pawl.app.service.keys.WriterService;
+import io.pawl.app.service.mounts.MountService;
 import io.pawl.app.service.values.ChangeHub;
 import io.pawl.app.service.values.Reencryption;
 import io.pawl.app.service.values.ValueCipher;
@@ -63,6 +66,7 @@ final class Replica implements AutoCloseable {
   private static final Duration KEY_CHECK_INTERVAL = Duration.ofMillis(100);
   private static final Duration DISK_CHECK_INTERVAL = Duration.ofMillis(100);
   private static final Duration DISK_SURVEY_INTERVAL = Duration.ofMillis(500);
+  private static final Duration SWEEP_INTERVAL = Duration.ofSeconds(1);
   private static final Duration SPOOL_CHECK_INTERVAL = Duration.ofMinutes(1);
   private static final Duration ADDRESS_CHECK_INTERVAL = Duration.ofSeconds(1);
 
@@ -146,6 +150,9 @@ final class Replica implements AutoCloseable {
     cluster = new ClusterView(log, node.peers(), this::status, applier::digestAt);
     closeables.add(node.scheduler().repeat(this::maintainKeys, KEY_CHECK_INTERVAL));
     closeables.add(node.scheduler().repeat(this::surveyDisks, DISK_SURVEY_INTERVAL));
+    Sweeper sweeper =
+        new Sweeper(log, applier.readableState(), node.scheduler(), node.environment().entropy());
+    closeables.add(node.scheduler().repeat(sweeper::start, SWEEP_INTERVAL));
   }
 
   /**
@@ -202,6 +209,8 @@ final class Replica implements AutoCloseable {
         new WriterService(log),
         new TokenService(environment.entropy()),
         new AccessService(),
+        new PolicyService(),
+        new MountService(),
         // The raw store: probes must respond while a snapshot is being installed.
         new StatusService(
             cluster,

@@ -2,6 +2,7 @@
 package io.pawl.app.pipeline;
 
 import io.pawl.domain.State;
+import io.pawl.domain.access.Identity;
 import io.pawl.domain.access.Principal;
 import io.pawl.domain.access.Token;
 import io.pawl.domain.fault.Fault;
@@ -25,7 +26,7 @@ public record Authenticator(boolean hasTls, Set<String> operators) {
           caller
               .token()
               .map(digest -> byToken(digest, state, now))
-              .map(token -> Principal.client(token.principal(), token.operator()))
+              .map(token -> token.identity().principal())
               .orElseGet(() -> byConnection(caller, now)));
     } catch (Fault unverified) {
       return Account.anonymous(caller.address());
@@ -35,9 +36,8 @@ public record Authenticator(boolean hasTls, Set<String> operators) {
   /** The token with this digest. Throws {@code TOKEN_UNKNOWN}, which a later state may revise. */
   Token byToken(Bytes digest, State state, long now) {
     return state
-        .access()
-        .token(digest)
-        .filter(token -> !token.isExpiredAt(now))
+        .tokens()
+        .valid(digest, now)
         .orElseThrow(
             () -> new Fault(Sentinel.TOKEN_UNKNOWN, "The token is invalid, expired or revoked."));
   }
@@ -56,8 +56,19 @@ public record Authenticator(boolean hasTls, Set<String> operators) {
           Sentinel.NOT_AUTHENTICATED,
           "The certificate of %s has expired.".formatted(certificate.name()));
     }
-    return certificate.isMember()
-        ? new Principal(certificate.name(), Principal.Kind.MEMBER)
-        : Principal.client(certificate.name(), operators.contains(certificate.name()));
+    if (certificate.isMember()) {
+      return new Principal(certificate.name(), Principal.Kind.MEMBER);
+    }
+    if (!Principal.isAvailable(certificate.name())) {
+      throw new Fault(
+          Sentinel.NOT_AUTHENTICATED,
+          "The certificate's name is too long, or starts with %s.".formatted(Principal.ASSIGNED));
+    }
+    return Principal.client(certificate.name(), operators.contains(certificate.name()));
+  }
+
+  /** The identity of a client certificate with this name. */
+  Identity identityOf(String name) {
+    return Identity.named(name, operators.contains(name));
   }
 }

@@ -3,9 +3,9 @@ package io.pawl.app.pipeline;
 
 import io.pawl.domain.Guard;
 import io.pawl.domain.State;
-import io.pawl.domain.access.Grants;
+import io.pawl.domain.access.Acl;
+import io.pawl.domain.access.Identity;
 import io.pawl.domain.access.Permission;
-import io.pawl.domain.access.Policy;
 import io.pawl.domain.access.Principal;
 import io.pawl.domain.access.Token;
 import io.pawl.domain.fault.Fault;
@@ -15,39 +15,53 @@ import java.util.Optional;
 
 /** The principal and the permissions of one request, as of the last time they were checked. */
 final class Authorization {
+  private static final Acl NO_POLICIES = new Acl(List.of());
+
   private final Authenticator authenticator;
-  private final Caller caller;
-  private final List<Permission> required;
+  private final AclCache acls;
+  private final Caller presented;
 
   private Principal principal = Principal.ANONYMOUS;
   private Optional<Token> token = Optional.empty();
-  private Optional<Guard> guard = Optional.empty();
+  private Optional<Identity> identity = Optional.empty();
+  private Acl acl = NO_POLICIES;
   private Optional<Fault> denial = Optional.empty();
 
-  Authorization(Authenticator authenticator, Caller caller, List<Permission> required) {
+  /** No state has this version, so nothing is applied without a check. */
+  private Guard guard = new Guard.ByRules(-1);
+
+  private boolean hasSpentUse;
+
+  Authorization(Authenticator authenticator, AclCache acls, Caller presented) {
     this.authenticator = authenticator;
-    this.caller = caller;
-    this.required = required;
+    this.acls = acls;
+    this.presented = presented;
   }
 
-  /** Checks the request against a state. Throws a {@link Fault} if it is denied. */
-  void check(State state, long now) {
+  /** Checks an operation against a state. Throws a {@link Fault} if it is denied. */
+  void check(Operation<?> operation, State state, long now) {
+    denial = Optional.empty();
+    token = Optional.empty();
     try {
-      authenticate(state, now);
-      guard = Optional.of(authorize(state, now));
-      denial = Optional.empty();
+      // Read before the rules: if they change in between, the guard is stale rather than wrong.
+      long rulesVersion = state.rulesVersion();
+      guard = new Guard.ByRules(rulesVersion);
+      authenticate(callerOf(operation), state, now);
+      token.ifPresent(valid -> guard = new Guard.ByToken(rulesVersion, valid.digest(), now));
+      operation.permissions().forEach(this::require);
     } catch (Fault fault) {
       // A public operation only wants the principal for the audit log.
-      if (!required.stream().allMatch(Permission.PUBLIC::equals)) {
+      if (!isPublic(operation)) {
         throw deny(fault);
       }
     }
   }
 
   /** Denies a caller that no state could authenticate, so that it costs no read barrier. */
-  void checkConnection(long now) {
+  void checkConnection(Operation<?> operation, long now) {
+    Caller caller = callerOf(operation);
     try {
-      if (caller.token().isEmpty()) {
+      if (caller.token().isEmpty() && !isPublic(operation)) {
         principal = authenticator.byConnection(caller, now);
       }
     } catch (Fault fault) {
@@ -55,40 +69,84 @@ final class Authorization {
     }
   }
 
+  /** Acts for the identity that a login has established. */
+  void logIn(Identity established, State state) {
+    become(established, state);
+    try {
+      require(Permission.CLIENT);
+    } catch (Fault fault) {
+      throw deny(fault);
+    }
+  }
+
+  private static boolean isPublic(Operation<?> operation) {
+    return operation.permissions().stream().allMatch(Permission.PUBLIC::equals);
+  }
+
+  private Caller callerOf(Operation<?> operation) {
+    return operation.is(Operation.Trait.CERTIFICATE_ONLY) ? presented.withoutToken() : presented;
+  }
+
   /** A token takes precedence over the connection's certificate. */
-  private void authenticate(State state, long now) {
-    token = caller.token().map(digest -> authenticator.byToken(digest, state, now));
-    principal =
-        token
-            .map(valid -> Principal.client(valid.principal(), valid.operator()))
-            .orElseGet(() -> authenticator.byConnection(caller, now));
-  }
-
-  private Guard authorize(State state, long now) {
-    if (!principal.isClient()) {
-      requirePermissions(Grants.NONE);
-      return Guard.NONE;
-    }
-    // Read before the rules: if they change in between, the guard is stale rather than wrong.
-    long rulesVersion = state.access().rulesVersion();
-    requirePermissions(state.access().grants(principal.name()));
-    return token.isPresent()
-        ? new Guard.ByToken(rulesVersion, token.get().digest(), now)
-        : new Guard.ByCertificate(rulesVersion);
-  }
-
-  private void requirePermissions(Grants grants) {
-    for (Permission permission : required) {
-      if (!Policy.permits(principal, grants, permission)) {
-        throw new Fault(
-            Sentinel.NOT_PERMITTED, Policy.explainDenial(principal, grants, permission));
+  private void authenticate(Caller caller, State state, long now) {
+    if (caller.token().isPresent()) {
+      Token valid = authenticator.byToken(caller.token().get(), state, now);
+      token = Optional.of(valid);
+      become(valid.identity(), state);
+      if (valid.hasUseLimit() && !hasSpentUse) {
+        // Unless the token has none left, the pipeline spends one and checks again.
+        throw new Fault(Sentinel.TOKEN_UNKNOWN, "The token has been used up.");
       }
+      return;
     }
+    principal = authenticator.byConnection(caller, now);
+    if (principal.isClient()) {
+      become(authenticator.identityOf(principal.name()), state);
+    } else {
+      identity = Optional.empty();
+      acl = principal.equals(Principal.UNRESTRICTED) ? Acl.ROOT : NO_POLICIES;
+    }
+  }
+
+  private void become(Identity client, State state) {
+    identity = Optional.of(client);
+    principal = client.principal();
+    acl = acls.get(client, state);
+  }
+
+  boolean permits(Permission permission) {
+    return permission.isGrantedTo(principal, acl);
+  }
+
+  private void require(Permission permission) {
+    if (!permits(permission)) {
+      throw new Fault(
+          Sentinel.NOT_PERMITTED, "%s %s.".formatted(principal.name(), lack(permission)));
+    }
+  }
+
+  private String lack(Permission permission) {
+    if (acl.isSuspended()) {
+      return "lost all its permissions to `pawl deny`";
+    }
+    return principal.kind() == Principal.Kind.MEMBER
+        ? "presented a member certificate, which only permits its own cluster traffic"
+        : permission.requirement();
   }
 
   private Fault deny(Fault reason) {
     denial = Optional.of(reason);
     return reason;
+  }
+
+  boolean owesUse() {
+    return denial.isPresent()
+        && !hasSpentUse
+        && token.filter(valid -> valid.hasUseLimit() && !valid.isUsedUp()).isPresent();
+  }
+
+  void useSpent() {
+    hasSpentUse = true;
   }
 
   Principal principal() {
@@ -99,9 +157,13 @@ final class Authorization {
     return token;
   }
 
+  Optional<Identity> identity() {
+    return identity;
+  }
+
   /** What the last successful check relied on. */
   Guard guard() {
-    return guard.orElseThrow();
+    return guard;
   }
 
   /** Why the last check failed, if it did. */

@@ -3,6 +3,7 @@ package io.pawl.app.pipeline;
 
 import static com.google.common.base.Preconditions.checkState;
 import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.pawl.app.pipeline.Operation.Trait;
 import io.pawl.domain.Command;
@@ -13,8 +14,11 @@ import io.pawl.domain.Result.Done;
 import io.pawl.domain.Result.Refused;
 import io.pawl.domain.State;
 import io.pawl.domain.StateMachine;
+import io.pawl.domain.access.Identity;
+import io.pawl.domain.access.Permission;
 import io.pawl.domain.access.Principal;
 import io.pawl.domain.access.Token;
+import io.pawl.domain.access.TokenChange;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.AuditRecord;
@@ -27,6 +31,7 @@ import java.util.HexFormat;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -57,9 +62,14 @@ public final class Context {
   private final Environment environment;
   private final Queues queues;
   private final Request request;
-  private final Operation<?> operation;
+
   private final Authorization authorization;
   private final long deadline;
+
+  private Operation<?> operation;
+
+  /** Whether the mounts that the operation was selected for are those of a state. */
+  private Predicate<State> isRoutedFor = state -> true;
 
   private @Nullable String generatedKey;
   private Optional<Long> version = Optional.empty();
@@ -75,17 +85,26 @@ public final class Context {
       Environment environment,
       Queues queues,
       Request request,
+      Authorization authorization,
       Operation<?> operation,
       long deadline) {
     this.environment = environment;
     this.queues = queues;
     this.request = request;
     this.operation = operation;
-    Caller caller =
-        operation.is(Trait.CERTIFICATE_ONLY) ? request.caller().withoutToken() : request.caller();
-    this.authorization =
-        new Authorization(environment.authenticator(), caller, operation.permissions());
+    this.authorization = authorization;
     this.deadline = deadline;
+  }
+
+  /** Continues the request with another operation. */
+  void select(Operation<?> selected, Predicate<State> routedFor) {
+    operation = selected;
+    isRoutedFor = routedFor;
+    hasStarted = false;
+  }
+
+  Operation<?> operation() {
+    return operation;
   }
 
   public Principal principal() {
@@ -95,6 +114,33 @@ public final class Context {
   /** The token that the request was authenticated with. */
   public Optional<Token> token() {
     return authorization.token();
+  }
+
+  /** The name and the policies of a client. Empty for other principals. */
+  public Optional<Identity> identity() {
+    return authorization.identity();
+  }
+
+  /** The identity that this member gives to a client certificate. */
+  public Identity identityOfCertificate(String name) {
+    return environment.authenticator().identityOf(name);
+  }
+
+  /**
+   * Whether the principal also has this permission, by the rules of the last authorization. This is
+   * for operations whose permissions depend on what they find, such as listings.
+   */
+  public boolean permits(Permission permission) {
+    return authorization.permits(permission);
+  }
+
+  /**
+   * Continues a {@linkplain Operation#login login} whose credential has been verified, and audits
+   * its intent. Fails if the principal is suspended.
+   */
+  public CompletableFuture<Void> loggedIn(Identity identity) {
+    authorization.logIn(identity, state());
+    return start();
   }
 
   /** This member's wall clock, in Unix milliseconds. */
@@ -196,7 +242,16 @@ public final class Context {
 
   /** Authorizes the request against a state that this node does not serve. */
   public void authorize(State state) {
-    authorization.check(state, now());
+    requireRouted(state);
+    authorization.check(operation, state, now());
+    // The state keeps advancing, and the guard must not be newer than the mounts that it protects.
+    requireRouted(state);
+  }
+
+  private void requireRouted(State state) {
+    if (!isRoutedFor.test(state)) {
+      throw new Fault(Sentinel.MOUNT_CHANGED, "The mount was added, removed or changed.");
+    }
   }
 
   /** Tells the pipeline that a stream has ended, long after its operation returned. */
@@ -244,9 +299,44 @@ public final class Context {
   private CompletableFuture<Result> propose(RequestId id, Command command) {
     checkState(operation.writes(), "%s may not propose.", operation.name());
     Proposal proposal = new Proposal(id, command, authorization.guard());
+    return submit(proposal).thenApply(result -> observe(id, result));
+  }
+
+  private CompletableFuture<Result> submit(Proposal proposal) {
     ReplicatedLog log = environment.log().orElseThrow();
-    return inTurn(queues.proposals(), Queues.weight(request, proposal), () -> log.propose(proposal))
-        .thenApply(result -> observe(id, result));
+    return inTurn(
+        queues.proposals(), Queues.weight(request, proposal), () -> log.propose(proposal));
+  }
+
+  /** Whether the last authorization failed only because the token's uses are counted. */
+  boolean owesTokenUse() {
+    return authorization.owesUse();
+  }
+
+  /** Commits one use of the token. Only the log can decide which requests get the last ones. */
+  CompletableFuture<Void> spendTokenUse() {
+    TokenChange use = new TokenChange.Use(token().orElseThrow().digest(), now());
+    return spend(
+        new Proposal(
+            environment.entropy().requestId(state().revision()), new Command.ChangeTokens(use)));
+  }
+
+  private CompletableFuture<Void> spend(Proposal use) {
+    return submit(use)
+        .thenCompose(
+            result -> {
+              if (result instanceof Result.Unknown
+                  || (result instanceof Refused refused
+                      && refused.sentinel() == Sentinel.NO_LEADER)) {
+                return isOverdue()
+                    ? failedFuture(
+                        new Fault(Sentinel.NO_LEADER, "The use of the token could not be counted."))
+                    : after(Pipeline.RETRY_DELAY).thenCompose(elapsed -> spend(use));
+              }
+              result.orThrow();
+              authorization.useSpent();
+              return completedFuture(null);
+            });
   }
 
   private Result observe(RequestId id, Result result) {
@@ -295,11 +385,15 @@ public final class Context {
   }
 
   void checkConnection() {
-    authorization.checkConnection(now());
+    authorization.checkConnection(operation, now());
+  }
+
+  CompletableFuture<Void> auditIntent() {
+    return operation.is(Trait.LOGIN) ? completedFuture(null) : start();
   }
 
   /** Notes that the request is authorized. Audits the intent of a write, once for all attempts. */
-  CompletableFuture<Void> auditIntent() {
+  private CompletableFuture<Void> start() {
     boolean isFirstAttempt = !hasStarted;
     hasStarted = true;
     return isFirstAttempt && operation.writes()

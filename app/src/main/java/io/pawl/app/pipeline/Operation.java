@@ -7,12 +7,12 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 import io.pawl.domain.Guard;
 import io.pawl.domain.access.Permission;
 import io.pawl.domain.fault.Fault;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * A use case, together with the permissions it requires. It does nothing until the {@link Pipeline}
@@ -38,7 +38,8 @@ public final class Operation<T> {
     AUDIT_ONLY_IF_DENIED,
     REFUSES,
     OUTLASTS_AUDIT_LOG,
-    CERTIFICATE_ONLY
+    CERTIFICATE_ONLY,
+    LOGIN
   }
 
   private Operation(
@@ -57,9 +58,7 @@ public final class Operation<T> {
 
   static <T> Operation<T> of(
       String name, List<Permission> permissions, Set<Trait> traits, Body<T> body) {
-    List<String> values = new ArrayList<>();
-    permissions.forEach(permission -> permission.values().ifPresent(values::add));
-    return new Operation<>(name, List.copyOf(permissions), values, traits, body);
+    return new Operation<>(name, List.copyOf(permissions), List.of(), traits, body);
   }
 
   /** A linearizable read. It is authorized and run after a read barrier. */
@@ -85,6 +84,18 @@ public final class Operation<T> {
     return of(name, List.of(permission), EnumSet.of(Trait.WRITES, Trait.BARRIER_FIRST), body);
   }
 
+  /**
+   * Exchanges a credential in the request for a token. It ignores a bearer token, and counts as an
+   * unauthenticated request until its body calls {@link Context#loggedIn}.
+   */
+  public static <T> Operation<T> login(String name, Body<T> body) {
+    return of(
+        name,
+        List.of(Permission.PUBLIC),
+        EnumSet.of(Trait.WRITES, Trait.BARRIER_FIRST, Trait.CERTIFICATE_ONLY, Trait.LOGIN),
+        body);
+  }
+
   /** A read that works without a quorum. It is authorized against this member's own state. */
   public static <T> Operation<T> localRead(String name, Permission permission, Body<T> body) {
     return of(name, List.of(permission), EnumSet.of(Trait.LOCAL), body);
@@ -107,9 +118,23 @@ public final class Operation<T> {
         context -> failedFuture(reason));
   }
 
+  /** Like {@link #refused}, for a refusal that a lagging member could get wrong. */
+  public static <T> Operation<T> refusedAfterBarrier(Permission permission, Fault reason) {
+    return of(
+        "refused",
+        List.of(permission),
+        EnumSet.of(Trait.BARRIER_FIRST, Trait.REFUSES),
+        context -> failedFuture(reason));
+  }
+
+  /** Requires a further permission. */
+  public Operation<T> requiring(Permission permission) {
+    List<Permission> all = Stream.concat(permissions.stream(), Stream.of(permission)).toList();
+    return new Operation<>(name, all, resources, traits, body);
+  }
+
   /**
-   * Names what the operation concerns, by default the values in its permissions. The names appear
-   * in the audit log and scope the idempotency key.
+   * Names what the operation concerns, for the audit log. The names also scope the idempotency key.
    */
   public Operation<T> withResources(String... names) {
     return new Operation<>(name, permissions, List.of(names), traits, body);

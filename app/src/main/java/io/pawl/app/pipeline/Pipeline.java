@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,20 +36,21 @@ import org.slf4j.LoggerFactory;
 public final class Pipeline {
   private static final Logger LOG = LoggerFactory.getLogger(Pipeline.class);
   private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(10);
-  private static final Duration RETRY_DELAY = Duration.ofMillis(50);
+  static final Duration RETRY_DELAY = Duration.ofMillis(50);
 
   /** A longer body is only parsed for a caller that is known to have a valid credential. */
-  private static final int MAX_UNAUTHENTICATED_BODY_BYTES = 4 << 10;
+  private static final int MAX_UNAUTHENTICATED_BODY_BYTES = 16 << 10;
 
   private static final Operation<Void> AUTHENTICATION =
       Operation.of(
           "authenticate",
-          List.of(Permission.CLUSTER_STATUS),
+          List.of(Permission.AUTHENTICATED),
           EnumSet.of(Trait.AUDIT_ONLY_IF_DENIED),
           context -> completedFuture(null));
 
   private final Environment environment;
   private final Queues queues = new Queues();
+  private final AclCache acls = new AclCache();
 
   public Pipeline(Environment environment) {
     this.environment = environment;
@@ -68,17 +69,32 @@ public final class Pipeline {
    * @param parser selects the operation. It reports a malformed request with a {@link Fault} or an
    *     {@link IllegalArgumentException}
    */
-  public <T> CompletableFuture<Outcome<T>> run(Request request, Supplier<Operation<T>> parser) {
+  public <T> CompletableFuture<Outcome<T>> run(
+      Request request, Function<MountLookup, Operation<T>> parser) {
     long start = environment.scheduler().nanos();
-    if (request.length() <= MAX_UNAUTHENTICATED_BODY_BYTES
-        || request.caller().certificate().isPresent()) {
-      return run(request, parse(parser), start);
-    }
-    Context context = context(request, AUTHENTICATION, start);
-    return attempt(context, AUTHENTICATION, false)
-        .thenCompose(authenticated -> run(request, parse(parser), start))
-        .exceptionallyCompose(
-            denial -> finish(context, AUTHENTICATION, failure(context, denial), start));
+    Authorization authorization =
+        new Authorization(environment.authenticator(), acls, request.caller());
+    Context context =
+        new Context(
+            environment,
+            queues,
+            request,
+            authorization,
+            AUTHENTICATION,
+            start + RETRY_TIMEOUT.toNanos());
+    boolean mayParse =
+        request.length() <= MAX_UNAUTHENTICATED_BODY_BYTES
+            || request.caller().certificate().isPresent();
+    CompletableFuture<T> result =
+        mayParse
+            ? execute(context, parser)
+            : attempt(context, AUTHENTICATION, false)
+                .thenCompose(known -> execute(context, parser));
+    return result
+        .<Outcome<T>>handle(
+            (value, thrown) ->
+                thrown == null ? new Outcome.Success<>(value) : failure(context, thrown))
+        .thenCompose(outcome -> finish(context, outcome, start));
   }
 
   /** Audits and counts a request that the server rejected before it could be authorized. */
@@ -90,26 +106,29 @@ public final class Pipeline {
   }
 
   /** Anonymous callers learn nothing from the parser: they are denied before the refusal runs. */
-  private static <T> Operation<T> parse(Supplier<Operation<T>> parser) {
+  private static <T> Operation<T> parse(
+      Function<MountLookup, Operation<T>> parser, MountLookup mounts) {
     try {
-      return parser.get();
+      return parser.apply(mounts);
     } catch (RuntimeException e) {
-      return Operation.refused(Permission.CLUSTER_STATUS, faultOf(e));
+      return Operation.refused(Permission.AUTHENTICATED, faultOf(e));
     }
   }
 
-  private <T> CompletableFuture<Outcome<T>> run(
-      Request request, Operation<T> operation, long start) {
-    Context context = context(request, operation, start);
+  /** Starts over if a mount that the parser relied on turns out to have changed. */
+  private <T> CompletableFuture<T> execute(
+      Context context, Function<MountLookup, Operation<T>> parser) {
+    MountLookup mounts = new MountLookup(context.state());
+    Operation<T> operation = parse(parser, mounts);
+    context.select(operation, mounts::isCurrentIn);
     return attempt(context, operation, operation.is(Trait.BARRIER_FIRST))
-        .<Outcome<T>>handle(
-            (value, thrown) ->
-                thrown == null ? new Outcome.Success<>(value) : failure(context, thrown))
-        .thenCompose(outcome -> finish(context, operation, outcome, start));
-  }
-
-  private Context context(Request request, Operation<?> operation, long start) {
-    return new Context(environment, queues, request, operation, start + RETRY_TIMEOUT.toNanos());
+        .exceptionallyCompose(
+            thrown ->
+                faultOf(thrown).sentinel() == Sentinel.MOUNT_CHANGED
+                        && !context.isOverdue()
+                        && !context.mayHaveTakenEffect()
+                    ? execute(context, parser)
+                    : failedFuture(thrown));
   }
 
   private <T> CompletableFuture<T> attempt(
@@ -153,6 +172,11 @@ public final class Pipeline {
     if (context.isOverdue() || fault.sentinel() == Sentinel.NOT_AUTHENTICATED) {
       return failedFuture(fault);
     }
+    if (context.owesTokenUse()) {
+      return context
+          .spendTokenUse()
+          .thenCompose(spent -> attempt(context, operation, operation.is(Trait.BARRIER_FIRST)));
+    }
     if (operation.is(Trait.LOCAL)) {
       // A denial may be outdated, but without a quorum it stands.
       return context.isDenied() && !context.isConfirmed()
@@ -167,7 +191,8 @@ public final class Pipeline {
       case AUTHORIZATION_STALE, KEY_REPLACED -> attempt(context, operation, true);
       case OVERLOADED ->
           context.mayHaveTakenEffect() ? retryLater(context, operation) : failedFuture(fault);
-      case TRAIL_FAILED, INTERNAL_ERROR, NOT_INITIALIZED, STORE_CORRUPTED -> failedFuture(fault);
+      case MOUNT_CHANGED, TRAIL_FAILED, INTERNAL_ERROR, NOT_INITIALIZED, STORE_CORRUPTED ->
+          failedFuture(fault);
       default -> context.isConfirmed() ? failedFuture(fault) : attempt(context, operation, true);
     };
   }
@@ -192,7 +217,8 @@ public final class Pipeline {
    * has already been audited as started, and its caller must learn the outcome.
    */
   private <T> CompletableFuture<Outcome<T>> finish(
-      Context context, Operation<?> operation, Outcome<T> outcome, long start) {
+      Context context, Outcome<T> outcome, long start) {
+    Operation<?> operation = context.operation();
     return context
         .audit(labelOf(outcome))
         .handle(

@@ -2,6 +2,7 @@
 package io.pawl.app.service;
 
 import io.pawl.app.service.auth.AccessService;
+import io.pawl.app.service.auth.PolicyService;
 import io.pawl.app.service.auth.TokenService;
 import io.pawl.app.service.cluster.BackupService;
 import io.pawl.app.service.cluster.CompactionService;
@@ -9,6 +10,7 @@ import io.pawl.app.service.cluster.MembershipService;
 import io.pawl.app.service.cluster.StatusService;
 import io.pawl.app.service.keys.KeyService;
 import io.pawl.app.service.keys.WriterService;
+import io.pawl.app.service.mounts.MountService;
 import io.pawl.app.service.values.Reencryption;
 import io.pawl.app.service.values.ValueReads;
 import io.pawl.app.service.values.ValueWrites;
@@ -22,6 +24,8 @@ public record Services(
     WriterService writers,
     TokenService tokens,
     AccessService access,
+    PolicyService policies,
+    MountService mounts,
     StatusService status,
     MembershipService membership,
     CompactionService compaction,

@@ -97,7 +97,7 @@ final class ClusterCommandsTest {
   void tokens_and_permissions_can_be_granted_listed_and_revoked() {
     assertThat(pawl("token", "create", "alice", "--ttl", "30d").out()).matches("pawl_[\\w-]{32}\n");
     String listed = pawl("token", "list").out();
-    assertThat(listed).containsPattern("\\w+  alice +no ");
+    assertThat(listed).containsPattern("\\w+  alice +default,principal:alice  ");
     String id = listed.replaceAll("(?s).*?(\\w+)  alice.*", "$1");
     assertThat(pawl("token", "revoke", id).out()).isEqualTo("revoked: " + id + "\n");
     assertThat(pawl("token", "revoke", id).err()).startsWith("TOKEN_NOT_FOUND: ");
@@ -105,14 +105,15 @@ final class ClusterCommandsTest {
     assertThat(pawl("allow", "alice", "read", "app/").out()).isEqualTo("alice may read app/\n");
     pawl("allow", "alice", "write", "app/mail/");
     assertThat(pawl("access").out())
-        .isEqualTo("alice  write  alice/\nalice  read   app/\nalice  write  app/mail/\n");
+        .startsWith("alice  secret/data/app/*  read\n")
+        .contains("alice  secret/data/app/mail/*  create, read, update, patch, delete\n");
     assertThat(pawl("deny", "alice", "app/").out()).contains("no longer has a rule for app/");
     assertThat(pawl("deny", "alice", "app/").err()).startsWith("RULE_UNKNOWN: ");
     pawl("deny", "alice");
     assertThat(pawl("access", "alice").out()).isEqualTo("alice  denied\n");
-    assertThat(pawl("allow", "alice").out()).isEqualTo("alice has its default access\n");
+    assertThat(pawl("allow", "alice").out()).isEqualTo("alice is no longer denied\n");
     assertThat(pawl("access").out()).isEmpty();
-    assertThat(pawl("access", "alice").out()).isEqualTo("alice  write  alice/\n");
+    assertThat(pawl("access", "alice").out()).isEqualTo("alice  no rules\n");
     assertThat(pawl("allow", "alice", "read").err()).contains("Missing PREFIX.");
   }
 

@@ -10,7 +10,7 @@ import io.pawl.app.client.ClusterApi;
 import io.pawl.app.client.KeyApi;
 import io.pawl.app.client.ValueApi;
 import io.pawl.app.json.Json;
-import io.pawl.domain.access.Rule;
+import io.pawl.domain.access.Level;
 import io.pawl.domain.wire.Bytes;
 import java.time.Instant;
 import java.util.Comparator;
@@ -39,7 +39,7 @@ final class JsonTarget implements FuzzTarget {
     return Stream.of(
             Json.write(new ValueApi.Transaction(List.of(binary, ValueApi.Change.delete("b")))),
             Json.write(new ValueApi.History("a", List.of(version))),
-            Json.write(new AccessApi.Rule(Rule.Level.READ, "a/")),
+            Json.write(new AccessApi.Grant(Level.READ, "a/")),
             "[null, true, -1.5e3, 18446744073709551616, {\"\\ud83d\\ude00\": \"\\n\"}]")
         .map(Bytes::utf8)
         .toList();

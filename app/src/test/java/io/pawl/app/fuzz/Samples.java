@@ -2,6 +2,8 @@
 package io.pawl.app.fuzz;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedMap;
+import io.pawl.app.service.AccessFixtures;
 import io.pawl.app.service.InMemoryMember;
 import io.pawl.domain.Command;
 import io.pawl.domain.Command.Bootstrap;
@@ -13,9 +15,13 @@ import io.pawl.domain.RequestId;
 import io.pawl.domain.Result;
 import io.pawl.domain.State;
 import io.pawl.domain.StateMachine;
-import io.pawl.domain.access.AccessChange;
-import io.pawl.domain.access.Rule;
+import io.pawl.domain.access.Identity;
+import io.pawl.domain.access.Level;
+import io.pawl.domain.access.Lifetime;
+import io.pawl.domain.access.PolicyName;
 import io.pawl.domain.access.Token;
+import io.pawl.domain.access.TokenChange;
+import io.pawl.domain.access.TokenSpec;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
@@ -38,6 +44,7 @@ import io.pawl.domain.writer.Registration;
 import io.pawl.ports.contract.InMemoryStore;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
@@ -51,8 +58,19 @@ public final class Samples {
   private static final CreatedAt.Recorded TIME = new CreatedAt.Recorded(5);
   private static final ValueName NAME = new ValueName("app/a");
   private static final ValueName OTHER = new ValueName("app/b");
-  private static final Token TOKEN = new Token(Token.digestOf("app"), "app", false, 5, 9);
-  private static final Token REVOKED = new Token(Token.digestOf("ops"), "ops", true, 5, 0);
+  private static final Token PARENT = AccessFixtures.token("ops", "ops", true);
+  private static final Token CHILD =
+      Token.issue(
+          Token.digestOf("app"),
+          new TokenSpec(
+              Identity.named("app", false),
+              Lifetime.of(4, 0, 20, 0, true),
+              2,
+              "label",
+              ImmutableSortedMap.of("team", "a"),
+              Optional.empty()),
+          Optional.of(PARENT.digest()),
+          5);
 
   /** One proposal per entry. Some are refused. */
   public static final ImmutableList<Proposal> LOG = log();
@@ -81,13 +99,15 @@ public final class Samples {
             TIME, Command.Rotate.Kind.ROTATE, Purpose.STORAGE, key(ROTATED, 3), writer(ROTATED, 0)),
         write(new ValueChange.Reencrypt(NAME, 1, 4, envelope(ROTATED))),
         new Command.Rewrap(TIME, List.of(key(STORAGE, 4), key(RAFT, 5), key(ROTATED, 6))),
-        new Command.ChangeAccess(new AccessChange.CreateToken(REVOKED, List.of(TOKEN.digest()))),
-        new Command.ChangeAccess(new AccessChange.CreateToken(TOKEN, List.of())),
-        new Command.ChangeAccess(new AccessChange.RevokeToken(REVOKED.digest())),
-        new Command.ChangeAccess(new AccessChange.Allow("app", new Rule(Rule.Level.READ, "x/"))),
-        new Command.ChangeAccess(new AccessChange.RemoveRules("app", "y/")),
-        new Command.ChangeAccess(new AccessChange.Deny("ops")),
-        new Command.ChangeAccess(new AccessChange.Restore("app")));
+        AccessFixtures.create(PARENT),
+        AccessFixtures.create(CHILD),
+        new Command.ChangeTokens(new TokenChange.Use(CHILD.digest(), 6)),
+        new Command.ChangeTokens(new TokenChange.Renew(CHILD.digest(), 7, 10)),
+        new Command.ChangeTokens(new TokenChange.Sweep(8, List.of(CHILD.digest()))),
+        AccessFixtures.revoke("ops"),
+        AccessFixtures.allow("app", Level.READ, "x/"),
+        AccessFixtures.deny("ops"),
+        new Command.DeletePolicy(PolicyName.ownedBy("ops")));
   }
 
   /** Returns a new store to which the whole log has been applied. */

@@ -9,8 +9,10 @@ import io.pawl.app.fuzz.FixedEntropy;
 import io.pawl.app.http.v1.NativeApi;
 import io.pawl.app.http.vault.VaultApi;
 import io.pawl.app.pipeline.Caller;
+import io.pawl.app.pipeline.MountLookups;
 import io.pawl.app.pipeline.Request;
 import io.pawl.app.replica.StoreApplier;
+import io.pawl.app.service.AccessFixtures;
 import io.pawl.app.service.InMemoryMember;
 import io.pawl.app.service.Services;
 import io.pawl.app.service.cluster.BackupService;
@@ -19,8 +21,8 @@ import io.pawl.app.service.values.Edit;
 import io.pawl.domain.Command;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.RequestId;
-import io.pawl.domain.access.AccessChange;
-import io.pawl.domain.access.Token;
+import io.pawl.domain.State;
+import io.pawl.domain.access.Level;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.value.ValueChange.Condition;
@@ -49,19 +51,21 @@ final class FuzzedMember {
   private final VirtualTime time = new VirtualTime();
   private final List<Proposal> proposals = new ArrayList<>();
   private final List<Fault> errors = new ArrayList<>();
+  private final StoreApplier applier = InMemoryMember.applier(new InMemoryStore());
   private final InMemoryLog log;
   private final InMemoryMember member;
   private final Router router;
   private boolean hasServedWatch;
 
   FuzzedMember() {
-    StoreApplier applier = InMemoryMember.applier(new InMemoryStore());
+
     log = new InMemoryCluster(time, new Random(1), List.of(SELF)).start(SELF, applier);
     member = new InMemoryMember(SELF, log, applier, time, new FixedEntropy());
     time.runUntil(() -> log.leader().isPresent());
     time.await(member.bootstrap()).orThrow();
     createToken(APPLICATION_TOKEN, "app", false);
     createToken(OPERATOR_TOKEN, "ops", true);
+    commit(AccessFixtures.allow("app", Level.WRITE, "app/"));
     put("app/a", "{\"a\":{\"b\":1}}");
     put("ops/a", SECRET);
     log.setObserver((proposal, result) -> proposals.add(proposal));
@@ -79,9 +83,12 @@ final class FuzzedMember {
   }
 
   private void createToken(String secret, String name, boolean isOperator) {
-    Token token = new Token(Token.digestOf(secret), name, isOperator, 0, 0);
-    Command create = new Command.ChangeAccess(new AccessChange.CreateToken(token, List.of()));
-    time.await(log.propose(new Proposal(RequestId.of(name, "0-00000000"), create))).orThrow();
+    commit(AccessFixtures.create(AccessFixtures.token(secret, name, isOperator)));
+  }
+
+  private void commit(Command command) {
+    time.await(log.propose(new Proposal(new RequestId(0, -1, applier.revision()), command)))
+        .orThrow();
   }
 
   private void put(String name, String plaintext) {
@@ -110,7 +117,8 @@ final class FuzzedMember {
               errors.add(fault);
               return api.error(call, fault);
             });
-    recording.otherwise(api::operation);
+    recording.otherwise(
+        call -> api.operation(call, MountLookups.in(new State(applier.readableState()))));
     return recording;
   }
 

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.handler.codec.http.DefaultHttpHeaders;
-import io.pawl.app.client.AccessApi;
 import io.pawl.app.client.ClusterApi;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.json.Json;
@@ -14,15 +13,18 @@ import io.pawl.app.kek.KekSource;
 import io.pawl.app.pipeline.Account;
 import io.pawl.app.pipeline.MemoryBudget;
 import io.pawl.app.pipeline.MemoryBudget.Lease;
+import io.pawl.app.pipeline.MountLookups;
 import io.pawl.app.pipeline.Operation;
 import io.pawl.app.replica.SnapshotFile;
 import io.pawl.app.serve.TestHttpClient;
 import io.pawl.app.serve.TestNode;
+import io.pawl.domain.State;
 import io.pawl.domain.access.Permission;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Kek;
+import io.pawl.ports.contract.InMemoryStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
@@ -134,7 +136,7 @@ final class HttpServerTest {
   @Test
   void a_principal_that_exceeds_its_share_of_memory_is_refused_and_others_are_served()
       throws IOException {
-    String token = createToken("greedy");
+    String token = http.createToken("greedy").token();
     String upload =
         "PUT /v1/values/greedy/a HTTP/1.1\r\nX-Vault-Token: %s\r\nContent-Length: 2000000\r\n"
                 .formatted(token)
@@ -165,12 +167,6 @@ final class HttpServerTest {
     TestHttpClient.await(
         () -> "the memory of the closed connections is released",
         () -> statusOf("GET", "/v1/secret/data/greedy/nested", "", token) == 200);
-  }
-
-  private static String createToken(String name) {
-    String spec = "{\"name\": \"%s\", \"operator\": false}".formatted(name);
-    byte[] created = http.send("POST", "/v1/tokens", spec).body().getBytes(StandardCharsets.UTF_8);
-    return Json.readResponse(created, AccessApi.CreateTokenResponse.class).token();
   }
 
   /** Uses a new connection, because a refusal delays the next request on the same one. */
@@ -217,7 +213,8 @@ final class HttpServerTest {
     assertThatThrownBy(
             () ->
                 routes.operation(
-                    new Call("GET", "/", new DefaultHttpHeaders(), Bytes.EMPTY, lease)))
+                    new Call("GET", "/", new DefaultHttpHeaders(), Bytes.EMPTY, lease),
+                    MountLookups.in(new State(new InMemoryStore()))))
         .isInstanceOf(IllegalStateException.class);
   }
 

@@ -12,6 +12,7 @@ import io.pawl.app.serve.TestNode;
 import io.pawl.app.tls.Credentials;
 import io.pawl.app.tls.TestCa;
 import io.pawl.app.tls.TlsFiles;
+import io.pawl.domain.access.Level;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -56,6 +57,11 @@ final class MutualTlsTest {
             nodeTls.withAuthorities(clientCa.file()), memberCa.file(), Set.of("ops"), false);
     node.start();
     TestHttpClient operator = clientFor("ops");
+    try (PawlClient admin =
+        PawlClient.connect(ClientSettings.of(operator.url(), files("ops").context()))) {
+      admin.access().allow("billing", Level.WRITE, "billing/");
+      admin.access().allow("jürgen", Level.WRITE, "jürgen/");
+    }
     assertThat(operator.put("billing/a", "1").statusCode()).isEqualTo(204);
     assertThat(operator.put("other/a", "2").statusCode()).isEqualTo(204);
   }
@@ -89,6 +95,7 @@ final class MutualTlsTest {
     "billing, GET, /v1/changes, 403",
     "billing/worker, GET, /v1/values/billing/worker/a, 403",
     "billing/worker, PUT, /v1/values/billing/worker/a, 403",
+    "other, GET, /v1/values/other/a, 403",
     "ops, GET, /v1/values/other/a, 200",
   })
   void access_depends_on_the_principal_in_the_certificate(
@@ -150,8 +157,8 @@ final class MutualTlsTest {
   @CsvSource({
     "POST, /v1/access/a, '{\"level\": \"read\", \"prefix\": \"%s\"}'",
     "POST, /v1/tokens, '{\"name\": \"%s\", \"operator\": false}'",
-    "DELETE, /v1/access/%.513s, ''",
-    "DELETE, /v1/access/a?prefix=%.513s, ''",
+    "DELETE, /v1/access/%.1025s, ''",
+    "DELETE, /v1/access/a?prefix=%.1025s, ''",
   })
   void a_name_or_prefix_that_is_too_long_is_refused(String method, String target, String body) {
     String oversized = "a".repeat(1 << 16);

@@ -23,8 +23,12 @@ import io.pawl.app.service.cluster.InitService;
 import io.pawl.app.service.cluster.StandbyService;
 import io.pawl.app.tls.Credentials;
 import io.pawl.app.tls.TestCa;
+import io.pawl.domain.access.Capability;
+import io.pawl.domain.access.Level;
+import io.pawl.domain.access.Rule;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.mount.Mount;
 import io.pawl.ports.AuditRecord;
 import io.pawl.ports.Member;
 import java.io.IOException;
@@ -133,6 +137,14 @@ final class RouteAccessTest {
     revokedToken = revoked.token();
     operator.access().revokeToken(revoked.id());
     operator.access().deny("oscar");
+    Map<String, String> writer =
+        Map.of("policy", Rule.of("sys/writers/app", Capability.READ, Capability.UPDATE).toString());
+    assertThat(
+            connection(0, Sender.OPERATOR)
+                .send("PUT", "/v1/sys/policy/principal:app", Json.write(writer))
+                .statusCode())
+        .isEqualTo(204);
+    operator.access().allow("app", Level.WRITE, "app/");
   }
 
   @AfterAll
@@ -142,7 +154,7 @@ final class RouteAccessTest {
   }
 
   @Test
-  void every_route_has_an_expectation() throws Exception {
+  void every_route_has_an_expectation_and_the_native_paths_are_reserved() throws Exception {
     // Declaring routes does not call the services, so they can be null.
     Constructor<?> constructor = Services.class.getDeclaredConstructors()[0];
     Services none = (Services) constructor.newInstance(new Object[constructor.getParameterCount()]);
@@ -158,6 +170,11 @@ final class RouteAccessTest {
 
     assertThat(expectations().map(Expectation::route))
         .containsExactlyInAnyOrderElementsOf(declared);
+    assertThat(NativeApi.ofMember(none, init).declared())
+        .as("Native routes, whose paths no mount may take")
+        .map(route -> route.substring(route.indexOf(' ') + 1))
+        .filteredOn(path -> path.startsWith("/v1/"))
+        .allMatch(RouteAccessTest::isReserved);
   }
 
   @TestFactory
@@ -244,8 +261,11 @@ final class RouteAccessTest {
     List<String> result = Splitter.on(' ').splitToList(expected.result() + " ok");
     return switch (result.get(0)) {
       case "standby" -> List.of(member == cluster.leader() ? "200" : "429", "ok");
+      case "consumes" -> List.of("204", "ok");
       case "token" ->
-          sender.hasCertificate ? List.of("404", "TOKEN_NOT_FOUND") : List.of("204", "ok");
+          sender.hasCertificate
+              ? List.of("403", "TOKEN_NOT_FOUND")
+              : List.of("400", "TOKEN_NOT_RENEWABLE");
       default -> result;
     };
   }
@@ -254,10 +274,14 @@ final class RouteAccessTest {
     if (!principal.isEmpty()) {
       return List.of("403", "NOT_PERMITTED");
     }
-    boolean isVault = expected.target().matches("/v1/(secret|auth|sys)/.*");
+    boolean isVault = expected.target().startsWith("/v1/") && !isReserved(expected.target());
     boolean hasNoCredential = sender == Sender.ANONYMOUS || expected.audience().endsWith("-cert");
     return List.of(
         isVault ? "403" : "401", hasNoCredential ? "NOT_AUTHENTICATED" : "TOKEN_UNKNOWN");
+  }
+
+  private static boolean isReserved(String target) {
+    return Mount.isReserved(Splitter.on('?').splitToList(target).get(0).substring("/v1/".length()));
   }
 
   private static String[] headers(Sender sender, Expectation expected) {
@@ -269,7 +293,7 @@ final class RouteAccessTest {
           case INVALID_TOKEN -> "pawl_invalid";
           case REVOKED_TOKEN -> revokedToken;
           default ->
-              expected.result().equals("token")
+              expected.result().equals("consumes")
                   ? issue(sender)
                   : TOKENS.computeIfAbsent(sender, RouteAccessTest::issue);
         };

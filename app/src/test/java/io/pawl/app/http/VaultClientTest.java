@@ -232,8 +232,8 @@ final class VaultClientTest {
 
   @Test
   void an_unsupported_endpoint_and_an_invalid_token_get_clear_errors() {
-    assertThat(run("vault secrets list", pawlEnv))
-        .contains("Pawl supports Vault's KV version 2 engine at secret/")
+    assertThat(run("vault audit list", pawlEnv))
+        .contains("Pawl does not implement this part of Vault's API")
         .endsWith("exit 2");
     assertThat(run("VAULT_TOKEN=wrong vault kv get secret/a", pawlEnv))
         .contains("Code: 403", "TOKEN_UNKNOWN")

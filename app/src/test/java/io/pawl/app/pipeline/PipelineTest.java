@@ -10,19 +10,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.pawl.app.pipeline.MemoryBudget.Lease;
+import io.pawl.app.service.AccessFixtures;
 import io.pawl.app.service.InMemoryMember;
 import io.pawl.app.service.ScriptedFollower;
+import io.pawl.app.service.auth.TokenRef;
 import io.pawl.app.service.cluster.MembershipService;
 import io.pawl.app.service.keys.WriterService;
 import io.pawl.app.service.values.Edit;
 import io.pawl.app.service.values.ValueWrites;
-import io.pawl.domain.Command.ChangeAccess;
 import io.pawl.domain.Result;
 import io.pawl.domain.Result.Done;
 import io.pawl.domain.State;
-import io.pawl.domain.access.AccessChange;
+import io.pawl.domain.access.Capability;
+import io.pawl.domain.access.Identity;
+import io.pawl.domain.access.Level;
 import io.pawl.domain.access.Permission;
-import io.pawl.domain.access.Token;
+import io.pawl.domain.access.Rule;
+import io.pawl.domain.access.TokenSpec;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
@@ -34,7 +38,6 @@ import io.pawl.domain.writer.Incarnation;
 import io.pawl.domain.writer.LocalEpoch;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.AuditRecord;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -57,6 +60,7 @@ final class PipelineTest {
 
   PipelineTest() {
     createToken("app's token");
+    follower.commitElsewhere(AccessFixtures.allow("app", Level.WRITE, "app/"));
     follower.succeed(put("first"));
     follower.catchUp();
     member.auditLog.clear();
@@ -91,7 +95,7 @@ final class PipelineTest {
     Operation<String> slow =
         Operation.read(
             "slow",
-            Permission.readValues("app/"),
+            Permission.CLIENT,
             context -> {
               // These two take the principal's turns.
               var unused = context.blocking(() -> "first");
@@ -127,7 +131,7 @@ final class PipelineTest {
 
   @Test
   void a_denied_principal_cannot_write() {
-    follower.commitElsewhere(new ChangeAccess(new AccessChange.Deny("app")));
+    follower.commitElsewhere(AccessFixtures.deny("app"));
 
     assertFails(follower.run(certificate("app"), put("second")), Sentinel.NOT_PERMITTED);
     assertThat(read()).isEqualTo("first");
@@ -137,7 +141,7 @@ final class PipelineTest {
   void a_write_that_proposes_nothing_is_authorized_again_after_a_barrier() {
     revoke();
     Operation<String> idle =
-        Operation.write("idle", Permission.writeValue(NAME), context -> completedFuture("done"));
+        Operation.write("idle", Permission.CLIENT, context -> completedFuture("done"));
 
     assertFails(follower.run(APP, idle), Sentinel.TOKEN_UNKNOWN);
   }
@@ -160,7 +164,7 @@ final class PipelineTest {
 
   @Test
   void a_change_to_unrelated_rules_only_delays_a_write() {
-    follower.commitElsewhere(new ChangeAccess(new AccessChange.Deny("other")));
+    follower.commitElsewhere(AccessFixtures.deny("other"));
 
     assertThat(resultOf(follower.run(APP, put("second"))).version()).isEqualTo(2);
     assertThat(outcomes()).containsExactly("started", "ok");
@@ -206,10 +210,13 @@ final class PipelineTest {
   @Test
   void a_retried_token_creation_returns_the_token_that_was_stored() {
     loseNextResponse(() -> {});
-    String secret = follower.succeed(member.tokens.create("app", false, Duration.ZERO)).secret();
+    String secret =
+        follower
+            .succeed(member.tokens.create(TokenSpec.of(Identity.named("app", false), 0)))
+            .secret();
 
     assertThat(follower.run(token(secret), put("second"))).isInstanceOf(Outcome.Success.class);
-    assertThat(follower.succeed(member.tokens.list(Bytes.EMPTY)).items()).hasSize(2);
+    assertThat(follower.succeed(member.tokens.list(Bytes.EMPTY)).tokens()).hasSize(2);
   }
 
   @Test
@@ -263,10 +270,11 @@ final class PipelineTest {
   void two_tokens_can_revoke_themselves_with_the_same_idempotency_key() {
     createToken("other");
     for (Caller caller : List.of(APP, token("other"))) {
-      var unused = resultOf(follower.run(caller, KEY, 0, member.tokens::revokeSelf));
+      var unused =
+          resultOf(follower.run(caller, KEY, 0, () -> member.tokens.revoke(new TokenRef.Self())));
     }
 
-    assertThat(follower.succeed(member.tokens.list(Bytes.EMPTY)).items()).isEmpty();
+    assertThat(follower.succeed(member.tokens.list(Bytes.EMPTY)).tokens()).isEmpty();
   }
 
   @Test
@@ -279,6 +287,9 @@ final class PipelineTest {
                 key,
                 new LocalEpoch(LocalEpoch.MAX),
                 new Incarnation.Present(1, 1));
+
+    follower.commitElsewhere(
+        AccessFixtures.ownPolicy("n1", List.of(Rule.of("sys/writers/n1", Capability.UPDATE))));
 
     assertFails(follower.run(certificate("n1"), last), Sentinel.NAME_IN_USE);
   }
@@ -302,11 +313,11 @@ final class PipelineTest {
 
   @Test
   void without_a_quorum_only_local_operations_work_and_they_are_authorized_locally() {
-    follower.commitElsewhere(new ChangeAccess(new AccessChange.Deny("eve")));
+    follower.commitElsewhere(AccessFixtures.deny("eve"));
     follower.catchUp();
     follower.hasQuorum = false;
     Operation<String> local =
-        Operation.localRead("local", Permission.CLUSTER_STATUS, context -> completedFuture("up"));
+        Operation.localRead("local", Permission.AUTHENTICATED, context -> completedFuture("up"));
 
     assertFails(follower.run(APP, member.reads.get(NAME, 0)), Sentinel.NO_LEADER);
     assertFails(follower.run(APP, put("second")), Sentinel.NO_LEADER);
@@ -371,13 +382,11 @@ final class PipelineTest {
   }
 
   private void createToken(String secret) {
-    Token token = new Token(Token.digestOf(secret), "app", false, 0, 0);
-    follower.commitElsewhere(new ChangeAccess(new AccessChange.CreateToken(token, List.of())));
+    follower.commitElsewhere(AccessFixtures.create(AccessFixtures.token(secret, "app", false)));
   }
 
   private void revoke() {
-    follower.commitElsewhere(
-        new ChangeAccess(new AccessChange.RevokeToken(APP.token().orElseThrow())));
+    follower.commitElsewhere(AccessFixtures.revoke("app's token"));
   }
 
   private void loseNextResponse(Runnable afterCommit) {

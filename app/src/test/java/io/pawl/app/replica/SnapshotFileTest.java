@@ -8,11 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.app.serve.TestDirectories;
+import io.pawl.app.service.AccessFixtures;
 import io.pawl.app.service.keys.Keys;
 import io.pawl.domain.Command;
 import io.pawl.domain.OrderedBytes;
 import io.pawl.domain.State;
-import io.pawl.domain.access.AccessChange;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.Purpose;
@@ -53,7 +53,7 @@ final class SnapshotFileTest {
 
   @Test
   void a_snapshot_reveals_no_names_and_never_repeats_its_ciphertext() throws IOException {
-    TestStates.apply(applier, new Command.ChangeAccess(new AccessChange.Deny("mallory")));
+    TestStates.apply(applier, AccessFixtures.deny("mallory"));
     Path again = directory.resolve("again");
 
     applier.writeSnapshot(file);

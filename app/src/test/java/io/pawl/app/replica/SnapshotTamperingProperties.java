@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.pawl.app.cli.offline.BackupCheck;
 import io.pawl.app.crypto.StreamingCipher;
+import io.pawl.app.service.AccessFixtures;
 import io.pawl.domain.Command;
-import io.pawl.domain.access.AccessChange;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.seal.KeyWrap;
@@ -58,7 +58,7 @@ class SnapshotTamperingProperties {
     store.commit(Map.of(Bytes.utf8("!padding"), Optional.of(Bytes.wrap(new byte[2 * SEGMENT]))));
     applier.writeSnapshot(file);
     earlier = Bytes.wrap(Files.readAllBytes(file));
-    TestStates.apply(applier, new Command.ChangeAccess(new AccessChange.Deny("mallory")));
+    TestStates.apply(applier, AccessFixtures.deny("mallory"));
     applier.writeSnapshot(file);
     current = Bytes.wrap(Files.readAllBytes(file));
   }

@@ -9,14 +9,12 @@ import static net.jqwik.api.Combinators.combine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pawl.domain.Command.ChangeAccess;
+import io.pawl.app.service.AccessFixtures;
 import io.pawl.domain.State;
-import io.pawl.domain.access.AccessChange;
 import io.pawl.domain.access.Token;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;
 import io.pawl.ports.contract.InMemoryStore;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -33,7 +31,7 @@ import net.jqwik.api.Provide;
  * port, so an engine would keep its own checksums valid.
  */
 class StoreTamperingProperties {
-  private static final Token REVOKED = new Token(Token.digestOf("revoked"), "ops", true, 1, 0);
+  private static final Token REVOKED = AccessFixtures.token("revoked", "ops", true);
 
   /** The rows on the disk before the token was revoked, and afterwards. */
   private static final Map<Bytes, Bytes> EARLIER;
@@ -43,10 +41,10 @@ class StoreTamperingProperties {
   static {
     InMemoryStore disk = new InMemoryStore();
     StoreApplier applier = TestStates.bootstrap(authenticate(disk, KEK));
-    TestStates.apply(applier, new ChangeAccess(new AccessChange.CreateToken(REVOKED, List.of())));
+    TestStates.apply(applier, AccessFixtures.create(REVOKED));
     EARLIER = rows(disk);
-    TestStates.apply(applier, new ChangeAccess(new AccessChange.RevokeToken(REVOKED.digest())));
-    TestStates.apply(applier, new ChangeAccess(new AccessChange.Deny("mallory")));
+    TestStates.apply(applier, AccessFixtures.revoke("revoked"));
+    TestStates.apply(applier, AccessFixtures.deny("mallory"));
     CURRENT = rows(disk);
   }
 
@@ -117,6 +115,6 @@ class StoreTamperingProperties {
 
     WriterRegistryStore store = authenticate(diskWith(tampered), KEK);
 
-    assertThat(new State(store).access().token(REVOKED.digest())).contains(REVOKED);
+    assertThat(new State(store).tokens().stored(REVOKED.digest())).contains(REVOKED);
   }
 }

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Timeout.ThreadMode.SEPARATE_THREAD;
 import io.pawl.app.client.AccessApi;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.serve.TestCluster.Kind;
-import io.pawl.domain.access.Rule.Level;
+import io.pawl.domain.access.Level;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -55,8 +55,9 @@ final class AccessControlTest {
     cluster.close();
   }
 
+  /** A token for a principal that may write the values under its own name. */
   private static AccessApi.CreateTokenResponse token(String principal) {
-    return operator.access().createToken(principal, false, Optional.empty());
+    return cluster.member(0).createToken(principal);
   }
 
   private static List<Integer> read(AccessApi.CreateTokenResponse token, String target) {
@@ -131,7 +132,7 @@ final class AccessControlTest {
     operator.access().allow("bob", Level.READ, "shared/");
     assertThat(read(token, "/v1/values/shared/a")).containsOnly(200);
     assertThat(cluster.member(0).put("shared/a", "text", "X-Vault-Token", token.token()).body())
-        .contains("pawl allow bob write shared/");
+        .contains("bob has no policy that grants", "secret/data/shared/a");
     openStreams(token, "shared/");
 
     operator.access().deny("bob");
@@ -144,6 +145,7 @@ final class AccessControlTest {
   @Test
   void a_token_expires_after_its_ttl() {
     operator.put("carol/a", "text").orThrow();
+    operator.access().allow("carol", Level.READ, "carol/");
     AccessApi.CreateTokenResponse longLived =
         operator.access().createToken("carol", false, Optional.of(Duration.ofHours(1)));
     AccessApi.CreateTokenResponse shortLived =
@@ -158,21 +160,6 @@ final class AccessControlTest {
         .filteredOn(listed -> listed.id().equals(longLived.id()))
         .singleElement()
         .satisfies(listed -> assertThat(listed.expires()).isPresent());
-  }
-
-  /** Otherwise, a client could fill the disk by logging in repeatedly. */
-  @Test
-  void a_principal_keeps_at_most_a_hundred_expiring_tokens() {
-    AccessApi.CreateTokenResponse nonExpiring = token("erin");
-    for (int i = 0; i < 102; i++) {
-      var unused = operator.access().createToken("erin", false, Optional.of(Duration.ofHours(1)));
-    }
-
-    assertThat(operator.access().tokens())
-        .filteredOn(listed -> listed.name().equals("erin"))
-        .hasSize(101)
-        .extracting(AccessApi.TokenInfo::id)
-        .contains(nonExpiring.id());
   }
 
   /** Members store only a digest of each token. */

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.serve;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,7 +9,6 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import com.google.common.base.Strings;
-import io.pawl.app.client.AccessApi;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.json.Json;
 import io.pawl.ports.AuditRecord;
@@ -152,10 +150,7 @@ final class AuditLogTest {
   void a_denied_principal_cannot_fill_the_audit_log() throws IOException {
     try (TestNode node = newNode().start()) {
       TestHttpClient http = node.http();
-      String created =
-          http.send("POST", "/v1/tokens", "{\"name\": \"eve\", \"operator\": false}").body();
-      String token =
-          Json.readResponse(created.getBytes(UTF_8), AccessApi.CreateTokenResponse.class).token();
+      String token = http.createToken("eve").token();
       http.send("DELETE", "/v1/access/eve", "");
       for (int i = 0; i < 70; i++) {
         http.send("GET", "/v1/values/eve/" + "x".repeat(500), "", "X-Vault-Token", token);
@@ -205,7 +200,7 @@ final class AuditLogTest {
       assertThat(http.send("POST", "/v1/access/eve?restore=true", "").statusCode()).isEqualTo(503);
       assertThat(serverLog.list)
           .map(ILoggingEvent::getFormattedMessage)
-          .anyMatch(line -> line.endsWith("ok  ops  127.0.0.1  token.revoke  " + token))
+          .anyMatch(line -> line.endsWith("ok  ops  127.0.0.1  token.revoke-accessor  " + token))
           .anyMatch(line -> line.endsWith("ok  ops  127.0.0.1  access.deny  eve"));
 
       Files.delete(auditLog);

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -63,7 +64,7 @@ final class ConcurrentWritersTest {
     List<Envelope> envelopes = new ArrayList<>();
     try (WriterRegistryStore store = node.openStore(id)) {
       State tables = new State(store);
-      Page<ValueTable.Listed> values = tables.values().list("", "", Integer.MAX_VALUE);
+      Page<ValueTable.Listed> values = tables.values().listAll(Optional.empty(), Integer.MAX_VALUE);
       assertThat(values.hasMore()).isFalse();
       for (ValueTable.Listed value : values.items()) {
         envelopes.add(

@@ -10,6 +10,7 @@ import io.pawl.app.client.PawlClient;
 import io.pawl.app.node.NodeSettings.Security;
 import io.pawl.app.tls.Credentials;
 import io.pawl.app.tls.TestCa;
+import io.pawl.domain.access.Level;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -61,6 +62,7 @@ final class FleetTest {
     node.start();
     sockets = socketsTrusting(memberCa.file());
     try (PawlClient pawl = operator()) {
+      pawl.access().allow("app", Level.WRITE, "app/");
       token = pawl.access().createToken("app", false, Optional.empty()).token();
     }
   }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.client.AccessApi;
 import io.pawl.app.client.PawlClient;
+import io.pawl.domain.access.Level;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
@@ -29,6 +30,7 @@ final class LaggingFollowerTest {
       int lagging = (leader + 1) % 3;
       TestHttpClient follower = cluster.member(lagging);
       PawlClient operator = cluster.client(leader);
+      operator.access().allow("app", Level.WRITE, "app/");
       AccessApi.CreateTokenResponse revoked =
           operator.access().createToken("app", false, Optional.empty());
       assertThat(

@@ -3,10 +3,9 @@ package io.pawl.app.serve;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.pawl.domain.Command;
+import io.pawl.app.service.AccessFixtures;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.RequestId;
-import io.pawl.domain.access.AccessChange;
 import io.pawl.domain.access.Token;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -89,11 +88,8 @@ final class LogFiles {
 
   /** Returns an unencrypted entry that creates an operator token with the given secret. */
   static LogEntryProto plantedToken(String secret, long term, long index) {
-    Token token = new Token(Token.digestOf(secret), "evil", true, 0, 0);
-    Proposal proposal =
-        new Proposal(
-            new RequestId(0, 1, 2),
-            new Command.ChangeAccess(new AccessChange.CreateToken(token, List.of())));
+    Token token = AccessFixtures.token(secret, "evil", true);
+    Proposal proposal = new Proposal(new RequestId(0, 1, 2), AccessFixtures.create(token));
     return LogEntryProto.newBuilder()
         .setTerm(term)
         .setIndex(index)

@@ -105,7 +105,7 @@ final class LogTamperingProperties {
     assertThat(member.refusalOf(copy)).contains(Sentinel.LOG_ENTRY_ALTERED);
     assertThat(catchThrowableOfType(Fault.class, () -> member.replay(copy)).sentinel())
         .isEqualTo(Sentinel.LOG_ENTRY_ALTERED);
-    assertThat(new State(member.store).access().token(Token.digestOf("evil"))).isEmpty();
+    assertThat(new State(member.store).tokens().stored(Token.digestOf("evil"))).isEmpty();
   }
 
   /** The documented limit is that entries can be cut off the end. */

@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.serve;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.client.AccessApi;
-import io.pawl.app.json.Json;
 import io.pawl.app.tls.Credentials;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -45,12 +43,10 @@ final class OverloadTest {
             directory, TestCluster.Kind.TLS, JVM_OPTIONS, "rocksdb", "rocksdb", "rocksdb")) {
       int leader = cluster.leader();
       int follower = (leader + 1) % cluster.size();
-      AccessApi.CreateTokenResponse attacker = createToken(cluster.member(leader), "low");
-      String token = createToken(cluster.member(leader), "app").token();
+      AccessApi.CreateTokenResponse attacker = cluster.member(leader).createToken("low");
+      String token = cluster.member(leader).createToken("app").token();
       List<String> decoys =
-          Stream.generate(() -> createToken(cluster.member(leader), "decoy").id())
-              .limit(4)
-              .toList();
+          Stream.generate(() -> cluster.member(leader).createToken("decoy").id()).limit(4).toList();
       storeAmmunition(cluster.member(leader));
 
       Path ca = cluster.memberCa().file();
@@ -110,12 +106,5 @@ final class OverloadTest {
     assertThat(written.statusCode()).as(written.body()).isEqualTo(204);
     assertThat(client.send("GET", "/v1/values/app/a", "", "X-Vault-Token", token).body())
         .isEqualTo(value);
-  }
-
-  private static AccessApi.CreateTokenResponse createToken(TestHttpClient operator, String name) {
-    String spec = "{\"name\": \"%s\", \"operator\": false}".formatted(name);
-    return Json.readResponse(
-        operator.send("POST", "/v1/tokens", spec).body().getBytes(UTF_8),
-        AccessApi.CreateTokenResponse.class);
   }
 }

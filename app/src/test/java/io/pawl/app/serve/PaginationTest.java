@@ -7,7 +7,7 @@ import com.google.common.collect.Lists;
 import io.pawl.app.client.KeyApi;
 import io.pawl.app.client.PawlClient;
 import io.pawl.domain.Page;
-import io.pawl.domain.access.Rule.Level;
+import io.pawl.domain.access.Level;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.writer.Incarnation;

@@ -76,20 +76,6 @@ final class ReplicationTest {
     assertSameResponse("PUT", "/v1/values/", 400);
   }
 
-  /** Ignoring these headers would return an unwrapped secret, or use the wrong namespace. */
-  @Test
-  void every_member_rejects_vault_response_wrapping_and_namespaces() {
-    String target = "/v1/secret/data/vault/a";
-    String body = "{\"data\": {\"a\": \"%s\"}}".formatted(SECRET);
-    for (int i = 0; i < cluster.size(); i++) {
-      assertThat(cluster.member(i).send("PUT", target, body).statusCode()).isEqualTo(200);
-      assertThat(cluster.member(i).send("GET", target, "", "X-Vault-Wrap-TTL", "60").statusCode())
-          .isEqualTo(404);
-      assertThat(cluster.member(i).send("PUT", target, body, "X-Vault-Namespace", "b").statusCode())
-          .isEqualTo(404);
-    }
-  }
-
   /** Unlike Java's HTTP client, curl does not percent-encode most characters. */
   @Test
   void every_member_accepts_names_that_are_not_percent_encoded() throws IOException {

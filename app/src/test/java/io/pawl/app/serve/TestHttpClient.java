@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.serve;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.app.client.AccessApi;
 import io.pawl.app.client.ClusterApi;
 import io.pawl.app.json.Json;
+import io.pawl.domain.access.Level;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -18,6 +22,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -137,6 +142,16 @@ public final class TestHttpClient {
 
   public HttpResponse<String> put(String name, String content, String... headers) {
     return send("PUT", "/v1/values/" + name, content, headers);
+  }
+
+  /** As an operator, issues a token to a principal and lets it write under its own name. */
+  public AccessApi.CreateTokenResponse createToken(String principal) {
+    String grant = Json.write(new AccessApi.Grant(Level.WRITE, principal + "/"));
+    assertThat(send("POST", "/v1/access/" + principal, grant).statusCode()).isEqualTo(200);
+    String request =
+        Json.write(new AccessApi.CreateTokenRequest(principal, false, Optional.empty()));
+    return Json.read(
+        send("POST", "/v1/tokens", request).body(), AccessApi.CreateTokenResponse.class);
   }
 
   /** Returns the status that the node reports for itself. */

@@ -13,14 +13,11 @@ import io.pawl.app.service.values.ChangeFeed.Batch;
 import io.pawl.app.service.values.ChangeFeed.Event;
 import io.pawl.app.service.values.Edit;
 import io.pawl.domain.Command;
-import io.pawl.domain.Command.ChangeAccess;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.RequestId;
 import io.pawl.domain.State;
 import io.pawl.domain.StateMachine;
-import io.pawl.domain.access.AccessChange;
-import io.pawl.domain.access.Rule;
-import io.pawl.domain.access.Rule.Level;
+import io.pawl.domain.access.Level;
 import io.pawl.domain.value.ChangedValue;
 import io.pawl.domain.value.ValueChange.Condition;
 import io.pawl.domain.value.ValueChange.Delete;
@@ -44,8 +41,7 @@ final class ChangeFeedTest {
   private final ChangeFeed feed;
 
   ChangeFeedTest() {
-    follower.commitElsewhere(
-        new ChangeAccess(new AccessChange.Allow("bob", new Rule(Level.READ, ""))));
+    follower.commitElsewhere(AccessFixtures.allow("bob", Level.READ, ""));
     feed = watch("app/", Optional.empty());
   }
 
@@ -62,7 +58,7 @@ final class ChangeFeedTest {
 
   @Test
   void no_change_is_delivered_after_the_principal_is_denied() {
-    follower.commitElsewhere(new ChangeAccess(new AccessChange.Deny("bob")));
+    follower.commitElsewhere(AccessFixtures.deny("bob"));
     put("app/a");
 
     assertThatThrownBy(this::nextBatch).hasMessageContaining("NOT_PERMITTED");
@@ -133,7 +129,7 @@ final class ChangeFeedTest {
   void an_idle_feed_ends_after_a_revocation_even_if_nothing_changes() {
     CompletableFuture<Batch> waiting = feed.next();
     settle();
-    follower.commitElsewhere(new ChangeAccess(new AccessChange.Deny("bob")));
+    follower.commitElsewhere(AccessFixtures.deny("bob"));
 
     assertThatThrownBy(() -> follower.await(waiting)).hasMessageContaining("NOT_PERMITTED");
   }

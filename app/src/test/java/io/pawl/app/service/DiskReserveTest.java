@@ -8,15 +8,14 @@ import io.pawl.app.service.cluster.ClusterView.Report;
 import io.pawl.app.service.cluster.DiskReserve;
 import io.pawl.app.service.values.Edit;
 import io.pawl.domain.Command;
-import io.pawl.domain.Command.ChangeAccess;
 import io.pawl.domain.Guard;
 import io.pawl.domain.LogPosition;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.RequestId;
 import io.pawl.domain.Result;
 import io.pawl.domain.Result.Refused;
-import io.pawl.domain.access.AccessChange;
-import io.pawl.domain.access.Token;
+import io.pawl.domain.access.Policy;
+import io.pawl.domain.access.PolicyName;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.value.ValueChange;
 import io.pawl.domain.value.ValueChange.Condition;
@@ -49,7 +48,7 @@ final class DiskReserveTest {
   private static final Member FOLLOWER = new Member("n2-1", "a:1", "a:2");
   private static final ValueName NAME = new ValueName("app/a");
   private static final Command PURGE = write(new Delete(NAME, Condition.NONE, true));
-  private static final Command DENY = new ChangeAccess(new AccessChange.Deny("app"));
+  private static final Command DENY = AccessFixtures.deny("app");
 
   private final ScriptedFollower cluster = new ScriptedFollower();
   private DiskSpace space = LOW;
@@ -73,7 +72,7 @@ final class DiskReserveTest {
   }
 
   private Proposal byClient(Command command) {
-    return new Proposal(new RequestId(0, 7, ++requests), command, new Guard.ByCertificate(0));
+    return new Proposal(new RequestId(0, 7, ++requests), command, new Guard.ByRules(0));
   }
 
   private Optional<Result> admit(Proposal proposal) {
@@ -110,7 +109,7 @@ final class DiskReserveTest {
     List<Command> commands =
         List.of(
             commandOf(cluster.member.writes.put(edit())),
-            commandOf(cluster.member.tokens.login()),
+            commandOf(cluster.member.tokens.loginWithCertificate()),
             registration(),
             write(new Undo(NAME, Condition.NONE)),
             write(new Delete(NAME, Condition.NONE, false)),
@@ -119,7 +118,8 @@ final class DiskReserveTest {
             write(new Mark(NAME, Mark.Kind.DELETE, List.of(1L))),
             write(new Mark(NAME, Mark.Kind.RESTORE, List.of(1L))),
             write(new Mark(NAME, Mark.Kind.DESTROY, List.of(2L, 99L))),
-            new ChangeAccess(new AccessChange.Restore("app")));
+            AccessFixtures.create(AccessFixtures.token("x", "app", false)),
+            new Command.PutPolicy(Policy.DEFAULT));
 
     assertThat(commands).map(it -> outcome(byClient(it))).containsOnly("DISK_SPACE_LOW");
     space = AMPLE;
@@ -133,7 +133,7 @@ final class DiskReserveTest {
 
     assertThat(outcome(new Proposal(earlier.id(), PURGE))).isEqualTo("replayed");
     assertThat(outcome(new Proposal(new RequestId(999, 0, 0), PURGE))).isEqualTo("OVERLOADED");
-    assertThat(outcome(new Proposal(new RequestId(0, 0, 0), PURGE, new Guard.ByCertificate(9))))
+    assertThat(outcome(new Proposal(new RequestId(0, 0, 0), PURGE, new Guard.ByRules(9))))
         .isEqualTo("AUTHORIZATION_STALE");
   }
 
@@ -158,8 +158,8 @@ final class DiskReserveTest {
             List.of(
                 byClient(DENY),
                 new Proposal(new RequestId(0, 0, 0), new Command.Noop()),
-                byClient(new ChangeAccess(new AccessChange.RemoveRules("app", "x/"))),
-                byClient(new ChangeAccess(new AccessChange.RevokeToken(Token.digestOf("x")))),
+                byClient(new Command.DeletePolicy(PolicyName.ownedBy("app"))),
+                byClient(AccessFixtures.revoke("x")),
                 new Proposal(new RequestId(0, 0, 0), registration())))
         .map(this::outcome)
         .containsOnly("appended");

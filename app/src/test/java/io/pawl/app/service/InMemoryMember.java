@@ -13,6 +13,7 @@ import io.pawl.app.pipeline.Pipeline;
 import io.pawl.app.pipeline.Request;
 import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.service.auth.AccessService;
+import io.pawl.app.service.auth.PolicyService;
 import io.pawl.app.service.auth.TokenService;
 import io.pawl.app.service.cluster.BackupService;
 import io.pawl.app.service.cluster.ClusterView;
@@ -25,6 +26,7 @@ import io.pawl.app.service.keys.KeyService;
 import io.pawl.app.service.keys.Keys;
 import io.pawl.app.service.keys.MemberRegistry;
 import io.pawl.app.service.keys.WriterService;
+import io.pawl.app.service.mounts.MountService;
 import io.pawl.app.service.values.ChangeHub;
 import io.pawl.app.service.values.Reencryption;
 import io.pawl.app.service.values.ValueCipher;
@@ -68,6 +70,8 @@ public final class InMemoryMember {
   public final KeyService keys;
   public final TokenService tokens;
   public final AccessService access = new AccessService();
+  public final PolicyService policies = new PolicyService();
+  public final MountService mounts = new MountService();
   public final Pipeline pipeline;
   public final List<AuditRecord> auditLog = new ArrayList<>();
 
@@ -138,6 +142,8 @@ public final class InMemoryMember {
         new WriterService(log),
         tokens,
         access,
+        policies,
+        mounts,
         new StatusService(
             cluster,
             new SingleFlight<>(),
@@ -179,7 +185,7 @@ public final class InMemoryMember {
   }
 
   public <T> CompletableFuture<Outcome<T>> serve(Request request, Supplier<Operation<T>> parser) {
-    return pipeline.run(request, parser);
+    return pipeline.run(request, mounts -> parser.get());
   }
 
   private static Peers unreachablePeers() {

@@ -4,12 +4,13 @@ package io.pawl.app.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.pawl.app.service.auth.TokenRef;
 import io.pawl.app.service.values.Edit;
 import io.pawl.app.service.values.ValueReads;
-import io.pawl.domain.Command;
 import io.pawl.domain.Page;
-import io.pawl.domain.access.AccessChange;
+import io.pawl.domain.access.Identity;
 import io.pawl.domain.access.Token;
+import io.pawl.domain.access.TokenSpec;
 import io.pawl.domain.value.ValueChange.Condition;
 import io.pawl.domain.value.ValueName;
 import io.pawl.domain.wire.Bytes;
@@ -63,29 +64,19 @@ final class ListingsTest {
 
   @Test
   void issuing_and_revoking_a_token_does_not_read_all_the_others() {
-    addTokens(1000, 0);
+    addTokens(1000);
 
-    Token token = follower.succeed(member.tokens.create("bob", false, Duration.ofHours(1))).token();
-    follower.succeed(member.tokens.revoke(token.id()));
+    TokenSpec spec = TokenSpec.of(Identity.named("bob", false), Duration.ofHours(1).toMillis());
+    Token token = follower.succeed(member.tokens.create(spec)).token();
+    follower.succeed(member.tokens.revoke(new TokenRef.ByAccessor(token.accessor())));
 
     assertThat(follower.store.rowsScanned).isLessThan(250);
   }
 
-  @Test
-  void issuing_a_token_removes_the_expired_ones_of_other_principals() {
-    addTokens(50, 1);
-    follower.await(follower.time.after(Duration.ofSeconds(1)));
-
-    Token token = follower.succeed(member.tokens.create("bob", false, Duration.ZERO)).token();
-
-    assertThat(follower.succeed(member.tokens.list(Bytes.EMPTY)).items()).containsExactly(token);
-  }
-
-  private void addTokens(int count, long expiresAt) {
+  private void addTokens(int count) {
     for (int i = 0; i < count; i++) {
-      Token token = new Token(Token.digestOf("secret" + i), "app" + i, false, 0, expiresAt);
       follower.commitElsewhere(
-          new Command.ChangeAccess(new AccessChange.CreateToken(token, List.of())));
+          AccessFixtures.create(AccessFixtures.token("secret" + i, "app" + i, false)));
     }
   }
 

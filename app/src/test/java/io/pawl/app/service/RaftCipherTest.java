@@ -66,8 +66,7 @@ final class RaftCipherTest {
 
   @Test
   void a_client_cannot_bypass_admission_by_registering_under_a_raft_key() {
-    Proposal byClient =
-        new Proposal(new RequestId(0, 0, 0), register(raft), new Guard.ByCertificate(0));
+    Proposal byClient = new Proposal(new RequestId(0, 0, 0), register(raft), new Guard.ByRules(0));
 
     assertThat(cipher(keys(kek), ring).isPrerequisite(byClient)).isFalse();
   }

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.service;
 
-import io.pawl.domain.access.Grants;
+import io.pawl.domain.access.Acl;
 import io.pawl.domain.access.Permission;
-import io.pawl.domain.access.Policy;
 import io.pawl.domain.access.Principal;
 import io.pawl.ports.AuditLog;
 import io.pawl.ports.AuditRecord;
@@ -21,6 +20,6 @@ public final class UseCaseViolations {
 
   static boolean authorize(Principal principal, AuditLog log, AuditRecord record) {
     log.append(record, Runnable::run);
-    return Policy.permits(principal, Grants.NONE, Permission.OPERATOR);
+    return Permission.OPERATOR.isGrantedTo(principal, Acl.ROOT);
   }
 }

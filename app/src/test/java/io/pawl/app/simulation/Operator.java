@@ -5,12 +5,17 @@ import static io.pawl.app.simulation.SimulatedProcess.MAX_CLOCK_SKEW;
 
 import io.pawl.app.pipeline.Operation;
 import io.pawl.app.service.InMemoryMember;
+import io.pawl.app.service.auth.TokenRef;
 import io.pawl.domain.Result.Done;
-import io.pawl.domain.access.Rule;
+import io.pawl.domain.access.Identity;
+import io.pawl.domain.access.Level;
+import io.pawl.domain.access.TokenSpec;
 import io.pawl.domain.key.Purpose;
+import io.pawl.domain.mount.Mount;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -18,8 +23,10 @@ import java.util.function.Supplier;
 
 /** Rotates keys, hands out credentials, and revokes them while they are in use. */
 final class Operator {
-  /** The principal of all tokens. It owns the values under {@link #PREFIX}. */
+  /** The principal of all tokens. It may write the values under {@link #PREFIX}. */
   private static final String PRINCIPAL = "app";
+
+  private static final Identity IDENTITY = Identity.named(PRINCIPAL, false);
 
   static final String PREFIX = PRINCIPAL + "/";
 
@@ -30,12 +37,18 @@ final class Operator {
   private final Client client;
   private final List<Credential> issued = new ArrayList<>();
 
-  /** Needs no grant and is never revoked, so that the workload always makes progress. */
+  /** Never revoked, so that the workload always makes progress. */
   private final Credential owner = new Credential("owner", InMemoryMember.certificate(PRINCIPAL));
 
   Operator(World world, Client client) {
     this.world = world;
     this.client = client;
+  }
+
+  /** Grants {@link #PRINCIPAL} its access. */
+  CompletableFuture<Done> setUp() {
+    return client.callAsOperator(
+        member -> member.access.allow(PRINCIPAL, Level.WRITE, Mount.DEFAULT, PREFIX));
   }
 
   CompletableFuture<Void> runWhile(BooleanSupplier condition) {
@@ -60,13 +73,14 @@ final class Operator {
 
   private CompletableFuture<Void> issueAndRevokeToken() {
     return client
-        .callAsOperator(member -> member.tokens.create(PRINCIPAL, false, Duration.ZERO))
+        .callAsOperator(member -> member.tokens.create(TokenSpec.of(IDENTITY, 0)))
         .thenCompose(
             token -> {
-              String id = token.token().id();
+              String id = token.token().accessor();
               return issueThenRevoke(
                   new Credential(id, InMemoryMember.token(token.secret())),
-                  member -> member.tokens.revoke(id),
+                  member ->
+                      member.tokens.revoke(new TokenRef.ByAccessor(id)).map(Optional::orElseThrow),
                   Event.TOKEN_REVOKED);
             });
   }
@@ -74,7 +88,7 @@ final class Operator {
   private CompletableFuture<Void> allowAndDenyPrincipal() {
     String name = "guest" + issued.size();
     return client
-        .callAsOperator(member -> member.access.allow(name, new Rule(Rule.Level.WRITE, PREFIX)))
+        .callAsOperator(member -> member.access.allow(name, Level.WRITE, Mount.DEFAULT, PREFIX))
         .thenCompose(
             allowed ->
                 issueThenRevoke(
@@ -109,11 +123,12 @@ final class Operator {
     Duration tolerance = MAX_CLOCK_SKEW.multipliedBy(2);
     Duration earliestExpiry = world.now().plus(TOKEN_TTL).minus(tolerance);
     return client
-        .callAsOperator(member -> member.tokens.create(PRINCIPAL, false, TOKEN_TTL))
+        .callAsOperator(
+            member -> member.tokens.create(TokenSpec.of(IDENTITY, TOKEN_TTL.toMillis())))
         .thenAccept(
             token -> {
               Credential credential =
-                  new Credential(token.token().id(), InMemoryMember.token(token.secret()));
+                  new Credential(token.token().accessor(), InMemoryMember.token(token.secret()));
               credential.endsBetween(earliestExpiry, world.now().plus(TOKEN_TTL).plus(tolerance));
               issued.add(credential);
               world.record(Event.EXPIRING_TOKEN_ISSUED, credential);

@@ -29,6 +29,7 @@ final class Simulation {
     FaultInjector faults = new FaultInjector(world, cluster);
 
     cluster.bootstrap();
+    world.time().await(operator.setUp());
     CompletableFuture<Void> clients = workload.run();
     BooleanSupplier isBusy = () -> !clients.isDone();
     world

@@ -1,74 +1,111 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.access;
 
-import io.pawl.domain.value.ValueName;
+import static java.util.stream.Collectors.joining;
+
+import com.google.common.collect.Sets;
 import io.pawl.domain.writer.NodeName;
-import java.util.Optional;
+import java.util.Set;
 
-/** A capability on a path. Every operation requires at least one, and {@link Policy} decides. */
-public record Permission(String path, Capability capability) {
-  static final String VALUES = "secret/";
-  static final String WRITERS = "sys/writers/";
-  static final String MEMBERS = "sys/members/";
+/**
+ * What a principal needs for an operation. Every operation requires at least one permission. Both
+ * APIs use Vault's paths, so a policy means the same for either.
+ */
+public sealed interface Permission {
+  Permission PUBLIC = Audience.ANYONE;
+  Permission AUTHENTICATED = Audience.AUTHENTICATED;
+  Permission CLIENT = Audience.CLIENTS;
+  Permission MEMBER = Audience.MEMBERS;
+  Permission OPERATOR = Audience.OPERATORS;
 
-  /** Requires no credential. */
-  public static final Permission PUBLIC = new Permission("sys/health", Capability.READ);
-
-  /** Read the status, the metrics and the wrapped keys of the cluster. */
-  public static final Permission CLUSTER_STATUS = new Permission("sys/status", Capability.READ);
-
-  /** Read the digests that members compare. */
-  public static final Permission STATE_DIGEST = new Permission("sys/digest", Capability.READ);
-
-  /** Make a member compact its log, on behalf of an operator's request to another member. */
-  public static final Permission LOG_COMPACTION =
-      new Permission("sys/compaction", Capability.WRITE);
-
-  /** Obtain, inspect and revoke one's own token, and discover the API. */
-  public static final Permission SELF_SERVICE = new Permission("auth/self", Capability.WRITE);
-
-  /** Administer the cluster. */
-  public static final Permission OPERATOR = new Permission("sys/", Capability.SUDO);
-
-  /** What a permission allows on its path. */
-  public enum Capability {
-    READ,
-    WRITE,
-    SUDO
+  /** Any one of these capabilities on a path. */
+  static Permission on(String path, Capability... anyOf) {
+    return new OnPath(path, Set.of(anyOf));
   }
 
-  /** Read every value whose name starts with the prefix. */
-  public static Permission readValues(String prefix) {
-    return new Permission(VALUES + prefix, Capability.READ);
+  /**
+   * Decides whether a principal has this permission.
+   *
+   * @param acl of the principal's policies; empty for a member
+   */
+  boolean isGrantedTo(Principal principal, Acl acl);
+
+  /** Tells a principal what it lacks, as a sentence about it that starts with a verb. */
+  String requirement();
+
+  /** A permission that depends only on the kind of principal, so that no policy can grant it. */
+  enum Audience implements Permission {
+    ANYONE(""),
+    AUTHENTICATED("is not authenticated"),
+    CLIENTS("is not a client"),
+    MEMBERS("is not a member of the cluster"),
+    OPERATORS("is not an operator");
+
+    private final String requirement;
+
+    Audience(String requirement) {
+      this.requirement = requirement;
+    }
+
+    @Override
+    public boolean isGrantedTo(Principal principal, Acl acl) {
+      return switch (this) {
+        case ANYONE -> true;
+        case AUTHENTICATED -> CLIENTS.isGrantedTo(principal, acl) || principal.mayActAsMember();
+        case CLIENTS -> acl.isRoot() || (principal.isClient() && !acl.isSuspended());
+        case MEMBERS -> principal.mayActAsMember();
+        case OPERATORS -> acl.isRoot();
+      };
+    }
+
+    @Override
+    public String requirement() {
+      return requirement;
+    }
   }
 
-  public static Permission writeValue(ValueName name) {
-    return new Permission(VALUES + name.value(), Capability.WRITE);
+  /** A permission that policies grant. */
+  record OnPath(String path, Set<Capability> anyOf) implements Permission {
+    public OnPath {
+      anyOf = Sets.immutableEnumSet(anyOf);
+    }
+
+    @Override
+    public boolean isGrantedTo(Principal principal, Acl acl) {
+      return anyOf.stream().anyMatch(capability -> acl.permits(path, capability));
+    }
+
+    @Override
+    public String requirement() {
+      return "has no policy that grants %s on %s"
+          .formatted(anyOf.stream().map(String::valueOf).collect(joining(" or ")), path);
+    }
   }
 
-  /** Read the registry row in a writer's slot. */
-  public static Permission readWriter(NodeName writer) {
-    return new Permission(WRITERS + writer.value(), Capability.READ);
+  /** Any capability on any path in a directory, which is enough to learn what is mounted there. */
+  record Within(String directory) implements Permission {
+    @Override
+    public boolean isGrantedTo(Principal principal, Acl acl) {
+      return acl.reachesInto(directory);
+    }
+
+    @Override
+    public String requirement() {
+      return "has no policy that grants access to this mount";
+    }
   }
 
-  /** Register an epoch for a writer. */
-  public static Permission registerWriter(NodeName writer) {
-    return new Permission(WRITERS + writer.value(), Capability.WRITE);
-  }
+  /** Joining the cluster under a node name. */
+  record Join(NodeName node) implements Permission {
+    @Override
+    public boolean isGrantedTo(Principal principal, Acl acl) {
+      return principal.equals(Principal.UNRESTRICTED)
+          || principal.equals(new Principal(node.value(), Principal.Kind.MEMBER));
+    }
 
-  /** Join the cluster under a node name. */
-  public static Permission join(NodeName node) {
-    return new Permission(MEMBERS + node.value(), Capability.WRITE);
-  }
-
-  /** The name or prefix of the values that this permission covers, if it covers any. */
-  public Optional<String> values() {
-    return below(VALUES);
-  }
-
-  Optional<String> below(String parent) {
-    return path.startsWith(parent)
-        ? Optional.of(path.substring(parent.length()))
-        : Optional.empty();
+    @Override
+    public String requirement() {
+      return "does not have the member certificate of " + node.value();
+    }
   }
 }

@@ -1,91 +1,52 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.access;
 
-import io.pawl.domain.access.Permission.Capability;
-import io.pawl.domain.access.Rule.Level;
-import io.pawl.domain.writer.NodeId;
-import io.pawl.domain.writer.NodeName;
-import java.util.Optional;
+import static com.google.common.base.Preconditions.checkArgument;
+import static java.util.stream.Collectors.joining;
 
-/** Decides whether a principal has a permission. Whatever is not granted here is denied. */
-public final class Policy {
-  private Policy() {}
+import com.google.common.base.Utf8;
+import java.util.List;
 
-  /**
-   * Whether the principal has the permission.
-   *
-   * @param grants the access rules for the principal's name
-   */
-  public static boolean permits(Principal principal, Grants grants, Permission permission) {
-    return permission.equals(Permission.PUBLIC)
-        || switch (principal.kind()) {
-          case ANONYMOUS -> false;
-          case CLIENT -> permitsClient(principal.name(), grants, permission);
-          case OPERATOR ->
-              grants.denied()
-                  ? permitsClient(principal.name(), grants, permission)
-                  : !isForMembers(permission);
-          case MEMBER -> permitsMember(principal.name(), permission);
-          case UNRESTRICTED -> true;
-        };
+/**
+ * An ACL policy, as in Vault. The serving member parses it, so apply never depends on a parser.
+ *
+ * @param source the HCL or JSON that the rules came from. It is returned verbatim, because tools
+ *     such as Terraform compare it with their own copy
+ */
+public record Policy(PolicyName name, String source, List<Rule> rules) {
+  public static final int MAX_SOURCE_BYTES = 60 << 10;
+  public static final int MAX_RULES = 1000;
+
+  /** In a principal's own policy, this rule suspends the principal. */
+  public static final Rule DENY_ALL = Rule.of("*", Capability.DENY);
+
+  /** The {@code default} policy, until somebody changes it. */
+  public static final Policy DEFAULT =
+      of(
+          PolicyName.DEFAULT,
+          List.of(
+              Rule.of("auth/token/lookup-self", Capability.READ),
+              Rule.of("auth/token/renew-self", Capability.UPDATE),
+              Rule.of("auth/token/revoke-self", Capability.UPDATE),
+              Rule.of("sys/capabilities-self", Capability.UPDATE)));
+
+  public Policy {
+    rules = List.copyOf(rules);
+    checkArgument(!name.equals(PolicyName.ROOT), "The root policy cannot be changed.");
+    checkArgument(
+        Utf8.encodedLength(source) <= MAX_SOURCE_BYTES && rules.size() <= MAX_RULES,
+        "A policy must not exceed %s bytes or %s rules. Split it, or use shorter prefixes.",
+        MAX_SOURCE_BYTES,
+        MAX_RULES);
   }
 
-  /** Tells a principal what it lacks for a permission that it was denied. */
-  public static String explainDenial(Principal principal, Grants grants, Permission permission) {
-    String name = principal.name();
-    if (principal.kind() == Principal.Kind.MEMBER) {
-      return "%s presented a member certificate, which only permits cluster traffic."
-          .formatted(name);
-    }
-    if (grants.equals(Grants.DENIED)) {
-      return "All permissions of %s were revoked with `pawl deny`.".formatted(name);
-    }
-    if (isForMembers(permission)) {
-      return "%s is not a member of the cluster.".formatted(name);
-    }
-    Optional<String> values = permission.values();
-    if (values.isEmpty()) {
-      return "%s is not an operator.".formatted(name);
-    }
-    String directory = values.get().substring(0, values.get().lastIndexOf('/') + 1);
-    return directory.isEmpty()
-        ? "%s has no %s access outside its own directories.".formatted(name, level(permission))
-        : "%1$s has no %2$s access. It needs `pawl allow %1$s %2$s %3$s`."
-            .formatted(name, level(permission), directory);
+  /** A policy whose source is generated from its rules. */
+  public static Policy of(PolicyName name, List<Rule> rules) {
+    return new Policy(name, rules.stream().map(rule -> rule + "\n").collect(joining()), rules);
   }
 
-  private static boolean permitsClient(String name, Grants grants, Permission permission) {
-    if (grants.equals(Grants.DENIED)) {
-      return false;
-    }
-    Optional<String> values = permission.values();
-    if (values.isPresent()) {
-      return grants.permits(name, level(permission), values.get());
-    }
-    Optional<NodeId> writer =
-        permission.below(Permission.WRITERS).map(NodeName::new).map(NodeId::of);
-    if (writer.isPresent()) {
-      return permission.capability() == Capability.READ
-          || (!grants.denied() && new NodeName(name).owns(writer.get()));
-    }
-    return permission.equals(Permission.CLUSTER_STATUS)
-        || permission.equals(Permission.SELF_SERVICE);
-  }
-
-  private static boolean permitsMember(String name, Permission permission) {
-    return permission.equals(Permission.CLUSTER_STATUS)
-        || permission.equals(Permission.STATE_DIGEST)
-        || permission.equals(Permission.LOG_COMPACTION)
-        || permission.equals(Permission.join(new NodeName(name)));
-  }
-
-  private static boolean isForMembers(Permission permission) {
-    return permission.equals(Permission.STATE_DIGEST)
-        || permission.equals(Permission.LOG_COMPACTION)
-        || permission.path().startsWith(Permission.MEMBERS);
-  }
-
-  private static Level level(Permission permission) {
-    return permission.capability() == Capability.READ ? Level.READ : Level.WRITE;
+  /** Whether this is a principal's own policy, and overrides all its others, even {@code root}. */
+  public boolean suspendsOwner() {
+    return name.isOwnedByPrincipal() && rules.contains(DENY_ALL);
   }
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.access;
 
+import com.google.common.base.Utf8;
+
 /**
  * Who a request acts for, as established by a certificate or a token.
  *
@@ -10,13 +12,18 @@ public record Principal(String name, Kind kind) {
   public static final Principal ANONYMOUS = new Principal("", Kind.ANONYMOUS);
   public static final Principal UNRESTRICTED = new Principal("", Kind.UNRESTRICTED);
 
-  /** What a principal is, which decides the permissions that rules cannot grant. */
+  public static final int MAX_NAME_BYTES = 300;
+
+  /** Starts the names that Pawl assigns, such as {@code auth/approle/billing} for a role. */
+  public static final String ASSIGNED = "auth/";
+
+  /** What a principal is, which decides the permissions that policies cannot grant. */
   public enum Kind {
     /** Presented no valid credential. */
     ANONYMOUS,
-    /** An application or a person, subject to the access rules for its name. */
+    /** An application or a person, subject to its policies. */
     CLIENT,
-    /** Administers the cluster and has access to every value, unless its name is denied. */
+    /** Has the {@code root} policy. */
     OPERATOR,
     /** A node, identified by the members' CA. It is never treated as a client of the same name. */
     MEMBER,
@@ -28,8 +35,21 @@ public record Principal(String name, Kind kind) {
     return new Principal(name, isOperator ? Kind.OPERATOR : Kind.CLIENT);
   }
 
-  /** Whether access rules apply to this principal. */
+  static boolean isValidName(String name) {
+    return !name.isEmpty() && Utf8.encodedLength(name) <= MAX_NAME_BYTES;
+  }
+
+  /** Whether a certificate or an operator may choose this name. */
+  public static boolean isAvailable(String name) {
+    return isValidName(name) && !name.startsWith(ASSIGNED);
+  }
+
+  /** Whether policies apply to this principal. */
   public boolean isClient() {
     return kind == Kind.CLIENT || kind == Kind.OPERATOR;
+  }
+
+  boolean mayActAsMember() {
+    return kind == Kind.MEMBER || kind == Kind.UNRESTRICTED;
   }
 }

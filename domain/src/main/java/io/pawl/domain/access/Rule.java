@@ -1,47 +1,27 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.access;
 
-import static com.google.common.base.Preconditions.checkArgument;
+import static java.util.stream.Collectors.joining;
 
-import com.google.common.base.Ascii;
-import com.google.common.base.Utf8;
-import io.pawl.domain.value.ValueName;
+import com.google.common.collect.Sets;
+import java.util.Set;
 
-/**
- * Grants access to every value whose name starts with the prefix.
- *
- * @param level {@link Level#WRITE} implies read access
- */
-public record Rule(Level level, String prefix) {
-
-  /** The level of access. */
-  public enum Level {
-    READ,
-    WRITE;
-
-    @Override
-    public String toString() {
-      return Ascii.toLowerCase(name());
-    }
-  }
-
+/** One {@code path} block of a policy. */
+public record Rule(PathPattern pattern, Set<Capability> capabilities) {
   public Rule {
-    checkLength(prefix);
+    capabilities = Sets.immutableEnumSet(capabilities);
   }
 
-  /**
-   * Validates a principal or a prefix.
-   *
-   * @throws IllegalArgumentException if it is too long, or not well-formed Unicode
-   */
-  static void checkLength(String value) {
-    checkArgument(
-        Utf8.encodedLength(value) <= ValueName.MAX_LENGTH,
-        "A principal or prefix must not exceed %s bytes.",
-        ValueName.MAX_LENGTH);
+  public static Rule of(String pattern, Capability... capabilities) {
+    return new Rule(new PathPattern(pattern), Set.of(capabilities));
   }
 
-  boolean permits(Level requested, String name) {
-    return (level == Level.WRITE || requested == Level.READ) && name.startsWith(prefix);
+  /** The rule in HCL. */
+  @Override
+  public String toString() {
+    return "path \"%s\" { capabilities = [%s] }"
+        .formatted(
+            pattern.text().replace("\\", "\\\\").replace("\"", "\\\""),
+            capabilities.stream().map(each -> "\"" + each + "\"").collect(joining(", ")));
   }
 }

@@ -79,9 +79,31 @@ public enum RefusalCode {
       "The key ring changed during the rewrap: %d keys were rewrapped, and it has %d."),
   REWRAP_DUPLICATE(48, 0, 0, Sentinel.KEY_CONFLICT, "Two of the rewrapped keys are identical."),
 
-  TOKEN_UNKNOWN(60, 0, 0, Sentinel.TOKEN_UNKNOWN, "The token has already been revoked."),
-  RULES_FULL(61, 1, 1, Sentinel.RULES_FULL, "%s already has the maximum of %d rules."),
-  RULE_UNKNOWN(62, 2, 0, Sentinel.RULE_UNKNOWN, "%s has no rule for prefix '%s'.");
+  TOKEN_INVALID(
+      60, 0, 0, Sentinel.TOKEN_UNKNOWN, "The token has expired, or has been revoked or used up."),
+  TOKEN_EXISTS(61, 0, 0, Sentinel.INPUT_MALFORMED, "A token with this secret already exists."),
+  TOKEN_NOT_RENEWABLE(
+      62, 0, 0, Sentinel.TOKEN_NOT_RENEWABLE, "The token was created as not renewable."),
+  TOKEN_TOO_DEEP(
+      63,
+      0,
+      1,
+      Sentinel.INPUT_MALFORMED,
+      "A chain of child tokens must not be longer than %d. Create an orphan instead."),
+  TOKENS_FULL(64, 0, 1, Sentinel.TOKENS_FULL, "The principal's tokens would exceed %d bytes."),
+
+  POLICIES_FULL(70, 0, 1, Sentinel.POLICIES_FULL, "The policies would exceed %d bytes."),
+
+  MOUNT_PATH_IN_USE(
+      80, 1, 0, Sentinel.MOUNT_CONFLICT, "%s is, contains or lies within an existing mount."),
+  MOUNTS_FULL(81, 0, 1, Sentinel.MOUNTS_FULL, "%d mounts have already been added."),
+  MOUNT_UNKNOWN(82, 1, 0, Sentinel.MOUNT_UNKNOWN, "The mount at %s has been removed."),
+  MOUNT_TYPE_FIXED(
+      83,
+      1,
+      0,
+      Sentinel.INPUT_MALFORMED,
+      "The type of %s cannot change, except from KV version 1 to 2.");
 
   private static final ImmutableMap<Integer, RefusalCode> BY_CODE =
       Maps.uniqueIndex(Arrays.asList(values()), RefusalCode::code);

@@ -69,7 +69,9 @@ public enum Sentinel {
       "Send a token, or use valid certificates from the same CA with the principal as the common"
           + " name. Inspect one with `openssl x509 -noout -subject -issuer -dates -in FILE`."),
   NOT_PERMITTED(
-      ExitClass.REFUSED, "Permission denied.", "An operator can grant access with `pawl allow`."),
+      ExitClass.REFUSED,
+      "Permission denied.",
+      "An operator can find the cause with `pawl access explain`, and change the policies."),
   AUTHORIZATION_STALE(
       ExitClass.REFUSED,
       "The credential or the access rules changed while the request was in flight. It had no"
@@ -78,15 +80,13 @@ public enum Sentinel {
   TOKEN_UNKNOWN(
       ExitClass.REFUSED,
       "The token is invalid, expired or revoked.",
-      "An operator can issue a new one with `pawl token create`."),
+      "Log in again, or ask an operator to run `pawl token create`."),
   BACKUP_UNKNOWN(
       ExitClass.REFUSED,
       "This member holds no such backup.",
       "Take a new backup, and only one at a time on each member."),
   TOKEN_NOT_FOUND(
-      ExitClass.REFUSED,
-      "There is no such token to revoke.",
-      "List token ids with `pawl token list`."),
+      ExitClass.REFUSED, "There is no such token.", "List token ids with `pawl token list`."),
   ORIGIN_REFUSED(
       ExitClass.REFUSED,
       "The request appears to be a cross-site request from a browser.",
@@ -94,11 +94,31 @@ public enum Sentinel {
           + " cross-origin Origin header."),
   RULE_UNKNOWN(
       ExitClass.REFUSED, "There is no such access rule.", "List the rules with `pawl access`."),
-  RULES_FULL(
+  POLICY_UNKNOWN(
+      ExitClass.REFUSED, "There is no such policy.", "List the policies with `vault policy list`."),
+  POLICIES_FULL(
       ExitClass.REFUSED,
-      "The principal has reached the maximum number of rules.",
-      "Replace several rules with one for a shorter prefix. `pawl deny` removes all of a"
-          + " principal's rules."),
+      "The cluster has reached its limit for policies.",
+      "Delete policies that are no longer used."),
+  TOKENS_FULL(
+      ExitClass.REFUSED,
+      "The principal has reached its limit for tokens.",
+      "Reuse tokens instead of logging in for every request, revoke unused ones, or shorten their TTL."),
+  TOKEN_NOT_RENEWABLE(
+      ExitClass.REFUSED, "The token cannot be renewed.", "Log in again, or create a new token."),
+  MOUNT_UNKNOWN(
+      ExitClass.REFUSED,
+      "There is no such mount.",
+      "List the mounts with `vault secrets list` or `vault auth list`."),
+  MOUNT_CONFLICT(ExitClass.REFUSED, "The mount path is in use.", "Choose another path."),
+  MOUNTS_FULL(
+      ExitClass.REFUSED,
+      "The cluster has reached its limit for mounts.",
+      "Remove mounts that are no longer used."),
+  MOUNT_CHANGED(
+      ExitClass.REFUSED,
+      "A mount changed while the request was in flight. It had no effect.",
+      "Retry the request."),
   TRAIL_FAILED(
       ExitClass.REFUSED,
       "The audit log cannot be written.",

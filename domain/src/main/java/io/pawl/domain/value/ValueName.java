@@ -4,13 +4,19 @@ package io.pawl.domain.value;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.base.CharMatcher;
+import com.google.common.primitives.Longs;
 import io.pawl.domain.wire.Bytes;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** The name of a value, such as {@code app/db/password}. Names are stored unencrypted. */
-public record ValueName(String value) {
+/**
+ * The name of a value, such as {@code app/db/password}. Names are stored unencrypted.
+ *
+ * @param mount the id of the mount that the value belongs to. A login method keeps its secrets as
+ *     values too, which no API for values can address
+ */
+public record ValueName(long mount, String value) {
   /** The maximum length, in UTF-8 bytes. */
   public static final int MAX_LENGTH = 512;
 
@@ -19,6 +25,11 @@ public record ValueName(String value) {
   public ValueName {
     Optional<String> error = validate(value);
     checkArgument(error.isEmpty(), "%s", error.orElse(""));
+  }
+
+  /** A name in the mount that every cluster starts with. */
+  public ValueName(String value) {
+    this(0, value);
   }
 
   /**
@@ -49,8 +60,9 @@ public record ValueName(String value) {
     return !value.isEmpty() && value.length() <= MAX_LENGTH && PRINTABLE.matchesAllOf(value);
   }
 
-  public Bytes utf8() {
-    return Bytes.utf8(value);
+  /** The mount's id and the name. Rows are keyed by this, and envelopes are bound to it. */
+  public Bytes toBytes() {
+    return Bytes.wrap(Longs.toByteArray(mount)).concat(Bytes.utf8(value));
   }
 
   @Override

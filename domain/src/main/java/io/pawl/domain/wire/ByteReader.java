@@ -11,6 +11,9 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
@@ -97,6 +100,22 @@ public final class ByteReader {
   /** Reads all remaining bytes as a UTF-8 string. */
   public String remainingString(String field) {
     return string(remaining(), StandardCharsets.UTF_8, field);
+  }
+
+  /** Reads a u16 count, and then as many keys and values. The keys must be in ascending order. */
+  public SortedMap<String, String> strings(String field) {
+    SortedMap<String, String> map = new TreeMap<>();
+    for (int left = u16(field); left > 0; left--) {
+      String key = string(field);
+      require(map.tailMap(key).isEmpty(), "The keys of %s are not in ascending order.", field);
+      map.put(key, string(field));
+    }
+    return map;
+  }
+
+  /** Reads a flag, and then a value if the flag is set. */
+  public <T> Optional<T> optional(String flag, Function<ByteReader, T> value) {
+    return flag(flag) ? Optional.of(value.apply(this)) : Optional.empty();
   }
 
   /** Reads {@code count} elements. Nothing is preallocated, so the count may be untrusted. */

@@ -3,15 +3,20 @@ package io.pawl.domain.arbitrary;
 
 import io.pawl.domain.Command;
 import io.pawl.domain.Command.Bootstrap;
-import io.pawl.domain.Command.ChangeAccess;
 import io.pawl.domain.Command.Register;
 import io.pawl.domain.Command.Rewrap;
 import io.pawl.domain.Command.Rotate;
 import io.pawl.domain.Command.Write;
-import io.pawl.domain.access.AccessChange;
+import io.pawl.domain.access.Capability;
+import io.pawl.domain.access.Identity;
+import io.pawl.domain.access.Lifetime;
+import io.pawl.domain.access.PathPattern;
+import io.pawl.domain.access.Policy;
+import io.pawl.domain.access.PolicyName;
 import io.pawl.domain.access.Rule;
-import io.pawl.domain.access.Rule.Level;
 import io.pawl.domain.access.Token;
+import io.pawl.domain.access.TokenChange;
+import io.pawl.domain.access.TokenSpec;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
@@ -33,6 +38,7 @@ import io.pawl.domain.writer.NodeSlot;
 import io.pawl.domain.writer.Registration;
 import java.util.List;
 import java.util.Random;
+import java.util.TreeMap;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -107,7 +113,8 @@ public class DomainArbitraries extends DomainContextBase {
     return Arbitraries.frequencyOf(
         Tuple.of(12, writes()),
         Tuple.of(4, registrations().map(Register::new)),
-        Tuple.of(3, accessChanges()),
+        Tuple.of(3, tokenChanges()),
+        Tuple.of(1, policyChanges()),
         Tuple.of(1, Arbitraries.just(new Command.Noop())),
         Tuple.of(1, bootstraps(Arbitraries.just(Incarnation.ABSENT), unrecorded())),
         Tuple.of(1, bootstraps(presentIncarnations(), recorded())),
@@ -123,30 +130,59 @@ public class DomainArbitraries extends DomainContextBase {
                 .map(keys -> new Rewrap(new CreatedAt.Recorded(5), keys))));
   }
 
-  /** Tries oversized strings too. A constructor that accepted one would break the round trip. */
-  private static Arbitrary<ChangeAccess> accessChanges() {
-    Arbitrary<String> names =
-        mostly(choice("", "a", "ü"), choice("~".repeat(ValueName.MAX_LENGTH), "a".repeat(1 << 16)));
-    Arbitrary<AccessChange> creations =
-        Combinators.combine(
-                choice(1L, 2L, 3L), choice("a", "ü"), choice(true, false), choice(0L, 9L))
-            .as(
-                (seed, name, operator, expiry) ->
-                    new AccessChange.CreateToken(
-                        new Token(digest(seed), name, operator, 5, expiry),
-                        List.of(digest(seed + 1))));
-    Arbitrary<AccessChange> permissions =
-        Combinators.combine(names, Arbitraries.of(Level.class), names)
-            .as((name, level, prefix) -> new AccessChange.Allow(name, new Rule(level, prefix)));
-    return Arbitraries.oneOf(
+  private static Arbitrary<Command> tokenChanges() {
+    Arbitrary<Bytes> digests = choice(1L, 2L, 3L).map(DomainArbitraries::digest);
+    Arbitrary<Long> times = choice(0L, 5L, 1_802_350_870_283L);
+    Arbitrary<TokenChange> creations =
+        Combinators.combine(digests, tokenSpecs(), digests.optional(0.3), times)
+            .as(Token::issue)
+            .map(TokenChange.Create::new);
+    return Arbitraries.<TokenChange>oneOf(
             creations,
-            permissions,
-            names.map(AccessChange.Deny::new),
-            names.map(AccessChange.Restore::new),
-            Combinators.combine(names, names).as(AccessChange.RemoveRules::new),
-            choice(1L, 2L, 3L).map(seed -> new AccessChange.RevokeToken(digest(seed))))
-        .map(ChangeAccess::new)
+            creations,
+            Combinators.combine(digests, times, choice(0L, 7L)).as(TokenChange.Renew::new),
+            Combinators.combine(digests, times).as(TokenChange.Use::new),
+            digests.map(TokenChange.Revoke::new),
+            Combinators.combine(times, digests.list().ofMaxSize(2)).as(TokenChange.Sweep::new))
+        .map(Command.ChangeTokens::new);
+  }
+
+  private static Arbitrary<TokenSpec> tokenSpecs() {
+    return Combinators.combine(
+            strings(),
+            choice(Lifetime.UNLIMITED, new Lifetime(1, 2, 3, 4, true)),
+            choice(0L, 2L),
+            strings(),
+            Arbitraries.maps(strings(), strings()).ofMaxSize(2),
+            choice(new TokenSpec.Login("auth/approle/", 3, "web")).optional(0.2))
+        .as(
+            (name, lifetime, maxUses, displayName, metadata, login) ->
+                new TokenSpec(
+                    Identity.named(name, false),
+                    lifetime,
+                    maxUses,
+                    displayName,
+                    new TreeMap<>(metadata),
+                    login))
         .ignoreException(IllegalArgumentException.class);
+  }
+
+  private static Arbitrary<Command> policyChanges() {
+    Arbitrary<PolicyName> names = choice("a", "principal:~41").map(PolicyName::new);
+    Arbitrary<Rule> rules =
+        Combinators.combine(strings().map(PathPattern::new), Arbitraries.of(Capability.class).set())
+            .as(Rule::new);
+    return Arbitraries.<Command>oneOf(
+            Combinators.combine(names, strings(), rules.list().ofMaxSize(2))
+                .as(Policy::new)
+                .map(Command.PutPolicy::new),
+            names.map(Command.DeletePolicy::new))
+        .ignoreException(IllegalArgumentException.class);
+  }
+
+  /** Includes an oversized string. A constructor that accepted it would break the round trip. */
+  private static Arbitrary<String> strings() {
+    return mostly(choice("", "a", "ü"), choice("a".repeat(1 << 16)));
   }
 
   private static Bytes digest(long seed) {

@@ -3,7 +3,7 @@ package io.pawl.domain.model;
 
 import io.pawl.domain.Command;
 import io.pawl.domain.Guard;
-import io.pawl.domain.access.AccessChange;
+import io.pawl.domain.access.TokenChange;
 import io.pawl.domain.fault.RefusalCode;
 import io.pawl.domain.value.ValueChange;
 import io.pawl.domain.writer.RegistrationOutcome;
@@ -31,6 +31,10 @@ final class Coverage {
     REENCRYPTED_UNDER_NEW_KEY,
     STALE_GUARD,
     EXPIRED_TOKEN,
+    INVALID_ANCESTOR,
+    RENEWAL_CAPPED,
+    LAST_USE,
+    TOKEN_SWEPT,
     FUTURE_ID,
     FORGOTTEN_ID,
     RETRY_OF_SUCCESS,
@@ -51,12 +55,15 @@ final class Coverage {
 
   private static void check(StatisticsCoverage coverage) {
     List<Object> required = new ArrayList<>(EnumSet.allOf(Scenario.class));
-    // Filling the ring takes 4,096 rotations. StoredResultTest covers that refusal.
-    required.addAll(EnumSet.complementOf(EnumSet.of(RefusalCode.KEY_RING_FULL)));
+    // These limits take thousands of commands to reach. StoredResultTest covers their refusals.
+    required.addAll(
+        EnumSet.complementOf(
+            EnumSet.of(
+                RefusalCode.KEY_RING_FULL, RefusalCode.TOKENS_FULL, RefusalCode.POLICIES_FULL)));
     Stream.of(
             Command.class,
             ValueChange.class,
-            AccessChange.class,
+            TokenChange.class,
             Guard.class,
             RegistrationOutcome.Accepted.class)
         .forEach(type -> Collections.addAll(required, type.getPermittedSubclasses()));

@@ -4,6 +4,7 @@ package io.pawl.domain.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.domain.Command;
+import io.pawl.domain.Guard;
 import io.pawl.domain.OrderedBytes;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.RequestId;
@@ -15,7 +16,6 @@ import io.pawl.domain.fault.RefusalCode;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.model.Coverage.Scenario;
-import io.pawl.domain.wire.Bytes;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -36,14 +36,20 @@ final class Model {
 
   final KeysModel keys = new KeysModel();
   final ValuesModel values = new ValuesModel(keys);
-  final AccessModel access = new AccessModel();
+  final TokensModel tokens = new TokensModel();
+  final PoliciesModel policies = new PoliciesModel();
 
   private final List<Proposal> history = new ArrayList<>();
   private final Map<RequestId, Result> results = new HashMap<>();
   private long revision;
+  private long rulesVersion;
 
   long revision() {
     return revision;
+  }
+
+  long rulesVersion() {
+    return rulesVersion;
   }
 
   /** Every proposal so far, oldest first. */
@@ -55,7 +61,7 @@ final class Model {
   Result apply(Proposal proposal) {
     history.add(proposal);
     RequestId id = proposal.id();
-    if (!access.admits(proposal.guard())) {
+    if (!holds(proposal.guard())) {
       Coverage.record(Scenario.STALE_GUARD);
       return new Refused(Sentinel.AUTHORIZATION_STALE, "");
     }
@@ -87,6 +93,17 @@ final class Model {
     }
   }
 
+  private boolean holds(Guard guard) {
+    if (guard instanceof Guard.None) {
+      return true;
+    } else if (guard instanceof Guard.ByRules rules) {
+      return rules.rulesVersion() == rulesVersion;
+    } else if (guard instanceof Guard.ByToken bearer) {
+      return bearer.rulesVersion() == rulesVersion && tokens.isValid(bearer.digest(), bearer.at());
+    }
+    throw new AssertionError("Add a rule to the model for " + guard.getClass());
+  }
+
   private boolean isForgotten(RequestId id) {
     return revision - id.seenRevision() > RETRY_WINDOW;
   }
@@ -108,8 +125,14 @@ final class Model {
       keys.rotate(rotate, next);
     } else if (command instanceof Command.Rewrap rewrap) {
       keys.rewrap(rewrap);
-    } else if (command instanceof Command.ChangeAccess change) {
-      access.change(change.change(), next);
+    } else if (command instanceof Command.ChangeTokens change) {
+      tokens.change(change.change());
+    } else if (command instanceof Command.PutPolicy put) {
+      policies.put(put.policy());
+      rulesVersion = next;
+    } else if (command instanceof Command.DeletePolicy delete) {
+      policies.delete(delete.name());
+      rulesVersion = next;
     } else if (!(command instanceof Command.Noop)) {
       throw new AssertionError("Add a rule to the model for " + command.getClass());
     }
@@ -120,20 +143,25 @@ final class Model {
     revision += REVISIONS_SKIPPED_BY_RESTORE;
     keys.inherit(newKeys, origin, revision);
     values.clearEvents();
-    access.restore(keepTokens);
+    if (!keepTokens) {
+      tokens.clear();
+    }
   }
 
   /** Asserts that the stored state equals the model's. */
   void verify(OrderedBytes rows) {
     State state = new State(rows);
     assertThat(state.revision()).as("revision").isEqualTo(revision);
+    assertThat(state.rulesVersion()).as("rules version").isEqualTo(rulesVersion);
     keys.verify(state);
-    values.verify(state, keySuffixes(rows, "!envelope|").size());
-    access.verify(state);
+    values.verify(state, Tables.rows(rows, "!envelope|").size());
+    tokens.verify(rows);
+    policies.verify(rows);
 
     // Forgotten results are garbage-collected lazily, so they may or may not still be stored.
     Stream<RequestId> stored =
-        keySuffixes(rows, "!result|").stream()
+        Tables.rows(rows, "!result|").keySet().stream()
+            .map(key -> ByteBuffer.wrap(key.suffix("!result|".length()).toArray()))
             .map(key -> new RequestId(key.getLong(), key.getLong(), key.getLong()));
     assertThat(remembered(stored))
         .as("ids with a stored result")
@@ -142,17 +170,5 @@ final class Model {
 
   private Set<RequestId> remembered(Stream<RequestId> ids) {
     return ids.filter(id -> !isForgotten(id)).collect(Collectors.toSet());
-  }
-
-  /** Scans a table that has no listing in production, to detect leaked rows. */
-  private static List<ByteBuffer> keySuffixes(OrderedBytes rows, String table) {
-    Bytes prefix = Bytes.utf8(table);
-    List<ByteBuffer> suffixes = new ArrayList<>();
-    rows.scan(
-        prefix,
-        (key, row) ->
-            key.startsWith(prefix)
-                && suffixes.add(ByteBuffer.wrap(key.suffix(prefix.length()).toArray())));
-    return suffixes;
   }
 }

@@ -54,7 +54,8 @@ public final class ModelRun<S extends SystemUnderTest> {
       Supplier<S> newSystem) {
     return ActionChain.startWith(() -> new ModelRun<>(newSystem.get()))
         .withAction(200, appending(Proposals.entries()))
-        .withAction(1, appending(Arbitraries.just(Proposals.tooManyGrants())))
+        .withAction(20, appending(Proposals.tokenEntries()))
+        .withAction(1, appending(Arbitraries.just(Proposals.tooManyGenerations())))
         .withAction(4, Action.just(step("retry everything", ModelRun::retryEverything)))
         .withAction(1, Action.just(step("restore", run -> run.restoreFromBackup(false))))
         .withAction(1, Action.just(step("restore with tokens", run -> run.restoreFromBackup(true))))

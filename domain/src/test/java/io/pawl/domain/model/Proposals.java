@@ -22,10 +22,17 @@ final class Proposals {
     return frequencyOf(Tuple.of(7, requests()), Tuple.of(1, retries())).list().ofMaxSize(6);
   }
 
-  static List<Template<Proposal>> tooManyGrants() {
-    return AccessCommands.tooManyGrants().stream()
-        .map(command -> request(0, command, Template.constant(Guard.NONE)))
-        .toList();
+  /** Entries that only change tokens, so that families of tokens grow before a chain ends. */
+  static Arbitrary<List<Template<Proposal>>> tokenEntries() {
+    return TokenCommands.changes().map(Proposals::unguarded).list().ofMinSize(4).ofMaxSize(8);
+  }
+
+  static List<Template<Proposal>> tooManyGenerations() {
+    return TokenCommands.tooManyGenerations().stream().map(Proposals::unguarded).toList();
+  }
+
+  private static Template<Proposal> unguarded(Template<Command> command) {
+    return request(0, command, Template.constant(Guard.NONE));
   }
 
   private static Arbitrary<Template<Command>> commands() {
@@ -33,7 +40,8 @@ final class Proposals {
         frequencyOf(
             Tuple.of(20, ValueCommands.writes()),
             Tuple.of(8, KeyCommands.registrations()),
-            Tuple.of(8, AccessCommands.changes()),
+            Tuple.of(5, TokenCommands.changes()),
+            Tuple.of(3, PolicyCommands.changes()),
             Tuple.of(3, KeyCommands.rotations()),
             Tuple.of(2, KeyCommands.rewraps()),
             Tuple.of(1, KeyCommands.bootstraps()),
@@ -56,7 +64,24 @@ final class Proposals {
             Tuple.of(1, -1L),
             Tuple.of(1, Model.RETRY_WINDOW),
             Tuple.of(1, Model.RETRY_WINDOW + 1));
-    return combine(lags, commands(), AccessCommands.guards()).as(Proposals::request);
+    return combine(lags, commands(), guards()).as(Proposals::request);
+  }
+
+  private static Arbitrary<Template<Guard>> guards() {
+    Arbitrary<Template<Long>> versions =
+        frequency(Tuple.of(6, 0), Tuple.of(1, -1), Tuple.of(1, 1))
+            .map(offset -> model -> model.rulesVersion() + offset);
+    Arbitrary<Template<Guard>> byRules =
+        versions.map(version -> model -> new Guard.ByRules(version.resolve(model)));
+    Arbitrary<Template<Guard>> byToken =
+        combine(versions, TokenCommands.targets(), TokenCommands.times())
+            .as(
+                (version, token, time) ->
+                    model -> new Guard.ByToken(version.resolve(model), token.resolve(model), time));
+    return frequencyOf(
+        Tuple.of(8, Arbitraries.just(Template.constant(Guard.NONE))),
+        Tuple.of(1, byRules),
+        Tuple.of(1, byToken));
   }
 
   private static Template<Proposal> request(

@@ -49,9 +49,11 @@ final class Rejection extends Exception {
       case ROTATION_UNSUPPORTED -> Sentinel.ENTRY_SUBTAG_UNKNOWN;
       case KEY_RING_FULL -> Sentinel.KEY_RING_FULL;
       case KEY_RING_CHANGED -> Sentinel.KEY_RING_CHANGED;
-      case TOKEN_UNKNOWN -> Sentinel.TOKEN_UNKNOWN;
-      case RULES_FULL -> Sentinel.RULES_FULL;
-      case RULE_UNKNOWN -> Sentinel.RULE_UNKNOWN;
+      case TOKEN_INVALID -> Sentinel.TOKEN_UNKNOWN;
+      case TOKEN_EXISTS, TOKEN_TOO_DEEP -> Sentinel.INPUT_MALFORMED;
+      case TOKEN_NOT_RENEWABLE -> Sentinel.TOKEN_NOT_RENEWABLE;
+      case TOKENS_FULL -> Sentinel.TOKENS_FULL;
+      case POLICIES_FULL -> Sentinel.POLICIES_FULL;
     };
   }
 }

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.client;
 
-import io.pawl.domain.access.Rule.Level;
+import com.google.common.base.Joiner;
+import io.pawl.domain.access.Capability;
+import io.pawl.domain.access.Level;
+import io.pawl.domain.access.Rule;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -32,14 +35,38 @@ public final class AccessApi {
 
   /** The metadata of a token, without its secret. */
   public record TokenInfo(
-      String id, String name, boolean operator, Instant created, Optional<Instant> expires) {}
+      String id, String name, List<String> policies, Instant created, Optional<Instant> expires) {}
 
-  /** Grants a permission on all values under a prefix. */
-  public record Rule(Level level, String prefix) {}
+  /** Grants a level of access to all values under a prefix. */
+  public record Grant(Level level, String prefix) {}
 
-  /** A principal's access rules, which add to the default access to its own prefix. */
-  public record PrincipalRules(String name, boolean denied, List<Rule> rules) {}
+  /** A rule of a policy. */
+  public record PathRule(String path, List<Capability> capabilities) {
+    public static PathRule of(Rule rule) {
+      return new PathRule(rule.pattern().text(), List.copyOf(rule.capabilities()));
+    }
 
-  /** A {@linkplain Page page} of the principals that have access rules. */
+    @Override
+    public String toString() {
+      return "%s  %s".formatted(path, Joiner.on(", ").join(capabilities));
+    }
+  }
+
+  /** The rules of a principal's own policy. */
+  public record PrincipalRules(String name, boolean denied, List<PathRule> rules) {}
+
+  /** A {@linkplain Page page} of the principals that have a policy of their own. */
   public record RuleList(List<PrincipalRules> names, Optional<String> next) {}
+
+  /**
+   * Why a principal has the capabilities on a path that it has.
+   *
+   * @param denied whether {@code pawl deny} has suspended it, so that no rule counts
+   * @param matches in order of precedence. Only the first one counts
+   */
+  public record Explanation(
+      String principal, List<String> policies, boolean denied, List<Match> matches) {}
+
+  /** The sum of the rules with one path pattern, and the policies that they come from. */
+  public record Match(PathRule rule, List<String> policies) {}
 }

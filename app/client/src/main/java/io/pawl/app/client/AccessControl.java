@@ -2,7 +2,7 @@
 package io.pawl.app.client;
 
 import io.pawl.app.client.HttpTransport.Call;
-import io.pawl.domain.access.Rule.Level;
+import io.pawl.domain.access.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +32,7 @@ public final class AccessControl {
     return pawl.read(AccessApi.CreateTokenResponse.class, Call.of("POST", TOKENS, request));
   }
 
-  /** Lists all tokens, without their secrets. */
+  /** Lists the valid tokens, without their secrets. */
   public List<AccessApi.TokenInfo> tokens() {
     return PawlClient.paginate(
             after -> pawl.read(AccessApi.TokenList.class, Call.get(TOKENS + "?after=" + after)),
@@ -48,7 +48,7 @@ public final class AccessControl {
 
   /** Grants a principal a permission on all values under a prefix. */
   public void allow(String principal, Level level, String prefix) {
-    write(Call.of("POST", Call.path(RULES, principal), new AccessApi.Rule(level, prefix)));
+    write(Call.of("POST", Call.path(RULES, principal), new AccessApi.Grant(level, prefix)));
   }
 
   /** Removes a principal's rules for exactly this prefix. */
@@ -56,7 +56,7 @@ public final class AccessControl {
     write(Call.of("DELETE", Call.path(RULES, principal) + "?prefix=" + Call.encodeQuery(prefix)));
   }
 
-  /** Lifts a {@link #deny denial}, restoring the principal's access to its own prefix. */
+  /** Lifts a {@link #deny denial}. */
   public void restore(String principal) {
     write(Call.of("POST", Call.path(RULES, principal) + "?restore=true"));
   }
@@ -73,6 +73,18 @@ public final class AccessControl {
             AccessApi.RuleList::next)
         .flatMap(page -> page.names().stream())
         .toList();
+  }
+
+  /**
+   * Explains which rule decides a principal's requests for a path.
+   *
+   * @param principal a name, or the id of a token
+   * @param path as in a policy, such as {@code secret/data/app/db}
+   */
+  public AccessApi.Explanation explain(String principal, String path) {
+    return pawl.read(
+        AccessApi.Explanation.class,
+        Call.get(Call.path(RULES, principal) + "?path=" + Call.encodeQuery(path)));
   }
 
   private void write(Call call) {

@@ -105,6 +105,11 @@ public final class Json {
     return new Fault(Sentinel.INPUT_MALFORMED, "JSON: " + detail);
   }
 
+  /** The fields of a record, by their JSON names. */
+  public static Map<String, @Nullable Object> fields(Record object) {
+    return JsonRecord.of(object.getClass()).fields(object);
+  }
+
   public static String write(@Nullable Object value) {
     StringWriter out = new StringWriter();
     try (JsonGenerator json = GENERATORS.createGenerator(out)) {
@@ -117,7 +122,7 @@ public final class Json {
 
   private static void write(JsonGenerator json, @Nullable Object value) throws IOException {
     if (value instanceof Record object) {
-      write(json, JsonRecord.of(object.getClass()).fields(object));
+      write(json, fields(object));
     } else if (value instanceof Map<?, ?> object) {
       json.writeStartObject();
       for (Map.Entry<?, ?> field : object.entrySet()) {

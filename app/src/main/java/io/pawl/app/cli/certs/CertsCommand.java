@@ -191,6 +191,9 @@ public final class CertsCommand extends PawlCommand {
                     .map(node -> "https://" + node.http())
                     .collect(Collectors.joining(","))));
     lines.add(pawl + " init");
+    if (!operators.isEmpty()) {
+      writers.forEach(name -> lines.add("%s allow %s write %s/".formatted(pawl, name, name)));
+    }
     lines.add(pawl + " members");
     return String.join("\n", lines);
   }

@@ -120,14 +120,13 @@ final class StoredFile {
               key.equals(KeyRingCodec.KEY)
                   ? tables.keys().ring().orElseThrow()
                   : StoredRowCodec.decode(key, row).orElseThrow();
-          case "!expiring" -> "index entry of a token";
           case "!forgotten" -> "last evicted result " + row.suffix("!result|".length()).toHex();
           case "!result" -> StoredResult.decode(row).orElseThrow().toResult();
-          case "!grants" -> tables.access().grantsAfter("").items();
-          case "!token" -> tables.access().tokens(Bytes.EMPTY, 1).items();
+          case "!policy" -> tables.policies().list("", "").items();
+          case "!token" -> tables.tokens().list(Bytes.EMPTY, 1).items();
           case "!revision" -> tables.revision();
           case "!envelope" -> ValueTable.decodeEnvelopeRow(key, row);
-          case "!value" -> tables.values().list("", "", 1).items();
+          case "!value" -> tables.values().listAll(Optional.empty(), 1).items();
           case "!writers" -> tables.writers().summary(dekId(key.suffix("!writers|".length())));
           default -> row;
         };

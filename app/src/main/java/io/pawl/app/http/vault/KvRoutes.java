@@ -70,22 +70,20 @@ record KvRoutes(ValueReads reads, ValueWrites writes) {
   private record Version(Instant createdTime, String deletionTime, boolean destroyed) {}
 
   void addTo(Routes routes) {
-    routes.get("/v1/secret/data/*", this::get);
-    VaultApi.write(routes, "/v1/secret/data/*", this::put);
-    routes.add("PATCH", "/v1/secret/data/*", this::patch);
-    routes.delete("/v1/secret/data/*", call -> delete(call, false));
+    routes.get("{kv2}/data/*", this::get);
+    routes.post("{kv2}/data/*", this::put);
+    routes.add("PATCH", "{kv2}/data/*", this::patch);
+    routes.delete("{kv2}/data/*", call -> delete(call, false));
 
-    VaultApi.write(routes, "/v1/secret/delete/*", call -> mark(call, Mark.Kind.DELETE));
-    VaultApi.write(routes, "/v1/secret/undelete/*", call -> mark(call, Mark.Kind.RESTORE));
-    VaultApi.write(routes, "/v1/secret/destroy/*", call -> mark(call, Mark.Kind.DESTROY));
+    routes.post("{kv2}/delete/*", call -> mark(call, Mark.Kind.DELETE));
+    routes.post("{kv2}/undelete/*", call -> mark(call, Mark.Kind.RESTORE));
+    routes.post("{kv2}/destroy/*", call -> mark(call, Mark.Kind.DESTROY));
 
-    for (String directory : List.of("/v1/secret/metadata", "/v1/secret/metadata/*")) {
+    for (String directory : List.of("{kv2}/metadata", "{kv2}/metadata/*")) {
       routes.add("LIST", directory, this::list);
-      routes.get(directory + "?list=true", this::list);
     }
-    routes.get(
-        "/v1/secret/metadata/*", call -> reads.history(call.valueName()).map(KvRoutes::history));
-    routes.delete("/v1/secret/metadata/*", call -> delete(call, true));
+    routes.get("{kv2}/metadata/*", call -> reads.history(call.valueName()).map(KvRoutes::history));
+    routes.delete("{kv2}/metadata/*", call -> delete(call, true));
   }
 
   private Operation<Response> get(Call call) {

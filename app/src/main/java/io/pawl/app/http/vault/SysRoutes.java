@@ -1,19 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.http.vault;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.app.http.Call;
 import io.pawl.app.http.Response;
 import io.pawl.app.http.Routes;
-import io.pawl.app.pipeline.Operation;
 import io.pawl.app.service.cluster.StatusService;
-import io.pawl.domain.access.Permission;
 import io.pawl.ports.Member;
 import io.pawl.ports.MemberStatus;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
 
 /** {@code /v1/sys/}: what Vault's clients and load balancers ask before anything else. */
@@ -21,7 +17,7 @@ record SysRoutes(StatusService status, Function<Member, String> urlOf) {
   private static final String HEALTH = "/v1/sys/health";
   private static final String SEAL_STATUS = "/v1/sys/seal-status";
   private static final String LEADER = "/v1/sys/leader";
-  private static final String MOUNT = "/v1/sys/internal/ui/mounts/secret";
+  private static final String INIT = "/v1/sys/init";
 
   private record HealthResponse(
       boolean initialized, boolean sealed, boolean standby, String version) {}
@@ -41,23 +37,22 @@ record SysRoutes(StatusService status, Function<Member, String> urlOf) {
 
   void addTo(Routes routes) {
     routes.get(HEALTH, call -> status.health().map(health -> health(health, call)));
+    routes.add("HEAD", HEALTH, call -> status.health().map(health -> health(health, call)));
+    routes.get(INIT, call -> Routes.probe(Response.json(Map.of("initialized", true))));
     routes.get(SEAL_STATUS, call -> status.health().map(SysRoutes::seal));
     routes.get(LEADER, call -> status.health().map(this::leader));
-    routes.get(MOUNT, call -> mount());
-    routes.get(MOUNT + "/*", call -> mount());
   }
 
   static void addUninitializedTo(Routes routes) {
-    for (String path : List.of(HEALTH, SEAL_STATUS, LEADER)) {
-      routes.get(
-          path,
-          call -> Routes.probe(Response.json(501, new HealthResponse(false, true, true, ""))));
-    }
+    Routes.Handler uninitialized =
+        call -> Routes.probe(Response.json(501, new HealthResponse(false, true, true, "")));
+    List.of(HEALTH, SEAL_STATUS, LEADER).forEach(path -> routes.get(path, uninitialized));
+    routes.add("HEAD", HEALTH, uninitialized);
+    routes.get(INIT, call -> Routes.probe(Response.json(Map.of("initialized", false))));
   }
 
   private static Response health(StatusService.Health health, Call call) {
-    boolean isAcceptable =
-        health.isLeader() || call.parameter("standbyok").equals(Optional.of("true"));
+    boolean isAcceptable = health.isLeader() || VaultApi.isSet(call, "standbyok");
     return Response.json(
         !health.hasKeys() ? 503 : isAcceptable ? 200 : 429,
         new HealthResponse(true, !health.hasKeys(), !health.isLeader(), health.status().version()));
@@ -81,14 +76,5 @@ record SysRoutes(StatusService status, Function<Member, String> urlOf) {
   private Response leader(StatusService.Health health) {
     return Response.json(
         new LeaderResponse(true, health.isLeader(), health.leader().map(urlOf).orElse("")));
-  }
-
-  /** Tells a client that {@code secret/} is version 2 of the KV engine. */
-  private static Operation<Response> mount() {
-    Object mount = Map.of("path", "secret/", "type", "kv", "options", Map.of("version", "2"));
-    return Operation.read(
-        "mount.get",
-        Permission.SELF_SERVICE,
-        context -> completedFuture(VaultResponse.data(mount)));
   }
 }

@@ -1,23 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.http.vault;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import io.pawl.app.http.Call;
 import io.pawl.app.http.Response;
 import io.pawl.app.http.Routes;
+import io.pawl.app.pipeline.Operation;
 import io.pawl.app.service.Services;
 import io.pawl.app.service.cluster.StandbyService;
+import io.pawl.domain.access.Capability;
+import io.pawl.domain.access.Permission;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.mount.Mount;
 import io.pawl.ports.Member;
 import java.util.List;
 import java.util.function.Function;
 
 /** Assembles the routes that Vault's clients use, and renders errors as they expect them. */
 public final class VaultApi {
-  private static final String UNSUPPORTED =
-      "Pawl supports Vault's KV version 2 engine at secret/, and certificate login. It does not"
-          + " support dynamic secrets, namespaces or response wrapping. For tokens and rules, see"
-          + " `pawl token` and `pawl allow`.";
+  private static final String ROOT = "/v1/";
 
   private VaultApi() {}
 
@@ -29,61 +32,114 @@ public final class VaultApi {
    * @param urlOf where clients reach a member
    */
   public static Routes ofMember(Services services, Function<Member, String> urlOf) {
-    Routes routes = new Routes(VaultApi::claims, VaultApi::error);
-    new KvRoutes(services.reads(), services.writes()).addTo(routes);
-    new AuthRoutes(services.tokens()).addTo(routes);
+    Routes routes = newRoutes();
     new SysRoutes(services.status(), urlOf).addTo(routes);
-    routes.refuseIf(VaultApi::usesUnsupportedFeature);
+    new MountRoutes(services.mounts()).addTo(routes);
+    new PolicyRoutes(services.policies()).addTo(routes);
+    new TokenRoutes(services.tokens()).addTo(routes);
+    new KvRoutes(services.reads(), services.writes()).addTo(routes);
+    routes.otherwise(VaultApi::noRoute);
     return routes;
   }
 
   /** The API of a node that belongs to no cluster, or whose member is suspended. */
   public static Routes ofStandby(StandbyService standby) {
-    Routes routes = new Routes(VaultApi::claims, VaultApi::error);
+    Routes routes = newRoutes();
     SysRoutes.addUninitializedTo(routes);
     routes.otherwise(call -> standby.refuse());
     return routes;
   }
 
-  /** Vault's CLI sends PUT, and most libraries send POST. */
-  static void write(Routes routes, String pattern, Routes.Handler handler) {
-    routes.put(pattern, handler);
-    routes.post(pattern, handler);
+  private static Routes newRoutes() {
+    Routes routes = new Routes(VaultApi::claims, VaultApi::error);
+    routes.prepareWith(VaultApi::normalize);
+    return routes;
   }
 
+  /** Any path may be below a mount, unless the native API uses it. */
   private static boolean claims(Call call) {
-    String path = call.path();
-    return path.startsWith("/v1/secret/")
-        || path.startsWith("/v1/auth/")
-        || path.startsWith("/v1/sys/")
-        || call.header("X-Vault-Request").isPresent();
+    return call.header("X-Vault-Request").isPresent()
+        || (call.path().startsWith(ROOT)
+            && !Mount.isReserved(call.path().substring(ROOT.length())));
   }
 
-  /** Ignoring these would return a secret unwrapped, or one from a different namespace. */
-  private static boolean usesUnsupportedFeature(Call call) {
-    return call.header("X-Vault-Wrap-TTL").isPresent()
-        || call.header("X-Vault-Namespace").isPresent();
+  /**
+   * Replaces synonymous methods. {@code X-Vault-Namespace} is ignored, as by Vault's community
+   * edition.
+   */
+  private static Call normalize(Call call) {
+    // Ignoring it would return a secret unwrapped.
+    checkArgument(
+        call.header("X-Vault-Wrap-TTL").filter(ttl -> !ttl.isEmpty()).isEmpty(),
+        "Pawl does not support response wrapping (X-Vault-Wrap-TTL).");
+    checkArgument(!call.path().contains("//"), "A path must not contain //.");
+    if (call.method().equals("PUT")) {
+      return call.withMethod("POST");
+    }
+    boolean isList =
+        call.method().equals("LIST") || (call.method().equals("GET") && isSet(call, "list"));
+    return isList ? call.asListing() : call;
   }
 
+  static boolean isSet(Call call, String parameter) {
+    return call.parameter(parameter)
+        .map(text -> Fields.parseFlag("?" + parameter, text))
+        .orElse(false);
+  }
+
+  static Operation<Response> noContent(Operation<?> operation) {
+    return operation.map(done -> Response.of(204));
+  }
+
+  /**
+   * This member may not know of a new mount yet. Callers without access to a path do not learn
+   * whether anything is mounted there.
+   */
+  private static Operation<Response> noRoute(Call call) {
+    String path = call.path().substring(Math.min(ROOT.length(), call.path().length()));
+    if (path.startsWith("auth/") && path.endsWith("/login")) {
+      return Operation.refusedAfterBarrier(
+          Permission.PUBLIC,
+          new Fault(Sentinel.NOT_PERMITTED, "No login method is enabled at this path."));
+    }
+    return Operation.refusedAfterBarrier(
+        Permission.on(path, Capability.values()),
+        new Fault(
+            Sentinel.REQUEST_MALFORMED,
+            "no handler for route. Nothing is mounted at this path, or Pawl does not implement this part of Vault's API."));
+  }
+
+  /** Clients look for Vault's own phrases in some errors, so those come first. */
   private static Response error(Call call, Fault fault) {
     Sentinel sentinel = fault.sentinel();
     if (sentinel == Sentinel.VALUE_UNKNOWN && call.method().equals("PATCH")) {
       // Vault sends no body here, and its CLI shows the difference.
       return Response.of(404);
     }
+    String message = String.valueOf(fault.getMessage());
     List<String> errors =
         switch (sentinel) {
-          case VALUE_UNKNOWN -> List.of();
+          case VALUE_UNKNOWN, POLICY_UNKNOWN -> List.of();
           case VERSION_MISMATCH ->
               List.of("check-and-set parameter did not match the current version");
-          case REQUEST_MALFORMED -> List.of(UNSUPPORTED);
-          default -> List.of(String.valueOf(fault.getMessage()));
+          case TOKEN_NOT_RENEWABLE -> List.of("lease is not renewable");
+          case TOKEN_UNKNOWN -> List.of("permission denied: invalid token. " + message);
+          case NOT_AUTHENTICATED, NOT_PERMITTED -> List.of("permission denied. " + message);
+          case TOKEN_NOT_FOUND -> List.of("bad token or invalid accessor. " + message);
+          case MOUNT_CONFLICT -> List.of("path is already in use. " + message);
+          case INPUT_MALFORMED, REQUEST_MALFORMED, MOUNT_UNKNOWN -> List.of(fault.detail());
+          default -> List.of(message);
         };
-    int status = Response.statusOf(sentinel);
+    int status =
+        switch (sentinel) {
+          case TOKEN_NOT_FOUND -> 403;
+          case MOUNT_UNKNOWN -> 400;
+          default -> Response.statusOf(sentinel);
+        };
     return Response.json(
         switch (status) {
           case 401 -> 403;
-          case 412 -> 400;
+          case 409, 412 -> 400;
           default -> status;
         },
         new Errors(errors));

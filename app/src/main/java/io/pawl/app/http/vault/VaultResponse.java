@@ -2,6 +2,9 @@
 package io.pawl.app.http.vault;
 
 import io.pawl.app.http.Response;
+import io.pawl.app.json.Json;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -21,9 +24,20 @@ record VaultResponse(
     return of(200, data, null);
   }
 
+  /** For Vault's oldest endpoints, whose clients predate the wrapper. */
+  static Response dataAlsoAtTopLevel(Map<String, ?> data) {
+    Map<String, @Nullable Object> fields = new LinkedHashMap<>(data);
+    fields.putAll(Json.fields(wrap(data, null)));
+    return Response.json(fields);
+  }
+
   static Response of(int status, @Nullable Object data, @Nullable Object auth) {
+    return Response.json(status, wrap(data, auth));
+  }
+
+  private static VaultResponse wrap(@Nullable Object data, @Nullable Object auth) {
     String id = UUID.randomUUID().toString();
-    return Response.json(status, new VaultResponse(id, "", false, 0, data, null, null, auth, "kv"));
+    return new VaultResponse(id, "", false, 0, data, null, null, auth, "");
   }
 
   /** Omits everything that may be secret. */

@@ -2,47 +2,101 @@
 package io.pawl.app.service.auth;
 
 import static com.google.common.base.Preconditions.checkArgument;
+import static java.util.stream.Collectors.toSet;
 
-import io.pawl.app.pipeline.Context;
 import io.pawl.app.pipeline.Operation;
 import io.pawl.domain.Command;
 import io.pawl.domain.Page;
 import io.pawl.domain.Result;
 import io.pawl.domain.Result.Done;
-import io.pawl.domain.access.AccessChange;
-import io.pawl.domain.access.Grants;
+import io.pawl.domain.State;
+import io.pawl.domain.access.Acl;
+import io.pawl.domain.access.Capability;
+import io.pawl.domain.access.Identity;
+import io.pawl.domain.access.Level;
+import io.pawl.domain.access.PathPattern;
 import io.pawl.domain.access.Permission;
+import io.pawl.domain.access.Policy;
+import io.pawl.domain.access.PolicyName;
+import io.pawl.domain.access.Principal;
 import io.pawl.domain.access.Rule;
-import java.util.Map;
+import io.pawl.domain.access.Token;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.mount.Mount;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
-/** Changes and lists the access rules. A change takes effect on every member at once. */
+/** The shorthand for a principal's own policy, and explanations of access decisions. */
 public final class AccessService {
+  /**
+   * Why an identity has the capabilities on a path that it has.
+   *
+   * @param matches in order of precedence. Only the first one counts
+   */
+  public record Explanation(Identity identity, boolean isSuspended, List<Acl.Match> matches) {}
 
-  /** Lists the rules of the principals that have any and follow {@code after}. */
-  public Operation<Page<Map.Entry<String, Grants>>> list(String after) {
+  /** Lists the own policies of the principals that follow {@code after}. */
+  public Operation<Page<Policy>> list(String after) {
+    String cursor = PolicyName.ownedBy(after).value();
     return Operation.read(
             "access.list",
             Permission.OPERATOR,
-            context -> context.blocking(() -> context.state().access().grantsAfter(after)))
+            context ->
+                context.blocking(() -> context.state().policies().list(PolicyName.OWN, cursor)))
         .evenIfAuditFails();
   }
 
-  public Operation<Done> allow(String principal, Rule rule) {
-    return change("access.allow", new AccessChange.Allow(principal, rule))
-        .withResources(principal, rule.level().toString(), rule.prefix());
+  /** Adds the rules for a level of access to the values under a prefix. */
+  public Operation<Done> allow(String principal, Level level, Mount mount, String prefix) {
+    checkArgument(
+        Principal.isAvailable(principal),
+        "This principal has no policy of its own. Change the policies of its role or token instead.");
+    List<Rule> added = level.rules(mount, prefix);
+    return edit(
+            "access.allow",
+            principal,
+            rules -> {
+              checkArgument(
+                  !rules.contains(Policy.DENY_ALL),
+                  "%s is denied, so no rule would count. First run `pawl allow %s`.",
+                  principal,
+                  principal);
+              return Stream.concat(rules.stream(), added.stream()).distinct().toList();
+            })
+        .withResources(principal, level.toString(), mount.path() + prefix);
   }
 
-  /** Removes a principal's rules for exactly this prefix, which may be empty. */
-  public Operation<Done> remove(String principal, String prefix) {
-    return change("access.remove", new AccessChange.RemoveRules(principal, prefix))
-        .withResources(principal, prefix)
+  /** Removes the rules that {@link #allow} adds for exactly this prefix, which may be empty. */
+  public Operation<Done> remove(String principal, Mount mount, String prefix) {
+    Set<PathPattern> removed =
+        Level.WRITE.rules(mount, prefix).stream().map(Rule::pattern).collect(toSet());
+    return edit(
+            "access.remove",
+            principal,
+            rules -> {
+              List<Rule> kept =
+                  rules.stream().filter(rule -> !removed.contains(rule.pattern())).toList();
+              if (kept.size() == rules.size()) {
+                throw new Fault(
+                    Sentinel.RULE_UNKNOWN,
+                    "%s has no rule for prefix '%s'.".formatted(principal, prefix));
+              }
+              return kept;
+            })
+        .withResources(principal, mount.path() + prefix)
         .evenIfAuditFails();
   }
 
-  /** Revokes all of a principal's permissions. */
+  /**
+   * Suspends a principal, and removes its own rules. Its credentials stay valid, but permit
+   * nothing.
+   */
   public Operation<Done> deny(String principal) {
-    AccessChange change = new AccessChange.Deny(principal);
+    Command suspension = replace(PolicyName.ownedBy(principal), List.of(Policy.DENY_ALL));
     return Operation.write(
             "access.deny",
             Permission.OPERATOR,
@@ -51,22 +105,77 @@ public final class AccessService {
                   !principal.equals(context.principal().name()),
                   "%s would lock itself out. Ask another operator.",
                   principal);
-              return propose(change, context);
+              return context.propose(suspension).thenApply(Result::orThrow);
             })
         .withResources(principal)
         .evenIfAuditFails();
   }
 
-  /** Lifts a denial. */
+  /** Lifts a suspension. */
   public Operation<Done> restore(String principal) {
-    return change("access.restore", new AccessChange.Restore(principal)).withResources(principal);
+    return edit(
+            "access.restore",
+            principal,
+            rules -> rules.stream().filter(rule -> !rule.equals(Policy.DENY_ALL)).toList())
+        .withResources(principal);
   }
 
-  private static Operation<Done> change(String operation, AccessChange change) {
-    return Operation.write(operation, Permission.OPERATOR, context -> propose(change, context));
+  /** No concurrent change is lost, because it would invalidate the proposal's guard. */
+  private static Operation<Done> edit(
+      String operation, String principal, UnaryOperator<List<Rule>> edit) {
+    PolicyName name = PolicyName.ownedBy(principal);
+    return Operation.readThenWrite(
+        operation,
+        Permission.OPERATOR,
+        context -> {
+          List<Rule> rules =
+              context.state().policies().get(name).map(Policy::rules).orElse(List.of());
+          // Checked second: the rules just read may be those that an earlier attempt stored.
+          return context
+              .earlierResult()
+              .map(CompletableFuture::completedFuture)
+              .orElseGet(() -> context.propose(replace(name, edit.apply(rules))))
+              .thenApply(Result::orThrow);
+        });
   }
 
-  private static CompletableFuture<Done> propose(AccessChange change, Context context) {
-    return context.propose(new Command.ChangeAccess(change)).thenApply(Result::orThrow);
+  private static Command replace(PolicyName name, List<Rule> rules) {
+    return rules.isEmpty()
+        ? new Command.DeletePolicy(name)
+        : new Command.PutPolicy(Policy.of(name, rules));
+  }
+
+  /**
+   * Explains a principal's access to a path. One that ends with a slash stands for a listing.
+   *
+   * @param principal the accessor of a token, or else the name in a certificate
+   */
+  public Operation<Explanation> explain(String principal, String path) {
+    return Operation.read(
+            "access.explain",
+            Permission.OPERATOR,
+            context ->
+                new TokenRef.ByAccessor(withoutPrefix(principal))
+                    .find(context)
+                    .thenApply(
+                        token ->
+                            token
+                                .map(Token::identity)
+                                .orElseGet(() -> context.identityOfCertificate(principal)))
+                    .thenApply(identity -> explain(identity, path, context.state())))
+        .withResources(principal, path);
+  }
+
+  /** The audit log names a token that an operator delegated by its accessor. */
+  private static String withoutPrefix(String principal) {
+    return principal.startsWith(TokenService.PATH)
+        ? principal.substring(TokenService.PATH.length())
+        : principal;
+  }
+
+  private static Explanation explain(Identity identity, String path, State state) {
+    Acl acl = identity.acl(state.policies()::get);
+    Capability capability = path.endsWith("/") ? Capability.LIST : Capability.READ;
+    return new Explanation(identity, acl.isSuspended(), acl.matches(path, capability).toList());
   }
 }

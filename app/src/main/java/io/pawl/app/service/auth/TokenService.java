@@ -7,40 +7,47 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import com.google.common.io.BaseEncoding;
 import io.pawl.app.pipeline.Context;
 import io.pawl.app.pipeline.Operation;
-import io.pawl.domain.AccessTable;
 import io.pawl.domain.Command;
-import io.pawl.domain.Command.ChangeAccess;
 import io.pawl.domain.Page;
 import io.pawl.domain.Result;
 import io.pawl.domain.Result.Done;
 import io.pawl.domain.State;
-import io.pawl.domain.access.AccessChange;
+import io.pawl.domain.access.Capability;
+import io.pawl.domain.access.Identity;
 import io.pawl.domain.access.Permission;
+import io.pawl.domain.access.PolicyName;
 import io.pawl.domain.access.Principal;
 import io.pawl.domain.access.Token;
+import io.pawl.domain.access.TokenChange;
+import io.pawl.domain.access.TokenSpec;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Entropy;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 
-/** Issues, lists and revokes tokens. The cluster stores only their digests. */
+/** Issues, renews, lists and revokes tokens. The cluster stores only their digests. */
 public record TokenService(Entropy entropy) {
-  private static final String PREFIX = "pawl_";
+  static final String PATH = "auth/token/";
+  private static final String SECRET_PREFIX = "pawl_";
   private static final int SECRET_BYTES = 24;
-  private static final Duration MAX_TTL = Duration.ofDays(36_525);
-  private static final Duration LOGIN_TTL = Duration.ofHours(12);
+  private static final Duration CERTIFICATE_LOGIN_TTL = Duration.ofHours(12);
 
-  /** How many expiring tokens a principal keeps, so that logins cannot fill the disk. */
-  private static final int MAX_EXPIRING_TOKENS = 100;
-
-  /** How many tokens are checked for expiry whenever one is issued. */
-  private static final int EXPIRY_SAMPLE_SIZE = 100;
+  /**
+   * A token, as of a moment on this member's clock.
+   *
+   * @param now in Unix milliseconds
+   */
+  public record Lease(Token token, long now) {
+    /** The seconds until it expires, or 0 if it never does. */
+    public long remainingSeconds() {
+      return token.expiry().map(at -> Math.max(0, at - now) / 1000).orElse(0L);
+    }
+  }
 
   /** A new token, and the only copy of its secret. */
   public record Issued(String secret, Token token) {
@@ -51,170 +58,244 @@ public record TokenService(Entropy entropy) {
   }
 
   /**
-   * What a client may know about itself.
+   * A part of the list of valid tokens.
    *
-   * @param token empty if it authenticated with a certificate
-   * @param now this member's clock, in Unix milliseconds
+   * @param next the digest after which the listing continues
    */
-  public record Self(String name, boolean isOperator, Optional<Token> token, long now) {}
+  public record Listing(List<Token> tokens, Optional<Bytes> next) {}
 
-  /**
-   * Issues a token.
-   *
-   * @param ttl zero for a token that never expires
-   */
-  public Operation<Issued> create(String name, boolean isOperator, Duration ttl) {
-    checkArgument(
-        !ttl.isNegative() && ttl.compareTo(MAX_TTL) <= 0,
-        "A token's TTL must not exceed 100 years.");
+  /** Issues a token to a named principal. It has no parent. */
+  public Operation<Issued> create(TokenSpec spec) {
     String secret = generateSecret();
-    return Operation.readThenWrite(
+    Principal owner = spec.identity().principal();
+    return Operation.write(
             "token.create",
             Permission.OPERATOR,
-            context -> issue(secret, Principal.client(name, isOperator), ttl, context))
-        .withResources(isOperator ? name + " (operator)" : name);
+            context -> issue(secret, spec, Optional.empty(), context))
+        .withResources(
+            owner.name() + (owner.kind() == Principal.Kind.OPERATOR ? " (operator)" : ""));
+  }
+
+  /** Issues a token with the caller's policies or some of them. It is a child of the caller's. */
+  public Operation<Issued> derive(TokenRequest request) {
+    return derive(PATH + "create", request, true);
+  }
+
+  /** Like {@link #derive(TokenRequest)}, for a token that outlives the caller's. */
+  public Operation<Issued> deriveOrphan(TokenRequest request) {
+    return derive(PATH + "create-orphan", request, false);
+  }
+
+  private Operation<Issued> derive(String path, TokenRequest request, boolean mayBeChild) {
+    String secret = generateSecret();
+    String accessor = Token.accessorOf(Token.digestOf(secret));
+    return Operation.write(
+            "token.create",
+            Permission.on(path, Capability.UPDATE),
+            context -> {
+              boolean hasSudo = context.permits(Permission.on(path, Capability.SUDO));
+              checkArgument(
+                  hasSudo || !(mayBeChild && request.isOrphan()),
+                  "root or sudo privileges required to create orphan token.");
+              checkArgument(
+                  hasSudo || request.period() == 0,
+                  "root or sudo privileges required to create periodic token.");
+              checkArgument(
+                  context.token().filter(Token::hasUseLimit).isEmpty(),
+                  "restricted use token cannot generate child tokens.");
+              Optional<Bytes> parent =
+                  context
+                      .token()
+                      .filter(token -> mayBeChild && !request.isOrphan())
+                      .map(Token::digest);
+              return issue(secret, specify(request, accessor, hasSudo, context), parent, context);
+            })
+        .withResources(accessor);
+  }
+
+  /**
+   * A derived token acts for its creator, so that creating tokens escapes neither {@code pawl deny}
+   * nor any limit. The exception is a token that an operator hands to an application, which is a
+   * principal of its own.
+   */
+  private static TokenSpec specify(
+      TokenRequest request, String accessor, boolean hasSudo, Context context) {
+    Identity creator = self(context);
+    SortedSet<PolicyName> policies = request.policiesFor(creator.policies(), hasSudo);
+    boolean isRoot = policies.contains(PolicyName.ROOT);
+    boolean isDelegated = creator.policies().contains(PolicyName.ROOT) && !isRoot;
+    return new TokenSpec(
+        new Identity(isDelegated ? PATH + accessor : creator.name(), policies),
+        request.lifetime(isRoot && context.token().flatMap(Token::expiry).isEmpty()),
+        request.maxUses(),
+        request.displayName(),
+        request.metadata(),
+        Optional.empty());
+  }
+
+  /** A caller without a credential, on a node without TLS, counts as an operator. */
+  private static Identity self(Context context) {
+    return context.identity().orElseGet(() -> Identity.named("operator", true));
   }
 
   /** Issues a token to the holder of a client certificate. */
-  public Operation<Issued> login() {
+  public Operation<Issued> loginWithCertificate() {
     String secret = generateSecret();
     return Operation.readThenWrite(
             "token.login",
-            Permission.SELF_SERVICE,
+            Permission.CLIENT,
             context -> {
-              if (!context.principal().isClient()) {
-                throw new Fault(Sentinel.NOT_AUTHENTICATED, "This login requires TLS.");
-              }
-              return issue(secret, context.principal(), LOGIN_TTL, context);
+              Identity client =
+                  context
+                      .identity()
+                      .orElseThrow(
+                          () -> new Fault(Sentinel.NOT_AUTHENTICATED, "This login requires TLS."));
+              TokenSpec spec = TokenSpec.of(client, CERTIFICATE_LOGIN_TTL.toMillis());
+              return issue(secret, spec, Optional.empty(), context);
             })
         .certificateOnly();
   }
 
-  /** Generated once per request, so that every attempt stores the same digest. */
-  private String generateSecret() {
-    return PREFIX + BaseEncoding.base64Url().encode(entropy.nextBytes(SECRET_BYTES).array());
+  /** Generate it once per request, so that every attempt stores the same digest. */
+  String generateSecret() {
+    return SECRET_PREFIX + BaseEncoding.base64Url().encode(entropy.nextBytes(SECRET_BYTES).array());
   }
 
   private static CompletableFuture<Issued> issue(
-      String secret, Principal owner, Duration ttl, Context context) {
-    long now = context.now();
-    Token token =
-        new Token(
-            Token.digestOf(secret),
-            owner.name(),
-            owner.kind() == Principal.Kind.OPERATOR,
-            now,
-            ttl.isZero() ? 0 : now + ttl.toMillis());
+      String secret, TokenSpec spec, Optional<Bytes> parent, Context context) {
+    Token token = Token.issue(Token.digestOf(secret), spec, parent, context.now());
+    // The secret is never stored, so a client's retry must not replay an earlier result.
     return context
-        .blocking(
-            () -> new AccessChange.CreateToken(token, toEvict(context.state().access(), token)))
-        // The secret is never stored, so a client's retry must not replay an earlier result.
-        .thenCompose(creation -> context.proposeFresh(new ChangeAccess(creation)))
+        .proposeFresh(new Command.ChangeTokens(new TokenChange.Create(token)))
         .thenApply(Result::orThrow)
         .thenApply(done -> new Issued(secret, token));
   }
 
-  /**
-   * Selects the tokens to evict: some expired ones, and the principal's oldest if it is over its
-   * limit. A token never evicts one with a longer TTL.
-   */
-  private static List<Bytes> toEvict(AccessTable table, Token added) {
-    List<Token> candidates =
-        table.expiringTokens(added.principal()).items().stream()
-            .filter(token -> token.ttlMillis() <= added.ttlMillis())
-            .sorted(Comparator.comparing(Token::createdAt))
-            .toList();
-    int surplus =
-        added.expiresAt() == 0 ? 0 : Math.max(0, candidates.size() - MAX_EXPIRING_TOKENS + 1);
-    return Stream.concat(
-            candidates.stream().limit(surplus),
-            sample(table, added.digest()).filter(token -> token.isExpiredAt(added.createdAt())))
-        .map(Token::digest)
-        .distinct()
-        .limit(AccessChange.MAX_EVICTED)
-        .toList();
-  }
-
-  /** The tokens that follow a random digest, wrapping around at the end of the table. */
-  private static Stream<Token> sample(AccessTable table, Bytes random) {
-    return Stream.of(random, Bytes.EMPTY)
-        .flatMap(after -> table.tokens(after, EXPIRY_SAMPLE_SIZE).items().stream())
-        .limit(EXPIRY_SAMPLE_SIZE);
-  }
-
-  /** Lists the tokens whose digests follow {@code after}. */
-  public Operation<Page<Token>> list(Bytes after) {
+  /** Describes the caller's token. A caller without one is described as if it had one. */
+  public Operation<Lease> lookupSelf() {
     return Operation.read(
-            "token.list",
-            Permission.OPERATOR,
-            context ->
-                context.blocking(() -> context.state().access().tokens(after, Page.MAX_ITEMS)))
-        .evenIfAuditFails();
-  }
-
-  public Operation<Done> revoke(String id) {
-    return Operation.readThenWrite(
-            "token.revoke",
-            Permission.OPERATOR,
-            context ->
-                context
-                    .blocking(() -> find(id, context.state()))
-                    .thenCompose(token -> revoke(token, context)))
-        .withResources(id)
-        .evenIfAuditFails();
-  }
-
-  /** An id is a prefix of the digest, so the token is the first one after it. */
-  private static Optional<Token> find(String id, State state) {
-    if (!BaseEncoding.base16().lowerCase().canDecode(id)) {
-      return Optional.empty();
-    }
-    return state.access().tokens(Bytes.ofHex(id), 1).items().stream()
-        .filter(token -> token.id().equals(id))
-        .findFirst();
-  }
-
-  /** Revokes the token that the request presents. */
-  public Operation<Done> revokeSelf() {
-    return Operation.write(
-        "token.revoke-self",
-        Permission.SELF_SERVICE,
+        "token.lookup-self",
+        Permission.on(PATH + "lookup-self", Capability.READ),
         context -> {
           Token token =
               context
                   .token()
-                  .orElseThrow(
-                      () -> new Fault(Sentinel.TOKEN_NOT_FOUND, "The request presents no token."));
-          // A principal's tokens share one scope, so the client's key could replay another
-          // revocation.
-          return context.proposeFresh(revocation(token)).thenApply(Result::orThrow);
+                  .orElseGet(
+                      () ->
+                          Token.issue(
+                              Token.digestOf(""),
+                              TokenSpec.of(self(context), 0),
+                              Optional.empty(),
+                              0));
+          return completedFuture(new Lease(token, context.now()));
         });
   }
 
-  private static CompletableFuture<Done> revoke(Optional<Token> token, Context context) {
-    if (token.isEmpty()) {
+  public Operation<Lease> lookup(TokenRef ref) {
+    return about(
+        ref,
+        Operation.read(
+            "token.lookup" + ref.suffix(),
+            permission("lookup", ref),
+            context ->
+                findValid(ref, context).thenApply(token -> new Lease(token, context.now()))));
+  }
+
+  /**
+   * Extends a token's life, as far as its maximum TTL allows.
+   *
+   * @param increment in milliseconds from now, or 0 for the token's own TTL
+   */
+  public Operation<Lease> renew(TokenRef ref, long increment) {
+    return about(
+        ref,
+        Operation.readThenWrite(
+            "token.renew" + ref.suffix(),
+            permission("renew", ref),
+            context ->
+                findValid(ref, context).thenCompose(token -> renew(token, increment, context))));
+  }
+
+  private static CompletableFuture<Lease> renew(Token token, long increment, Context context) {
+    long now = context.now();
+    return context
+        .proposeFresh(
+            new Command.ChangeTokens(new TokenChange.Renew(token.digest(), now, increment)))
+        .thenApply(Result::orThrow)
+        .thenApply(done -> new Lease(token.renewed(now, increment), now));
+  }
+
+  private static CompletableFuture<Token> findValid(TokenRef ref, Context context) {
+    return ref.find(context)
+        .thenApply(
+            found ->
+                found
+                    .filter(
+                        token ->
+                            ref instanceof TokenRef.Self
+                                || isUsable(token, context.state(), context.now()))
+                    .orElseThrow(
+                        () ->
+                            new Fault(Sentinel.TOKEN_NOT_FOUND, "There is no such valid token.")));
+  }
+
+  private static boolean isUsable(Token token, State state, long now) {
+    return !token.isUsedUp() && state.tokens().isValid(token, now);
+  }
+
+  /** Revokes a token and its descendants. The result is empty if there is no such token. */
+  public Operation<Optional<Done>> revoke(TokenRef ref) {
+    String name = "token.revoke" + ref.suffix();
+    Operation.Body<Optional<Done>> body =
+        context -> ref.find(context).thenCompose(token -> revoke(ref, token, context));
+    // Without a barrier, so that a token which has revoked itself is not checked again.
+    return ref instanceof TokenRef.Self
+        ? Operation.write(name, permission("revoke", ref), body)
+        : about(ref, Operation.readThenWrite(name, permission("revoke", ref), body))
+            .evenIfAuditFails();
+  }
+
+  private static CompletableFuture<Optional<Done>> revoke(
+      TokenRef ref, Optional<Token> found, Context context) {
+    Optional<Command> revocation =
+        found
+            .filter(token -> !token.isRevoked())
+            .map(token -> new Command.ChangeTokens(new TokenChange.Revoke(token.digest())));
+    if (revocation.isEmpty()) {
       // An earlier attempt may be the reason why it is gone.
-      Result earlier =
-          context
-              .earlierResult()
-              .orElseThrow(() -> new Fault(Sentinel.TOKEN_NOT_FOUND, "No token has this id."));
-      return completedFuture(earlier.orThrow());
+      return completedFuture(context.earlierResult().map(Result::orThrow));
     }
-    return context.propose(revocation(token.get())).thenApply(Result::orThrow);
+    // A principal's tokens share one scope, so the client's key could replay another revocation.
+    CompletableFuture<Result> proposed =
+        ref instanceof TokenRef.Self
+            ? context.proposeFresh(revocation.get())
+            : context.propose(revocation.get());
+    return proposed.thenApply(result -> Optional.of(result.orThrow()));
   }
 
-  private static Command revocation(Token token) {
-    return new ChangeAccess(new AccessChange.RevokeToken(token.digest()));
+  private static Permission permission(String verb, TokenRef ref) {
+    return Permission.on(PATH + verb + ref.suffix(), Capability.UPDATE);
   }
 
-  public Operation<Self> lookupSelf() {
+  private static <T> Operation<T> about(TokenRef ref, Operation<T> operation) {
+    return ref.resource().map(operation::withResources).orElse(operation);
+  }
+
+  /** Lists the valid tokens whose digests follow {@code after}. */
+  public Operation<Listing> list(Bytes after) {
+    String path = PATH + "accessors/";
     return Operation.read(
-        "token.lookup-self",
-        Permission.SELF_SERVICE,
-        context -> {
-          Principal self = context.principal();
-          boolean isOperator = self.kind() != Principal.Kind.CLIENT;
-          return completedFuture(new Self(self.name(), isOperator, context.token(), context.now()));
-        });
+            "token.list",
+            Permission.on(path, Capability.LIST),
+            context -> context.blocking(() -> list(after, context.state(), context.now())))
+        .requiring(Permission.on(path, Capability.SUDO))
+        .evenIfAuditFails();
+  }
+
+  private static Listing list(Bytes after, State state, long now) {
+    Page<Token> page = state.tokens().list(after, Page.MAX_ITEMS);
+    return new Listing(
+        page.items().stream().filter(token -> isUsable(token, state, now)).toList(),
+        page.next(Token::digest));
   }
 }

@@ -67,7 +67,7 @@ public record CompactionService(ClusterView cluster) {
   public Operation<String> compactLocally(String id) {
     return Operation.readThenWrite(
             "compaction.local",
-            Permission.LOG_COMPACTION,
+            Permission.MEMBER,
             context -> {
               Member self = cluster.self().get().member();
               checkArgument(self.id().equals(id), "The request is meant for a different member.");

@@ -132,6 +132,9 @@ public final class DiskReserve {
     if (settled.isPresent()) {
       return settled;
     }
+    if (proposal.command() instanceof Command.SweepMount && !shortage.space().isBelowFloor()) {
+      return Optional.empty();
+    }
     Optional<ValueName> purged = purgedValue(proposal.command(), state);
     if (purged.isEmpty() || shortage.space().isBelowFloor()) {
       return refusal(Sentinel.DISK_SPACE_LOW, explain(shortage));

@@ -25,7 +25,7 @@ public record MembershipService(ClusterId cluster, ReplicatedLog log) {
     Operation<Long> step =
         Operation.localWrite(
                 "member.join",
-                Permission.join(node.name()),
+                new Permission.Join(node.name()),
                 context -> {
                   if (!claimed.equals(cluster.toString())) {
                     throw new Fault(

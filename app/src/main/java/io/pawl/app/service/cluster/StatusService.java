@@ -105,7 +105,7 @@ public record StatusService(
   public Operation<Long> revision() {
     return Operation.read(
             "revision",
-            Permission.CLUSTER_STATUS,
+            Permission.AUTHENTICATED,
             context -> completedFuture(context.state().revision()))
         .auditOnlyIfDenied();
   }
@@ -113,14 +113,12 @@ public record StatusService(
   /** This member's state digest after a log entry, if it still knows it. */
   public Operation<Optional<Long>> digest(long index) {
     return Operation.localRead(
-            "digest",
-            Permission.STATE_DIGEST,
-            context -> completedFuture(cluster.digests().apply(index)))
+            "digest", Permission.MEMBER, context -> completedFuture(cluster.digests().apply(index)))
         .auditOnlyIfDenied();
   }
 
   static <T> Operation<T> monitor(String name, Operation.Body<T> body) {
-    return Operation.localRead(name, Permission.CLUSTER_STATUS, body).auditOnlyIfDenied();
+    return Operation.localRead(name, Permission.AUTHENTICATED, body).auditOnlyIfDenied();
   }
 
   private Health check() {

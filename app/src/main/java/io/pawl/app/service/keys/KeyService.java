@@ -46,7 +46,7 @@ public record KeyService(KeyGenerator generator, ClusterView cluster) {
   public Operation<Listing> list() {
     return Operation.read(
         "key.list",
-        Permission.CLUSTER_STATUS,
+        Permission.AUTHENTICATED,
         context -> context.blocking(() -> list(context.state())));
   }
 

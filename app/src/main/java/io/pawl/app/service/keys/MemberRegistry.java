@@ -5,7 +5,6 @@ import io.pawl.app.vault.Registry;
 import io.pawl.domain.Command;
 import io.pawl.domain.OrderedBytes;
 import io.pawl.domain.Proposal;
-import io.pawl.domain.RequestId;
 import io.pawl.domain.Result;
 import io.pawl.domain.State;
 import io.pawl.domain.fault.Fault;
@@ -15,7 +14,6 @@ import io.pawl.domain.writer.WriterKey;
 import io.pawl.domain.writer.WriterRow;
 import io.pawl.ports.Entropy;
 import io.pawl.ports.ReplicatedLog;
-import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -57,9 +55,7 @@ public record MemberRegistry(ReplicatedLog log, OrderedBytes state, Entropy entr
   }
 
   private CompletableFuture<Result> propose(Command command) {
-    ByteBuffer random = entropy.nextBytes(2 * Long.BYTES);
-    RequestId id = new RequestId(new State(state).revision(), random.getLong(), random.getLong());
-    return log.propose(new Proposal(id, command));
+    return log.propose(new Proposal(entropy.requestId(new State(state).revision()), command));
   }
 
   private static Fault unavailable() {

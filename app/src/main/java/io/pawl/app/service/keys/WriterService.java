@@ -9,6 +9,7 @@ import io.pawl.domain.Page;
 import io.pawl.domain.Result;
 import io.pawl.domain.Result.Done;
 import io.pawl.domain.State;
+import io.pawl.domain.access.Capability;
 import io.pawl.domain.access.Permission;
 import io.pawl.domain.access.Principal;
 import io.pawl.domain.fault.Fault;
@@ -27,6 +28,7 @@ import java.util.Optional;
 
 /** The writer registry, for applications that encrypt under the cluster's keys themselves. */
 public record WriterService(ReplicatedLog log) {
+  private static final String PATH = "sys/writers/";
 
   public Operation<Page<StoredRow>> list(DekId key, Optional<NodeSlot> after) {
     return Operation.read(
@@ -40,7 +42,7 @@ public record WriterService(ReplicatedLog log) {
     WriterKey key = new WriterKey(dek, NodeId.of(writer).slot());
     return Operation.read(
             "writer.get",
-            Permission.readWriter(writer),
+            Permission.on(PATH + writer.value(), Capability.READ),
             context -> completedFuture(rowOf(key, context.state())))
         .withResources(writer.value());
   }
@@ -64,7 +66,7 @@ public record WriterService(ReplicatedLog log) {
     // acceptance of a different registration, and grant nonces that are already in use.
     return Operation.write(
             "writer.register",
-            Permission.registerWriter(writer),
+            Permission.on(PATH + writer.value(), Capability.UPDATE),
             context -> {
               requireNoMember(writer, context.principal());
               return context.propose(command).thenApply(Result::orThrow);

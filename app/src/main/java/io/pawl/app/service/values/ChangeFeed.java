@@ -6,6 +6,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import com.google.common.base.Utf8;
 import io.pawl.app.pipeline.Context;
 import io.pawl.app.service.values.ChangeCache.Segment;
+import io.pawl.domain.mount.Mount;
 import io.pawl.domain.value.ChangedValue;
 import java.util.ArrayList;
 import java.util.List;
@@ -124,7 +125,7 @@ public final class ChangeFeed {
           return new Batch(batch, after);
         }
         Event event = events.get(offset++);
-        if (event.name().startsWith(prefix)) {
+        if (event.value().name().mount() == Mount.DEFAULT.id() && event.name().startsWith(prefix)) {
           batch.add(event);
           bytes += event.size();
         }

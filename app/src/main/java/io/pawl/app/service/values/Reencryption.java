@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.service.values;
 
+import static com.google.common.base.Preconditions.checkArgument;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import com.google.common.primitives.Longs;
 import io.pawl.app.pipeline.Context;
 import io.pawl.app.pipeline.Operation;
 import io.pawl.domain.Command;
@@ -35,7 +37,7 @@ public record Reencryption(ValueCipher cipher) {
    * The result of one step.
    *
    * @param damaged the values that have a version which fails authentication, and is left unchanged
-   * @param next the name after which the next step starts; empty when all values are done
+   * @param next the cursor at which the next step starts; empty when all values are done
    */
   public record Progress(int versions, List<String> damaged, Optional<String> next) {}
 
@@ -47,7 +49,7 @@ public record Reencryption(ValueCipher cipher) {
     }
   }
 
-  /** Re-encrypts some of the values that follow a name. */
+  /** Re-encrypts some of the values that follow a cursor, which is empty for the first step. */
   public Operation<Progress> step(String after) {
     return Operation.readThenWrite(
         "value.reencrypt",
@@ -89,7 +91,7 @@ public record Reencryption(ValueCipher cipher) {
     Set<String> damaged = new TreeSet<>();
     String done = after;
     int bytes = 0;
-    Page<ValueTable.Listed> values = state.values().list("", after, MAX_NAMES_PER_STEP);
+    Page<ValueTable.Listed> values = state.values().listAll(nameAt(after), MAX_NAMES_PER_STEP);
     for (ValueTable.Listed value : values.items()) {
       for (ValueVersion version : value.history().versions()) {
         if (Optional.of(version.key()).equals(active)) {
@@ -109,9 +111,23 @@ public record Reencryption(ValueCipher cipher) {
           bytes += version.length() + 1;
         }
       }
-      done = value.name().value();
+      done = cursor(value.name());
     }
-    return new Step(outdated, damaged, values.next(value -> value.name().value()));
+    return new Step(outdated, damaged, values.next(value -> cursor(value.name())));
+  }
+
+  private static String cursor(ValueName name) {
+    return name.mount() + ":" + name.value();
+  }
+
+  private static Optional<ValueName> nameAt(String cursor) {
+    if (cursor.isEmpty()) {
+      return Optional.empty();
+    }
+    int colon = cursor.indexOf(':');
+    Long mount = Longs.tryParse(cursor.substring(0, Math.max(0, colon)));
+    checkArgument(mount != null, "The cursor must be one that an earlier step returned.");
+    return Optional.of(new ValueName(mount, cursor.substring(colon + 1)));
   }
 
   private Optional<Bytes> decrypt(ValueName name, Bytes envelope, Set<String> damaged) {

@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 
 /**
  * Encrypts values under this member's own registered epoch, and decrypts them. An envelope is bound
- * to the name of its value.
+ * to the mount and the name of its value.
  */
 public record ValueCipher(Keys keys, WriterSessions sessions) {
   /** A longer value is decrypted in the background, so that it does not delay other requests. */
@@ -28,7 +28,7 @@ public record ValueCipher(Keys keys, WriterSessions sessions) {
   /** Encrypts the plaintexts of one command under one key. */
   record Encryptor(Sealer sealer) {
     Bytes encrypt(ValueName name, Bytes plaintext) {
-      return Bytes.wrap(sealer.seal(plaintext.toArray(), name.utf8().toArray()));
+      return Bytes.wrap(sealer.seal(plaintext.toArray(), name.toBytes().toArray()));
     }
   }
 
@@ -54,7 +54,7 @@ public record ValueCipher(Keys keys, WriterSessions sessions) {
 
   /** Decrypts an envelope whose key is in the keystore. */
   public static Bytes decrypt(Keystore keystore, ValueName name, Bytes envelope) {
-    return Bytes.wrap(new Opener(keystore).open(envelope.toArray(), name.utf8().toArray()));
+    return Bytes.wrap(new Opener(keystore).open(envelope.toArray(), name.toBytes().toArray()));
   }
 
   /** Unwraps a key that was added since the last refresh. */

@@ -10,10 +10,12 @@ import io.pawl.app.pipeline.Operation;
 import io.pawl.domain.Page;
 import io.pawl.domain.State;
 import io.pawl.domain.ValueTable;
+import io.pawl.domain.access.Capability;
 import io.pawl.domain.access.Permission;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
+import io.pawl.domain.mount.Mount;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.value.ValueHistory;
 import io.pawl.domain.value.ValueName;
@@ -57,7 +59,7 @@ public record ValueReads(ValueCipher cipher, ChangeHub changes) {
         version -> number == LATEST ? !version.deleted() : !version.destroyed();
     return Operation.read(
         "value.get",
-        Permission.readValues(name.value()),
+        Permission.on("secret/data/" + name.value(), Capability.READ),
         context ->
             read(name, number, isReadable, context)
                 .thenApply(
@@ -71,7 +73,7 @@ public record ValueReads(ValueCipher cipher, ChangeHub changes) {
   public Operation<Value> getUnlessDeleted(ValueName name, long number) {
     return Operation.read(
         "value.get",
-        Permission.readValues(name.value()),
+        Permission.on("secret/data/" + name.value(), Capability.READ),
         context ->
             read(name, number, version -> !version.deleted(), context)
                 .thenApply(found -> found.orElseThrow(() -> notFound(name, LATEST))));
@@ -115,7 +117,7 @@ public record ValueReads(ValueCipher cipher, ChangeHub changes) {
   public Operation<ValueHistory> history(ValueName name) {
     return Operation.read(
         "value.history",
-        Permission.readValues(name.value()),
+        Permission.on("secret/data/" + name.value(), Capability.READ),
         context ->
             completedFuture(
                 context.state().values().history(name).orElseThrow(() -> notFound(name, LATEST))));
@@ -125,9 +127,12 @@ public record ValueReads(ValueCipher cipher, ChangeHub changes) {
   public Operation<Listing> list(String prefix, String after, int limit) {
     return Operation.read(
         "value.list",
-        Permission.readValues(prefix),
+        Permission.on("secret/data/" + prefix, Capability.READ),
         context ->
-            context.blocking(() -> listing(context.state().values().list(prefix, after, limit))));
+            context.blocking(
+                () ->
+                    listing(
+                        context.state().values().list(Mount.DEFAULT.id(), prefix, after, limit))));
   }
 
   private static Listing listing(Page<ValueTable.Listed> scanned) {
@@ -146,14 +151,15 @@ public record ValueReads(ValueCipher cipher, ChangeHub changes) {
   public Operation<List<String>> children(String directory) {
     return Operation.read(
         "value.list",
-        Permission.readValues(directory),
+        Permission.on("secret/data/" + directory, Capability.READ),
         context -> context.blocking(() -> children(directory, context.state())));
   }
 
   private static List<String> children(String directory, State state) {
     List<String> children = new ArrayList<>();
     int bytes = 0;
-    for (Iterator<String> all = state.values().children(directory).iterator(); all.hasNext(); ) {
+    for (Iterator<String> all = state.values().children(Mount.DEFAULT.id(), directory).iterator();
+        all.hasNext(); ) {
       String child = all.next();
       children.add(child);
       bytes += Utf8.encodedLength(child);
@@ -182,7 +188,7 @@ public record ValueReads(ValueCipher cipher, ChangeHub changes) {
         ValueName.MAX_LENGTH);
     return Operation.read(
         "value.watch",
-        Permission.readValues(prefix),
+        Permission.on("secret/data/" + prefix, Capability.READ),
         context -> {
           long newest = context.state().revision();
           long start = after.orElse(newest);

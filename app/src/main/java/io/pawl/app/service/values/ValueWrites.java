@@ -13,6 +13,7 @@ import io.pawl.domain.Command.Write;
 import io.pawl.domain.Result;
 import io.pawl.domain.Result.Done;
 import io.pawl.domain.Result.Refused;
+import io.pawl.domain.access.Capability;
 import io.pawl.domain.access.Permission;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
@@ -44,7 +45,7 @@ public record ValueWrites(ValueCipher cipher, ValueReads reads) {
   public Operation<Written> put(Edit.Store edit) {
     return Operation.write(
         "value.put",
-        Permission.writeValue(edit.name()),
+        Permission.on("secret/data/" + edit.name(), Capability.UPDATE),
         context -> write(List.of(edit), 0, context));
   }
 
@@ -56,7 +57,9 @@ public record ValueWrites(ValueCipher cipher, ValueReads reads) {
         Write.MAX_CHANGES);
     return Operation.write(
         "value.transaction",
-        edits.stream().map(edit -> Permission.writeValue(edit.name())).toList(),
+        edits.stream()
+            .map(edit -> Permission.on("secret/data/" + edit.name(), Capability.UPDATE))
+            .toList(),
         context -> write(edits, 0, context));
   }
 
@@ -87,7 +90,7 @@ public record ValueWrites(ValueCipher cipher, ValueReads reads) {
   public Operation<Written> putIfVersion(ValueName name, long expected, String type, Bytes value) {
     return Operation.readThenWrite(
         "value.put",
-        Permission.writeValue(name),
+        Permission.on("secret/data/" + name, Capability.UPDATE),
         context ->
             ifVersion(
                 name,
@@ -107,7 +110,7 @@ public record ValueWrites(ValueCipher cipher, ValueReads reads) {
     Update work = new Update(name, type, update);
     return Operation.readThenWrite(
         "value.patch",
-        Permission.writeValue(name),
+        Permission.on("secret/data/" + name, Capability.UPDATE),
         context ->
             expected.isPresent()
                 ? ifVersion(name, expected.get(), context, only -> update(work, only, 0, context))
@@ -196,14 +199,14 @@ public record ValueWrites(ValueCipher cipher, ValueReads reads) {
   private static Operation<Written> change(String operation, ValueChange change) {
     return Operation.write(
         operation,
-        Permission.writeValue(change.name()),
+        Permission.on("secret/data/" + change.name(), Capability.UPDATE),
         context -> propose(List.of(change), 0, context));
   }
 
   private static Operation<Void> changeIfPresent(String operation, ValueChange change) {
     return Operation.write(
         operation,
-        Permission.writeValue(change.name()),
+        Permission.on("secret/data/" + change.name(), Capability.UPDATE),
         context ->
             context
                 .propose(new Write(context.now(), List.of(change)))

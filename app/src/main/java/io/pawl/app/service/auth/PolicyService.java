@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.service.auth;
+
+import static com.google.common.base.Preconditions.checkArgument;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import com.google.common.collect.Maps;
+import io.pawl.app.pipeline.Context;
+import io.pawl.app.pipeline.Operation;
+import io.pawl.domain.Command;
+import io.pawl.domain.Page;
+import io.pawl.domain.Result;
+import io.pawl.domain.Result.Done;
+import io.pawl.domain.State;
+import io.pawl.domain.access.Capability;
+import io.pawl.domain.access.Permission;
+import io.pawl.domain.access.Policy;
+import io.pawl.domain.access.PolicyName;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Reads and changes ACL policies. A change applies to existing tokens, on every member at once. */
+public final class PolicyService {
+  /** Vault's two paths for policies. Each needs its own permissions. */
+  public enum Endpoint {
+    CURRENT("sys/policies/acl/"),
+    LEGACY("sys/policy/");
+
+    private final String path;
+
+    Endpoint(String path) {
+      this.path = path;
+    }
+
+    public String path() {
+      return path;
+    }
+  }
+
+  /** The source of a policy. That of {@code root} is empty. */
+  public Operation<String> get(Endpoint endpoint, PolicyName name) {
+    return Operation.read(
+            "policy.get",
+            Permission.on(endpoint.path + name, Capability.READ),
+            context ->
+                completedFuture(name.equals(PolicyName.ROOT) ? "" : source(name, context.state())))
+        .withResources(name.value());
+  }
+
+  private static String source(PolicyName name, State state) {
+    return state
+        .policies()
+        .get(name)
+        .orElseThrow(
+            () -> new Fault(Sentinel.POLICY_UNKNOWN, "There is no policy %s.".formatted(name)))
+        .source();
+  }
+
+  /** Lists the names of all policies. */
+  public Operation<Set<String>> list(Endpoint endpoint) {
+    return Operation.read(
+        "policy.list",
+        Permission.on(endpoint.path, Capability.LIST),
+        context -> context.blocking(() -> names(context)));
+  }
+
+  private static Set<String> names(Context context) {
+    Set<String> names = new TreeSet<>(Set.of(PolicyName.DEFAULT.value(), PolicyName.ROOT.value()));
+    Optional<String> after = Optional.of("");
+    while (after.isPresent()) {
+      Page<String> page = context.state().policies().names(after.get());
+      context.reserve(page.items().stream().mapToLong(name -> 64 + 4L * name.length()).sum());
+      names.addAll(page.items());
+      after = page.next(name -> name);
+    }
+    return names;
+  }
+
+  public Operation<Done> put(Endpoint endpoint, Policy policy) {
+    return Operation.write(
+            "policy.put",
+            permissionToChange(endpoint, policy.name(), Capability.UPDATE),
+            context -> context.propose(new Command.PutPolicy(policy)).thenApply(Result::orThrow))
+        .withResources(policy.name().value());
+  }
+
+  /** Deletes a policy, if it exists. */
+  public Operation<Void> delete(Endpoint endpoint, PolicyName name) {
+    Command deletion = new Command.DeletePolicy(name);
+    return Operation.<Void>readThenWrite(
+            "policy.delete",
+            permissionToChange(endpoint, name, Capability.DELETE),
+            context ->
+                context.state().policies().get(name).isEmpty() && context.earlierResult().isEmpty()
+                    ? completedFuture(null)
+                    : context.propose(deletion).thenAccept(Result::orThrow))
+        .withResources(name.value())
+        .evenIfAuditFails();
+  }
+
+  /** A principal's own policy can suspend an operator, so nobody else may change it. */
+  private static Permission permissionToChange(
+      Endpoint endpoint, PolicyName name, Capability capability) {
+    return name.isOwnedByPrincipal()
+        ? Permission.OPERATOR
+        : Permission.on(endpoint.path + name, capability);
+  }
+
+  /** What the caller may do on each path: {@code root}, {@code deny}, or some capabilities. */
+  public Operation<Map<String, List<String>>> ownCapabilities(List<String> paths) {
+    checkArgument(!paths.isEmpty() && paths.size() <= 100, "paths must name 1 to 100 paths.");
+    return Operation.read(
+        "policy.capabilities",
+        Permission.on("sys/capabilities-self", Capability.UPDATE),
+        context -> completedFuture(Maps.toMap(paths, path -> capabilities(path, context))));
+  }
+
+  private static List<String> capabilities(String path, Context context) {
+    if (context.permits(Permission.OPERATOR)) {
+      return List.of(PolicyName.ROOT.value());
+    }
+    List<String> granted =
+        Arrays.stream(Capability.values())
+            .filter(capability -> context.permits(Permission.on(path, capability)))
+            .map(Capability::toString)
+            .sorted()
+            .toList();
+    return granted.isEmpty() ? List.of(Capability.DENY.toString()) : granted;
+  }
+}

@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.access;
+
+import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Sets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Everything that a set of policies permits. Rules with the same pattern add up, and of the
+ * patterns that match a path, only the one with the highest precedence counts. Whatever it does not
+ * grant is denied. Immutable.
+ */
+public final class Acl {
+  public static final Acl ROOT = new Acl(List.of());
+
+  /** Permits nothing, not even what any authenticated client may do. */
+  public static final Acl SUSPENDED = new Acl(List.of());
+
+  private final Map<String, Match> exact = new HashMap<>();
+
+  /** In order of precedence. */
+  private final List<Match> wildcards = new ArrayList<>();
+
+  /** The sum of all rules with one pattern, and the policies that they come from. */
+  public record Match(Rule rule, Set<PolicyName> policies) {
+    public boolean grants(Capability capability) {
+      return rule.capabilities().contains(capability)
+          && !rule.capabilities().contains(Capability.DENY);
+    }
+
+    private Match plus(Match other) {
+      return new Match(
+          new Rule(rule.pattern(), Sets.union(rule.capabilities(), other.rule.capabilities())),
+          ImmutableSortedSet.copyOf(Sets.union(policies, other.policies)));
+    }
+  }
+
+  public Acl(List<Policy> policies) {
+    Map<PathPattern, Match> merged = new LinkedHashMap<>();
+    for (Policy policy : policies) {
+      for (Rule rule : policy.rules()) {
+        merged.merge(rule.pattern(), new Match(rule, Set.of(policy.name())), Match::plus);
+      }
+    }
+    merged.forEach(
+        (pattern, match) -> {
+          if (pattern.isExact()) {
+            exact.put(pattern.text(), match);
+          } else {
+            wildcards.add(match);
+          }
+        });
+    wildcards.sort(Comparator.comparing(match -> match.rule().pattern(), PathPattern.PRECEDENCE));
+  }
+
+  public boolean isRoot() {
+    return this == ROOT;
+  }
+
+  public boolean isSuspended() {
+    return this == SUSPENDED;
+  }
+
+  public boolean permits(String path, Capability capability) {
+    return isRoot()
+        || matches(path, capability).findFirst().filter(it -> it.grants(capability)).isPresent();
+  }
+
+  /** The rules that match a request, in order of precedence. The first one decides it. */
+  public Stream<Match> matches(String path, Capability capability) {
+    // A listing is of a directory, but a rule may leave out the trailing slash.
+    List<String> spellings =
+        capability == Capability.LIST && path.endsWith("/")
+            ? List.of(path, path.substring(0, path.length() - 1))
+            : List.of(path);
+    return Stream.concat(
+        spellings.stream().map(exact::get).filter(Objects::nonNull),
+        wildcards.stream()
+            .filter(match -> spellings.stream().anyMatch(match.rule().pattern()::matches)));
+  }
+
+  /** Whether any rule grants anything in a directory, whose name ends with a slash. */
+  public boolean reachesInto(String directory) {
+    return isRoot()
+        || Stream.concat(exact.values().stream(), wildcards.stream())
+            .map(Match::rule)
+            .filter(rule -> !rule.capabilities().contains(Capability.DENY))
+            .anyMatch(rule -> rule.pattern().reachesInto(directory));
+  }
+
+  /** Roughly the memory that this ACL takes, in bytes. */
+  public int footprint() {
+    return Stream.concat(exact.values().stream(), wildcards.stream())
+        .mapToInt(match -> 256 + 2 * match.rule().pattern().text().length())
+        .sum();
+  }
+}

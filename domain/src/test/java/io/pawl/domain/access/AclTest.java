@@ -1,0 +1,140 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.access;
+
+import static io.pawl.domain.access.Capability.DENY;
+import static io.pawl.domain.access.Capability.LIST;
+import static io.pawl.domain.access.Capability.READ;
+import static io.pawl.domain.access.Capability.UPDATE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Combinators;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** How rules match paths, and which of them decides. */
+class AclTest {
+
+  @Provide
+  Arbitrary<String> paths() {
+    return segments("a", "b", "ab");
+  }
+
+  @Provide
+  Arbitrary<String> patterns() {
+    return Combinators.combine(segments("a", "b", "+", "+"), Arbitraries.of("", "*", "/*"))
+        .as(String::concat)
+        .filter(pattern -> !pattern.contains("+*"));
+  }
+
+  @Provide
+  Arbitrary<List<Rule>> rules() {
+    return Combinators.combine(patterns(), Arbitraries.of(READ, UPDATE, DENY))
+        .as((pattern, capability) -> Rule.of(pattern, capability))
+        .list()
+        .ofMaxSize(12);
+  }
+
+  private static Arbitrary<String> segments(String... choices) {
+    return Arbitraries.of(choices).list().ofMinSize(1).ofMaxSize(3).map(it -> String.join("/", it));
+  }
+
+  @Property(tries = 500)
+  void a_pattern_matches_like_its_regular_expression(
+      @ForAll("patterns") String pattern, @ForAll("paths") String path) {
+    String regex = pattern.replace("*", ".*").replace("+", "[^/]*");
+
+    assertThat(new PathPattern(pattern).matches(path)).isEqualTo(Pattern.matches(regex, path));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    // No wildcard
+    "a/b/c, a/b/c*",
+    // A later first wildcard
+    "a/b/*, a/+/c",
+    "a/*, +/b/c",
+    // No trailing star
+    "a/+/+, a/*",
+    // Fewer segment wildcards
+    "a/+/c, a/+/+",
+    // Longer
+    "+/b/c*, +/b/*",
+    // Lexicographically greater
+    "+/b/+, +/+/c",
+  })
+  void only_the_pattern_with_the_highest_precedence_counts(String higher, String lower) {
+    assertThat(acl(Rule.of(higher, READ), Rule.of(lower, DENY)).permits("a/b/c", READ)).isTrue();
+    assertThat(acl(Rule.of(higher, UPDATE), Rule.of(lower, READ)).permits("a/b/c", READ)).isFalse();
+    assertThat(acl(Rule.of(lower, READ)).permits("a/b/c", READ)).isTrue();
+  }
+
+  @Test
+  void equal_patterns_add_up_unless_one_denies() {
+    Acl both = acl(Rule.of("a/*", READ), Rule.of("a/*", UPDATE));
+
+    assertThat(Stream.of(Capability.values()).filter(it -> both.permits("a/b", it)))
+        .containsExactly(READ, UPDATE);
+    assertThat(both.matches("a/b", READ).findFirst().orElseThrow().policies()).hasSize(2);
+    assertThat(acl(Rule.of("a/*", READ), Rule.of("a/*", DENY)).permits("a/b", READ)).isFalse();
+  }
+
+  @Property
+  void neither_the_order_of_rules_nor_their_division_into_policies_matters(
+      @ForAll("rules") List<Rule> rules, @ForAll("paths") String path, @ForAll Random random) {
+    List<Rule> shuffled = new ArrayList<>(rules);
+    Collections.shuffle(shuffled, random);
+    Acl single = new Acl(List.of(Policy.of(PolicyName.DEFAULT, rules)));
+
+    assertThat(acl(shuffled.toArray(Rule[]::new)).permits(path, READ))
+        .isEqualTo(single.permits(path, READ));
+  }
+
+  @Property
+  void access_needs_a_matching_grant_and_an_exact_denial_always_wins(
+      @ForAll("rules") List<Rule> rules, @ForAll("paths") String path) {
+    Rule[] irrelevant =
+        rules.stream()
+            .filter(rule -> !rule.pattern().matches(path) || !rule.capabilities().contains(READ))
+            .toArray(Rule[]::new);
+    Rule[] denied =
+        Stream.concat(rules.stream(), Stream.of(Rule.of(path, DENY))).toArray(Rule[]::new);
+
+    assertThat(acl(irrelevant).permits(path, READ)).isFalse();
+    assertThat(acl(denied).permits(path, READ)).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "a/b/c, true",
+    "a/b/, true",
+    "+/b/c, true",
+    "a*, true",
+    "a/b, false",
+    "a/bc/*, false"
+  })
+  void a_rule_reaches_into_a_directory_if_it_matches_a_path_there(String pattern, boolean reaches) {
+    assertThat(acl(Rule.of(pattern, LIST)).reachesInto("a/b/")).isEqualTo(reaches);
+    assertThat(acl(Rule.of(pattern, DENY)).reachesInto("a/b/")).isFalse();
+  }
+
+  /** Puts each rule in a policy of its own. */
+  private static Acl acl(Rule... rules) {
+    List<Policy> policies = new ArrayList<>();
+    for (Rule rule : rules) {
+      policies.add(Policy.of(new PolicyName("p" + policies.size()), List.of(rule)));
+    }
+    return new Acl(policies);
+  }
+}

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.primitives.Longs;
+import io.pawl.domain.OrderedBytes;
+import io.pawl.domain.State;
+import io.pawl.domain.access.Policy;
+import io.pawl.domain.access.PolicyName;
+import io.pawl.domain.wire.Bytes;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Specifies the stored policies. What they permit is not the state machine's concern. */
+final class PoliciesModel {
+  private final SortedMap<String, Policy> policies = new TreeMap<>();
+
+  void put(Policy policy) {
+    policies.put(policy.name().value(), policy);
+  }
+
+  void delete(PolicyName name) {
+    policies.remove(name.value());
+  }
+
+  void verify(OrderedBytes rows) {
+    State state = new State(rows);
+    assertThat(state.policies().list("", "").items())
+        .as("policies")
+        .isEqualTo(List.copyOf(policies.values()));
+    assertThat(state.policies().get(PolicyName.DEFAULT))
+        .as("default policy")
+        .contains(policies.getOrDefault("default", Policy.DEFAULT));
+
+    long size =
+        Tables.rows(rows, "!policy|").entrySet().stream()
+            .mapToLong(row -> row.getKey().length() + row.getValue().length())
+            .sum();
+    assertThat(
+            rows.get(Bytes.utf8("!policy-bytes"))
+                .map(row -> Longs.fromByteArray(row.toArray()))
+                .orElse(0L))
+        .as("size of the policies")
+        .isEqualTo(size);
+  }
+}
