@@ -3,13 +3,13 @@ package io.pawl.domain.access;
 
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Sets;
+import com.google.common.collect.Streams;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -74,17 +74,33 @@ public final class Acl {
         || matches(path, capability).findFirst().filter(it -> it.grants(capability)).isPresent();
   }
 
-  /** The rules that match a request, in order of precedence. The first one decides it. */
+  /**
+   * The rules that match a request, in order of precedence. The first one decides it.
+   *
+   * <p>A listing is of a directory, and its rules may leave out the trailing slash. As in Vault
+   * 2.0.1, a wildcard that matches without the slash precedes every wildcard that needs it: {@code
+   * a/*} decides the listing of {@code a/b/}, whatever {@code a/b/*} says.
+   */
   public Stream<Match> matches(String path, Capability capability) {
-    // A listing is of a directory, but a rule may leave out the trailing slash.
-    List<String> spellings =
-        capability == Capability.LIST && path.endsWith("/")
-            ? List.of(path, path.substring(0, path.length() - 1))
-            : List.of(path);
-    return Stream.concat(
-        spellings.stream().map(exact::get).filter(Objects::nonNull),
-        wildcards.stream()
-            .filter(match -> spellings.stream().anyMatch(match.rule().pattern()::matches)));
+    // A listing may also need sudo, which the same rule must grant.
+    if (!path.endsWith("/") || (capability != Capability.LIST && capability != Capability.SUDO)) {
+      return Stream.concat(exactMatch(path), wildcardMatches(path));
+    }
+    String withoutSlash = path.substring(0, path.length() - 1);
+    return Streams.concat(
+            exactMatch(path),
+            exactMatch(withoutSlash),
+            wildcardMatches(withoutSlash),
+            wildcardMatches(path))
+        .distinct();
+  }
+
+  private Stream<Match> exactMatch(String path) {
+    return Stream.ofNullable(exact.get(path));
+  }
+
+  private Stream<Match> wildcardMatches(String path) {
+    return wildcards.stream().filter(match -> match.rule().pattern().matches(path));
   }
 
   /** Whether any rule grants anything in a directory, whose name ends with a slash. */

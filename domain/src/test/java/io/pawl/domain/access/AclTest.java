@@ -80,6 +80,24 @@ class AclTest {
     assertThat(acl(Rule.of(lower, READ)).permits("a/b/c", READ)).isTrue();
   }
 
+  /** Observed on Vault 2.0.1. */
+  @ParameterizedTest
+  @CsvSource({"a/b/, a/b", "a/b, a/b*", "a/*, a/b/*", "*, a/+/", "a/b/+, a/b/*"})
+  void a_listing_prefers_exact_rules_and_then_wildcards_that_match_without_the_slash(
+      String higher, String lower) {
+    assertThat(acl(Rule.of(higher, LIST), Rule.of(lower, DENY)).permits("a/b/", LIST)).isTrue();
+    assertThat(acl(Rule.of(higher, READ), Rule.of(lower, LIST)).permits("a/b/", LIST)).isFalse();
+    assertThat(acl(Rule.of(lower, LIST)).permits("a/b/", LIST)).isTrue();
+  }
+
+  @Test
+  void only_a_listing_may_leave_out_the_trailing_slash() {
+    Acl acl = acl(Rule.of("a", READ, LIST, Capability.SUDO));
+
+    assertThat(Stream.of(Capability.values()).filter(it -> acl.permits("a/", it)))
+        .containsExactly(LIST, Capability.SUDO);
+  }
+
   @Test
   void equal_patterns_add_up_unless_one_denies() {
     Acl both = acl(Rule.of("a/*", READ), Rule.of("a/*", UPDATE));
