@@ -83,11 +83,12 @@ public record PathPattern(String text) {
     return IntStream.range(0, text.length()).filter(this::isSegmentWildcard).count();
   }
 
+  /** Once Vault suspects a segment wildcard, it ranks by the first plus sign, even a literal one. */
   private int firstWildcard() {
-    return IntStream.range(0, text.length())
-        .filter(this::isSegmentWildcard)
-        .findFirst()
-        .orElse(isPrefix() ? literalLength() : Integer.MAX_VALUE);
+    if (text.equals("+") || text.startsWith("+/") || text.contains("/+")) {
+      return text.indexOf('+');
+    }
+    return isPrefix() ? literalLength() : Integer.MAX_VALUE;
   }
 
   @Override

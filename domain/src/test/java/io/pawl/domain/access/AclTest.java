@@ -82,6 +82,14 @@ class AclTest {
 
   /** Observed on Vault 2.0.1. */
   @ParameterizedTest
+  @CsvSource({"c+/+c, c+/*, c+/+c", "a/+c/b, a/+/+, a/+c*", "+c/b, +c*, +c/+"})
+  void a_literal_plus_sign_can_rank_as_a_wildcard(String path, String higher, String lower) {
+    assertThat(acl(Rule.of(higher, READ), Rule.of(lower, DENY)).permits(path, READ)).isTrue();
+    assertThat(acl(Rule.of(lower, READ)).permits(path, READ)).isTrue();
+  }
+
+  /** Observed on Vault 2.0.1. */
+  @ParameterizedTest
   @CsvSource({"a/b/, a/b", "a/b, a/b*", "a/*, a/b/*", "*, a/+/", "a/b/+, a/b/*"})
   void a_listing_prefers_exact_rules_and_then_wildcards_that_match_without_the_slash(
       String higher, String lower) {
