@@ -94,6 +94,29 @@ final class ClusterCommandsTest {
   }
 
   @Test
+  void access_explain_shows_the_deciding_rule_and_the_ones_that_it_overrides() {
+    String path = "secret/data/app/shared/a";
+    assertThat(pawl("access", "explain", "bob", path).out())
+        .endsWith("Denied: no rule matches " + path + ".\n");
+
+    pawl("allow", "bob", "write", "app/");
+    pawl("allow", "bob", "read", "app/shared/");
+    assertThat(pawl("access", "explain", "bob", path).out())
+        .isEqualTo(
+"""
+bob has the policies default, principal:bob.
+Allowed to read, by the most specific rule that matches:
+  secret/data/app/shared/*  read  (from principal:bob)
+These rules also match, but do not count:
+  secret/data/app/*  create, read, update, patch, delete  (from principal:bob)
+""");
+
+    pawl("deny", "bob");
+    assertThat(pawl("access", "explain", "bob", path).out()).contains("`pawl deny` overrides");
+    pawl("allow", "bob");
+  }
+
+  @Test
   void tokens_and_permissions_can_be_granted_listed_and_revoked() {
     assertThat(pawl("token", "create", "alice", "--ttl", "30d").out()).matches("pawl_[\\w-]{32}\n");
     String listed = pawl("token", "list").out();

@@ -2,8 +2,10 @@
 package io.pawl.app.service.auth;
 
 import static com.google.common.base.Preconditions.checkArgument;
+import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.stream.Collectors.toSet;
 
+import io.pawl.app.pipeline.Context;
 import io.pawl.app.pipeline.Operation;
 import io.pawl.domain.Command;
 import io.pawl.domain.Page;
@@ -155,22 +157,21 @@ public final class AccessService {
             "access.explain",
             Permission.OPERATOR,
             context ->
-                new TokenRef.ByAccessor(withoutPrefix(principal))
-                    .find(context)
-                    .thenApply(
-                        token ->
-                            token
-                                .map(Token::identity)
-                                .orElseGet(() -> context.identityOfCertificate(principal)))
+                identify(principal, context)
                     .thenApply(identity -> explain(identity, path, context.state())))
         .withResources(principal, path);
   }
 
-  /** The audit log names a token that an operator delegated by its accessor. */
-  private static String withoutPrefix(String principal) {
-    return principal.startsWith(TokenService.PATH)
-        ? principal.substring(TokenService.PATH.length())
-        : principal;
+  private static CompletableFuture<Identity> identify(String principal, Context context) {
+    // A token that an operator delegated is a principal whose name ends with its accessor.
+    String accessor =
+        principal.startsWith(TokenService.PATH)
+            ? principal.substring(TokenService.PATH.length())
+            : principal;
+    return Token.isAccessor(accessor)
+        ? TokenService.findValid(new TokenRef.ByAccessor(accessor), context)
+            .thenApply(Token::identity)
+        : completedFuture(context.identityOfCertificate(principal));
   }
 
   private static Explanation explain(Identity identity, String path, State state) {
