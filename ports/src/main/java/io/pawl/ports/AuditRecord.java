@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
  * One entry of the {@link AuditLog}. It never contains a secret value or a bearer token.
  *
  * @param principal empty if the request had no valid credential
+ * @param token the accessor of the valid token that the request presented
  * @param address the client's IP address
  * @param operation a stable name, such as {@code value.put}
  * @param request the method and the path, without the query
@@ -24,6 +25,7 @@ import java.util.regex.Pattern;
 public record AuditRecord(
     Instant time,
     String principal,
+    Optional<String> token,
     String address,
     String operation,
     String request,
@@ -67,6 +69,7 @@ public record AuditRecord(
     return new AuditRecord(
         time,
         principal,
+        Optional.empty(),
         address,
         operation,
         "",
@@ -81,6 +84,7 @@ public record AuditRecord(
     return new AuditRecord(
         time,
         principal,
+        token,
         address,
         operation,
         request,
@@ -97,6 +101,7 @@ public record AuditRecord(
     fields.add(time.truncatedTo(ChronoUnit.SECONDS).toString());
     fields.addAll(List.of(outcome, principal.isEmpty() ? "-" : principal, address, operation));
     fields.addAll(resources.isEmpty() ? List.of(request) : resources);
+    token.ifPresent(accessor -> fields.add("token " + accessor));
     version.ifPresent(number -> fields.add("version " + number));
     count.ifPresent(number -> fields.add("count " + number));
     fields.removeIf(String::isEmpty);

@@ -44,7 +44,8 @@ final class AuditCommand extends PawlCommand {
   @Option(
       names = "--caller",
       paramLabel = "PRINCIPAL",
-      description = "Show only requests made by this principal.")
+      description =
+          "Show only requests made by this principal, or with the token that has this ID.")
   private @Nullable String caller;
 
   @Option(
@@ -75,7 +76,7 @@ final class AuditCommand extends PawlCommand {
             .lines()
             .flatMap(line -> parse(file, line, console).stream())
             .filter(entry -> !entry.time().isBefore(from))
-            .filter(entry -> caller == null || caller.equals(entry.principal()))
+            .filter(entry -> caller == null || isFrom(caller, entry))
             .filter(entry -> name.isEmpty() || matchesName(entry))
             .forEach(entries::add);
       }
@@ -96,6 +97,10 @@ final class AuditCommand extends PawlCommand {
                 .formatted(file));
       }
     }
+  }
+
+  private static boolean isFrom(String caller, AuditRecord entry) {
+    return caller.equals(entry.principal()) || entry.token().filter(caller::equals).isPresent();
   }
 
   private boolean matchesName(AuditRecord entry) {

@@ -409,6 +409,7 @@ public final class Context {
         new AuditRecord(
             Instant.ofEpochMilli(now()),
             principal().name(),
+            token().map(Token::accessor),
             request.caller().address(),
             operation.name(),
             request.line(),

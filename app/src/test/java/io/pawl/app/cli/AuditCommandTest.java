@@ -66,6 +66,15 @@ final class AuditCommandTest {
   }
 
   @Test
+  void records_can_be_filtered_by_token() throws IOException {
+    String record = line(Instant.EPOCH, "app", "app/db", ",\"outcome\":\"ok\",\"token\":\"5f1c\"");
+    String file = auditLog("one", record, record.replace("5f1c", "09ab")).toString();
+
+    assertThat(Output.of("audit", file, "--caller", "5f1c").out())
+        .isEqualTo("1970-01-01T00:00:00Z  ok  app  10.0.0.7  value.get  app/db  token 5f1c\n");
+  }
+
+  @Test
   void a_summary_shows_its_count() throws IOException {
     String summary =
         """

@@ -25,6 +25,7 @@ final class FileAuditLogTest {
     return new AuditRecord(
         Instant.EPOCH,
         principal,
+        Optional.empty(),
         address,
         "value.get",
         line,

@@ -353,7 +353,7 @@ public enum Sentinel {
   DIRECTORY_TOO_LARGE(
       ExitClass.REFUSED,
       "The directory is too large to list in one response.",
-      "List it with `pawl list` or GET /v1/values, which are paginated."),
+      "Use `pawl list`, `pawl token list` or the native API, which are paginated."),
   DISK_SPACE_LOW(
       ExitClass.REFUSED,
       "A member is low on disk space.",

@@ -94,6 +94,10 @@ record TokenRoutes(TokenService tokens) {
     routes.get(
         PATH + "lookup-self",
         call -> tokens.lookupSelf().map(lease -> lookup(call.token().orElse(""), lease)));
+    routes.add(
+        "LIST",
+        PATH + "accessors",
+        call -> tokens.accessors().map(keys -> VaultResponse.data(Map.of("keys", keys))));
     for (String suffix : List.of("", "-accessor")) {
       routes.post(PATH + "lookup" + suffix, this::lookup);
     }

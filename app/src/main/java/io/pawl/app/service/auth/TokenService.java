@@ -25,13 +25,18 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Entropy;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /** Issues, renews, lists and revokes tokens. The cluster stores only their digests. */
 public record TokenService(Entropy entropy) {
+  /** Vault's listing is not paginated, so it is refused beyond this many stored tokens. */
+  public static final int MAX_LISTED_ACCESSORS = 5000;
+
   static final String PATH = "auth/token/";
   private static final String SECRET_PREFIX = "pawl_";
   private static final int SECRET_BYTES = 24;
@@ -73,7 +78,8 @@ public record TokenService(Entropy entropy) {
             Permission.OPERATOR,
             context -> issue(secret, spec, Optional.empty(), context))
         .withResources(
-            owner.name() + (owner.kind() == Principal.Kind.OPERATOR ? " (operator)" : ""));
+            owner.name() + (owner.kind() == Principal.Kind.OPERATOR ? " (operator)" : ""),
+            accessorOf(secret));
   }
 
   /** Issues a token with the caller's policies or some of them. It is a child of the caller's. */
@@ -88,7 +94,7 @@ public record TokenService(Entropy entropy) {
 
   private Operation<Issued> derive(String path, TokenRequest request, boolean mayBeChild) {
     String secret = generateSecret();
-    String accessor = Token.accessorOf(Token.digestOf(secret));
+    String accessor = accessorOf(secret);
     return Operation.write(
             "token.create",
             Permission.on(path, Capability.UPDATE),
@@ -153,7 +159,12 @@ public record TokenService(Entropy entropy) {
               TokenSpec spec = TokenSpec.of(client, CERTIFICATE_LOGIN_TTL.toMillis());
               return issue(secret, spec, Optional.empty(), context);
             })
+        .withResources(accessorOf(secret))
         .certificateOnly();
+  }
+
+  private static String accessorOf(String secret) {
+    return Token.accessorOf(Token.digestOf(secret));
   }
 
   /** Generate it once per request, so that every attempt stores the same digest. */
@@ -225,7 +236,7 @@ public record TokenService(Entropy entropy) {
         .thenApply(done -> new Lease(token.renewed(now, increment), now));
   }
 
-  private static CompletableFuture<Token> findValid(TokenRef ref, Context context) {
+  static CompletableFuture<Token> findValid(TokenRef ref, Context context) {
     return ref.find(context)
         .thenApply(
             found ->
@@ -283,13 +294,42 @@ public record TokenService(Entropy entropy) {
 
   /** Lists the valid tokens whose digests follow {@code after}. */
   public Operation<Listing> list(Bytes after) {
+    return listing(context -> list(after, context.state(), context.now()));
+  }
+
+  /** Lists the accessors of all valid tokens. */
+  public Operation<List<String>> accessors() {
+    return listing(context -> accessors(context.state(), context.now()));
+  }
+
+  private static <T> Operation<T> listing(Function<Context, T> scan) {
     String path = PATH + "accessors/";
     return Operation.read(
             "token.list",
             Permission.on(path, Capability.LIST),
-            context -> context.blocking(() -> list(after, context.state(), context.now())))
+            context -> context.blocking(() -> scan.apply(context)))
         .requiring(Permission.on(path, Capability.SUDO))
         .evenIfAuditFails();
+  }
+
+  private static List<String> accessors(State state, long now) {
+    List<String> accessors = new ArrayList<>();
+    int scanned = 0;
+    Optional<Bytes> after = Optional.of(Bytes.EMPTY);
+    while (after.isPresent()) {
+      Page<Token> page = state.tokens().list(after.get(), Page.MAX_ITEMS);
+      scanned += page.items().size();
+      if (scanned > MAX_LISTED_ACCESSORS) {
+        throw new Fault(
+            Sentinel.DIRECTORY_TOO_LARGE,
+            "There are more than %s tokens.".formatted(MAX_LISTED_ACCESSORS));
+      }
+      page.items().stream()
+          .filter(token -> isUsable(token, state, now))
+          .forEach(token -> accessors.add(token.accessor()));
+      after = page.next(Token::digest);
+    }
+    return accessors;
   }
 
   private static Listing list(Bytes after, State state, long now) {
