@@ -62,13 +62,18 @@ record Client(World world, SimulatedCluster cluster) {
     return attempt(caller, key, operation, false);
   }
 
-  /** Calls until a member is available, and expects success. */
   <T> CompletableFuture<T> callAsOperator(Function<InMemoryMember, Operation<T>> operation) {
-    return call(InMemoryMember.OPERATOR, operation)
+    return callUntilAvailable(InMemoryMember.OPERATOR, operation);
+  }
+
+  /** Calls until a member is available, and expects success. */
+  <T> CompletableFuture<T> callUntilAvailable(
+      Caller caller, Function<InMemoryMember, Operation<T>> operation) {
+    return call(caller, operation)
         .thenCompose(
             response ->
                 response.isUnavailable()
-                    ? callAsOperator(operation)
+                    ? callUntilAvailable(caller, operation)
                     : completedFuture(InMemoryMember.resultOf(response.outcome())));
   }
 

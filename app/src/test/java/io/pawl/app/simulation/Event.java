@@ -16,6 +16,7 @@ enum Event {
   // The operator's actions.
   KEY_ROTATED,
   TOKEN_REVOKED,
+  PARENT_REVOKED,
   PRINCIPAL_DENIED,
   EXPIRING_TOKEN_ISSUED,
 

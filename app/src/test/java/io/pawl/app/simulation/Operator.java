@@ -3,9 +3,12 @@ package io.pawl.app.simulation;
 
 import static io.pawl.app.simulation.SimulatedProcess.MAX_CLOCK_SKEW;
 
+import com.google.common.collect.ImmutableSortedMap;
 import io.pawl.app.pipeline.Operation;
 import io.pawl.app.service.InMemoryMember;
 import io.pawl.app.service.auth.TokenRef;
+import io.pawl.app.service.auth.TokenRequest;
+import io.pawl.app.service.auth.TokenService;
 import io.pawl.domain.Result.Done;
 import io.pawl.domain.access.Identity;
 import io.pawl.domain.access.Level;
@@ -27,6 +30,11 @@ final class Operator {
   private static final String PRINCIPAL = "app";
 
   private static final Identity IDENTITY = Identity.named(PRINCIPAL, false);
+
+  private static final Identity ISSUER = Identity.named("issuer", true);
+  private static final TokenRequest CHILD =
+      new TokenRequest(
+          IDENTITY.policies(), false, false, 0, 0, 0, false, 0, "", ImmutableSortedMap.of());
 
   static final String PREFIX = PRINCIPAL + "/";
 
@@ -53,7 +61,11 @@ final class Operator {
 
   CompletableFuture<Void> runWhile(BooleanSupplier condition) {
     List<Supplier<CompletableFuture<Void>>> grants =
-        List.of(this::issueAndRevokeToken, this::allowAndDenyPrincipal, this::issueExpiringToken);
+        List.of(
+            this::issueAndRevokeToken,
+            this::issueChildAndRevokeParent,
+            this::allowAndDenyPrincipal,
+            this::issueExpiringToken);
     return CompletableFuture.allOf(
         world.repeat(condition, MAX_PAUSE, () -> world.pick(grants).get()),
         world.repeat(condition, MAX_PAUSE, this::rotateKey));
@@ -75,14 +87,32 @@ final class Operator {
     return client
         .callAsOperator(member -> member.tokens.create(TokenSpec.of(IDENTITY, 0)))
         .thenCompose(
-            token -> {
-              String id = token.token().accessor();
-              return issueThenRevoke(
-                  new Credential(id, InMemoryMember.token(token.secret())),
-                  member ->
-                      member.tokens.revoke(new TokenRef.ByAccessor(id)).map(Optional::orElseThrow),
-                  Event.TOKEN_REVOKED);
-            });
+            token ->
+                issueThenRevoke(credentialOf(token), revocationOf(token), Event.TOKEN_REVOKED));
+  }
+
+  private CompletableFuture<Void> issueChildAndRevokeParent() {
+    return client
+        .callAsOperator(member -> member.tokens.create(TokenSpec.of(ISSUER, 0)))
+        .thenCompose(
+            parent ->
+                client
+                    .callUntilAvailable(
+                        InMemoryMember.token(parent.secret()),
+                        member -> member.tokens.derive(CHILD))
+                    .thenCompose(
+                        child ->
+                            issueThenRevoke(
+                                credentialOf(child), revocationOf(parent), Event.PARENT_REVOKED)));
+  }
+
+  private static Credential credentialOf(TokenService.Issued token) {
+    return new Credential(token.token().accessor(), InMemoryMember.token(token.secret()));
+  }
+
+  private static Function<InMemoryMember, Operation<Done>> revocationOf(TokenService.Issued token) {
+    TokenRef ref = new TokenRef.ByAccessor(token.token().accessor());
+    return member -> member.tokens.revoke(ref).map(Optional::orElseThrow);
   }
 
   private CompletableFuture<Void> allowAndDenyPrincipal() {
@@ -127,8 +157,7 @@ final class Operator {
             member -> member.tokens.create(TokenSpec.of(IDENTITY, TOKEN_TTL.toMillis())))
         .thenAccept(
             token -> {
-              Credential credential =
-                  new Credential(token.token().accessor(), InMemoryMember.token(token.secret()));
+              Credential credential = credentialOf(token);
               credential.endsBetween(earliestExpiry, world.now().plus(TOKEN_TTL).plus(tolerance));
               issued.add(credential);
               world.record(Event.EXPIRING_TOKEN_ISSUED, credential);
