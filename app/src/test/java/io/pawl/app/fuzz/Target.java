@@ -6,6 +6,7 @@ import io.pawl.adapters.ratis.RelayTarget;
 import io.pawl.adapters.ratis.sealed.SegmentTarget;
 import io.pawl.app.cli.AuditTarget;
 import io.pawl.app.http.HttpTarget;
+import io.pawl.app.http.vault.PolicyTarget;
 import io.pawl.app.node.IdentityTarget;
 import io.pawl.app.vault.KeyCacheTarget;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 enum Target {
   HTTP(scratch -> new HttpTarget()),
   JSON(scratch -> new JsonTarget()),
+  POLICY(scratch -> new PolicyTarget()),
   ENTRY(scratch -> new EntryTarget()),
   ROW(scratch -> new RowTarget()),
   ENVELOPE(scratch -> new EnvelopeTarget()),
