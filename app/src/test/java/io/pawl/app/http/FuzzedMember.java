@@ -101,7 +101,7 @@ final class FuzzedMember {
   }
 
   /** A port that needs a data directory, and so fails every call. */
-  private static <T> T withoutDisk(Class<T> port) {
+  static <T> T withoutDisk(Class<T> port) {
     return Reflection.newProxy(
         port,
         (proxy, method, arguments) -> {

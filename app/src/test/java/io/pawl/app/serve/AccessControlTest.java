@@ -3,10 +3,14 @@ package io.pawl.app.serve;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Timeout.ThreadMode.SEPARATE_THREAD;
 
 import io.pawl.app.client.AccessApi;
+import io.pawl.app.client.Api;
 import io.pawl.app.client.PawlClient;
+import io.pawl.app.http.InMemoryApi;
+import io.pawl.app.json.Json;
 import io.pawl.app.serve.TestCluster.Kind;
 import io.pawl.domain.access.Level;
 import java.io.BufferedReader;
@@ -17,7 +21,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -143,11 +149,12 @@ final class AccessControlTest {
   }
 
   @Test
-  void a_token_expires_after_its_ttl() {
+  void a_token_expires_after_its_ttl_and_the_leader_then_removes_it() {
     operator.put("carol/a", "text").orThrow();
     operator.access().allow("carol", Level.READ, "carol/");
     AccessApi.CreateTokenResponse longLived =
         operator.access().createToken("carol", false, Optional.of(Duration.ofHours(1)));
+    long before = revision();
     AccessApi.CreateTokenResponse shortLived =
         operator.access().createToken("carol", false, Optional.of(Duration.ofSeconds(1)));
 
@@ -160,6 +167,42 @@ final class AccessControlTest {
         .filteredOn(listed -> listed.id().equals(longLived.id()))
         .singleElement()
         .satisfies(listed -> assertThat(listed.expires()).isPresent());
+    // The creation took one revision, and nothing else writes.
+    TestHttpClient.await(() -> "the leader sweeps", () -> revision() > before + 1);
+    assertThatThrownBy(() -> operator.access().revokeToken(shortLived.id()))
+        .hasMessageContaining("TOKEN_NOT_FOUND");
+  }
+
+  private static long revision() {
+    return Json.read(cluster.member(0).get("/v1/revision").body(), Api.WriteResponse.class)
+        .revision();
+  }
+
+  @Test
+  void a_single_use_token_raced_across_the_members_serves_exactly_one_request() {
+    operator.put("erin/a", "text").orThrow();
+    for (int round = 0; round < 5; round++) {
+      String issued =
+          cluster.member(0).send("POST", "/v1/auth/token/create", "{\"num_uses\": 1}").body();
+      String token = new InMemoryApi.Reply(200, issued).text("auth.client_token");
+
+      List<CompletableFuture<Integer>> requests =
+          IntStream.range(0, cluster.size())
+              .mapToObj(cluster::member)
+              .map(
+                  member ->
+                      CompletableFuture.supplyAsync(
+                          () ->
+                              member
+                                  .send("GET", "/v1/values/erin/a", "", "X-Vault-Token", token)
+                                  .statusCode(),
+                          task -> new Thread(task).start()))
+              .toList();
+
+      assertThat(requests).map(CompletableFuture::join).containsExactlyInAnyOrder(200, 401, 401);
+      // Leaves nothing to sweep while another test counts revisions.
+      cluster.member(0).send("POST", "/v1/auth/token/revoke", Json.write(Map.of("token", token)));
+    }
   }
 
   /** Members store only a digest of each token. */

@@ -1,0 +1,216 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.http;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.base.Joiner;
+import com.google.common.base.Splitter;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.netty.handler.codec.http.DefaultHttpHeaders;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.pawl.app.http.v1.NativeApi;
+import io.pawl.app.http.vault.VaultApi;
+import io.pawl.app.json.Json;
+import io.pawl.app.pipeline.Caller;
+import io.pawl.app.replica.StoreApplier;
+import io.pawl.app.service.InMemoryMember;
+import io.pawl.app.service.Services;
+import io.pawl.app.service.cluster.BackupService;
+import io.pawl.app.service.cluster.InitService;
+import io.pawl.app.service.cluster.Sweeper;
+import io.pawl.app.vault.SystemEntropy;
+import io.pawl.domain.Command;
+import io.pawl.domain.Proposal;
+import io.pawl.domain.Result;
+import io.pawl.domain.State;
+import io.pawl.domain.access.Rule;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.AuditRecord;
+import io.pawl.ports.Entropy;
+import io.pawl.ports.Member;
+import io.pawl.ports.contract.InMemoryCluster;
+import io.pawl.ports.contract.InMemoryLog;
+import io.pawl.ports.contract.InMemoryStore;
+import io.pawl.ports.contract.VirtualTime;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Both APIs of a three-member cluster, in memory and in virtual time. Consecutive requests go to
+ * different members, which apply the log at their own pace.
+ */
+public final class InMemoryApi {
+  private static final List<Member> MEMBERS =
+      Stream.of("n1", "n2", "n3").map(name -> new Member(name + "-1", name, name)).toList();
+
+  /** A client with an operator's certificate. */
+  public final Client operator = withCertificate("ops");
+
+  private final VirtualTime time = new VirtualTime();
+  private final List<Node> nodes = new ArrayList<>();
+  private int requests;
+
+  private record Node(
+      InMemoryLog log,
+      StoreApplier applier,
+      InMemoryMember member,
+      Router router,
+      Sweeper sweeper) {}
+
+  /** A response with a JSON body, or with none. */
+  public record Reply(int status, String body) {
+    /** The value at a path such as {@code auth.policies}, or null if its last field is missing. */
+    public @Nullable Object field(String path) {
+      Object value = Json.read(body);
+      for (String name : Splitter.on('.').split(path)) {
+        assertThat(value).as("%s in %s", path, this).isInstanceOf(Map.class);
+        value = ((Map<?, ?>) requireNonNull(value)).get(name);
+      }
+      return value;
+    }
+
+    public String text(String path) {
+      return String.valueOf(field(path));
+    }
+
+    /** Asserts the status, and that the body contains some phrases. */
+    @CanIgnoreReturnValue
+    public Reply expect(int expectedStatus, String... phrases) {
+      assertThat(status).as(body).isEqualTo(expectedStatus);
+      Stream.of(phrases).forEach(phrase -> assertThat(body).contains(phrase));
+      return this;
+    }
+  }
+
+  /** Sends requests to paths below {@code /v1/}, with one credential. */
+  public final class Client {
+    private final Caller caller;
+    private final HttpHeaders headers;
+
+    private Client(Caller caller, HttpHeaders headers) {
+      this.caller = caller;
+      this.headers = headers;
+    }
+
+    public Client withHeader(String name, String value) {
+      return new Client(caller, headers.copy().add(name, value));
+    }
+
+    public Reply get(String path) {
+      return send("GET", path, "");
+    }
+
+    /** Sends a JSON object with alternating names and values. */
+    public Reply post(String path, Object... fields) {
+      Map<Object, Object> object = new LinkedHashMap<>();
+      for (int i = 0; i < fields.length; i += 2) {
+        object.put(fields[i], fields[i + 1]);
+      }
+      return send("POST", path, Json.write(object));
+    }
+
+    public Reply send(String method, String path, String body) {
+      return time.await(start(method, path, body));
+    }
+
+    /** Sends the same request to every member at once. */
+    public List<Reply> race(String method, String path, String body) {
+      List<CompletableFuture<Reply>> started =
+          Stream.generate(() -> start(method, path, body)).limit(nodes.size()).toList();
+      return started.stream().map(time::await).toList();
+    }
+
+    private CompletableFuture<Reply> start(String method, String path, String body) {
+      Node node = nodes.get(requests++ % nodes.size());
+      Call call =
+          new Call(method, "/v1/" + path, headers, Bytes.utf8(body), node.member().lease(caller));
+      return node.router()
+          .serve(call, caller, Runnable::run)
+          .thenApply(
+              response -> new Reply(response.status(), response.body().decodeUtf8().orElseThrow()));
+    }
+  }
+
+  public InMemoryApi() {
+    InMemoryCluster cluster = new InMemoryCluster(time, new Random(1), MEMBERS);
+    MEMBERS.forEach(member -> nodes.add(start(cluster, member)));
+    time.runUntil(() -> nodes.get(0).log().leader().isPresent());
+    time.await(nodes.get(0).member().bootstrap()).orThrow();
+  }
+
+  private Node start(InMemoryCluster cluster, Member self) {
+    StoreApplier applier = InMemoryMember.applier(new InMemoryStore());
+    InMemoryLog log = cluster.start(self, applier);
+    Entropy entropy = new SystemEntropy();
+    InMemoryMember member = new InMemoryMember(self, log, applier, time, entropy);
+    Services services = member.services(FuzzedMember.withoutDisk(BackupService.Spool.class));
+    InitService init = new InitService(FuzzedMember.withoutDisk(InitService.Initializer.class));
+    Router router =
+        new Router(
+            member.pipeline,
+            List.of(VaultApi.ofMember(services, Member::http), NativeApi.ofMember(services, init)),
+            new OriginCheck(Optional.empty()),
+            response -> {});
+    return new Node(
+        log, applier, member, router, new Sweeper(log, applier.readableState(), time, entropy));
+  }
+
+  public Client withCertificate(String name) {
+    return new Client(InMemoryMember.certificate(name), new DefaultHttpHeaders());
+  }
+
+  public Client withToken(String secret) {
+    return new Client(
+        InMemoryMember.token(secret), new DefaultHttpHeaders().add("X-Vault-Token", secret));
+  }
+
+  /** A client with the token that a response has issued. */
+  public Client withToken(Reply issued) {
+    return withToken(issued.expect(200).text("auth.client_token"));
+  }
+
+  public void putPolicy(String name, Rule... rules) {
+    operator.post("sys/policies/acl/" + name, "policy", Joiner.on('\n').join(rules)).expect(204);
+  }
+
+  /** Commits commands directly, which is faster than a request for each. */
+  public void commit(List<Command> commands) {
+    Entropy entropy = new SystemEntropy();
+    InMemoryLog log = nodes.get(0).log();
+    List<CompletableFuture<Result>> results =
+        commands.stream()
+            .map(command -> log.propose(new Proposal(entropy.requestId(0), command)))
+            .toList();
+    results.forEach(result -> time.await(result).orThrow());
+  }
+
+  public void advance(Duration duration) {
+    time.await(time.after(duration));
+  }
+
+  /** Starts every member's sweeper, as its timer would, and lets the cluster settle. */
+  public void sweep() {
+    advance(Duration.ofSeconds(1));
+    nodes.forEach(node -> node.sweeper().start());
+    advance(Duration.ofSeconds(1));
+  }
+
+  /** What each member has applied. */
+  public List<State> states() {
+    return nodes.stream().map(node -> new State(node.applier().readableState())).toList();
+  }
+
+  /** The audit records of all members. */
+  public List<AuditRecord> auditLog() {
+    return nodes.stream().flatMap(node -> node.member().auditLog.stream()).toList();
+  }
+}
