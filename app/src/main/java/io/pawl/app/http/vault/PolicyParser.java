@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * policy never permits more than it would in Vault.
  *
  * <pre>
- * policy     { "path" STRING ["="] block | "path" ["="] "{" { STRING ["="] block } "}" | "name" "=" STRING }
+ * policy     { "path" STRING block | "name" "=" STRING }
  * block      "{" { "capabilities" "=" "[" STRING, ... "]" | ("policy" | "comment") "=" STRING } "}"
  * </pre>
  */
@@ -111,8 +111,6 @@ final class PolicyParser {
         string();
       } else if (!key.equals("path")) {
         throw unsupported(key);
-      } else if (accept('=') || source.startsWith("{", position)) {
-        items(this::pathBlock);
       } else {
         pathBlock();
       }
@@ -122,25 +120,16 @@ final class PolicyParser {
 
   private void pathBlock() {
     String pattern = key();
-    accept('=');
     Set<Capability> granted = EnumSet.noneOf(Capability.class);
     Set<String> seen = new HashSet<>();
-    items(
-        () -> {
-          String attribute = key();
-          granted.addAll(attribute(attribute, this::value));
-          checkArgument(
-              seen.add(attribute), "%s is set twice for path \"%s\".", attribute, pattern);
-        });
-    add(pattern, granted);
-  }
-
-  private void items(Runnable item) {
     expect('{');
     while (!accept('}')) {
-      item.run();
+      String attribute = key();
+      granted.addAll(attribute(attribute, this::value));
+      checkArgument(seen.add(attribute), "%s is set twice for path \"%s\".", attribute, pattern);
       accept(',');
     }
+    add(pattern, granted);
   }
 
   private Object value() {

@@ -147,8 +147,8 @@ final class PolicyParserProperties {
   }
 
   @Example
-  void the_older_and_the_nested_syntax_are_accepted() {
-    assertThat(parse("name = \"x\"\npath = { \"/a\" = { policy = \"read\", comment = \"c\" } }"))
+  void the_older_syntax_is_accepted() {
+    assertThat(parse("name = \"x\"\npath \"/a\" { policy = \"read\", comment = \"c\" }"))
         .containsExactly(Rule.of("a", Capability.READ, Capability.LIST));
   }
 

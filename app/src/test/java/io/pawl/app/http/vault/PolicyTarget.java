@@ -22,7 +22,7 @@ public final class PolicyTarget implements FuzzTarget {
   public List<Bytes> seeds() {
     return Stream.of(
             Policy.DEFAULT.source(),
-            "name = \"x\" # a\n/* b */ path = { \"/a/+/\\u00e9*\" = { policy = \"write\", comment = \"c\" } }",
+            "name = \"x\" # a\n/* b */ path \"/a/+/\\u00e9*\" { policy = \"write\", comment = \"c\" }",
             "{\"path\": [{\"a/*\": {\"capabilities\": [\"read\", \"deny\"]}}]}",
             "path \"a\" { allowed_parameters = {} }")
         .map(Bytes::utf8)
