@@ -264,7 +264,7 @@ final class RouteAccessTest {
       case "consumes" -> List.of("204", "ok");
       case "token" ->
           sender.hasCertificate
-              ? List.of("403", "TOKEN_NOT_FOUND")
+              ? List.of("400", "TOKEN_NOT_FOUND")
               : List.of("400", "TOKEN_NOT_RENEWABLE");
       default -> result;
     };

@@ -124,7 +124,9 @@ record TokenRoutes(TokenService tokens) {
               fields
                   .string("display_name")
                   .filter(name -> !name.isEmpty())
-                  .map(name -> "token-" + name)
+                  .map(
+                      name ->
+                          ("token-" + name).replaceAll("[^a-zA-Z0-9]", "-").replaceAll("-$", ""))
                   .orElse("token"),
               fields.stringMap("meta").orElseGet(TreeMap::new));
         });

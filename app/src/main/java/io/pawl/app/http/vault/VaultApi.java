@@ -125,14 +125,15 @@ public final class VaultApi {
           case TOKEN_NOT_RENEWABLE -> List.of("lease is not renewable");
           case TOKEN_UNKNOWN -> List.of("permission denied: invalid token. " + message);
           case NOT_AUTHENTICATED, NOT_PERMITTED -> List.of("permission denied. " + message);
-          case TOKEN_NOT_FOUND -> List.of("bad token or invalid accessor. " + message);
+          case TOKEN_NOT_FOUND ->
+              List.of("bad token, token not found or invalid accessor. " + message);
           case MOUNT_CONFLICT -> List.of("path is already in use. " + message);
           case INPUT_MALFORMED, REQUEST_MALFORMED, MOUNT_UNKNOWN -> List.of(fault.detail());
           default -> List.of(message);
         };
     int status =
         switch (sentinel) {
-          case TOKEN_NOT_FOUND -> 403;
+          case TOKEN_NOT_FOUND -> call.path().endsWith("/lookup") ? 403 : 400;
           case MOUNT_UNKNOWN -> 400;
           default -> Response.statusOf(sentinel);
         };

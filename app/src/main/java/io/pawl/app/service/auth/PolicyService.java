@@ -4,6 +4,7 @@ package io.pawl.app.service.auth;
 import static com.google.common.base.Preconditions.checkArgument;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import com.google.common.base.CharMatcher;
 import com.google.common.collect.Maps;
 import io.pawl.app.pipeline.Context;
 import io.pawl.app.pipeline.Operation;
@@ -118,7 +119,11 @@ public final class PolicyService {
     return Operation.read(
         "policy.capabilities",
         Permission.on("sys/capabilities-self", Capability.UPDATE),
-        context -> completedFuture(Maps.toMap(paths, path -> capabilities(path, context))));
+        context ->
+            completedFuture(
+                Maps.toMap(
+                    paths,
+                    path -> capabilities(CharMatcher.is('/').trimLeadingFrom(path), context))));
   }
 
   private static List<String> capabilities(String path, Context context) {

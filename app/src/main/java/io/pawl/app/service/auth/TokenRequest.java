@@ -37,6 +37,7 @@ public record TokenRequest(
    */
   SortedSet<PolicyName> policiesFor(Set<PolicyName> held, boolean hasSudo) {
     SortedSet<PolicyName> granted = new TreeSet<>(policies.isEmpty() ? held : policies);
+    checkArgument(hasSudo || held.containsAll(granted), "child policies must be subset of parent.");
     if (granted.contains(PolicyName.ROOT)) {
       checkArgument(
           held.contains(PolicyName.ROOT),
@@ -48,14 +49,19 @@ public record TokenRequest(
     } else if (held.contains(PolicyName.DEFAULT) || (hasSudo && !policies.isEmpty())) {
       granted.add(PolicyName.DEFAULT);
     }
-    checkArgument(hasSudo || held.containsAll(granted), "child policies must be subset of parent.");
     return granted;
   }
 
-  /** Only a root token that never expires can create another one. */
-  Lifetime lifetime(boolean mayBeUnlimited) {
-    return mayBeUnlimited && ttl == 0 && period == 0 && explicitMaxTtl == 0
-        ? Lifetime.UNLIMITED
-        : Lifetime.of(ttl, 0, explicitMaxTtl, period, renewable);
+  /** A root token without a TTL or a period lives until its explicit maximum, or forever. */
+  Lifetime lifetime(boolean isRoot, boolean creatorExpires) {
+    if (!isRoot || ttl > 0 || period > 0) {
+      return Lifetime.of(ttl, 0, explicitMaxTtl, period, renewable);
+    }
+    if (explicitMaxTtl > 0) {
+      return new Lifetime(explicitMaxTtl, explicitMaxTtl, explicitMaxTtl, 0, renewable);
+    }
+    checkArgument(
+        !creatorExpires, "expiring root tokens cannot create non-expiring root tokens. Set a ttl.");
+    return Lifetime.UNLIMITED;
   }
 }

@@ -132,7 +132,7 @@ public record TokenService(Entropy entropy) {
     boolean isDelegated = creator.policies().contains(PolicyName.ROOT) && !isRoot;
     return new TokenSpec(
         new Identity(isDelegated ? PATH + accessor : creator.name(), policies),
-        request.lifetime(isRoot && context.token().flatMap(Token::expiry).isEmpty()),
+        request.lifetime(isRoot, context.token().flatMap(Token::expiry).isPresent()),
         request.maxUses(),
         request.displayName(),
         request.metadata(),
@@ -241,10 +241,7 @@ public record TokenService(Entropy entropy) {
         .thenApply(
             found ->
                 found
-                    .filter(
-                        token ->
-                            ref instanceof TokenRef.Self
-                                || isUsable(token, context.state(), context.now()))
+                    .filter(token -> isUsable(token, context.state(), context.now()))
                     .orElseThrow(
                         () ->
                             new Fault(Sentinel.TOKEN_NOT_FOUND, "There is no such valid token.")));

@@ -72,7 +72,7 @@ final class TokenApiTest {
             "renewable",
             "false",
             "display_name",
-            "ci",
+            "ci/job.",
             "meta",
             Map.of("team", "a"));
     api.advance(Duration.ofMinutes(30));
@@ -88,7 +88,7 @@ final class TokenApiTest {
         .containsEntry("explicit_max_ttl", 7200L)
         .containsEntry("num_uses", 4L)
         .containsEntry("renewable", false)
-        .containsEntry("display_name", "token-ci")
+        .containsEntry("display_name", "token-ci-job")
         .containsEntry("meta", Map.of("team", "a"))
         .containsEntry("type", "service")
         .containsKey("expire_time");
@@ -212,6 +212,25 @@ final class TokenApiTest {
   }
 
   @Test
+  void only_a_root_token_that_never_expires_can_create_another_one() {
+    Client expiring = api.withToken(operator.post(CREATE, "ttl", "1h"));
+
+    assertThat(api.withToken(operator.post(CREATE)).post(CREATE).field("auth.lease_duration"))
+        .isEqualTo(0L);
+    expiring.post(CREATE).expect(400, "cannot create non-expiring root tokens");
+    assertThat(expiring.post(CREATE, "explicit_max_ttl", "100d").field("auth.lease_duration"))
+        .isEqualTo(Duration.ofDays(100).toSeconds());
+  }
+
+  @Test
+  void the_last_use_of_a_token_cannot_renew_it() {
+    Client client = api.withToken(operator.post(CREATE, "ttl", "1h", "num_uses", 2));
+
+    client.post(RENEW_SELF).expect(200);
+    client.post(RENEW_SELF).expect(400, "token not found");
+  }
+
+  @Test
   void a_token_that_is_not_renewable_keeps_its_expiry() {
     Client client = api.withToken(operator.post(CREATE, "ttl", 60, "renewable", false));
 
@@ -238,7 +257,9 @@ final class TokenApiTest {
     api.advance(Duration.ofMinutes(10));
     operator
         .post("auth/token/lookup-accessor", "accessor", accessor)
-        .expect(403, "invalid accessor");
+        .expect(400, "invalid accessor");
+    operator.post("auth/token/renew", "token", secret).expect(400, "token not found");
+    operator.post("auth/token/lookup", "token", secret).expect(403, "bad token");
   }
 
   @Test
