@@ -10,6 +10,8 @@ import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.WrappedKey;
+import io.pawl.domain.login.LoginChange;
+import io.pawl.domain.login.SecretIdChange;
 import io.pawl.domain.mount.Mount;
 import io.pawl.domain.value.ValueChange;
 import io.pawl.domain.value.ValueName;
@@ -141,6 +143,22 @@ public sealed interface Command {
     @Override
     public StoredResult decide(State state, long revision) {
       return new TokenRules(state.tokens(), revision).decide(change);
+    }
+  }
+
+  /** Changes a role or the configuration of a login method. */
+  record ChangeLogins(LoginChange change) implements Command {
+    @Override
+    public StoredResult decide(State state, long revision) {
+      return LoginRules.decide(state, change, revision);
+    }
+  }
+
+  /** Creates, redeems, destroys or sweeps secret IDs. */
+  record ChangeSecretIds(SecretIdChange change) implements Command {
+    @Override
+    public StoredResult decide(State state, long revision) {
+      return new SecretIdRules(state, revision).decide(change);
     }
   }
 

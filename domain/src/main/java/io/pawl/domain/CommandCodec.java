@@ -5,6 +5,8 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import io.pawl.domain.Command.AddMount;
 import io.pawl.domain.Command.Bootstrap;
+import io.pawl.domain.Command.ChangeLogins;
+import io.pawl.domain.Command.ChangeSecretIds;
 import io.pawl.domain.Command.ChangeTokens;
 import io.pawl.domain.Command.DeletePolicy;
 import io.pawl.domain.Command.Noop;
@@ -69,6 +71,8 @@ import java.util.stream.Stream;
  * 0d tune       version u8 = 2 | mount
  * 0e unmount    version u8 = 2 | path_len u16 | path
  * 0f sweep      version u8 = 2 | mount u64 | rows, each: len u32 | key
+ * 10 logins     version u8 = 2 | change, see {@link LoginCodec}
+ * 11 secret IDs version u8 = 2 | change, see {@link SecretIdCodec}
  * </pre>
  *
  * <p>Decoding is strict. A decoder that skipped unknown bytes would let members diverge. Encoding a
@@ -87,6 +91,8 @@ public final class CommandCodec {
   private static final int TUNE_MOUNT = 0x0d;
   private static final int REMOVE_MOUNT = 0x0e;
   private static final int SWEEP_MOUNT = 0x0f;
+  private static final int CHANGE_LOGINS = 0x10;
+  private static final int CHANGE_SECRET_IDS = 0x11;
   private static final int REWRAP = 2;
 
   private CommandCodec() {}
@@ -107,6 +113,10 @@ public final class CommandCodec {
       bootstrap.cohort().forEach(writer -> write(out, writer, version));
     } else if (command instanceof ChangeTokens tokens) {
       TokenCodec.write(out.u8(CHANGE_TOKENS).u8(2), tokens.change());
+    } else if (command instanceof ChangeLogins logins) {
+      LoginCodec.write(out.u8(CHANGE_LOGINS).u8(2), logins.change());
+    } else if (command instanceof ChangeSecretIds secretIds) {
+      SecretIdCodec.write(out.u8(CHANGE_SECRET_IDS).u8(2), secretIds.change());
     } else if (command instanceof PutPolicy put) {
       PolicyCodec.write(out.u8(PUT_POLICY).u8(2), put.policy());
     } else if (command instanceof DeletePolicy delete) {
@@ -166,6 +176,8 @@ public final class CommandCodec {
       }
       case CHANGE_KEYS -> readKeyChange(in);
       case CHANGE_TOKENS -> new ChangeTokens(TokenCodec.read(requireVersion2(in)));
+      case CHANGE_LOGINS -> new ChangeLogins(LoginCodec.read(requireVersion2(in)));
+      case CHANGE_SECRET_IDS -> new ChangeSecretIds(SecretIdCodec.read(requireVersion2(in)));
       case PUT_POLICY -> new PutPolicy(PolicyCodec.read(requireVersion2(in)));
       case DELETE_POLICY -> new DeletePolicy(PolicyCodec.readName(requireVersion2(in)));
       case ADD_MOUNT -> new AddMount(MountCodec.read(requireVersion2(in)));

@@ -27,7 +27,8 @@ public final class MountTable {
    * The tables that are swept after a mount has been removed. In each of their keys, the mount's id
    * follows this prefix.
    */
-  private static final List<Bytes> MOUNT_DATA = List.of(ValueTable.HISTORIES);
+  private static final List<Bytes> MOUNT_DATA =
+      List.of(ValueTable.HISTORIES, LoginTable.ROLES, LoginTable.CONFIGS);
 
   private static final Bytes MOUNTS = Bytes.utf8("!mount|");
   private static final Bytes COUNTS = Bytes.utf8("!mount-count|");
@@ -135,7 +136,7 @@ public final class MountTable {
       if (key.startsWith(ValueTable.HISTORIES)) {
         new ValueTable(rows).purge(key);
       } else {
-        rows.remove(key);
+        new LoginTable(rows).purge(sweep.mount(), key);
       }
     }
     if (sweep.keys().isEmpty()) {

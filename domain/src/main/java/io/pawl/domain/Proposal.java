@@ -3,6 +3,8 @@ package io.pawl.domain;
 
 import io.pawl.domain.access.TokenChange;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.login.LoginChange;
+import io.pawl.domain.login.SecretIdChange;
 import io.pawl.domain.value.ValueChange.Put;
 import io.pawl.domain.value.ValueChange.Undo;
 import io.pawl.domain.wire.ByteReader;
@@ -20,7 +22,7 @@ public record Proposal(RequestId id, Command command, Guard guard) {
   /** Every change to a value also rewrites its version history. */
   private static final int CHANGE_WEIGHT = 1 << 8;
 
-  /** A change to a token rewrites its row and its index entries. */
+  /** A change to a token or a secret ID rewrites its row and its index entries. */
   private static final int TOKEN_WEIGHT = 1 << 10;
 
   /** A proposal that a member makes on its own behalf. */
@@ -32,6 +34,12 @@ public record Proposal(RequestId id, Command command, Guard guard) {
   public boolean isRevocation() {
     if (command instanceof Command.ChangeTokens tokens) {
       return tokens.change() instanceof TokenChange.Revoke;
+    }
+    if (command instanceof Command.ChangeSecretIds secretIds) {
+      return secretIds.change() instanceof SecretIdChange.Destroy;
+    }
+    if (command instanceof Command.ChangeLogins logins) {
+      return logins.change() instanceof LoginChange.DeleteRole;
     }
     // Only operators can change a principal's own policy, which is what `pawl deny` does.
     return command instanceof Command.DeletePolicy
@@ -53,6 +61,10 @@ public record Proposal(RequestId id, Command command, Guard guard) {
     if (command instanceof Command.ChangeTokens tokens) {
       return TOKEN_WEIGHT
           * (tokens.change() instanceof TokenChange.Sweep sweep ? sweep.digests().size() : 1);
+    }
+    if (command instanceof Command.ChangeSecretIds secretIds) {
+      return TOKEN_WEIGHT
+          * (secretIds.change() instanceof SecretIdChange.Sweep sweep ? sweep.keys().size() : 1);
     }
     return command instanceof Command.SweepMount sweep ? CHANGE_WEIGHT * sweep.keys().size() : 0;
   }

@@ -63,6 +63,14 @@ public final class State {
     return new MountTable(rows);
   }
 
+  public LoginTable logins() {
+    return new LoginTable(rows);
+  }
+
+  public SecretIdTable secretIds() {
+    return new SecretIdTable(rows);
+  }
+
   ResultTable results() {
     return new ResultTable(rows);
   }

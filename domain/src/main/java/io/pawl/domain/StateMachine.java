@@ -53,8 +53,8 @@ public final class StateMachine {
    * become active.
    *
    * @param origin the cluster that the backup was taken from
-   * @param keepTokens whether the backup's tokens stay valid, although some may have been revoked
-   *     since it was taken
+   * @param keepTokens whether the backup's tokens and secret IDs stay valid, although some may have
+   *     been revoked since it was taken
    */
   public static void restore(
       State state, Command.Bootstrap keys, ClusterId origin, boolean keepTokens) {
@@ -63,6 +63,7 @@ public final class StateMachine {
     KeyRules.restore(state, keys, origin, revision);
     if (!keepTokens) {
       state.tokens().removeCommitted();
+      state.secretIds().removeCommitted();
     }
     state.changes().remove(last - 2 * CHANGE_RETENTION, last);
     state.putRevision(revision);

@@ -64,7 +64,7 @@ final class TokenCodec {
     };
   }
 
-  private static Bytes readDigest(ByteReader in) {
+  static Bytes readDigest(ByteReader in) {
     return in.bytes(Token.DIGEST_LENGTH, "digest");
   }
 

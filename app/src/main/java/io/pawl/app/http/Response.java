@@ -64,7 +64,7 @@ public record Response(
 
   public static int statusOf(Sentinel sentinel) {
     return switch (sentinel) {
-      case INPUT_MALFORMED, NAME_MALFORMED, TOKEN_NOT_RENEWABLE -> 400;
+      case INPUT_MALFORMED, NAME_MALFORMED, TOKEN_NOT_RENEWABLE, LOGIN_FAILED -> 400;
       case NOT_AUTHENTICATED, TOKEN_UNKNOWN -> 401;
       case NOT_PERMITTED, ORIGIN_REFUSED -> 403;
       case VALUE_UNKNOWN,
@@ -74,6 +74,8 @@ public record Response(
           RULE_UNKNOWN,
           POLICY_UNKNOWN,
           MOUNT_UNKNOWN,
+          ROLE_UNKNOWN,
+          SECRET_ID_UNKNOWN,
           TOKEN_NOT_FOUND,
           BACKUP_UNKNOWN,
           REQUEST_MALFORMED ->
@@ -83,7 +85,7 @@ public record Response(
       case VERSION_MISMATCH -> 412;
       case VALUE_TOO_LARGE -> 413;
       case DIRECTORY_TOO_LARGE -> 422;
-      case OVERLOADED -> 429;
+      case OVERLOADED, LOGIN_RATE_LIMITED -> 429;
       case INTERNAL_ERROR -> 500;
       // Another member, or this one a little later, may be able to serve the request.
       case NO_LEADER,

@@ -84,7 +84,7 @@ public record Router(
     if (outcome instanceof Outcome.Failure<Response> failure) {
       response = api.error(call, failure.fault());
       failure.idempotencyKey().ifPresent(key -> response.with(IDEMPOTENCY_KEY, key));
-      if (failure.fault().sentinel() == Sentinel.OVERLOADED) {
+      if (Response.statusOf(failure.fault().sentinel()) == 429) {
         response.with("retry-after", 1);
       }
     } else {

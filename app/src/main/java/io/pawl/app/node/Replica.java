@@ -18,7 +18,10 @@ import io.pawl.app.replica.MonitoredStore;
 import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.service.Services;
 import io.pawl.app.service.auth.AccessService;
+import io.pawl.app.service.auth.AppRoleService;
+import io.pawl.app.service.auth.LoginService;
 import io.pawl.app.service.auth.PolicyService;
+import io.pawl.app.service.auth.RoleService;
 import io.pawl.app.service.auth.TokenService;
 import io.pawl.app.service.cluster.BackupService;
 import io.pawl.app.service.cluster.ClusterView;
@@ -201,16 +204,20 @@ final class Replica implements AutoCloseable {
     ChangeHub changes =
         new ChangeHub(applier.readableState(), applier::nextCommit, log, environment.scheduler());
     ValueReads reads = new ValueReads(cipher, changes);
+    TokenService tokens = new TokenService(environment.entropy());
+    LoginService logins = new LoginService(tokens, environment.scheduler()::nanos);
     return new Services(
         reads,
         new ValueWrites(cipher, reads),
         new Reencryption(cipher),
         new KeyService(node.keyGenerator(keys), cluster),
         new WriterService(log),
-        new TokenService(environment.entropy()),
+        tokens,
         new AccessService(),
         new PolicyService(),
         new MountService(),
+        new RoleService(),
+        new AppRoleService(logins, environment.entropy()),
         // The raw store: probes must respond while a snapshot is being installed.
         new StatusService(
             cluster,

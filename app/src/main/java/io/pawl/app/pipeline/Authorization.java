@@ -72,8 +72,13 @@ final class Authorization {
   /** Acts for the identity that a login has established. */
   void logIn(Identity established, State state) {
     become(established, state);
+    requireAlso(Permission.CLIENT);
+  }
+
+  /** Extends the last check by one permission. */
+  void requireAlso(Permission permission) {
     try {
-      require(Permission.CLIENT);
+      require(permission);
     } catch (Fault fault) {
       throw deny(fault);
     }

@@ -134,6 +134,16 @@ public final class Context {
     return authorization.permits(permission);
   }
 
+  /** Denies the request unless it is {@linkplain #permits permitted}. */
+  public void require(Permission permission) {
+    authorization.requireAlso(permission);
+  }
+
+  /** Where the request comes from, whatever credentials it has. */
+  public Account origin() {
+    return Account.anonymous(request.caller().address());
+  }
+
   /**
    * Continues a {@linkplain Operation#login login} whose credential has been verified, and audits
    * its intent. Fails if the principal is suspended.

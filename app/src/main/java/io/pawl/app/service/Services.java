@@ -2,7 +2,9 @@
 package io.pawl.app.service;
 
 import io.pawl.app.service.auth.AccessService;
+import io.pawl.app.service.auth.AppRoleService;
 import io.pawl.app.service.auth.PolicyService;
+import io.pawl.app.service.auth.RoleService;
 import io.pawl.app.service.auth.TokenService;
 import io.pawl.app.service.cluster.BackupService;
 import io.pawl.app.service.cluster.CompactionService;
@@ -26,6 +28,8 @@ public record Services(
     AccessService access,
     PolicyService policies,
     MountService mounts,
+    RoleService roles,
+    AppRoleService appRoles,
     StatusService status,
     MembershipService membership,
     CompactionService compaction,

@@ -24,8 +24,13 @@ public record Lifetime(long ttl, long maxTtl, long explicitMaxTtl, long period, 
   public static final Lifetime UNLIMITED = fixed(0);
 
   public Lifetime {
+    requireDurations(ttl, maxTtl, explicitMaxTtl, period);
+  }
+
+  /** Checks that each duration is between 0 and {@link #LONGEST}. */
+  public static void requireDurations(long... millis) {
     checkArgument(
-        LongStream.of(ttl, maxTtl, explicitMaxTtl, period).allMatch(it -> it >= 0 && it <= LONGEST),
+        LongStream.of(millis).allMatch(it -> it >= 0 && it <= LONGEST),
         "A duration must not be negative or exceed 100 years.");
   }
 
@@ -37,7 +42,7 @@ public record Lifetime(long ttl, long maxTtl, long explicitMaxTtl, long period, 
   /** Applies Vault's defaults and limits. Only an explicit maximum limits a periodic token. */
   public static Lifetime of(
       long ttl, long maxTtl, long explicitMaxTtl, long period, boolean renewable) {
-    long limit = shorter(maxTtl, DEFAULT_TTL);
+    long limit = maxTtl == 0 ? DEFAULT_TTL : maxTtl;
     if (period > 0) {
       long granted = shorter(period, limit);
       return new Lifetime(

@@ -54,7 +54,7 @@ public record Token(
     return Bytes.wrap(Hashing.sha256().hashString(secret, StandardCharsets.UTF_8).asBytes());
   }
 
-  static void requireDigest(Bytes digest) {
+  public static void requireDigest(Bytes digest) {
     checkArgument(
         digest.length() == DIGEST_LENGTH, "A token digest must be %s bytes long.", DIGEST_LENGTH);
   }

@@ -103,7 +103,18 @@ public enum RefusalCode {
       1,
       0,
       Sentinel.INPUT_MALFORMED,
-      "The type of %s cannot change, except from KV version 1 to 2.");
+      "The type of %s cannot change, except from KV version 1 to 2."),
+
+  ROLES_FULL(
+      100, 0, 1, Sentinel.ROLES_FULL, "The roles and login configurations would exceed %d bytes."),
+  ROLE_ID_IN_USE(
+      101, 0, 0, Sentinel.INPUT_MALFORMED, "Another role of this mount has this role ID."),
+  ROLE_UNKNOWN(102, 0, 0, Sentinel.ROLE_UNKNOWN, "The role does not exist."),
+  // Vault's wording, which does not reveal which half of the credential is wrong.
+  SECRET_ID_INVALID(110, 0, 0, Sentinel.LOGIN_FAILED, "invalid role or secret ID"),
+  SECRET_ID_EXISTS(111, 0, 0, Sentinel.INPUT_MALFORMED, "The role already has this secret ID."),
+  SECRET_IDS_FULL(
+      112, 0, 1, Sentinel.SECRET_IDS_FULL, "The role's secret IDs would exceed %d bytes.");
 
   private static final ImmutableMap<Integer, RefusalCode> BY_CODE =
       Maps.uniqueIndex(Arrays.asList(values()), RefusalCode::code);

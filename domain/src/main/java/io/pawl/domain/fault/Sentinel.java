@@ -115,6 +115,30 @@ public enum Sentinel {
       ExitClass.REFUSED,
       "The cluster has reached its limit for mounts.",
       "Remove mounts that are no longer used."),
+  LOGIN_FAILED(
+      ExitClass.REFUSED,
+      "The login method did not accept the credential.",
+      "Check the role and the credential, which may have expired."),
+  LOGIN_RATE_LIMITED(
+      ExitClass.REFUSED,
+      "Too many logins have failed.",
+      "Fix the client's credential, and wait a second before retrying."),
+  ROLE_UNKNOWN(
+      ExitClass.REFUSED,
+      "The login method has no such role or configuration.",
+      "List the roles with `vault list auth/METHOD/role`."),
+  ROLES_FULL(
+      ExitClass.REFUSED,
+      "The cluster has reached its limit for roles.",
+      "Delete roles that are no longer used."),
+  SECRET_ID_UNKNOWN(
+      ExitClass.REFUSED,
+      "The role has no such secret ID.",
+      "List the accessors with `vault list auth/METHOD/role/NAME/secret-id`."),
+  SECRET_IDS_FULL(
+      ExitClass.REFUSED,
+      "The role has reached its limit for secret IDs.",
+      "Destroy unused secret IDs, or give the role a secret_id_ttl."),
   MOUNT_CHANGED(
       ExitClass.REFUSED,
       "A mount changed while the request was in flight. It had no effect.",

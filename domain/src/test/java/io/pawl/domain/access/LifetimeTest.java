@@ -30,7 +30,7 @@ class LifetimeTest {
     Lifetime lifetime = Lifetime.of(ttl, maxTtl, explicitMaxTtl, period, true);
 
     assertThat(lifetime.expiry(CREATED, CREATED, 0) - CREATED)
-        .isEqualTo(shortest(period > 0 ? period : ttl, maxTtl, explicitMaxTtl, DEFAULT_TTL));
+        .isEqualTo(shortest(period > 0 ? period : ttl, orDefault(maxTtl), explicitMaxTtl));
   }
 
   @Property
@@ -43,7 +43,7 @@ class LifetimeTest {
 
     assertThat(lifetime.expiry(CREATED, CREATED + age, increment) - CREATED)
         .isEqualTo(
-            shortest(age + (increment > 0 ? increment : 5), maxTtl, explicitMaxTtl, DEFAULT_TTL));
+            shortest(age + (increment > 0 ? increment : 5), orDefault(maxTtl), explicitMaxTtl));
   }
 
   @Property
@@ -66,6 +66,10 @@ class LifetimeTest {
   }
 
   /** Ignores 0, which means no limit. */
+  private static long orDefault(long maxTtl) {
+    return maxTtl == 0 ? DEFAULT_TTL : maxTtl;
+  }
+
   private static long shortest(long... durations) {
     return LongStream.of(durations).filter(duration -> duration > 0).min().orElseThrow();
   }

@@ -180,8 +180,11 @@ final class Fields {
                     .collect(toSet()));
   }
 
+  /** An object of strings. Some of Vault's fields take it as a JSON text instead. */
   Optional<SortedMap<String, String>> stringMap(String name) {
     return raw(name)
+        .filter(value -> !value.equals(""))
+        .map(value -> value instanceof String text ? Json.read(text) : value)
         .map(
             value -> {
               if (!(value instanceof Map<?, ?> object)) {

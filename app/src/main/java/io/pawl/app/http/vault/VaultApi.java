@@ -37,6 +37,7 @@ public final class VaultApi {
     new MountRoutes(services.mounts()).addTo(routes);
     new PolicyRoutes(services.policies()).addTo(routes);
     new TokenRoutes(services.tokens()).addTo(routes);
+    new AppRoleRoutes(services.roles(), services.appRoles()).addTo(routes);
     new KvRoutes(services.reads(), services.writes()).addTo(routes);
     routes.otherwise(VaultApi::noRoute);
     return routes;
@@ -120,6 +121,8 @@ public final class VaultApi {
     List<String> errors =
         switch (sentinel) {
           case VALUE_UNKNOWN, POLICY_UNKNOWN -> List.of();
+          case ROLE_UNKNOWN -> call.method().equals("POST") ? List.of(message) : List.of();
+          case SECRET_ID_UNKNOWN -> List.of("failed to find accessor entry. " + message);
           case VERSION_MISMATCH ->
               List.of("check-and-set parameter did not match the current version");
           case TOKEN_NOT_RENEWABLE -> List.of("lease is not renewable");
@@ -128,7 +131,8 @@ public final class VaultApi {
           case TOKEN_NOT_FOUND ->
               List.of("bad token, token not found or invalid accessor. " + message);
           case MOUNT_CONFLICT -> List.of("path is already in use. " + message);
-          case INPUT_MALFORMED, REQUEST_MALFORMED, MOUNT_UNKNOWN -> List.of(fault.detail());
+          case INPUT_MALFORMED, REQUEST_MALFORMED, MOUNT_UNKNOWN, LOGIN_FAILED ->
+              List.of(fault.detail());
           default -> List.of(message);
         };
     int status =

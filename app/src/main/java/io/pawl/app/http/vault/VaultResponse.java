@@ -4,6 +4,7 @@ package io.pawl.app.http.vault;
 import io.pawl.app.http.Response;
 import io.pawl.app.json.Json;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,11 @@ record VaultResponse(
 
   static Response data(Object data) {
     return of(200, data, null);
+  }
+
+  /** A listing. As in Vault, an empty one is a 404. */
+  static Response keys(List<String> keys) {
+    return keys.isEmpty() ? Response.json(404, Map.of("errors", keys)) : data(Map.of("keys", keys));
   }
 
   /** For Vault's oldest endpoints, whose clients predate the wrapper. */

@@ -25,6 +25,7 @@ import io.pawl.domain.access.Rule;
 import io.pawl.domain.access.Token;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.login.RoleName;
 import io.pawl.domain.mount.Mount;
 import java.util.List;
 import java.util.Set;
@@ -150,7 +151,8 @@ public final class AccessService {
   /**
    * Explains a principal's access to a path. One that ends with a slash stands for a listing.
    *
-   * @param principal the accessor of a token, or else the name in a certificate
+   * @param principal the accessor of a token, a role such as {@code auth/approle/billing}, or else
+   *     the name in a certificate
    */
   public Operation<Explanation> explain(String principal, String path) {
     return Operation.read(
@@ -168,10 +170,31 @@ public final class AccessService {
         principal.startsWith(TokenService.PATH)
             ? principal.substring(TokenService.PATH.length())
             : principal;
-    return Token.isAccessor(accessor)
-        ? TokenService.findValid(new TokenRef.ByAccessor(accessor), context)
-            .thenApply(Token::identity)
-        : completedFuture(context.identityOfCertificate(principal));
+    if (Token.isAccessor(accessor)) {
+      return TokenService.findValid(new TokenRef.ByAccessor(accessor), context)
+          .thenApply(Token::identity);
+    }
+    return completedFuture(
+        principal.startsWith(Principal.ASSIGNED)
+            ? identityOfRole(principal, context)
+            : context.identityOfCertificate(principal));
+  }
+
+  private static Identity identityOfRole(String principal, Context context) {
+    int nameStart = principal.lastIndexOf('/') + 1;
+    String path = principal.substring(0, nameStart);
+    Mount mount =
+        context
+            .state()
+            .mounts()
+            .get(path)
+            .orElseThrow(
+                () ->
+                    new Fault(
+                        Sentinel.MOUNT_UNKNOWN,
+                        "No login method is enabled at %s.".formatted(path)));
+    RoleName name = RoleName.parse(principal.substring(nameStart));
+    return RoleService.existing(mount, name, context).identity(mount);
   }
 
   private static Explanation explain(Identity identity, String path, State state) {

@@ -9,7 +9,6 @@ import com.google.common.collect.Maps;
 import io.pawl.app.pipeline.Context;
 import io.pawl.app.pipeline.Operation;
 import io.pawl.domain.Command;
-import io.pawl.domain.Page;
 import io.pawl.domain.Result;
 import io.pawl.domain.Result.Done;
 import io.pawl.domain.State;
@@ -22,7 +21,6 @@ import io.pawl.domain.fault.Sentinel;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -68,18 +66,15 @@ public final class PolicyService {
     return Operation.read(
         "policy.list",
         Permission.on(endpoint.path, Capability.LIST),
-        context -> context.blocking(() -> names(context)));
+        context ->
+            Listings.all(context, after -> context.state().policies().names(after))
+                .thenApply(PolicyService::withBuiltIn));
   }
 
-  private static Set<String> names(Context context) {
-    Set<String> names = new TreeSet<>(Set.of(PolicyName.DEFAULT.value(), PolicyName.ROOT.value()));
-    Optional<String> after = Optional.of("");
-    while (after.isPresent()) {
-      Page<String> page = context.state().policies().names(after.get());
-      context.reserve(page.items().stream().mapToLong(name -> 64 + 4L * name.length()).sum());
-      names.addAll(page.items());
-      after = page.next(name -> name);
-    }
+  private static Set<String> withBuiltIn(List<String> stored) {
+    Set<String> names = new TreeSet<>(stored);
+    names.add(PolicyName.DEFAULT.value());
+    names.add(PolicyName.ROOT.value());
     return names;
   }
 

@@ -22,6 +22,7 @@ import io.pawl.domain.access.TokenChange;
 import io.pawl.domain.access.TokenSpec;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.login.RoleName;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Entropy;
 import java.time.Duration;
@@ -228,12 +229,19 @@ public record TokenService(Entropy entropy) {
   }
 
   private static CompletableFuture<Lease> renew(Token token, long increment, Context context) {
+    checkArgument(
+        token.spec().login().map(login -> hasRole(login, context.state())).orElse(true),
+        "The role that issued this token has been deleted, so the token cannot be renewed.");
     long now = context.now();
     return context
         .proposeFresh(
             new Command.ChangeTokens(new TokenChange.Renew(token.digest(), now, increment)))
         .thenApply(Result::orThrow)
         .thenApply(done -> new Lease(token.renewed(now, increment), now));
+  }
+
+  private static boolean hasRole(TokenSpec.Login login, State state) {
+    return state.logins().role(login.mountId(), new RoleName(login.role())).isPresent();
   }
 
   static CompletableFuture<Token> findValid(TokenRef ref, Context context) {

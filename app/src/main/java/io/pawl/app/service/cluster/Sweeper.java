@@ -67,6 +67,7 @@ public final class Sweeper {
     return Optional.<Command>empty()
         .or(state.mounts()::nextSweep)
         .or(() -> state.tokens().nextSweep(scheduler.millis()).map(Command.ChangeTokens::new))
+        .or(() -> state.secretIds().nextSweep(scheduler.millis()).map(Command.ChangeSecretIds::new))
         .map(command -> new Proposal(entropy.requestId(state.revision()), command));
   }
 }

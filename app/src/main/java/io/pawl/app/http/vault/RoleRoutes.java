@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.http.vault;
+
+import com.google.common.base.Ascii;
+import com.google.common.collect.ImmutableSortedSet;
+import io.pawl.app.http.Call;
+import io.pawl.app.http.Response;
+import io.pawl.app.http.Routes;
+import io.pawl.app.pipeline.Operation;
+import io.pawl.app.service.auth.RoleService;
+import io.pawl.domain.access.PolicyName;
+import io.pawl.domain.login.Binding;
+import io.pawl.domain.login.Role;
+import io.pawl.domain.login.RoleName;
+import io.pawl.domain.login.TokenSettings;
+import io.pawl.domain.mount.Mount;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** {@code role/} below every mount of one login method. */
+record RoleRoutes<B extends Binding>(
+    RoleService roles, Mount.Type method, Class<B> bindingType, Format<B> format) {
+
+  /** The fields of a role that are specific to the method. */
+  interface Format<B> {
+    /** Reads a binding. A field that the request omits keeps its current value. */
+    B read(Fields fields, Optional<B> current);
+
+    Map<String, ?> describe(B binding);
+  }
+
+  void addTo(Routes routes) {
+    String directory = "{%s}/role".formatted(Ascii.toLowerCase(method.name()));
+    routes.add("LIST", directory, call -> roles.list(call.mount()).map(VaultResponse::keys));
+    routes.get(directory + "/+", call -> roles.get(call.mount(), name(call)).map(this::describe));
+    routes.post(directory + "/+", this::put);
+    routes.delete(
+        directory + "/+", call -> VaultApi.noContent(roles.delete(call.mount(), name(call))));
+  }
+
+  static RoleName name(Call call) {
+    return RoleName.parse(call.wildcard());
+  }
+
+  private Operation<Response> put(Call call) {
+    RoleName name = name(call);
+    return VaultApi.noContent(
+        roles.put(
+            call.mount(),
+            name,
+            current -> Fields.read(call, fields -> read(name, fields, current))));
+  }
+
+  private Role read(RoleName name, Fields fields, Optional<Role> current) {
+    fields.ignore("name", "role_name");
+    return new Role(
+        name,
+        read(fields, current.map(Role::tokens).orElse(TokenSettings.DEFAULT)),
+        format.read(fields, current.map(Role::binding).map(bindingType::cast)));
+  }
+
+  private static TokenSettings read(Fields fields, TokenSettings current) {
+    fields.require("token_type", "default", "service", "default-service");
+    return new TokenSettings(
+        ImmutableSortedSet.copyOf(setting("policies", fields::policies).orElse(current.policies())),
+        setting("no_default_policy", fields::flag).orElse(current.omitsDefaultPolicy()),
+        setting("ttl", fields::millis).orElse(current.ttl()),
+        setting("max_ttl", fields::millis).orElse(current.maxTtl()),
+        setting("explicit_max_ttl", fields::millis).orElse(current.explicitMaxTtl()),
+        setting("period", fields::millis).orElse(current.period()),
+        setting("num_uses", fields::number).orElse(current.maxUses()));
+  }
+
+  /** Reads both spellings of a token setting. As in Vault, the one with the prefix wins. */
+  private static <T> Optional<T> setting(String name, Function<String, Optional<T>> reader) {
+    Optional<T> deprecated = reader.apply(name);
+    return reader.apply("token_" + name).or(() -> deprecated);
+  }
+
+  private Response describe(Role role) {
+    TokenSettings tokens = role.tokens();
+    Map<String, Object> data = new TreeMap<>(format.describe(bindingType.cast(role.binding())));
+    data.put("token_policies", tokens.policies().stream().map(PolicyName::value).toList());
+    data.put("token_no_default_policy", tokens.omitsDefaultPolicy());
+    data.put("token_ttl", tokens.ttl() / 1000);
+    data.put("token_max_ttl", tokens.maxTtl() / 1000);
+    data.put("token_explicit_max_ttl", tokens.explicitMaxTtl() / 1000);
+    data.put("token_period", tokens.period() / 1000);
+    data.put("token_num_uses", tokens.maxUses());
+    data.put("token_bound_cidrs", List.of());
+    data.put("token_type", "default");
+    return VaultResponse.data(data);
+  }
+}

@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.service.auth;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.pawl.app.pipeline.Context;
+import io.pawl.app.pipeline.Operation;
+import io.pawl.app.service.auth.TokenService.Issued;
+import io.pawl.domain.Command;
+import io.pawl.domain.Result;
+import io.pawl.domain.access.Token;
+import io.pawl.domain.access.TokenChange;
+import io.pawl.domain.access.TokenSpec;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.login.Role;
+import io.pawl.domain.mount.Mount;
+import io.pawl.domain.wire.Bytes;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+
+/** Exchanges a credential for a token. Each login method supplies only the verification. */
+public final class LoginService {
+  private final TokenService tokens;
+  private final LoginLimiter limiter;
+
+  /**
+   * A login as the client sent it.
+   *
+   * @param role whatever selects the role, such as its name or its role ID
+   */
+  public record Attempt(Mount mount, String role, String credential) {
+    /** Omits the credential. */
+    @Override
+    public String toString() {
+      return "login at " + mount.path();
+    }
+  }
+
+  /**
+   * What a valid credential has established.
+   *
+   * @param issuance the command that stores the token
+   */
+  public record Verified(
+      Role role,
+      String displayName,
+      SortedMap<String, String> metadata,
+      Function<Token, Command> issuance) {
+    /** For a credential that logging in does not use up. */
+    public Verified(Role role, String displayName, SortedMap<String, String> metadata) {
+      this(
+          role,
+          displayName,
+          metadata,
+          token -> new Command.ChangeTokens(new TokenChange.Create(token)));
+    }
+  }
+
+  public LoginService(TokenService tokens, LongSupplier nanos) {
+    this.tokens = tokens;
+    this.limiter = new LoginLimiter(nanos);
+  }
+
+  /**
+   * Logs in. The token is only stored if no role or configuration has changed since the verifier
+   * started. Otherwise, the verifier runs again.
+   *
+   * @param verifier throws or fails with a {@link Fault} unless the credential is valid. It does
+   *     not run while the client is rate-limited
+   */
+  public Operation<Issued> login(Attempt attempt, Operation.Body<Verified> verifier) {
+    String secret = tokens.generateSecret();
+    Bytes digest = Token.digestOf(secret);
+    return Operation.login(
+            "login",
+            context -> {
+              // An earlier attempt may have succeeded unnoticed, and used up the credential.
+              Optional<Token> earlier = context.state().tokens().stored(digest);
+              CompletableFuture<Token> token =
+                  earlier.isPresent()
+                      ? context
+                          .loggedIn(earlier.get().identity())
+                          .thenApply(audited -> earlier.get())
+                      : verify(attempt, verifier, context)
+                          .thenCompose(
+                              verified -> issue(digest, attempt.mount(), verified, context));
+              return token.thenApply(stored -> new Issued(secret, stored));
+            })
+        .withResources(attempt.mount().path(), Token.accessorOf(digest));
+  }
+
+  private CompletableFuture<Verified> verify(
+      Attempt attempt, Operation.Body<Verified> verifier, Context context) {
+    List<LoginLimiter.Bucket> buckets = LoginLimiter.bucketsOf(context.origin(), attempt);
+    limiter.admit(buckets);
+    return completedFuture(context)
+        .thenCompose(verifier::run)
+        .whenComplete(
+            (verified, failure) -> {
+              if (failure != null) {
+                limiter.recordFailure(buckets);
+              }
+            });
+  }
+
+  private static CompletableFuture<Token> issue(
+      Bytes digest, Mount mount, Verified verified, Context context) {
+    TokenSpec spec = verified.role().tokenSpec(mount, verified.displayName(), verified.metadata());
+    Token token = Token.issue(digest, spec, Optional.empty(), context.now());
+    return context
+        .loggedIn(spec.identity())
+        .thenCompose(audited -> context.proposeFresh(verified.issuance().apply(token)))
+        .thenApply(Result::orThrow)
+        .thenApply(done -> token);
+  }
+}
