@@ -12,6 +12,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.ReplicatedLog;
 import io.pawl.ports.Scheduler;
+import io.pawl.ports.support.AsyncSemaphore;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.service.values;
+package io.pawl.ports.support;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
@@ -9,16 +9,16 @@ import java.util.concurrent.CompletableFuture;
 
 /** A fair semaphore whose callers wait without blocking a thread. Thread-safe. */
 @SuppressWarnings("CollectionUndefinedEquality") // Waiters are compared by identity.
-final class AsyncSemaphore {
+public final class AsyncSemaphore {
   private final Set<CompletableFuture<Void>> waiting = new LinkedHashSet<>();
   private int available;
 
-  AsyncSemaphore(int permits) {
+  public AsyncSemaphore(int permits) {
     this.available = permits;
   }
 
   /** A caller that cancels the future leaves the queue, and has no permit to release. */
-  synchronized CompletableFuture<Void> acquire() {
+  public synchronized CompletableFuture<Void> acquire() {
     if (available > 0) {
       available--;
       return completedFuture(null);
@@ -33,7 +33,7 @@ final class AsyncSemaphore {
     waiting.remove(permit);
   }
 
-  void release() {
+  public void release() {
     CompletableFuture<Void> next;
     do {
       synchronized (this) {
