@@ -18,7 +18,7 @@ import io.pawl.domain.wire.ByteWriter;
  * <pre>
  * change    put role 1     mount_id u64 | role
  *           delete role 2  mount_id u64 | name
- *           configure 3    mount_id u64 | config
+ *           configure 3    mount_id u64 | config | has_secret u8 | if so: length u16 | envelope
  * role      name | count u8 | policies | omits_default u8 | ttl_ms u64 | max_ttl_ms u64
  *           | explicit_max_ttl_ms u64 | period_ms u64 | max_uses u64 | method u8 | {@link Binding}
  * config    method u8 | {@link LoginConfig}
@@ -34,7 +34,9 @@ final class LoginCodec {
     } else if (change instanceof LoginChange.DeleteRole delete) {
       out.u8(2).u64(delete.mountId()).string(delete.name().value());
     } else {
-      write(out.u8(3).u64(change.mountId()), ((LoginChange.Configure) change).config());
+      LoginChange.Configure configure = (LoginChange.Configure) change;
+      write(out.u8(3).u64(change.mountId()), configure.config())
+          .optional(configure.secret(), envelope -> out.u16(envelope.length()).bytes(envelope));
     }
   }
 
@@ -44,7 +46,11 @@ final class LoginCodec {
     return switch (kind) {
       case 1 -> new LoginChange.PutRole(mountId, readRole(in));
       case 2 -> new LoginChange.DeleteRole(mountId, readName(in));
-      case 3 -> new LoginChange.Configure(mountId, readConfig(in));
+      case 3 ->
+          new LoginChange.Configure(
+              mountId,
+              readConfig(in),
+              in.optional("has_secret", it -> it.bytes(it.u16("length"), "envelope")));
       default -> throw in.malformed(Sentinel.ENTRY_MALFORMED, "Unknown login change %s.", kind);
     };
   }

@@ -5,6 +5,8 @@ import io.pawl.domain.Result.Done;
 import io.pawl.domain.fault.RefusalCode;
 import io.pawl.domain.login.AppRoleBinding;
 import io.pawl.domain.login.LoginChange;
+import io.pawl.domain.value.ValueChange;
+import java.util.List;
 
 /**
  * Applies changes to roles and login configurations. Each one moves the rules version, so a login
@@ -22,8 +24,9 @@ final class LoginRules {
       logins.put(put.mountId(), put.role());
     } else if (change instanceof LoginChange.DeleteRole delete) {
       logins.remove(delete.mountId(), delete.name());
-    } else {
-      logins.put(change.mountId(), ((LoginChange.Configure) change).config());
+    } else if (configure(state, (LoginChange.Configure) change, revision)
+        instanceof Refusal refusal) {
+      return refusal;
     }
 
     if (logins.bytes() > LoginTable.MAX_BYTES) {
@@ -31,6 +34,25 @@ final class LoginRules {
     }
     state.putRulesVersion(revision);
     return new Done(revision, 0);
+  }
+
+  private static StoredResult configure(State state, LoginChange.Configure change, long revision) {
+    long mountId = change.mountId();
+    state
+        .logins()
+        .config(mountId)
+        .flatMap(old -> old.secretName(mountId))
+        .ifPresent(state.values()::purge);
+    state.logins().put(mountId, change.config());
+    return change
+        .config()
+        .secretName(mountId)
+        .map(
+            name ->
+                new ValueChange.Put(
+                    name, ValueChange.Condition.NONE, "", change.secret().orElseThrow()))
+        .map(put -> ValueRules.write(state, new Command.Write(/* at= */ 0, List.of(put)), revision))
+        .orElse(new Done(revision, 0));
   }
 
   private static boolean isRoleIdTaken(LoginTable logins, LoginChange.PutRole put) {

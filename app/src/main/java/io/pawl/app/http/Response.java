@@ -66,7 +66,7 @@ public record Response(
     return switch (sentinel) {
       case INPUT_MALFORMED, NAME_MALFORMED, TOKEN_NOT_RENEWABLE, LOGIN_FAILED -> 400;
       case NOT_AUTHENTICATED, TOKEN_UNKNOWN -> 401;
-      case NOT_PERMITTED, ORIGIN_REFUSED -> 403;
+      case NOT_PERMITTED, LOGIN_DENIED, ORIGIN_REFUSED -> 403;
       case VALUE_UNKNOWN,
           VERSION_UNKNOWN,
           WRITER_UNKNOWN,
@@ -96,6 +96,7 @@ public record Response(
           AUTHORIZATION_STALE,
           MOUNT_CHANGED,
           KEY_REPLACED,
+          PROVIDER_UNAVAILABLE,
           KEK_UNAVAILABLE,
           KEK_MISMATCH,
           TRAIL_FAILED,

@@ -119,6 +119,10 @@ public enum Sentinel {
       ExitClass.REFUSED,
       "The login method did not accept the credential.",
       "Check the role and the credential, which may have expired."),
+  LOGIN_DENIED(
+      ExitClass.REFUSED,
+      "Kubernetes or the role did not accept the service account token.",
+      "Check the token's account, audience and expiry. Without a reviewer token, the account needs the cluster role system:auth-delegator."),
   LOGIN_RATE_LIMITED(
       ExitClass.REFUSED,
       "Too many logins have failed.",
@@ -139,6 +143,10 @@ public enum Sentinel {
       ExitClass.REFUSED,
       "The role has reached its limit for secret IDs.",
       "Destroy unused secret IDs, or give the role a secret_id_ttl."),
+  PROVIDER_UNAVAILABLE(
+      ExitClass.REFUSED,
+      "The identity provider of a login method could not be consulted.",
+      "Retry. If this persists, check that every member can reach the provider, and the URL, CA and reviewer token in the method's configuration."),
   MOUNT_CHANGED(
       ExitClass.REFUSED,
       "A mount changed while the request was in flight. It had no effect.",

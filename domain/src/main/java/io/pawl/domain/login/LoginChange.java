@@ -3,7 +3,10 @@ package io.pawl.domain.login;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import io.pawl.domain.value.ValueChange;
 import io.pawl.domain.wire.ByteWriter;
+import io.pawl.domain.wire.Bytes;
+import java.util.Optional;
 
 /** A change to the roles or the configuration of a login method. */
 public sealed interface LoginChange {
@@ -22,9 +25,18 @@ public sealed interface LoginChange {
   /** Removes a role and its secret IDs. Its tokens stay valid, but cannot be renewed. */
   record DeleteRole(long mountId, RoleName name) implements LoginChange {}
 
-  /** Replaces the configuration. */
-  record Configure(long mountId, LoginConfig config) implements LoginChange {
+  /**
+   * Replaces the configuration, and destroys the secret of the previous one.
+   *
+   * @param secret the envelope for {@link LoginConfig#secretName}
+   */
+  record Configure(long mountId, LoginConfig config, Optional<Bytes> secret)
+      implements LoginChange {
     public Configure {
+      checkArgument(
+          secret.isPresent() == config.secretName(mountId).isPresent()
+              && secret.map(ValueChange::isEnvelope).orElse(true),
+          "The secret of the configuration is missing or malformed.");
       requireFits("A configuration", config.writeTo(new ByteWriter()));
     }
   }

@@ -102,6 +102,11 @@ public final class ByteReader {
     return string(remaining(), StandardCharsets.UTF_8, field);
   }
 
+  /** Reads a u16 count, and then as many strings. */
+  public List<String> stringList(String field) {
+    return list(u16(field), in -> in.string(field));
+  }
+
   /** Reads a u16 count, and then as many keys and values. The keys must be in ascending order. */
   public SortedMap<String, String> strings(String field) {
     SortedMap<String, String> map = new TreeMap<>();

@@ -109,15 +109,11 @@ public final class RoleService {
    * @param prepare validates the configuration and encrypts its secrets, once the caller has been
    *     authorized
    */
-  public Operation<Void> configure(Mount mount, Operation.Body<LoginConfig> prepare) {
+  public Operation<Void> configure(Mount mount, Operation.Body<LoginChange.Configure> prepare) {
     return Operation.readThenWrite(
             "login.config.put",
             Permission.on(mount.path() + CONFIG, Capability.UPDATE),
-            context ->
-                prepare
-                    .run(context)
-                    .thenCompose(
-                        config -> propose(new LoginChange.Configure(mount.id(), config), context)))
+            context -> prepare.run(context).thenCompose(change -> propose(change, context)))
         .withResources(mount.path());
   }
 
