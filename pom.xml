@@ -38,6 +38,7 @@
     <jspecify.version>1.0.0</jspecify.version>
     <logback.version>1.6.0</logback.version>
     <netty.version>4.2.21.Final</netty.version>
+    <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.10.0</prometheus.version>
     <ratis.version>3.3.0</ratis.version>
@@ -118,6 +119,11 @@
         <groupId>com.h2database</groupId>
         <artifactId>h2-mvstore</artifactId>
         <version>${h2-mvstore.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.nimbusds</groupId>
+        <artifactId>nimbus-jose-jwt</artifactId>
+        <version>${nimbus-jose-jwt.version}</version>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>

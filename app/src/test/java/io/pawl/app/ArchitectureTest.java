@@ -246,6 +246,16 @@ class ArchitectureTest {
           .dependOnClassesThat()
           .resideInAPackage("com.google.crypto.tink..");
 
+  /** Use cases see verified claims, and cannot parse a JWT without verifying it. */
+  @ArchTest
+  static final ArchRule only_the_infrastructure_uses_nimbus =
+      noClasses()
+          .that()
+          .resideOutsideOfPackage("io.pawl.app.infra")
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage("com.nimbusds..");
+
   @ArchTest
   static final ArchRule packages_have_no_cycles =
       slices().matching("io.pawl.(**)").should().beFreeOfCycles();

@@ -5,8 +5,10 @@ import com.google.common.hash.HashCode;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.writer.NodeName;
 import java.lang.System.Logger.Level;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Arrays;
@@ -72,6 +74,20 @@ public final class Credentials {
    */
   public static SSLContext trusting(Path ca) {
     return ReloadingContext.trusting(TlsIdentity.certificates(ca));
+  }
+
+  /**
+   * Like {@link #trusting}, for the content of a PEM file.
+   *
+   * @throws IllegalArgumentException unless it consists of certificates
+   */
+  public static SSLContext trustingPem(String pem) {
+    try {
+      return ReloadingContext.trusting(
+          TlsIdentity.certificates(pem.getBytes(StandardCharsets.UTF_8)));
+    } catch (CertificateException e) {
+      throw new IllegalArgumentException("The CA must be given as certificates in PEM format.", e);
+    }
   }
 
   /** Returns whether the peer's certificate was issued by a trusted CA. */

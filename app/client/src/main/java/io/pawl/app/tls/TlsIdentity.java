@@ -96,19 +96,23 @@ record TlsIdentity(
 
   static List<X509Certificate> certificates(Path file) {
     try {
-      List<X509Certificate> certificates =
-          CertificateFactory.getInstance("X.509")
-              .generateCertificates(new ByteArrayInputStream(content(file)))
-              .stream()
-              .map(X509Certificate.class::cast)
-              .toList();
-      if (!certificates.isEmpty()) {
-        return certificates;
-      }
+      return certificates(content(file));
     } catch (CertificateException e) {
-      throw unusable(file, "contains an invalid certificate: " + e.getMessage());
+      throw unusable(file, "contains no valid certificate: " + e.getMessage());
     }
-    throw unusable(file, "contains no certificate");
+  }
+
+  static List<X509Certificate> certificates(byte[] pem) throws CertificateException {
+    List<X509Certificate> certificates =
+        CertificateFactory.getInstance("X.509")
+            .generateCertificates(new ByteArrayInputStream(pem))
+            .stream()
+            .map(X509Certificate.class::cast)
+            .toList();
+    if (certificates.isEmpty()) {
+      throw new CertificateException("No certificate data found");
+    }
+    return certificates;
   }
 
   private static PrivateKey key(Path file, PublicKey publicKey) {

@@ -9,7 +9,7 @@ import io.pawl.domain.fault.Sentinel;
 import java.util.List;
 import java.util.Optional;
 
-/** Violates four rules: it reads the state, and uses the other API, Ratis internals and Tink. */
+/** Violates five rules: it reads the state, and uses the other API, Ratis, Tink and Nimbus. */
 public final class RouteViolations {
   private RouteViolations() {}
 
@@ -19,6 +19,7 @@ public final class RouteViolations {
         VaultApi.ofStandby(
             new StandbyService(() -> new Fault(Sentinel.NOT_INITIALIZED, ""), Optional::empty)),
         appender.getCallId(),
-        com.google.crypto.tink.Version.class);
+        com.google.crypto.tink.Version.class,
+        com.nimbusds.jwt.SignedJWT.class);
   }
 }

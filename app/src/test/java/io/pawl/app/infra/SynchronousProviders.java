@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.infra;
+
+import com.google.common.base.Ticker;
+import io.pawl.domain.login.Claims;
+import io.pawl.domain.login.KubernetesConfig;
+import io.pawl.domain.login.ServiceAccount;
+import io.pawl.domain.login.SigningKeys;
+import io.pawl.ports.JwtVerifier;
+import io.pawl.ports.TokenReviewer;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+
+/** The real adapters, for members in virtual time: each call returns only when it is complete. */
+public final class SynchronousProviders implements JwtVerifier, TokenReviewer {
+  private final ProviderClient client = new ProviderClient(Runnable::run, Duration.ofMinutes(1));
+  private final JwtVerifier verifier =
+      new NimbusJwtVerifier(client, Runnable::run, Ticker.systemTicker());
+  private final TokenReviewer reviewer =
+      new HttpTokenReviewer(client, Runnable::run, LocalPod.of(Map.of()));
+  private final Queue<Runnable> interruptions = new ArrayDeque<>();
+
+  /** Runs an action once, after the next call has its result and before it returns. */
+  public void duringNextCall(Runnable action) {
+    interruptions.add(action);
+  }
+
+  @Override
+  public CompletableFuture<Optional<Claims>> verify(String jwt, SigningKeys keys) {
+    return await(verifier.verify(jwt, keys));
+  }
+
+  @Override
+  public CompletableFuture<?> check(SigningKeys keys) {
+    return await(verifier.check(keys));
+  }
+
+  @Override
+  public CompletableFuture<?> check(KubernetesConfig cluster) {
+    return await(reviewer.check(cluster));
+  }
+
+  @Override
+  public CompletableFuture<Optional<ServiceAccount>> review(
+      String jwt, String audience, KubernetesConfig cluster, Optional<String> reviewerJwt) {
+    return await(reviewer.review(jwt, audience, cluster, reviewerJwt));
+  }
+
+  private <T> CompletableFuture<T> await(CompletableFuture<T> call) {
+    call.handle((value, failure) -> true).join();
+    Optional.ofNullable(interruptions.poll()).ifPresent(Runnable::run);
+    return call;
+  }
+}
