@@ -5,12 +5,17 @@ import static java.util.stream.Collectors.joining;
 
 import com.google.common.base.Suppliers;
 import com.google.common.base.Throwables;
+import com.google.common.base.Ticker;
 import io.pawl.adapters.ratis.RatisLog;
 import io.pawl.adapters.ratis.RatisSettings;
 import io.pawl.app.http.Router;
 import io.pawl.app.http.v1.NativeApi;
 import io.pawl.app.http.vault.VaultApi;
 import io.pawl.app.infra.BackupSpool;
+import io.pawl.app.infra.HttpTokenReviewer;
+import io.pawl.app.infra.LocalPod;
+import io.pawl.app.infra.NimbusJwtVerifier;
+import io.pawl.app.infra.ProviderClient;
 import io.pawl.app.pipeline.Environment;
 import io.pawl.app.pipeline.Pipeline;
 import io.pawl.app.replica.CachedStore;
@@ -19,6 +24,8 @@ import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.service.Services;
 import io.pawl.app.service.auth.AccessService;
 import io.pawl.app.service.auth.AppRoleService;
+import io.pawl.app.service.auth.JwtLogin;
+import io.pawl.app.service.auth.KubernetesLogin;
 import io.pawl.app.service.auth.LoginService;
 import io.pawl.app.service.auth.PolicyService;
 import io.pawl.app.service.auth.RoleService;
@@ -59,6 +66,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -66,6 +76,7 @@ import org.slf4j.LoggerFactory;
 /** Wires up what a node runs as a member of a cluster: the store, the log, the keys, the API. */
 final class Replica implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
+  private static final int LOGIN_THREADS = 2;
   private static final Duration KEY_CHECK_INTERVAL = Duration.ofMillis(100);
   private static final Duration DISK_CHECK_INTERVAL = Duration.ofMillis(100);
   private static final Duration DISK_SURVEY_INTERVAL = Duration.ofMillis(500);
@@ -206,6 +217,9 @@ final class Replica implements AutoCloseable {
     ValueReads reads = new ValueReads(cipher, changes);
     TokenService tokens = new TokenService(environment.entropy());
     LoginService logins = new LoginService(tokens, environment.scheduler()::nanos);
+    RoleService roles = new RoleService();
+    Executor loginThreads = openLoginThreads();
+    ProviderClient providers = new ProviderClient(loginThreads, ProviderClient.TIMEOUT);
     return new Services(
         reads,
         new ValueWrites(cipher, reads),
@@ -216,8 +230,15 @@ final class Replica implements AutoCloseable {
         new AccessService(),
         new PolicyService(),
         new MountService(),
-        new RoleService(),
+        roles,
         new AppRoleService(logins, environment.entropy()),
+        new JwtLogin(
+            logins, roles, new NimbusJwtVerifier(providers, loginThreads, Ticker.systemTicker())),
+        new KubernetesLogin(
+            logins,
+            roles,
+            reads,
+            new HttpTokenReviewer(providers, loginThreads, LocalPod.of(System.getenv()))),
         // The raw store: probes must respond while a snapshot is being installed.
         new StatusService(
             cluster,
@@ -230,6 +251,14 @@ final class Replica implements AutoCloseable {
         new MembershipService(keys.keystore().cluster(), log),
         new CompactionService(cluster),
         new BackupService(log, openSpool()));
+  }
+
+  /** Anonymous clients can keep these threads busy, so nothing else depends on them. */
+  private Executor openLoginThreads() {
+    ExecutorService pool =
+        Executors.newFixedThreadPool(LOGIN_THREADS, task -> new Thread(task, "pawl-login"));
+    closeables.add(pool::shutdown);
+    return pool;
   }
 
   private BackupSpool openSpool() {

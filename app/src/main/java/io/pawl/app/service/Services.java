@@ -3,6 +3,8 @@ package io.pawl.app.service;
 
 import io.pawl.app.service.auth.AccessService;
 import io.pawl.app.service.auth.AppRoleService;
+import io.pawl.app.service.auth.JwtLogin;
+import io.pawl.app.service.auth.KubernetesLogin;
 import io.pawl.app.service.auth.PolicyService;
 import io.pawl.app.service.auth.RoleService;
 import io.pawl.app.service.auth.TokenService;
@@ -30,6 +32,8 @@ public record Services(
     MountService mounts,
     RoleService roles,
     AppRoleService appRoles,
+    JwtLogin jwt,
+    KubernetesLogin kubernetes,
     StatusService status,
     MembershipService membership,
     CompactionService compaction,

@@ -28,7 +28,9 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.value.ValueChange.Condition;
 import io.pawl.domain.value.ValueName;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.JwtVerifier;
 import io.pawl.ports.Member;
+import io.pawl.ports.TokenReviewer;
 import io.pawl.ports.contract.InMemoryCluster;
 import io.pawl.ports.contract.InMemoryLog;
 import io.pawl.ports.contract.InMemoryStore;
@@ -70,7 +72,11 @@ final class FuzzedMember {
     put("ops/a", SECRET);
     log.setObserver((proposal, result) -> proposals.add(proposal));
 
-    Services services = member.services(withoutDisk(BackupService.Spool.class));
+    Services services =
+        member.services(
+            withoutDisk(BackupService.Spool.class),
+            withoutDisk(JwtVerifier.class),
+            withoutDisk(TokenReviewer.class));
     InitService init = new InitService(withoutDisk(InitService.Initializer.class));
     router =
         new Router(
@@ -100,7 +106,7 @@ final class FuzzedMember {
     InMemoryMember.resultOf(time.await(member.serve(request, () -> member.writes.put(edit))));
   }
 
-  /** A port that needs a data directory, and so fails every call. */
+  /** A port that needs a data directory or a network, and so fails every call. */
   static <T> T withoutDisk(Class<T> port) {
     return Reflection.newProxy(
         port,

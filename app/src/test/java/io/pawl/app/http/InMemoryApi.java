@@ -11,6 +11,7 @@ import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.pawl.app.http.v1.NativeApi;
 import io.pawl.app.http.vault.VaultApi;
+import io.pawl.app.infra.SynchronousProviders;
 import io.pawl.app.json.Json;
 import io.pawl.app.pipeline.Caller;
 import io.pawl.app.replica.StoreApplier;
@@ -54,6 +55,8 @@ public final class InMemoryApi {
 
   /** A client with an operator's certificate. */
   public final Client operator = withCertificate("ops");
+
+  public final SynchronousProviders providers = new SynchronousProviders();
 
   private final VirtualTime time = new VirtualTime();
   private final List<Node> nodes = new ArrayList<>();
@@ -152,7 +155,8 @@ public final class InMemoryApi {
     InMemoryLog log = cluster.start(self, applier);
     Entropy entropy = new SystemEntropy();
     InMemoryMember member = new InMemoryMember(self, log, applier, time, entropy);
-    Services services = member.services(FuzzedMember.withoutDisk(BackupService.Spool.class));
+    Services services =
+        member.services(FuzzedMember.withoutDisk(BackupService.Spool.class), providers, providers);
     InitService init = new InitService(FuzzedMember.withoutDisk(InitService.Initializer.class));
     Router router =
         new Router(

@@ -13,7 +13,12 @@ import io.pawl.app.pipeline.Pipeline;
 import io.pawl.app.pipeline.Request;
 import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.service.auth.AccessService;
+import io.pawl.app.service.auth.AppRoleService;
+import io.pawl.app.service.auth.JwtLogin;
+import io.pawl.app.service.auth.KubernetesLogin;
+import io.pawl.app.service.auth.LoginService;
 import io.pawl.app.service.auth.PolicyService;
+import io.pawl.app.service.auth.RoleService;
 import io.pawl.app.service.auth.TokenService;
 import io.pawl.app.service.cluster.BackupService;
 import io.pawl.app.service.cluster.ClusterView;
@@ -42,6 +47,7 @@ import io.pawl.ports.AuditLog;
 import io.pawl.ports.AuditRecord;
 import io.pawl.ports.DiskSpace;
 import io.pawl.ports.Entropy;
+import io.pawl.ports.JwtVerifier;
 import io.pawl.ports.Member;
 import io.pawl.ports.MemberStatus;
 import io.pawl.ports.Metrics;
@@ -49,6 +55,7 @@ import io.pawl.ports.Metrics.Gauge;
 import io.pawl.ports.Peers;
 import io.pawl.ports.ReplicatedLog;
 import io.pawl.ports.Scheduler;
+import io.pawl.ports.TokenReviewer;
 import io.pawl.ports.WriterRegistryStore;
 import io.pawl.ports.contract.InMemoryKek;
 import java.net.ConnectException;
@@ -75,6 +82,8 @@ public final class InMemoryMember {
   public final Pipeline pipeline;
   public final List<AuditRecord> auditLog = new ArrayList<>();
 
+  private final LoginService logins;
+  private final AppRoleService appRoles;
   private final KeyGenerator generator;
   private final MemberRegistry registry;
   private final ClusterView cluster;
@@ -94,6 +103,8 @@ public final class InMemoryMember {
     writes = new ValueWrites(cipher, reads);
     reencryption = new Reencryption(cipher);
     tokens = new TokenService(entropy);
+    logins = new LoginService(tokens, scheduler::nanos);
+    appRoles = new AppRoleService(logins, entropy);
     this.applier = applier;
     cluster = new ClusterView(log, unreachablePeers(), () -> status(self, log), applier::digestAt);
     keys = new KeyService(generator, cluster);
@@ -132,8 +143,10 @@ public final class InMemoryMember {
   }
 
   /** Every use case, for a test that serves the routes. */
-  public Services services(BackupService.Spool backups) {
+  public Services services(
+      BackupService.Spool backups, JwtVerifier verifier, TokenReviewer reviewer) {
     ReplicatedLog log = cluster.log();
+    RoleService roles = new RoleService();
     return new Services(
         reads,
         writes,
@@ -144,6 +157,10 @@ public final class InMemoryMember {
         access,
         policies,
         mounts,
+        roles,
+        appRoles,
+        new JwtLogin(logins, roles, verifier),
+        new KubernetesLogin(logins, roles, reads, reviewer),
         new StatusService(
             cluster,
             new SingleFlight<>(),

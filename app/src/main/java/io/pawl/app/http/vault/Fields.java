@@ -182,6 +182,21 @@ final class Fields {
 
   /** An object of strings. Some of Vault's fields take it as a JSON text instead. */
   Optional<SortedMap<String, String>> stringMap(String name) {
+    return map(name, item -> scalar(name, item));
+  }
+
+  /** An object whose values are lists or scalars. A scalar is not split at commas. */
+  Optional<SortedMap<String, List<String>>> stringLists(String name) {
+    return map(
+        name,
+        item ->
+            item instanceof List<?> list
+                ? list.stream().map(each -> scalar(name, each)).toList()
+                : List.of(scalar(name, item)));
+  }
+
+  private <T> Optional<SortedMap<String, T>> map(
+      String name, Function<@Nullable Object, T> reader) {
     return raw(name)
         .filter(value -> !value.equals(""))
         .map(value -> value instanceof String text ? Json.read(text) : value)
@@ -190,8 +205,8 @@ final class Fields {
               if (!(value instanceof Map<?, ?> object)) {
                 throw invalid(name, "an object");
               }
-              SortedMap<String, String> map = new TreeMap<>();
-              object.forEach((key, item) -> map.put(key.toString(), scalar(name, item)));
+              SortedMap<String, T> map = new TreeMap<>();
+              object.forEach((key, item) -> map.put(key.toString(), reader.apply(item)));
               return map;
             });
   }

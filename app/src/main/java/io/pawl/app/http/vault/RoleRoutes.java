@@ -30,6 +30,11 @@ record RoleRoutes<B extends Binding>(
     B read(Fields fields, Optional<B> current);
 
     Map<String, ?> describe(B binding);
+
+    /** What to tell the operator about a binding that is valid, but weak. */
+    default Optional<String> warning(B binding) {
+      return Optional.empty();
+    }
   }
 
   void addTo(Routes routes) {
@@ -47,11 +52,15 @@ record RoleRoutes<B extends Binding>(
 
   private Operation<Response> put(Call call) {
     RoleName name = name(call);
-    return VaultApi.noContent(
-        roles.put(
-            call.mount(),
-            name,
-            current -> Fields.read(call, fields -> read(name, fields, current))));
+    return roles
+        .put(
+            call.mount(), name, current -> Fields.read(call, fields -> read(name, fields, current)))
+        .map(
+            role ->
+                format
+                    .warning(bindingType.cast(role.binding()))
+                    .map(VaultResponse::warning)
+                    .orElseGet(() -> Response.of(204)));
   }
 
   private Role read(RoleName name, Fields fields, Optional<Role> current) {

@@ -38,6 +38,8 @@ public final class VaultApi {
     new PolicyRoutes(services.policies()).addTo(routes);
     new TokenRoutes(services.tokens()).addTo(routes);
     new AppRoleRoutes(services.roles(), services.appRoles()).addTo(routes);
+    new JwtRoutes(services.roles(), services.jwt()).addTo(routes);
+    new KubernetesRoutes(services.roles(), services.kubernetes()).addTo(routes);
     new KvRoutes(services.reads(), services.writes()).addTo(routes);
     routes.otherwise(VaultApi::noRoute);
     return routes;
@@ -131,6 +133,7 @@ public final class VaultApi {
           case TOKEN_NOT_FOUND ->
               List.of("bad token, token not found or invalid accessor. " + message);
           case MOUNT_CONFLICT -> List.of("path is already in use. " + message);
+          case LOGIN_DENIED -> List.of(fault.detail() + ". " + sentinel.remedy());
           case INPUT_MALFORMED, REQUEST_MALFORMED, MOUNT_UNKNOWN, LOGIN_FAILED ->
               List.of(fault.detail());
           default -> List.of(message);

@@ -30,20 +30,25 @@ record VaultResponse(
     return keys.isEmpty() ? Response.json(404, Map.of("errors", keys)) : data(Map.of("keys", keys));
   }
 
+  static Response warning(String warning) {
+    return Response.json(wrap(null, List.of(warning), null));
+  }
+
   /** For Vault's oldest endpoints, whose clients predate the wrapper. */
   static Response dataAlsoAtTopLevel(Map<String, ?> data) {
     Map<String, @Nullable Object> fields = new LinkedHashMap<>(data);
-    fields.putAll(Json.fields(wrap(data, null)));
+    fields.putAll(Json.fields(wrap(data, null, null)));
     return Response.json(fields);
   }
 
   static Response of(int status, @Nullable Object data, @Nullable Object auth) {
-    return Response.json(status, wrap(data, auth));
+    return Response.json(status, wrap(data, null, auth));
   }
 
-  private static VaultResponse wrap(@Nullable Object data, @Nullable Object auth) {
+  private static VaultResponse wrap(
+      @Nullable Object data, @Nullable Object warnings, @Nullable Object auth) {
     String id = UUID.randomUUID().toString();
-    return new VaultResponse(id, "", false, 0, data, null, null, auth, "");
+    return new VaultResponse(id, "", false, 0, data, null, warnings, auth, "");
   }
 
   /** Omits everything that may be secret. */

@@ -12,7 +12,10 @@ import io.pawl.domain.access.Token;
 import io.pawl.domain.access.TokenChange;
 import io.pawl.domain.access.TokenSpec;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.login.LoginConfig;
 import io.pawl.domain.login.Role;
+import io.pawl.domain.login.RoleName;
 import io.pawl.domain.mount.Mount;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
@@ -33,6 +36,32 @@ public final class LoginService {
    * @param role whatever selects the role, such as its name or its role ID
    */
   public record Attempt(Mount mount, String role, String credential) {
+    Role roleNamed(String name, Context context) {
+      return RoleName.tryParse(name)
+          .flatMap(valid -> context.state().logins().role(mount.id(), valid))
+          .orElseThrow(
+              () ->
+                  new Fault(
+                      Sentinel.LOGIN_FAILED,
+                      "invalid role name: %s has no such role.".formatted(mount.path())));
+    }
+
+    LoginConfig config(Context context) {
+      return context
+          .state()
+          .logins()
+          .config(mount.id())
+          .orElseThrow(
+              () ->
+                  new Fault(
+                      Sentinel.LOGIN_FAILED, "%s is not configured.".formatted(mount.path())));
+    }
+
+    /** Prefixes a user's name with the mount's, as Vault does. */
+    String displayName(String user) {
+      return mount.path().substring(Mount.AUTH.length()).replace('/', '-') + user;
+    }
+
     /** Omits the credential. */
     @Override
     public String toString() {
@@ -101,10 +130,16 @@ public final class LoginService {
         .thenCompose(verifier::run)
         .whenComplete(
             (verified, failure) -> {
-              if (failure != null) {
+              if (failure != null && !isOutage(failure)) {
                 limiter.recordFailure(buckets);
               }
             });
+  }
+
+  /** Clients that retry during an outage must not be locked out when it ends. */
+  private static boolean isOutage(Throwable failure) {
+    return failure.getCause() instanceof Fault fault
+        && fault.sentinel() == Sentinel.PROVIDER_UNAVAILABLE;
   }
 
   private static CompletableFuture<Token> issue(

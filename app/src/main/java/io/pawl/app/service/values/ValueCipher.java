@@ -45,6 +45,10 @@ public record ValueCipher(Keys keys, WriterSessions sessions) {
         .thenApply(Encryptor::new);
   }
 
+  public CompletableFuture<Bytes> encrypt(ValueName name, Bytes plaintext, Context context) {
+    return encryptor(context).thenApply(encryptor -> encryptor.encrypt(name, plaintext));
+  }
+
   CompletableFuture<Bytes> decrypt(ValueName name, DekId key, Bytes envelope, Context context) {
     Supplier<Bytes> plaintext = () -> decrypt(keys.keystore(), name, envelope);
     return envelope.length() > MAX_INLINE_BYTES

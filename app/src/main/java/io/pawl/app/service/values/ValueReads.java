@@ -79,6 +79,12 @@ public record ValueReads(ValueCipher cipher, ChangeHub changes) {
                 .thenApply(found -> found.orElseThrow(() -> notFound(name, LATEST))));
   }
 
+  /** Reads a value for Pawl's own use, as part of an operation that does not reveal it. */
+  public CompletableFuture<Optional<Bytes>> current(ValueName name, Context context) {
+    return read(name, LATEST, version -> true, context)
+        .thenApply(found -> found.flatMap(Value::plaintext));
+  }
+
   CompletableFuture<Optional<Value>> read(
       ValueName name, long number, Predicate<ValueVersion> isReadable, Context context) {
     State state = context.state();

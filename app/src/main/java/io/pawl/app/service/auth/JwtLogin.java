@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.service.auth;
+
+import com.google.common.collect.ImmutableSortedMap;
+import io.pawl.app.pipeline.Context;
+import io.pawl.app.pipeline.Operation;
+import io.pawl.app.service.auth.LoginService.Attempt;
+import io.pawl.app.service.auth.LoginService.Verified;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.login.Claims;
+import io.pawl.domain.login.JwtBinding;
+import io.pawl.domain.login.JwtConfig;
+import io.pawl.domain.login.LoginChange;
+import io.pawl.domain.login.Role;
+import io.pawl.domain.mount.Mount;
+import io.pawl.ports.JwtVerifier;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** The JWT login method. */
+public record JwtLogin(LoginService logins, RoleService roles, JwtVerifier verifier) {
+  /** Replaces the configuration, provided that its keys can be obtained. */
+  public Operation<Void> configure(Mount mount, JwtConfig config) {
+    return roles.configure(
+        mount,
+        context ->
+            context
+                .resume(verifier.check(config.keys()))
+                .thenApply(
+                    usable -> new LoginChange.Configure(mount.id(), config, Optional.empty())));
+  }
+
+  public Operation<TokenService.Issued> login(Attempt attempt) {
+    return logins.login(attempt, context -> verify(attempt, context));
+  }
+
+  private CompletableFuture<Verified> verify(Attempt attempt, Context context) {
+    JwtConfig config = (JwtConfig) attempt.config(context);
+    Role role =
+        attempt.roleNamed(
+            attempt.role().isEmpty() ? config.defaultRole() : attempt.role(), context);
+    JwtBinding binding = (JwtBinding) role.binding();
+    return context
+        .resume(verifier.verify(attempt.credential(), config.keys()))
+        .thenApply(
+            signed -> {
+              Claims claims =
+                  signed.orElseThrow(
+                      () -> failed("The JWT is malformed, or was not signed by a trusted key."));
+              Optional<String> violation =
+                  config.violation(claims, context.now()).or(() -> binding.violation(claims));
+              if (violation.isPresent()) {
+                throw failed(violation.get());
+              }
+              return new Verified(
+                  role,
+                  attempt.displayName(claims.string(binding.userClaim()).orElseThrow()),
+                  ImmutableSortedMap.of("role", role.name().value()));
+            });
+  }
+
+  private static Fault failed(String detail) {
+    return new Fault(Sentinel.LOGIN_FAILED, detail);
+  }
+}

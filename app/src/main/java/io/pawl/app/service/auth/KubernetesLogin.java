@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.service.auth;
+
+import static com.google.common.base.Preconditions.checkArgument;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import com.google.common.collect.ImmutableSortedMap;
+import io.pawl.app.pipeline.Context;
+import io.pawl.app.pipeline.Operation;
+import io.pawl.app.service.auth.LoginService.Attempt;
+import io.pawl.app.service.auth.LoginService.Verified;
+import io.pawl.app.service.values.ValueReads;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.login.Endpoint;
+import io.pawl.domain.login.KubernetesBinding;
+import io.pawl.domain.login.KubernetesConfig;
+import io.pawl.domain.login.LoginChange;
+import io.pawl.domain.login.Role;
+import io.pawl.domain.login.ServiceAccount;
+import io.pawl.domain.mount.Mount;
+import io.pawl.domain.value.ValueName;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.TokenReviewer;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
+
+/** The Kubernetes login method. Only the cluster's response identifies a service account. */
+public record KubernetesLogin(
+    LoginService logins, RoleService roles, ValueReads values, TokenReviewer reviewer) {
+  private static final Pattern BEARER_TOKEN = Pattern.compile("[!-~]{0,16384}");
+
+  /**
+   * Replaces the configuration, and with it any earlier reviewer token.
+   *
+   * @param reviewerJwt may be empty
+   */
+  public Operation<Void> configure(
+      Mount mount, Endpoint server, String reviewerJwt, boolean ignoresLocalPod) {
+    checkArgument(
+        BEARER_TOKEN.matcher(reviewerJwt).matches(),
+        "token_reviewer_jwt must be a bearer token of at most 16 KiB.");
+    KubernetesConfig config = new KubernetesConfig(server, !reviewerJwt.isEmpty(), ignoresLocalPod);
+    return roles.configure(
+        mount,
+        context ->
+            context
+                .resume(reviewer.check(config))
+                .thenCompose(
+                    wellFormed -> encrypt(config.secretName(mount.id()), reviewerJwt, context))
+                .thenApply(envelope -> new LoginChange.Configure(mount.id(), config, envelope)));
+  }
+
+  private CompletableFuture<Optional<Bytes>> encrypt(
+      Optional<ValueName> name, String secret, Context context) {
+    return name.isEmpty()
+        ? completedFuture(Optional.empty())
+        : values.cipher().encrypt(name.get(), Bytes.utf8(secret), context).thenApply(Optional::of);
+  }
+
+  private CompletableFuture<Optional<String>> decrypt(Optional<ValueName> name, Context context) {
+    return name.isEmpty()
+        ? completedFuture(Optional.empty())
+        : values
+            .current(name.get(), context)
+            .thenApply(
+                secret ->
+                    secret.orElseThrow(
+                        () ->
+                            new Fault(
+                                Sentinel.AUTHORIZATION_STALE, "The configuration has changed.")))
+            .thenApply(Bytes::decodeUtf8);
+  }
+
+  public Operation<TokenService.Issued> login(Attempt attempt) {
+    return logins.login(attempt, context -> verify(attempt, context));
+  }
+
+  private CompletableFuture<Verified> verify(Attempt attempt, Context context) {
+    Role role = attempt.roleNamed(attempt.role(), context);
+    KubernetesConfig config = (KubernetesConfig) attempt.config(context);
+    String audience = ((KubernetesBinding) role.binding()).audience();
+    return decrypt(config.secretName(attempt.mount().id()), context)
+        .thenCompose(
+            reviewerJwt ->
+                context.resume(
+                    reviewer.review(attempt.credential(), audience, config, reviewerJwt)))
+        .thenApply(
+            account ->
+                accept(attempt, role, account.orElseThrow(() -> denied("permission denied"))));
+  }
+
+  private static Verified accept(Attempt attempt, Role role, ServiceAccount account) {
+    Optional<String> violation = ((KubernetesBinding) role.binding()).violation(account);
+    if (violation.isPresent()) {
+      throw denied(violation.get());
+    }
+    return new Verified(
+        role,
+        attempt.displayName(account.namespace() + "-" + account.name()),
+        ImmutableSortedMap.of(
+            "role", role.name().value(),
+            "service_account_name", account.name(),
+            "service_account_namespace", account.namespace(),
+            "service_account_uid", account.uid()));
+  }
+
+  private static Fault denied(String reason) {
+    return new Fault(Sentinel.LOGIN_DENIED, reason);
+  }
+}
