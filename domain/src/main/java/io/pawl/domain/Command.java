@@ -15,6 +15,7 @@ import io.pawl.domain.login.SecretIdChange;
 import io.pawl.domain.mount.Mount;
 import io.pawl.domain.value.ValueChange;
 import io.pawl.domain.value.ValueName;
+import io.pawl.domain.value.ValueSettings;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.Registration;
 import java.util.List;
@@ -236,8 +237,9 @@ public sealed interface Command {
    * could otherwise multiply the size of a commit.
    *
    * @param at the serving member's clock, in Unix milliseconds
+   * @param defaults the settings of the values' mount. The proposal's guard keeps them current
    */
-  record Write(long at, List<ValueChange> changes) implements Command {
+  record Write(long at, ValueSettings defaults, List<ValueChange> changes) implements Command {
     public static final int MAX_CHANGES = 1000;
 
     public Write {
@@ -250,6 +252,11 @@ public sealed interface Command {
       checkArgument(
           changes.size() == 1 || changes.stream().noneMatch(ValueChange.Undo.class::isInstance),
           "An undo cannot be combined with other changes.");
+    }
+
+    /** A write that no mount's settings apply to. */
+    public Write(long at, List<ValueChange> changes) {
+      this(at, ValueSettings.UNSET, changes);
     }
 
     static boolean isValidCount(int changes) {

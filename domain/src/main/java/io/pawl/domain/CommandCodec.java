@@ -24,14 +24,6 @@ import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.key.WrappedKey;
-import io.pawl.domain.value.ValueChange;
-import io.pawl.domain.value.ValueChange.Condition;
-import io.pawl.domain.value.ValueChange.Delete;
-import io.pawl.domain.value.ValueChange.Mark;
-import io.pawl.domain.value.ValueChange.Put;
-import io.pawl.domain.value.ValueChange.Reencrypt;
-import io.pawl.domain.value.ValueChange.Undo;
-import io.pawl.domain.value.ValueName;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
@@ -47,13 +39,7 @@ import java.util.stream.Stream;
  * in version 2.
  *
  * <pre>
- * 01 write      version u8 = 2 | at_ms u64 | changes, each:
- *                 kind u8 | mount u64 | name_len u16 | name
- *                 put 1       condition u64 | type_len u8 | type | len u32 | envelope
- *                 delete 2    condition u64 | with_history u8
- *                 undo 3      condition u64
- *                 reencrypt 4 version u64 | revision u64 | len u32 | envelope
- *                 mark 5      mark u8 | count u8 | versions u64
+ * 01 write      version u8 = 2 | at_ms u64 | settings | changes, see {@link ValueCodec}
  * 03 register   version u8 | writer
  * 04 bootstrap  version u8 | [created_at_ms u64] | dek_id u32 | len u32 | wrapped     for storage
  *                 | dek_id u32 | len u32 | wrapped                                    for raft
@@ -100,8 +86,8 @@ public final class CommandCodec {
   public static Bytes encode(Command command) {
     ByteWriter out = new ByteWriter();
     if (command instanceof Write write) {
-      out.u8(WRITE).u8(2).u64(write.at());
-      write.changes().forEach(change -> write(out, change));
+      ValueCodec.write(out.u8(WRITE).u8(2).u64(write.at()), write.defaults());
+      write.changes().forEach(change -> ValueCodec.write(out, change));
     } else if (command instanceof Register register) {
       int version = version(register.registration());
       write(out.u8(REGISTER).u8(version), register.registration(), version);
@@ -155,7 +141,8 @@ public final class CommandCodec {
     return switch (opcode) {
       case WRITE -> {
         requireVersion2(in);
-        yield new Write(in.u64("at_ms"), in.listToEnd(CommandCodec::readChange));
+        yield new Write(
+            in.u64("at_ms"), ValueCodec.readSettings(in), in.listToEnd(ValueCodec::readChange));
       }
       case REGISTER -> {
         // A truncated registration is malformed regardless of its version.
@@ -221,55 +208,11 @@ public final class CommandCodec {
     return version == 1 ? CreatedAt.UNRECORDED : new CreatedAt.Recorded(in.u64("created_at_ms"));
   }
 
-  private static void write(ByteWriter out, ValueChange change) {
-    ValueName name = change.name();
-    if (change instanceof Put put) {
-      ValueCodec.write(out.u8(1), name).u64(put.condition().revision());
-      ValueCodec.write(out, put.type());
-      write(out, put.envelope());
-    } else if (change instanceof Delete delete) {
-      ValueCodec.write(out.u8(2), name)
-          .u64(delete.condition().revision())
-          .flag(delete.withHistory());
-    } else if (change instanceof Undo undo) {
-      ValueCodec.write(out.u8(3), name).u64(undo.condition().revision());
-    } else if (change instanceof Reencrypt reencrypt) {
-      ValueCodec.write(out.u8(4), name).u64(reencrypt.version()).u64(reencrypt.revision());
-      write(out, reencrypt.envelope());
-    } else {
-      Mark mark = (Mark) change;
-      ValueCodec.write(out.u8(5), name).u8(mark.kind().code()).u8(mark.versions().size());
-      mark.versions().forEach(out::u64);
-    }
-  }
-
-  private static ValueChange readChange(ByteReader in) {
-    int kind = in.u8("kind");
-    ValueName name = ValueCodec.readName(in);
-    return switch (kind) {
-      case 1 -> new Put(name, readCondition(in), ValueCodec.readType(in), readBytes(in));
-      case 2 -> new Delete(name, readCondition(in), in.flag("with_history"));
-      case 3 -> new Undo(name, readCondition(in));
-      case 4 -> new Reencrypt(name, in.u64("version"), in.u64("revision"), readBytes(in));
-      case 5 ->
-          new Mark(
-              name,
-              Mark.Kind.ofCode(in.u8("mark")),
-              in.list(in.u8("count"), each -> each.u64("version")));
-      default ->
-          throw in.malformed(Sentinel.ENTRY_MALFORMED, "Unknown value change kind %02x.", kind);
-    };
-  }
-
-  private static Condition readCondition(ByteReader in) {
-    return new Condition(in.u64("condition"));
-  }
-
-  private static void write(ByteWriter out, Bytes bytes) {
+  static void write(ByteWriter out, Bytes bytes) {
     out.u32(bytes.length()).bytes(bytes);
   }
 
-  private static Bytes readBytes(ByteReader in) {
+  static Bytes readBytes(ByteReader in) {
     return in.bytes(in.u32("length"), "bytes");
   }
 

@@ -134,7 +134,7 @@ public final class MountTable {
   void sweep(SweepMount sweep) {
     for (Bytes key : sweep.keys()) {
       if (key.startsWith(ValueTable.HISTORIES)) {
-        new ValueTable(rows).purge(key);
+        new ValueTable(rows).purge(ValueTable.nameOf(key));
       } else {
         new LoginTable(rows).purge(sweep.mount(), key);
       }

@@ -20,7 +20,7 @@ import java.util.List;
  */
 public record Proposal(RequestId id, Command command, Guard guard) {
   /** Every change to a value also rewrites its version history. */
-  private static final int CHANGE_WEIGHT = 1 << 8;
+  private static final int CHANGE_WEIGHT = 1 << 10;
 
   /** A change to a token or a secret ID rewrites its row and its index entries. */
   private static final int TOKEN_WEIGHT = 1 << 10;

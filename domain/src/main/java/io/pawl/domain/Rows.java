@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * A write buffer over the committed rows, shared by the tables of one {@link State}. Point reads
@@ -113,6 +114,16 @@ final class Rows implements OrderedBytes {
    * @param decoder receives the key without the prefix, and the row
    */
   <T> Page<T> page(Bytes prefix, Bytes from, int limit, BiFunction<Bytes, Bytes, T> decoder) {
+    return page(prefix, from, limit, key -> true, decoder);
+  }
+
+  /** Decodes a page as if only the rows whose keys pass a filter existed. */
+  <T> Page<T> page(
+      Bytes prefix,
+      Bytes from,
+      int limit,
+      Predicate<Bytes> filter,
+      BiFunction<Bytes, Bytes, T> decoder) {
     var visitor =
         new BiPredicate<Bytes, Bytes>() {
           final List<T> items = new ArrayList<>();
@@ -123,6 +134,9 @@ final class Rows implements OrderedBytes {
           public boolean test(Bytes key, Bytes row) {
             if (!key.startsWith(prefix)) {
               return false;
+            }
+            if (!filter.test(key)) {
+              return true;
             }
             if (items.size() == limit || bytes >= Page.MAX_BYTES) {
               hasMore = true;

@@ -9,13 +9,17 @@ import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.value.ChangedValue;
 import io.pawl.domain.value.ValueChange;
 import io.pawl.domain.value.ValueChange.Condition;
+import io.pawl.domain.value.ValueChange.Configure;
 import io.pawl.domain.value.ValueChange.Delete;
 import io.pawl.domain.value.ValueChange.Mark;
+import io.pawl.domain.value.ValueChange.Permitted;
 import io.pawl.domain.value.ValueChange.Put;
 import io.pawl.domain.value.ValueChange.Reencrypt;
 import io.pawl.domain.value.ValueChange.Undo;
 import io.pawl.domain.value.ValueHistory;
+import io.pawl.domain.value.ValueMetadata;
 import io.pawl.domain.value.ValueName;
+import io.pawl.domain.value.ValueSettings;
 import io.pawl.domain.value.ValueVersion;
 import io.pawl.domain.wire.Bytes;
 import java.util.ArrayList;
@@ -27,19 +31,21 @@ final class ValueRules {
   private final State state;
   private final ValueTable table;
   private final long at;
+  private final ValueSettings defaults;
   private final long revision;
   private final List<ChangedValue> changed = new ArrayList<>();
 
-  private ValueRules(State state, long at, long revision) {
+  private ValueRules(State state, Write command, long revision) {
     this.state = state;
     this.table = state.values();
-    this.at = at;
+    this.at = command.at();
+    this.defaults = command.defaults();
     this.revision = revision;
   }
 
   /** Applies every change, or returns the first refusal. */
   static StoredResult write(State state, Write command, long revision) {
-    ValueRules values = new ValueRules(state, command.at(), revision);
+    ValueRules values = new ValueRules(state, command, revision);
     StoredResult last = new Done(revision, 0);
     for (ValueChange change : command.changes()) {
       last = values.decide(change);
@@ -55,34 +61,64 @@ final class ValueRules {
 
   /** Records a change for watches. */
   private Done changed(ValueName name, ValueHistory after) {
-    long version = after.newest().number();
+    long version = after.newestNumber();
     changed.add(new ChangedValue(name, version, after.current().isEmpty()));
     return new Done(revision, version);
   }
 
   private StoredResult decide(ValueChange change) {
-    Optional<ValueHistory> history = table.history(change.name());
+    ValueName name = change.name();
+    Optional<ValueHistory> stored = table.history(name);
+    if (change instanceof Reencrypt reencrypt) {
+      return reencrypt(reencrypt, stored);
+    }
+    ValueHistory history = stored.orElseGet(() -> ValueHistory.empty(at)).asOf(at);
     if (change instanceof Put put) {
-      return refusal(put.name(), history, put.condition())
+      return refusal(name, stored.isPresent(), put.permitted())
+          .or(() -> refusalToStore(name, history, put.condition()))
           .or(() -> refusal(put.envelope()))
-          .orElseGet(() -> store(put.name(), history, put.type(), put.envelope()));
+          .orElseGet(() -> store(name, history, put.type(), put.envelope()));
+    }
+    if (change instanceof Configure configure) {
+      return configure.update().isPatch() && stored.isEmpty()
+          ? notFound(name)
+          : refusal(name, stored.isPresent(), configure.permitted())
+              .orElseGet(() -> configure(configure, history));
     }
     if (change instanceof Delete delete) {
-      return refusal(delete.name(), history, delete.condition())
-          .orElseGet(() -> delete(delete, history));
+      boolean exists = delete.withHistory() ? stored.isPresent() : history.current().isPresent();
+      return refusal(name, history, delete.condition())
+          .orElseGet(() -> exists ? delete(delete, history) : notFound(name));
     }
     if (change instanceof Undo undo) {
-      return refusal(undo.name(), history, undo.condition())
-          .orElseGet(() -> undo(undo.name(), history));
+      return refusalToStore(name, history, undo.condition()).orElseGet(() -> undo(name, history));
     }
-    return change instanceof Mark mark
-        ? mark(mark, history)
-        : reencrypt((Reencrypt) change, history);
+    return mark((Mark) change, history);
+  }
+
+  private ValueSettings settings(ValueHistory history) {
+    return history.metadata().settings().combinedWith(defaults);
   }
 
   private static Optional<StoredResult> refusal(
-      ValueName name, Optional<ValueHistory> history, Condition condition) {
-    long current = history.flatMap(ValueHistory::current).map(ValueVersion::revision).orElse(0L);
+      ValueName name, boolean exists, Permitted permitted) {
+    if (exists ? permitted.update() : permitted.create()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Refusal.of(exists ? RefusalCode.UPDATE_DENIED : RefusalCode.CREATE_DENIED, name));
+  }
+
+  private Optional<StoredResult> refusalToStore(
+      ValueName name, ValueHistory history, Condition condition) {
+    return condition.equals(Condition.NONE) && settings(history).casRequired()
+        ? Optional.of(Refusal.of(RefusalCode.CONDITION_REQUIRED, name))
+        : refusal(name, history, condition);
+  }
+
+  private static Optional<StoredResult> refusal(
+      ValueName name, ValueHistory history, Condition condition) {
+    long current = history.current().map(ValueVersion::revision).orElse(0L);
     long expected = condition.revision();
     if (condition.equals(Condition.NONE) || expected == current) {
       return Optional.empty();
@@ -112,41 +148,44 @@ final class ValueRules {
     return Envelope.key(envelope).orElseThrow();
   }
 
-  private StoredResult store(
-      ValueName name, Optional<ValueHistory> history, String type, Bytes envelope) {
+  private StoredResult store(ValueName name, ValueHistory history, String type, Bytes envelope) {
+    ValueSettings settings = settings(history);
     ValueVersion added =
         new ValueVersion(
-            history.map(existing -> existing.newest().number()).orElse(0L) + 1,
+            history.newestNumber() + 1,
             revision,
             at,
             0,
+            settings.expiry(at),
             false,
             keyOf(envelope),
             envelope.length() - Envelope.OVERHEAD,
             type);
-    ValueHistory after =
-        history
-            .map(existing -> existing.with(added))
-            .orElseGet(() -> new ValueHistory(List.of(added)));
-    history
-        .map(existing -> existing.versions().get(0))
-        .filter(oldest -> !oldest.destroyed() && oldest.number() < after.versions().get(0).number())
-        .ifPresent(evicted -> table.removeEnvelope(name, evicted));
+    ValueHistory after = history.with(added, settings.retainedVersions());
+    int evicted = history.versions().size() + 1 - after.versions().size();
+    table.removeEnvelopes(name, history.versions().subList(0, evicted));
     table.putEnvelope(name, added, envelope);
     table.putHistory(name, after);
     return changed(name, after);
   }
 
-  private StoredResult delete(Delete delete, Optional<ValueHistory> history) {
-    boolean exists =
-        history
-            .filter(existing -> delete.withHistory() || existing.current().isPresent())
-            .isPresent();
-    if (!exists) {
-      return notFound(delete.name());
+  /** A lower limit on versions takes effect with the next one, and watches see no change. */
+  private StoredResult configure(Configure configure, ValueHistory history) {
+    Optional<ValueMetadata> metadata = configure.update().applyTo(history.metadata(), at);
+    if (metadata.isEmpty()) {
+      return Refusal.of(
+          RefusalCode.METADATA_TOO_LARGE,
+          configure.name(),
+          ValueMetadata.MAX_CUSTOM_KEYS,
+          ValueMetadata.MAX_CUSTOM_BYTES);
     }
-    ValueHistory existing = history.orElseThrow();
-    ValueHistory after = existing.marked(Mark.Kind.DELETE, List.of(existing.newest().number()), at);
+    table.putHistory(configure.name(), new ValueHistory(metadata.get(), history.versions()));
+    return new Done(revision, 0);
+  }
+
+  private StoredResult delete(Delete delete, ValueHistory history) {
+    ValueHistory after =
+        history.marked(Mark.Kind.DELETE, List.of(history.newestNumber()), at, settings(history));
     if (delete.withHistory()) {
       table.purge(delete.name());
     } else {
@@ -155,16 +194,18 @@ final class ValueRules {
     return changed(delete.name(), after);
   }
 
-  private StoredResult mark(Mark mark, Optional<ValueHistory> history) {
-    if (history.isEmpty()) {
+  private StoredResult mark(Mark mark, ValueHistory history) {
+    if (history.versions().isEmpty()) {
       return notFound(mark.name());
     }
     if (mark.kind() == Mark.Kind.DESTROY) {
-      history.get().versions().stream()
-          .filter(each -> !each.destroyed() && mark.versions().contains(each.number()))
-          .forEach(each -> table.removeEnvelope(mark.name(), each));
+      table.removeEnvelopes(
+          mark.name(),
+          history.versions().stream()
+              .filter(each -> mark.versions().contains(each.number()))
+              .toList());
     }
-    ValueHistory after = history.get().marked(mark.kind(), mark.versions(), at);
+    ValueHistory after = history.marked(mark.kind(), mark.versions(), at, settings(history));
     table.putHistory(mark.name(), after);
     return changed(mark.name(), after);
   }
@@ -174,20 +215,18 @@ final class ValueRules {
   }
 
   /** The envelope can be copied, because it is bound to the name but not to the version. */
-  private StoredResult undo(ValueName name, Optional<ValueHistory> history) {
-    if (history.isEmpty()) {
+  private StoredResult undo(ValueName name, ValueHistory history) {
+    if (history.versions().isEmpty()) {
       return notFound(name);
     }
-    ValueVersion newest = history.get().newest();
-    long number = newest.deleted() ? newest.number() : newest.number() - 1;
+    long newest = history.newestNumber();
     return history
-        .get()
-        .version(number)
+        .version(history.current().isPresent() ? newest - 1 : newest)
         .filter(before -> !before.destroyed())
         .map(
             before ->
                 store(name, history, before.type(), table.envelope(name, before).orElseThrow()))
-        .orElseGet(() -> Refusal.of(RefusalCode.NO_EARLIER_VERSION, name, newest.number()));
+        .orElseGet(() -> Refusal.of(RefusalCode.NO_EARLIER_VERSION, name, newest));
   }
 
   private StoredResult reencrypt(Reencrypt reencrypt, Optional<ValueHistory> history) {
@@ -199,7 +238,7 @@ final class ValueRules {
     if (target.isPresent() && refusal.isEmpty()) {
       DekId key = keyOf(reencrypt.envelope());
       ValueHistory after = history.orElseThrow().encryptedUnder(key, target.get());
-      table.removeEnvelope(reencrypt.name(), target.get());
+      table.removeEnvelopes(reencrypt.name(), List.of(target.get()));
       table.putEnvelope(
           reencrypt.name(), after.version(reencrypt.version()).orElseThrow(), reencrypt.envelope());
       table.putHistory(reencrypt.name(), after);

@@ -10,9 +10,11 @@ import io.pawl.domain.value.ValueName;
 import io.pawl.domain.value.ValueVersion;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -55,38 +57,39 @@ public final class ValueTable {
 
   /** Removes a value with all its versions, if it exists. */
   void purge(ValueName name) {
-    purge(HISTORIES.concat(name.toBytes()));
+    history(name).ifPresent(history -> removeEnvelopes(name, history.versions()));
+    rows.remove(HISTORIES.concat(name.toBytes()));
   }
 
-  /** Removes the value whose history has this key, if it exists. */
-  void purge(Bytes key) {
-    rows.get(key, ValueCodec::readHistory).stream()
-        .flatMap(history -> history.versions().stream())
-        .filter(version -> !version.destroyed())
-        .forEach(version -> removeEnvelope(decodeName(key.suffix(HISTORIES.length())), version));
-    rows.remove(key);
+  /** The value whose history has this key. */
+  static ValueName nameOf(Bytes key) {
+    return decodeName(key.suffix(HISTORIES.length()));
   }
 
   /**
    * Lists the values of a mount in name order, including deleted ones.
    *
    * @param after an exclusive lower bound for the names
+   * @param isVisible the other values have no effect on the page, not even on where it ends
    */
-  public Page<Listed> list(long mount, String prefix, String after, int limit) {
-    return list(encode(mount, prefix), encode(mount, after), limit);
+  public Page<Listed> list(
+      long mount, String prefix, String after, int limit, Predicate<ValueName> isVisible) {
+    return list(encode(mount, prefix), encode(mount, after), limit, isVisible);
   }
 
   /** Lists the values of all mounts, by mount and then by name. */
   public Page<Listed> listAll(Optional<ValueName> after, int limit) {
-    return list(Bytes.EMPTY, after.map(ValueName::toBytes).orElse(Bytes.EMPTY), limit);
+    return list(
+        Bytes.EMPTY, after.map(ValueName::toBytes).orElse(Bytes.EMPTY), limit, name -> true);
   }
 
-  private Page<Listed> list(Bytes prefix, Bytes after, int limit) {
+  private Page<Listed> list(Bytes prefix, Bytes after, int limit, Predicate<ValueName> isVisible) {
     Bytes first = HISTORIES.concat(prefix);
     return rows.page(
         first,
         Comparators.max(first, Rows.successor(HISTORIES.concat(after))),
         limit,
+        key -> isVisible.test(nameOf(key)),
         (suffix, row) ->
             new Listed(
                 decodeName(prefix.concat(suffix)), Rows.parse(row, ValueCodec::readHistory)));
@@ -136,9 +139,13 @@ public final class ValueTable {
     addToCount(version.key(), 1);
   }
 
-  void removeEnvelope(ValueName name, ValueVersion version) {
-    rows.remove(envelopeKey(name, version));
-    addToCount(version.key(), -1);
+  void removeEnvelopes(ValueName name, List<ValueVersion> versions) {
+    for (ValueVersion version : versions) {
+      if (!version.destroyed()) {
+        rows.remove(envelopeKey(name, version));
+        addToCount(version.key(), -1);
+      }
+    }
   }
 
   /** Decodes an envelope row, for tools that read a snapshot row by row. */

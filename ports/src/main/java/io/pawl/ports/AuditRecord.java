@@ -39,8 +39,8 @@ public record AuditRecord(
 
   public static final String OK = "ok";
 
-  /** Longer than any valid name. */
-  private static final int MAX_FIELD_LENGTH = 600;
+  /** Longer than any valid name with the path of its mount. */
+  private static final int MAX_FIELD_LENGTH = 700;
 
   /** Any character of a token may be percent-encoded, even more than once. */
   private static final Pattern TOKEN =

@@ -28,12 +28,19 @@ import picocli.CommandLine.Parameters;
 final class AccessCommands {
   private AccessCommands() {}
 
-  /** A command that operates on a single principal. */
-  abstract static class PrincipalCommand extends ClusterCommand {
+  /** A command that changes the rules of a single principal. */
+  abstract static class PrincipalCommand extends MountCommand {
     @Parameters(
         paramLabel = "PRINCIPAL",
         description = "Name of the principal, as it appears in a client certificate or token.")
     String principal = "";
+
+    /** Without a prefix, the command applies to all mounts. */
+    final void rejectMount() {
+      if (mount != null) {
+        throw usageError("--mount requires a PREFIX. For all of its values, use ''.");
+      }
+    }
   }
 
   @Command(
@@ -71,6 +78,7 @@ final class AccessCommands {
     @Override
     protected Stream<Allowed> run(PawlClient pawl, Console console) {
       if (level == null) {
+        rejectMount();
         pawl.access().restore(principal);
       } else if (prefix == null) {
         throw usageError(
@@ -109,6 +117,7 @@ final class AccessCommands {
     @Override
     protected Stream<Denied> run(PawlClient pawl, Console console) {
       if (prefix == null) {
+        rejectMount();
         pawl.access().deny(principal);
       } else {
         pawl.access().removeRules(principal, prefix);
@@ -159,7 +168,13 @@ final class AccessCommands {
         "PRINCIPAL may also be the ID of a token, which has its own list of policies."
       },
       footer = "pawl access explain billing secret/data/billing/db")
-  static final class Explain extends PrincipalCommand {
+  static final class Explain extends ClusterCommand {
+    @Parameters(
+        index = "0",
+        paramLabel = "PRINCIPAL",
+        description = "Name of the principal, or ID of a token.")
+    private String principal = "";
+
     @Parameters(
         index = "1",
         paramLabel = "PATH",

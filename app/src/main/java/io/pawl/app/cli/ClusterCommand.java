@@ -52,11 +52,16 @@ abstract class ClusterCommand extends PawlCommand {
     checkUsage();
     PawlClient pawl = PawlClient.connect(parseArgument(this::settings));
     try {
-      return run(pawl, console).onClose(pawl::close);
+      return run(view(pawl), console).onClose(pawl::close);
     } catch (IOException | RuntimeException e) {
       pawl.close();
       throw e;
     }
+  }
+
+  /** The client that the command runs with. */
+  PawlClient view(PawlClient pawl) {
+    return pawl;
   }
 
   /** Rejects arguments that picocli cannot check, before any connection setting is read. */

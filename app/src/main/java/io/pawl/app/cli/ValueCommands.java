@@ -28,7 +28,7 @@ final class ValueCommands {
   private ValueCommands() {}
 
   /** A command that operates on a single value. */
-  abstract static class SingleValueCommand extends ClusterCommand {
+  abstract static class SingleValueCommand extends MountCommand {
     @Parameters(paramLabel = "NAME", description = "Name of the value, such as app/db/password.")
     String name = "";
 
@@ -38,7 +38,7 @@ final class ValueCommands {
   }
 
   /** A command that operates on all values under a prefix. */
-  abstract static class PrefixCommand extends ClusterCommand {
+  abstract static class PrefixCommand extends MountCommand {
     @Parameters(
         arity = "0..1",
         paramLabel = "PREFIX",
@@ -220,7 +220,7 @@ final class ValueCommands {
   }
 
   @Command(
-      description = "List a value's versions, oldest first. The last ten are retained.",
+      description = "List a value's versions, oldest first. By default, ten are retained.",
       footer = "pawl history app/db/password")
   static final class History extends SingleValueCommand {
     @Override
@@ -241,7 +241,7 @@ final class ValueCommands {
             + " \"app/db/old\"}]}"
       },
       footer = "pawl apply changes.json")
-  static final class Apply extends ClusterCommand {
+  static final class Apply extends MountCommand {
     private static final int MAX_INPUT_LENGTH = 2 << 20;
 
     @Parameters(

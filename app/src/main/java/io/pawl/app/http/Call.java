@@ -12,10 +12,10 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.pawl.app.json.Json;
 import io.pawl.app.pipeline.MemoryBudget.Lease;
+import io.pawl.app.service.values.ValuePath;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.mount.Mount;
-import io.pawl.domain.value.ValueName;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
 import java.util.Optional;
@@ -66,6 +66,10 @@ public final class Call {
     return new Call(method, target, headers, body, lease, found);
   }
 
+  Call withMount(Mount mount) {
+    return matched(new Match(Optional.of(mount), match.wildcard()));
+  }
+
   /** The same request, with a method that means the same. */
   public Call withMethod(String synonym) {
     return new Call(synonym, target, headers, body, lease, match);
@@ -102,7 +106,7 @@ public final class Call {
     return target.rawPath();
   }
 
-  /** The mount that the route's pattern starts with. */
+  /** The mount that the route's pattern starts with, or that {@code ?mount} names. */
   public Mount mount() {
     return match.mount().orElseThrow();
   }
@@ -130,16 +134,8 @@ public final class Call {
   }
 
   /** The wildcard as the name of a value. */
-  public ValueName valueName() {
-    return valueName(wildcard());
-  }
-
-  public static ValueName valueName(String text) {
-    Optional<String> error = ValueName.validate(text);
-    if (error.isPresent()) {
-      throw new Fault(Sentinel.NAME_MALFORMED, error.get());
-    }
-    return new ValueName(text);
+  public ValuePath valuePath() {
+    return ValuePath.of(mount(), wildcard());
   }
 
   public boolean hasParameters() {

@@ -85,6 +85,7 @@ public record Response(
       case VERSION_MISMATCH -> 412;
       case VALUE_TOO_LARGE -> 413;
       case DIRECTORY_TOO_LARGE -> 422;
+      case CONDITION_REQUIRED -> 428;
       case OVERLOADED, LOGIN_RATE_LIMITED -> 429;
       case INTERNAL_ERROR -> 500;
       // Another member, or this one a little later, may be able to serve the request.

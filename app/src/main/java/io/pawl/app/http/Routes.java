@@ -9,6 +9,7 @@ import io.pawl.app.pipeline.Operation;
 import io.pawl.domain.access.Permission;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.mount.Mount;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +41,10 @@ public final class Routes {
     Operation<Response> operation(Call call);
   }
 
-  private record Route(String method, RoutePattern pattern, Handler handler) {
+  private record Route(
+      String method,
+      RoutePattern pattern,
+      BiFunction<Call, MountLookup, Operation<Response>> handler) {
     @Override
     public String toString() {
       return method + " " + pattern;
@@ -74,7 +78,29 @@ public final class Routes {
   }
 
   public void add(String method, String pattern, Handler handler) {
-    table.add(new Route(method, new RoutePattern(pattern), handler));
+    table.add(
+        new Route(method, new RoutePattern(pattern), (call, mounts) -> handler.operation(call)));
+  }
+
+  /** Adds a route for the KV mount that {@code ?mount} names, by default {@code secret/}. */
+  public void addForKvMount(String method, String pattern, Handler handler) {
+    table.add(
+        new Route(
+            method, new RoutePattern(pattern), (call, mounts) -> inKvMount(call, mounts, handler)));
+  }
+
+  private static Operation<Response> inKvMount(Call call, MountLookup mounts, Handler handler) {
+    String name = call.parameter("mount").orElse(Mount.DEFAULT.path());
+    String path = name.endsWith("/") ? name : name + "/";
+    return mounts
+        .covering(path)
+        .filter(mount -> mount.path().equals(path) && !mount.type().isLoginMethod())
+        .map(mount -> handler.operation(call.withMount(mount)))
+        .orElseGet(
+            () ->
+                Operation.refusedAfterBarrier(
+                    new Permission.Within(path),
+                    new Fault(Sentinel.MOUNT_UNKNOWN, "No KV engine is mounted at this path.")));
   }
 
   /** Sets the handler for paths that match no route. */
@@ -119,7 +145,7 @@ public final class Routes {
               ? route.pattern().match(call.path(), mounts)
               : Optional.empty();
       if (match.isPresent() && route.pattern().matchesQuery(call)) {
-        Operation<Response> operation = route.handler().operation(call.matched(match.get()));
+        Operation<Response> operation = route.handler().apply(call.matched(match.get()), mounts);
         checkState(
             !(operation.writes() && READ_METHODS.contains(route.method())),
             "%s must not write.",

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.http;
 
+import static io.pawl.app.service.InMemoryMember.path;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.reflect.Reflection;
@@ -26,7 +27,6 @@ import io.pawl.domain.access.Level;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.value.ValueChange.Condition;
-import io.pawl.domain.value.ValueName;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.JwtVerifier;
 import io.pawl.ports.Member;
@@ -99,7 +99,7 @@ final class FuzzedMember {
 
   private void put(String name, String plaintext) {
     Edit.Store edit =
-        new Edit.Store(new ValueName(name), Condition.NONE, "text/plain", Bytes.utf8(plaintext));
+        new Edit.Store(path(name), Condition.NONE, "text/plain", Bytes.utf8(plaintext));
     Caller caller = InMemoryMember.OPERATOR;
     Request request =
         new Request(caller, "PUT /", Optional.empty(), 0, Runnable::run, member.lease(caller));

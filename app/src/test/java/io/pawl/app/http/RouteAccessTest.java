@@ -145,6 +145,14 @@ final class RouteAccessTest {
                 .statusCode())
         .isEqualTo(204);
     operator.access().allow("app", Level.WRITE, "app/");
+    mount("mounts/kv1", "kv");
+    mount("auth/taken", "jwt");
+  }
+
+  private static void mount(String path, String type) {
+    String body = Json.write(Map.of("type", type));
+    assertThat(connection(0, Sender.OPERATOR).send("POST", "/v1/sys/" + path, body).statusCode())
+        .isEqualTo(204);
   }
 
   @AfterAll
@@ -241,7 +249,7 @@ final class RouteAccessTest {
     if (expected.audience().equals("owner")) {
       assertThat(records)
           .as(description)
-          .allMatch(record -> record.resources().get(0).startsWith("app"));
+          .allMatch(record -> record.resources().get(0).matches("(secret/)?app.*"));
     }
     assertThat(records)
         .as(description)

@@ -2,6 +2,7 @@
 package io.pawl.app.pipeline;
 
 import static io.pawl.app.service.InMemoryMember.certificate;
+import static io.pawl.app.service.InMemoryMember.path;
 import static io.pawl.app.service.InMemoryMember.resultOf;
 import static io.pawl.app.service.InMemoryMember.token;
 import static java.util.concurrent.CompletableFuture.completedFuture;
@@ -17,6 +18,7 @@ import io.pawl.app.service.auth.TokenRef;
 import io.pawl.app.service.cluster.MembershipService;
 import io.pawl.app.service.keys.WriterService;
 import io.pawl.app.service.values.Edit;
+import io.pawl.app.service.values.ValuePath;
 import io.pawl.app.service.values.ValueWrites;
 import io.pawl.domain.Result;
 import io.pawl.domain.Result.Done;
@@ -32,7 +34,6 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.value.ValueChange.Condition;
-import io.pawl.domain.value.ValueName;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.Incarnation;
 import io.pawl.domain.writer.LocalEpoch;
@@ -49,7 +50,7 @@ import org.slf4j.LoggerFactory;
 
 /** Tests the pipeline on a follower that applies committed entries only at a read barrier. */
 final class PipelineTest {
-  private static final ValueName NAME = new ValueName("app/db");
+  private static final ValuePath NAME = path("app/db");
   private static final Caller APP = token("app's token");
   private static final Caller ANONYMOUS =
       new Caller("10.0.0.7", Optional.empty(), Optional.empty());
@@ -198,7 +199,11 @@ final class PipelineTest {
 
     loseNextResponse(() -> {});
     Bytes third = Bytes.utf8("third");
-    assertThat(follower.succeed(member.writes.putIfVersion(NAME, 2, "", third)).version())
+    assertThat(
+            follower
+                .succeed(member.writes.putIfVersion(NAME, Optional.of(2L), "", third))
+                .written()
+                .version())
         .isEqualTo(3);
 
     loseNextResponse(() -> {});
@@ -303,7 +308,7 @@ final class PipelineTest {
 
   @Test
   void an_idempotency_key_is_scoped_to_the_value_name() {
-    ValueName other = new ValueName("app/other");
+    ValuePath other = path("app/other");
     Edit.Store edit = new Edit.Store(other, Condition.NONE, "", Bytes.utf8("x"));
     var unused = resultOf(follower.run(APP, KEY, 0, () -> put("second")));
     unused = resultOf(follower.run(APP, KEY, 0, () -> member.writes.put(edit)));

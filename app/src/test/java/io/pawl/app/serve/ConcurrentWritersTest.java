@@ -69,7 +69,10 @@ final class ConcurrentWritersTest {
       for (ValueTable.Listed value : values.items()) {
         envelopes.add(
             Envelope.decode(
-                    tables.values().envelope(value.name(), value.history().newest()).orElseThrow())
+                    tables
+                        .values()
+                        .envelope(value.name(), value.history().newest().orElseThrow())
+                        .orElseThrow())
                 .orElseThrow());
       }
     }

@@ -1,23 +1,33 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.service;
 
+import static io.pawl.app.service.InMemoryMember.path;
+import static io.pawl.app.service.InMemoryMember.prefix;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.base.Strings;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.app.pipeline.Caller;
 import io.pawl.app.pipeline.MemoryBudget.Lease;
 import io.pawl.app.pipeline.Request;
 import io.pawl.app.service.values.ChangeFeed;
 import io.pawl.app.service.values.ChangeFeed.Batch;
 import io.pawl.app.service.values.ChangeFeed.Event;
 import io.pawl.app.service.values.Edit;
+import io.pawl.app.service.values.ValuePath;
+import io.pawl.app.service.values.ValuePrefix;
 import io.pawl.domain.Command;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.RequestId;
 import io.pawl.domain.State;
 import io.pawl.domain.StateMachine;
+import io.pawl.domain.access.Capability;
 import io.pawl.domain.access.Level;
+import io.pawl.domain.access.Policy;
+import io.pawl.domain.access.PolicyName;
+import io.pawl.domain.access.Rule;
+import io.pawl.domain.mount.Mount;
 import io.pawl.domain.value.ChangedValue;
 import io.pawl.domain.value.ValueChange.Condition;
 import io.pawl.domain.value.ValueChange.Delete;
@@ -57,6 +67,37 @@ final class ChangeFeedTest {
   }
 
   @Test
+  void a_batch_contains_only_changes_that_the_current_policies_reveal() {
+    put(List.of("app/a", "app/private/b"));
+    List<Rule> rules = new ArrayList<>(Level.READ.rules(Mount.DEFAULT, "app/"));
+    rules.add(Rule.of("secret/data/app/private/*", Capability.DENY));
+    follower.commitElsewhere(new Command.PutPolicy(Policy.of(PolicyName.ownedBy("bob"), rules)));
+    follower.catchUp();
+
+    assertThat(nextBatch().events())
+        .extracting(event -> event.value().name().value())
+        .containsExactly("app/a");
+  }
+
+  @Test
+  void a_feed_ignores_other_mounts_and_ends_with_its_own() {
+    follower.commitElsewhere(
+        new Command.AddMount(new Mount("team/", 0, Mount.Type.KV2, Mount.Settings.UNSET)));
+    follower.catchUp();
+    Mount team = new State(follower.leaderStore).mounts().get("team/").orElseThrow();
+    follower.succeed(
+        member.writes.put(
+            new Edit.Store(ValuePath.of(team, "app/a"), Condition.NONE, "", Bytes.EMPTY)));
+    follower.catchUp();
+    assertThat(nextBatch().events()).isEmpty();
+
+    follower.commitElsewhere(new Command.RemoveMount("secret/"));
+    follower.catchUp();
+
+    assertThatThrownBy(this::nextBatch).hasMessageContaining("MOUNT_CHANGED");
+  }
+
+  @Test
   void no_change_is_delivered_after_the_principal_is_denied() {
     follower.commitElsewhere(AccessFixtures.deny("bob"));
     put("app/a");
@@ -72,7 +113,7 @@ final class ChangeFeedTest {
   void a_client_that_falls_behind_large_transactions_gets_an_error_instead_of_a_gap() {
     List<Edit> edits =
         IntStream.range(0, 1000)
-            .mapToObj(i -> new ValueName("app/" + i + "x".repeat(500)))
+            .mapToObj(i -> path("app/" + i + "x".repeat(500)))
             .<Edit>map(name -> new Edit.Store(name, Condition.NONE, "", Bytes.EMPTY))
             .toList();
     for (int i = 0; i < 135; i++) {
@@ -201,7 +242,7 @@ final class ChangeFeedTest {
     CompletableFuture<Batch> current = idleFeeds(1, i -> "app/").get(0);
 
     List<CompletableFuture<Batch>> catchingUp = behind.stream().map(ChangeFeed::next).toList();
-    follower.succeed(member.reads.list("app/", "", 1));
+    follower.succeed(member.reads.list(prefix("app/"), "", 1));
     put("app/a");
 
     assertThat(names(follower.await(current))).containsExactly("app/a");
@@ -313,15 +354,24 @@ final class ChangeFeedTest {
   }
 
   private ChangeFeed watch(String prefix, Optional<Long> after) {
+    Caller bob = InMemoryMember.certificate("bob");
+    Request request =
+        new Request(bob, "TEST /", Optional.empty(), 0, Runnable::run, member.lease(bob));
     return InMemoryMember.resultOf(
-        follower.run(InMemoryMember.certificate("bob"), member.reads.watch(prefix, after)));
+        follower.await(
+            member.pipeline.run(
+                request,
+                mounts ->
+                    member.reads.watch(
+                        new ValuePrefix(mounts.covering("secret").orElseThrow(), prefix), after))));
   }
 
   private ChangeFeed watch(Lease lease) {
     Request request =
         new Request(InMemoryMember.OPERATOR, "TEST /", Optional.empty(), 0, Runnable::run, lease);
     return InMemoryMember.resultOf(
-        follower.await(member.serve(request, () -> member.reads.watch("app/", Optional.empty()))));
+        follower.await(
+            member.serve(request, () -> member.reads.watch(prefix("app/"), Optional.empty()))));
   }
 
   private List<CompletableFuture<Batch>> idleFeeds(int count, IntFunction<String> prefix) {
@@ -366,7 +416,7 @@ final class ChangeFeedTest {
   private long put(List<String> names) {
     List<Edit> edits =
         names.stream()
-            .<Edit>map(name -> new Edit.Store(new ValueName(name), Condition.NONE, "", Bytes.EMPTY))
+            .<Edit>map(name -> new Edit.Store(path(name), Condition.NONE, "", Bytes.EMPTY))
             .toList();
     long revision = follower.succeed(member.writes.transact(edits)).revision();
     follower.catchUp();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.service;
 
+import static io.pawl.app.service.InMemoryMember.path;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.pipeline.Operation;
@@ -22,8 +23,8 @@ import io.pawl.domain.value.ValueChange.Condition;
 import io.pawl.domain.value.ValueChange.Delete;
 import io.pawl.domain.value.ValueChange.Mark;
 import io.pawl.domain.value.ValueChange.Undo;
-import io.pawl.domain.value.ValueHistory;
 import io.pawl.domain.value.ValueName;
+import io.pawl.domain.value.ValueSettings;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.Incarnation;
 import io.pawl.domain.writer.LocalEpoch;
@@ -58,13 +59,13 @@ final class DiskReserveTest {
   /** Fills the history, so that another put would evict a version. */
   @BeforeEach
   void storeValue() {
-    for (int i = 0; i < ValueHistory.MAX_VERSIONS; i++) {
+    for (int i = 0; i < ValueSettings.DEFAULT_VERSIONS; i++) {
       cluster.succeed(cluster.member.writes.put(edit()));
     }
   }
 
   private static Edit.Store edit() {
-    return new Edit.Store(NAME, Condition.NONE, "", Bytes.EMPTY);
+    return new Edit.Store(path(NAME.value()), Condition.NONE, "", Bytes.EMPTY);
   }
 
   private static Command write(ValueChange change) {
@@ -101,6 +102,17 @@ final class DiskReserveTest {
     return new Command.Register(
         new Registration(
             new DekId(1), new NodeId(1), new LocalEpoch(1), new Incarnation.Present(1, 1)));
+  }
+
+  @Test
+  void a_mount_can_be_removed_and_swept_to_free_space() {
+    Command sweep = new Command.SweepMount(0, List.of());
+
+    assertThat(List.of(new Command.RemoveMount("secret/"), sweep))
+        .map(it -> outcome(byClient(it)))
+        .containsOnly("appended");
+    space = EXHAUSTED;
+    assertThat(outcome(byClient(sweep))).isEqualTo("DISK_SPACE_LOW");
   }
 
   @Test

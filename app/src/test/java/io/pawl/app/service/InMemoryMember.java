@@ -35,6 +35,8 @@ import io.pawl.app.service.mounts.MountService;
 import io.pawl.app.service.values.ChangeHub;
 import io.pawl.app.service.values.Reencryption;
 import io.pawl.app.service.values.ValueCipher;
+import io.pawl.app.service.values.ValuePath;
+import io.pawl.app.service.values.ValuePrefix;
 import io.pawl.app.service.values.ValueReads;
 import io.pawl.app.service.values.ValueWrites;
 import io.pawl.app.vault.WriterSessions;
@@ -42,6 +44,7 @@ import io.pawl.domain.Result;
 import io.pawl.domain.State;
 import io.pawl.domain.access.Token;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.mount.Mount;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.ports.AuditLog;
 import io.pawl.ports.AuditRecord;
@@ -172,6 +175,15 @@ public final class InMemoryMember {
         new MembershipService(CLUSTER, log),
         new CompactionService(cluster),
         new BackupService(log, backups));
+  }
+
+  /** A value in the default mount. */
+  public static ValuePath path(String name) {
+    return ValuePath.of(Mount.DEFAULT, name);
+  }
+
+  public static ValuePrefix prefix(String text) {
+    return new ValuePrefix(Mount.DEFAULT, text);
   }
 
   public static Caller certificate(String name) {

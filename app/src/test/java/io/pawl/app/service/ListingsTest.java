@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.service;
 
+import static io.pawl.app.service.InMemoryMember.path;
+import static io.pawl.app.service.InMemoryMember.prefix;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +13,7 @@ import io.pawl.domain.Page;
 import io.pawl.domain.access.Identity;
 import io.pawl.domain.access.Token;
 import io.pawl.domain.access.TokenSpec;
+import io.pawl.domain.mount.Mount;
 import io.pawl.domain.value.ValueChange.Condition;
 import io.pawl.domain.value.ValueName;
 import io.pawl.domain.wire.Bytes;
@@ -33,7 +36,8 @@ final class ListingsTest {
     List<String> listed = new ArrayList<>();
     Optional<String> after = Optional.of("");
     while (after.isPresent()) {
-      ValueReads.Listing page = follower.succeed(member.reads.list("dir/", after.get(), 1000));
+      ValueReads.Listing page =
+          follower.succeed(member.reads.list(prefix("dir/"), after.get(), 1000));
       assertThat(page.entries().size() * ValueName.MAX_LENGTH).isLessThan(Page.MAX_BYTES);
       page.entries().forEach(entry -> listed.add(entry.name().value()));
       after = page.next();
@@ -46,10 +50,10 @@ final class ListingsTest {
   void a_directory_that_is_too_large_is_refused_without_reading_all_of_it() {
     List<String> names = putLongNames(600);
 
-    assertThatThrownBy(() -> follower.succeed(member.reads.children("dir/")))
+    assertThatThrownBy(() -> follower.succeed(member.reads.children(Mount.DEFAULT, "dir")))
         .hasMessageContaining("DIRECTORY_TOO_LARGE");
     assertThat(follower.store.scans).isLessThan(names.size());
-    assertThat(follower.succeed(member.reads.children(""))).containsExactly("dir/");
+    assertThat(follower.succeed(member.reads.children(Mount.DEFAULT, ""))).containsExactly("dir/");
   }
 
   @Test
@@ -86,8 +90,7 @@ final class ListingsTest {
     follower.succeed(
         member.writes.transact(
             names.stream()
-                .<Edit>map(
-                    name -> new Edit.Store(new ValueName(name), Condition.NONE, "", Bytes.EMPTY))
+                .<Edit>map(name -> new Edit.Store(path(name), Condition.NONE, "", Bytes.EMPTY))
                 .toList()));
     return names;
   }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.service;
 
+import static io.pawl.app.service.InMemoryMember.path;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.service.values.Edit;
@@ -50,7 +51,7 @@ final class ReencryptionTest {
     rotate();
     Optional<String> key = Optional.of("1-0123456789");
 
-    assertThat(step(key)).isEqualTo(new Progress(1, List.of(), Optional.of("a")));
+    assertThat(step(key)).isEqualTo(new Progress(1, List.of(), Optional.of("0:a")));
     assertThat(step(key)).isEqualTo(new Progress(0, List.of(), Optional.of("")));
     assertThat(step()).isEqualTo(new Progress(1, List.of(), Optional.empty()));
   }
@@ -70,8 +71,7 @@ final class ReencryptionTest {
 
   private void put(String name, int length) {
     Bytes plaintext = Bytes.wrap(new byte[length]);
-    follower.succeed(
-        member.writes.put(new Edit.Store(new ValueName(name), Condition.NONE, "", plaintext)));
+    follower.succeed(member.writes.put(new Edit.Store(path(name), Condition.NONE, "", plaintext)));
   }
 
   /** Stores an envelope that was encrypted for another name, so that it fails authentication. */
@@ -82,7 +82,7 @@ final class ReencryptionTest {
     Bytes envelope =
         state
             .values()
-            .envelope(source, state.values().history(source).orElseThrow().newest())
+            .envelope(source, state.values().history(source).orElseThrow().newest().orElseThrow())
             .orElseThrow();
     follower.commitElsewhere(
         new Command.Write(

@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.simulation;
 
+import static io.pawl.app.service.InMemoryMember.path;
+
 import io.pawl.app.pipeline.Operation;
 import io.pawl.app.service.InMemoryMember;
 import io.pawl.app.service.values.Edit;
+import io.pawl.app.service.values.ValuePath;
 import io.pawl.app.service.values.ValueReads;
+import io.pawl.app.service.values.ValueWrites;
 import io.pawl.app.service.values.ValueWrites.Written;
 import io.pawl.app.simulation.Call.Invocation;
 import io.pawl.app.simulation.Call.Kind;
@@ -14,6 +18,7 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.value.ValueChange.Condition;
 import io.pawl.domain.value.ValueHistory;
 import io.pawl.domain.value.ValueName;
+import io.pawl.domain.value.ValueSettings;
 import io.pawl.domain.value.ValueVersion;
 import io.pawl.domain.wire.Bytes;
 import java.time.Duration;
@@ -31,7 +36,7 @@ import java.util.stream.Stream;
 final class Workload {
   private static final int VALUES = 15;
   private static final int CLIENTS = 8;
-  private static final int WRITES_PER_VALUE = ValueHistory.MAX_VERSIONS;
+  private static final int WRITES_PER_VALUE = ValueSettings.DEFAULT_VERSIONS;
   private static final Duration MAX_THINK_TIME = Duration.ofMillis(100);
   private static final List<Kind> MIX =
       List.of(Kind.GET, Kind.GET, Kind.PUT, Kind.PUT, Kind.COMPARE_AND_SET, Kind.APPEND);
@@ -94,7 +99,7 @@ final class Workload {
   }
 
   private static Operation<Version> operation(Invocation call, InMemoryMember member) {
-    ValueName name = call.name();
+    ValuePath name = path(call.name().value());
     Bytes word = Bytes.utf8(" " + call.tag());
     Function<Written, Version> written = it -> new Version(it.version(), it.revision(), call.tag());
     return switch (call.kind()) {
@@ -102,9 +107,15 @@ final class Workload {
           member.reads.get(name, ValueReads.LATEST).map(it -> History.Stored.of(it).version());
       case PUT -> member.writes.put(new Edit.Store(name, Condition.NONE, "", word)).map(written);
       case COMPARE_AND_SET ->
-          member.writes.putIfVersion(name, call.expectedVersion(), "", word).map(written);
+          member
+              .writes
+              .putIfVersion(name, Optional.of(call.expectedVersion()), "", word)
+              .map(written.compose(ValueWrites.Stored::written));
       case APPEND ->
-          member.writes.update(name, Optional.empty(), "", old -> old.concat(word)).map(written);
+          member
+              .writes
+              .update(name, Optional.empty(), "", old -> old.concat(word))
+              .map(written.compose(ValueWrites.Stored::written));
     };
   }
 
@@ -148,14 +159,21 @@ final class Workload {
 
   private List<History.Stored> readVersions(ValueName name) {
     Client.Response<ValueHistory> response =
-        world.time().await(client.call(InMemoryMember.OPERATOR, it -> it.reads.history(name)));
+        world
+            .time()
+            .await(
+                client.call(InMemoryMember.OPERATOR, it -> it.reads.history(path(name.value()))));
     if (response.failedWith(Sentinel.VALUE_UNKNOWN)) {
       return List.of();
     }
     return InMemoryMember.resultOf(response.outcome()).versions().stream()
         .map(ValueVersion::number)
         .sorted()
-        .map(number -> world.time().await(client.callAsOperator(it -> it.reads.get(name, number))))
+        .map(
+            number ->
+                world
+                    .time()
+                    .await(client.callAsOperator(it -> it.reads.get(path(name.value()), number))))
         .map(History.Stored::of)
         .toList();
   }

@@ -23,6 +23,15 @@ public enum RefusalCode {
   NO_EARLIER_VERSION(5, 1, 1, Sentinel.VERSION_UNKNOWN, "%s has no version before %d to restore."),
   KEY_REPLACED(6, 0, 2, Sentinel.KEY_REPLACED, "Encrypted under key %d, but key %d is active."),
   NO_ACTIVE_KEY(7, 0, 1, Sentinel.KEY_REPLACED, "Encrypted under key %d, but no key is active."),
+  CREATE_DENIED(8, 1, 0, Sentinel.NOT_PERMITTED, "%s does not exist, and no policy grants create."),
+  UPDATE_DENIED(9, 1, 0, Sentinel.NOT_PERMITTED, "%s exists, and no policy grants update."),
+  CONDITION_REQUIRED(10, 1, 0, Sentinel.CONDITION_REQUIRED, "cas_required is set for %s."),
+  METADATA_TOO_LARGE(
+      11,
+      1,
+      2,
+      Sentinel.INPUT_MALFORMED,
+      "The custom_metadata of %s would exceed %d keys or %d bytes."),
 
   WRITER_KEY_UNKNOWN(
       20,

@@ -368,6 +368,10 @@ public enum Sentinel {
 
   VALUE_UNKNOWN(
       ExitClass.REFUSED, "There is no value with this name.", "List the names with `pawl list`."),
+  CONDITION_REQUIRED(
+      ExitClass.REFUSED,
+      "The value only accepts conditional writes.",
+      "Name the version to replace, with `--if-version`, `If-Match`, `If-None-Match: *` or `cas`."),
   VERSION_MISMATCH(
       ExitClass.REFUSED, "The value is not at the expected version.", "Read it again and retry."),
   VERSION_UNKNOWN(

@@ -23,6 +23,7 @@ public record Mount(String path, long id, Type type, Settings settings) {
 
   private static final int MAX_PATH_LENGTH = 128;
   private static final int MAX_DESCRIPTION_BYTES = 512;
+  private static final ValueSettings UNVERSIONED = new ValueSettings(1, false, 0);
   private static final Pattern PATH = Pattern.compile("(\\w[\\w.-]*/){1," + MAX_SEGMENTS + "}");
 
   /** The first segments of the native API's paths. */
@@ -117,6 +118,11 @@ public record Mount(String path, long id, Type type, Settings settings) {
         !isReserved(path) && BUILT_IN.stream().noneMatch(path::startsWith),
         "path is already in use at %s: Pawl reserves it.",
         path);
+  }
+
+  /** The settings of all values in this mount. KV version 1 retains no earlier versions. */
+  public ValueSettings valueDefaults() {
+    return type == Type.KV1 ? UNVERSIONED : settings.values();
   }
 
   public Mount with(Settings changed) {

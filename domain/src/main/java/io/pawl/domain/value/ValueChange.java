@@ -19,9 +19,9 @@ public sealed interface ValueChange {
    * Stores a new version.
    *
    * @param type the media type that reads return
-   * @param envelope sealed under the active storage key, with the name as its context
+   * @param envelope sealed under the active storage key, with the mount and the name as its context
    */
-  record Put(ValueName name, Condition condition, String type, Bytes envelope)
+  record Put(ValueName name, Permitted permitted, Condition condition, String type, Bytes envelope)
       implements ValueChange {
     /** The maximum plaintext length, in bytes. */
     public static final int MAX_LENGTH = 1 << 20;
@@ -37,10 +37,19 @@ public sealed interface ValueChange {
       checkArgument(isEnvelope(envelope), "The envelope of %s is malformed.", name);
     }
 
+    /** A put that may both create and update the value. */
+    public Put(ValueName name, Condition condition, String type, Bytes envelope) {
+      this(name, Permitted.BOTH, condition, type, envelope);
+    }
+
     static boolean isValidType(String type) {
       return type.length() <= MAX_TYPE_LENGTH && CharMatcher.inRange(' ', '~').matchesAllOf(type);
     }
   }
+
+  /** Changes the metadata of a value, and creates it without versions if it does not exist. */
+  record Configure(ValueName name, Permitted permitted, ValueMetadata.Update update)
+      implements ValueChange {}
 
   /**
    * Deletes a value.
@@ -91,9 +100,9 @@ public sealed interface ValueChange {
     public Mark {
       versions = List.copyOf(versions);
       checkArgument(
-          versions.size() <= ValueHistory.MAX_VERSIONS,
+          versions.size() <= ValueSettings.MAX_VERSIONS,
           "At most %s versions can be changed at once.",
-          ValueHistory.MAX_VERSIONS);
+          ValueSettings.MAX_VERSIONS);
     }
   }
 
@@ -124,6 +133,14 @@ public sealed interface ValueChange {
     public Condition {
       checkArgument(revision >= -1, "Invalid revision %s.", revision);
     }
+  }
+
+  /**
+   * Which of {@code create} and {@code update} the writer's policies grant. Only apply knows which
+   * one it needs. As in Vault, a value exists until it is purged, even if it has no live version.
+   */
+  record Permitted(boolean create, boolean update) {
+    public static final Permitted BOTH = new Permitted(true, true);
   }
 
   /** Whether the bytes have a valid size and header. They are not authenticated. */

@@ -37,6 +37,9 @@ public record ValueName(long mount, String value) {
    * are excluded because the CLI prints one name per line.
    */
   public static Optional<String> validate(String value) {
+    if (value.startsWith("/") || value.endsWith("/") || value.contains("//")) {
+      return Optional.of("The name starts or ends with a slash, or contains two in a row.");
+    }
     if (isShortAscii(value)) {
       return Optional.empty();
     }
@@ -65,8 +68,9 @@ public record ValueName(long mount, String value) {
     return Bytes.wrap(Longs.toByteArray(mount)).concat(Bytes.utf8(value));
   }
 
+  /** For operators, who see the values of all mounts. A mount's accessor ends with its id. */
   @Override
   public String toString() {
-    return value;
+    return mount == 0 ? value : "%s (mount %08x)".formatted(value, mount);
   }
 }

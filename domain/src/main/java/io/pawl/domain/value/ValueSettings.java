@@ -4,6 +4,7 @@ package io.pawl.domain.value;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import io.pawl.domain.access.Lifetime;
+import java.util.Optional;
 
 /**
  * How the versions of a value are written and retained. Both a value and its mount have settings.
@@ -18,7 +19,28 @@ public record ValueSettings(long maxVersions, boolean casRequired, long deleteAf
   /** Every write of a value rewrites the list of its versions, so the list must stay short. */
   public static final int MAX_VERSIONS = 100;
 
+  public static final int DEFAULT_VERSIONS = 10;
+
+  /** Changes some of the settings. */
+  public record Update(
+      Optional<Long> maxVersions, Optional<Boolean> casRequired, Optional<Long> deleteAfter) {
+    public Update {
+      checkLimits(maxVersions.orElse(0L), deleteAfter.orElse(0L));
+    }
+
+    public ValueSettings applyTo(ValueSettings old) {
+      return new ValueSettings(
+          maxVersions.orElse(old.maxVersions),
+          casRequired.orElse(old.casRequired),
+          deleteAfter.orElse(old.deleteAfter));
+    }
+  }
+
   public ValueSettings {
+    checkLimits(maxVersions, deleteAfter);
+  }
+
+  private static void checkLimits(long maxVersions, long deleteAfter) {
     checkArgument(
         maxVersions >= 0 && maxVersions <= MAX_VERSIONS,
         "max_versions must not exceed %s.",
@@ -26,5 +48,26 @@ public record ValueSettings(long maxVersions, boolean casRequired, long deleteAf
     checkArgument(
         deleteAfter >= 0 && deleteAfter <= Lifetime.LONGEST,
         "delete_version_after must not exceed 100 years.");
+  }
+
+  /**
+   * The settings that apply to a value with these, in a mount with those. The rules are Vault's.
+   */
+  public ValueSettings combinedWith(ValueSettings other) {
+    return new ValueSettings(
+        Math.max(maxVersions, other.maxVersions),
+        casRequired || other.casRequired,
+        deleteAfter == 0 || other.deleteAfter == 0
+            ? Math.max(deleteAfter, other.deleteAfter)
+            : Math.min(deleteAfter, other.deleteAfter));
+  }
+
+  public int retainedVersions() {
+    return maxVersions == 0 ? DEFAULT_VERSIONS : (int) maxVersions;
+  }
+
+  /** When a version that is stored or restored at this time expires, or 0 if it does not. */
+  public long expiry(long at) {
+    return deleteAfter == 0 ? 0 : at + deleteAfter;
   }
 }

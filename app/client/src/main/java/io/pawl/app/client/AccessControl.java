@@ -48,12 +48,17 @@ public final class AccessControl {
 
   /** Grants a principal a permission on all values under a prefix. */
   public void allow(String principal, Level level, String prefix) {
-    write(Call.of("POST", Call.path(RULES, principal), new AccessApi.Grant(level, prefix)));
+    write(
+        Call.of(
+            "POST", pawl.mounted(Call.path(RULES, principal)), new AccessApi.Grant(level, prefix)));
   }
 
   /** Removes a principal's rules for exactly this prefix. */
   public void removeRules(String principal, String prefix) {
-    write(Call.of("DELETE", Call.path(RULES, principal) + "?prefix=" + Call.encodeQuery(prefix)));
+    write(
+        Call.of(
+            "DELETE",
+            pawl.mounted(Call.path(RULES, principal) + "?prefix=" + Call.encodeQuery(prefix))));
   }
 
   /** Lifts a {@link #deny denial}. */

@@ -51,6 +51,7 @@ final class HttpTransport implements AutoCloseable {
           Sentinel.OVERLOADED,
           Sentinel.MEMBER_SUSPENDED,
           Sentinel.AUTHORIZATION_STALE,
+          Sentinel.MOUNT_CHANGED,
           Sentinel.KEY_REPLACED,
           Sentinel.KEK_UNAVAILABLE,
           Sentinel.KEK_MISMATCH,

@@ -55,10 +55,13 @@ public final class PawlClient implements AutoCloseable {
   private static final String VERSION = "Pawl-Version";
 
   private final HttpTransport transport;
-  private final Set<Watch> watches = ConcurrentHashMap.newKeySet();
+  private final Set<Watch> watches;
+  private final Optional<String> mount;
 
-  private PawlClient(ClientSettings settings) {
-    this.transport = new HttpTransport(settings);
+  private PawlClient(HttpTransport transport, Set<Watch> watches, Optional<String> mount) {
+    this.transport = transport;
+    this.watches = watches;
+    this.mount = mount;
   }
 
   /**
@@ -87,7 +90,22 @@ public final class PawlClient implements AutoCloseable {
 
   /** Creates a client. No connection is opened until the first request. */
   public static PawlClient connect(ClientSettings settings) {
-    return new PawlClient(settings);
+    return new PawlClient(
+        new HttpTransport(settings), ConcurrentHashMap.newKeySet(), Optional.empty());
+  }
+
+  /**
+   * Returns a view of this client for the values of another KV mount than {@code secret/}. It
+   * shares this client's connections, so closing either closes both.
+   */
+  public PawlClient inMount(String path) {
+    return new PawlClient(transport, watches, Optional.of(path));
+  }
+
+  /** Adds this client's mount to a request target. */
+  String mounted(String target) {
+    String separator = target.contains("?") ? "&" : "?";
+    return mount.map(path -> target + separator + "mount=" + Call.encodeQuery(path)).orElse(target);
   }
 
   /** Returns the current version of a value, or empty if it does not exist or was deleted. */
@@ -95,13 +113,13 @@ public final class PawlClient implements AutoCloseable {
     return getValue(Call.path(VALUES, name));
   }
 
-  /** Returns the given version of a value, or empty if the value has no such version. */
+  /** Returns the given version of a value, or empty if it does not exist or was deleted. */
   public Optional<Value> get(String name, long version) {
     return getValue(Call.path(VALUES, name) + "?version=" + version);
   }
 
   private Optional<Value> getValue(String target) {
-    HttpResponse<byte[]> response = transport.send(Call.get(target));
+    HttpResponse<byte[]> response = transport.send(Call.get(mounted(target)));
     return exists(response)
         ? Optional.of(
             new Value(
@@ -125,18 +143,22 @@ public final class PawlClient implements AutoCloseable {
   public Result put(String name, byte[] bytes, String mediaType, Condition condition) {
     return writeValue(
         new Call(
-            "PUT", Call.path(VALUES, name), Bytes.copyOf(bytes), Map.of("Content-Type", mediaType)),
+            "PUT",
+            mounted(Call.path(VALUES, name)),
+            Bytes.copyOf(bytes),
+            Map.of("Content-Type", mediaType)),
         condition);
   }
 
   /** Soft-deletes a value. Use {@link #undo} to restore it. */
   public Result delete(String name, Condition condition) {
-    return writeValue(Call.of("DELETE", Call.path(VALUES, name)), condition);
+    return writeValue(Call.of("DELETE", mounted(Call.path(VALUES, name))), condition);
   }
 
   /** Permanently deletes a value and all of its versions. */
   public Result deleteWithHistory(String name, Condition condition) {
-    return writeValue(Call.of("DELETE", Call.path(VALUES, name) + "?history=true"), condition);
+    return writeValue(
+        Call.of("DELETE", mounted(Call.path(VALUES, name) + "?history=true")), condition);
   }
 
   /**
@@ -144,7 +166,7 @@ public final class PawlClient implements AutoCloseable {
    * restores the deleted version.
    */
   public Result undo(String name, Condition condition) {
-    return writeValue(Call.of("POST", Call.path(VALUES, name) + "?undo=true"), condition);
+    return writeValue(Call.of("POST", mounted(Call.path(VALUES, name) + "?undo=true")), condition);
   }
 
   private Result writeValue(Call call, Condition condition) {
@@ -156,7 +178,7 @@ public final class PawlClient implements AutoCloseable {
   /** Applies the changes atomically: either all of them take effect, or none does. */
   public Result apply(List<ValueApi.Change> changes) {
     return write(
-        Call.of("POST", "/v1/transactions", new ValueApi.Transaction(changes)),
+        Call.of("POST", mounted("/v1/transactions"), new ValueApi.Transaction(changes)),
         PawlClient::revision);
   }
 
@@ -167,7 +189,7 @@ public final class PawlClient implements AutoCloseable {
   /** Returns the retained versions of a value, oldest first, or an empty list if there are none. */
   public List<ValueApi.Version> history(String name) {
     HttpResponse<byte[]> response =
-        transport.send(Call.get(Call.path(VALUES, name) + "?history=true"));
+        transport.send(Call.get(mounted(Call.path(VALUES, name) + "?history=true")));
     return exists(response)
         ? Json.readResponse(response.body(), ValueApi.History.class).versions()
         : List.of();
@@ -180,8 +202,8 @@ public final class PawlClient implements AutoCloseable {
                 read(
                     ValueApi.Page.class,
                     Call.get(
-                        "%s?prefix=%s&after=%s"
-                            .formatted(VALUES, Call.encodeQuery(prefix), after))),
+                        mounted(
+                            VALUES + "?prefix=" + Call.encodeQuery(prefix) + "&after=" + after))),
             ValueApi.Page::next)
         .flatMap(page -> page.values().stream());
   }
@@ -201,7 +223,9 @@ public final class PawlClient implements AutoCloseable {
    * @param afterRevision only changes after this revision are reported
    */
   public Stream<Event> watch(String prefix, long afterRevision) {
-    Watch watch = new Watch(transport, prefix, afterRevision);
+    Watch watch =
+        new Watch(
+            transport, mounted("/v1/changes?prefix=" + Call.encodeQuery(prefix)), afterRevision);
     watches.add(watch);
     return Stream.generate(watch::next)
         .takeWhile(Objects::nonNull)

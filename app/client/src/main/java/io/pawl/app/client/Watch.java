@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.client;
 
-import com.google.common.net.UrlEscapers;
 import io.pawl.app.client.PawlClient.Event;
 import io.pawl.app.json.Json;
 import java.net.http.HttpResponse.BodyHandler;
@@ -26,7 +25,7 @@ final class Watch implements AutoCloseable {
   private static final long RECONNECT_DELAY_MILLIS = 100;
 
   private final HttpTransport transport;
-  private final String prefix;
+  private final String target;
 
   /** All events before this revision have been delivered. */
   private long revision;
@@ -39,9 +38,9 @@ final class Watch implements AutoCloseable {
 
   private volatile boolean closed;
 
-  Watch(HttpTransport transport, String prefix, long after) {
+  Watch(HttpTransport transport, String target, long after) {
     this.transport = transport;
-    this.prefix = UrlEscapers.urlFormParameterEscaper().escape(prefix);
+    this.target = target;
     this.revision = after + 1;
   }
 
@@ -51,7 +50,7 @@ final class Watch implements AutoCloseable {
       while (!closed) {
         LineReader current = lines;
         if (current == null) {
-          current = new LineReader(transport, prefix, revision - 1);
+          current = new LineReader(transport, target, revision - 1);
           lines = current;
         } else {
           String line = current.next();
@@ -124,10 +123,9 @@ final class Watch implements AutoCloseable {
     private volatile int status;
     private volatile Flow.@Nullable Subscription subscription;
 
-    LineReader(HttpTransport transport, String prefix, long after) {
+    LineReader(HttpTransport transport, String target, long after) {
       this.transport = transport;
-      response =
-          transport.openStream("/v1/changes?prefix=%s&after=%s".formatted(prefix, after), this);
+      response = transport.openStream(target + "&after=" + after, this);
       var unused = response.whenComplete((end, failure) -> received.add(END));
     }
 

@@ -22,7 +22,6 @@ import io.pawl.domain.access.Token;
 import io.pawl.domain.access.TokenSpec;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.mount.Mount;
 import io.pawl.domain.wire.Bytes;
 import java.time.Instant;
 import java.util.List;
@@ -54,13 +53,14 @@ record AccessRoutes(TokenService tokens, AccessService access) {
                 .explain(principal(call), call.parameter("path").orElseThrow())
                 .map(AccessRoutes::explanation));
     routes.post("/v1/access/*?restore=true", call -> changed(access.restore(principal(call))));
-    routes.post("/v1/access/*", this::allow);
-    routes.delete(
+    routes.addForKvMount("POST", "/v1/access/*", this::allow);
+    routes.addForKvMount(
+        "DELETE",
         "/v1/access/*?prefix",
         call ->
             changed(
                 access.remove(
-                    principal(call), Mount.DEFAULT, call.parameter("prefix").orElseThrow())));
+                    principal(call), call.mount(), call.parameter("prefix").orElseThrow())));
     routes.delete("/v1/access/*", this::deny);
   }
 
@@ -85,7 +85,7 @@ record AccessRoutes(TokenService tokens, AccessService access) {
 
   private Operation<Response> allow(Call call) {
     AccessApi.Grant grant = call.json(AccessApi.Grant.class);
-    return changed(access.allow(principal(call), grant.level(), Mount.DEFAULT, grant.prefix()));
+    return changed(access.allow(principal(call), grant.level(), call.mount(), grant.prefix()));
   }
 
   private static Done revoked(Optional<Done> revocation) {

@@ -15,9 +15,12 @@ import io.pawl.app.json.Json;
 import io.pawl.app.pipeline.Operation;
 import io.pawl.app.service.values.ChangeFeed;
 import io.pawl.app.service.values.Edit;
+import io.pawl.app.service.values.ValuePath;
+import io.pawl.app.service.values.ValuePrefix;
 import io.pawl.app.service.values.ValueReads;
 import io.pawl.app.service.values.ValueWrites;
 import io.pawl.domain.Page;
+import io.pawl.domain.mount.Mount;
 import io.pawl.domain.value.ValueChange.Condition;
 import io.pawl.domain.value.ValueName;
 import io.pawl.domain.value.ValueVersion;
@@ -35,22 +38,23 @@ record ValueRoutes(ValueReads reads, ValueWrites writes) {
   private static final String OCTET_STREAM = "application/octet-stream";
 
   void addTo(Routes routes) {
-    routes.get("/v1/values/*?history=true", this::history);
-    routes.get("/v1/values/*", this::get);
-    routes.put("/v1/values/*", this::put);
-    routes.delete("/v1/values/*?history=true", call -> delete(call, true));
-    routes.delete("/v1/values/*", call -> delete(call, false));
-    routes.post(
+    routes.addForKvMount("GET", "/v1/values/*?history=true", this::history);
+    routes.addForKvMount("GET", "/v1/values/*", this::get);
+    routes.addForKvMount("PUT", "/v1/values/*", this::put);
+    routes.addForKvMount("DELETE", "/v1/values/*?history=true", call -> delete(call, true));
+    routes.addForKvMount("DELETE", "/v1/values/*", call -> delete(call, false));
+    routes.addForKvMount(
+        "POST",
         "/v1/values/*?undo=true",
-        call -> writes.undo(call.valueName(), condition(call)).map(ValueRoutes::written));
-    routes.get("/v1/values", this::list);
-    routes.post("/v1/transactions", this::transact);
-    routes.get("/v1/changes", this::watch);
+        call -> writes.undo(call.valuePath(), condition(call)).map(ValueRoutes::written));
+    routes.addForKvMount("GET", "/v1/values", this::list);
+    routes.addForKvMount("POST", "/v1/transactions", this::transact);
+    routes.addForKvMount("GET", "/v1/changes", this::watch);
   }
 
   private Operation<Response> get(Call call) {
     return reads
-        .get(call.valueName(), call.number("version").orElse(ValueReads.LATEST))
+        .get(call.valuePath(), call.number("version").orElse(ValueReads.LATEST))
         .map(
             value -> {
               ValueVersion version = value.version();
@@ -69,9 +73,10 @@ record ValueRoutes(ValueReads reads, ValueWrites writes) {
   }
 
   private Operation<Response> history(Call call) {
-    ValueName name = call.valueName();
+    ValuePath path = call.valuePath();
+    ValueName name = path.name();
     return reads
-        .history(name)
+        .history(path)
         .map(history -> Lists.transform(history.versions(), version -> describe(name, version)))
         .map(versions -> Response.json(new ValueApi.History(name.value(), versions)));
   }
@@ -80,7 +85,7 @@ record ValueRoutes(ValueReads reads, ValueWrites writes) {
     long limit =
         Longs.constrainToRange(call.number("limit").orElse(Long.MAX_VALUE), 1, Page.MAX_ITEMS);
     return reads
-        .list(call.parameter("prefix").orElse(""), call.parameter("after").orElse(""), (int) limit)
+        .list(prefix(call), call.parameter("after").orElse(""), (int) limit)
         .map(
             page -> {
               List<ValueApi.Version> values =
@@ -92,7 +97,7 @@ record ValueRoutes(ValueReads reads, ValueWrites writes) {
   private Operation<Response> put(Call call) {
     String type = call.header("Content-Type").orElse(OCTET_STREAM);
     return writes
-        .put(new Edit.Store(call.valueName(), condition(call), type, call.body()))
+        .put(new Edit.Store(call.valuePath(), condition(call), type, call.body()))
         .map(ValueRoutes::written);
   }
 
@@ -100,43 +105,47 @@ record ValueRoutes(ValueReads reads, ValueWrites writes) {
     checkArgument(
         withHistory || call.parameter("history").orElse("false").equals("false"),
         "?history must be true or false.");
-    return writes.delete(call.valueName(), condition(call), withHistory).map(ValueRoutes::written);
+    return writes.delete(call.valuePath(), condition(call), withHistory).map(ValueRoutes::written);
   }
 
   private Operation<Response> transact(Call call) {
     List<ValueApi.Change> changes = call.json(ValueApi.Transaction.class).changes();
     return writes
-        .transact(changes.stream().map(ValueRoutes::edit).toList())
+        .transact(changes.stream().map(change -> edit(call.mount(), change)).toList())
         .map(written -> Response.json(new Api.WriteResponse(written.revision())));
   }
 
-  private static Edit edit(ValueApi.Change change) {
+  private static Edit edit(Mount mount, ValueApi.Change change) {
     boolean isPut = change.put().isPresent();
     checkArgument(
         isPut != change.delete().isPresent()
             && isPut == (change.text().isPresent() != change.base64().isPresent()),
         "A change must have either put with text or base64, or delete.");
-    ValueName name = Call.valueName(change.put().or(change::delete).orElseThrow());
+    ValuePath path = ValuePath.of(mount, change.put().or(change::delete).orElseThrow());
     Condition condition =
         change
             .if_()
             .map(etag -> etag.equals("none") ? Condition.ABSENT : revision(etag))
             .orElse(Condition.NONE);
     if (!isPut) {
-      return new Edit.Remove(name, condition);
+      return new Edit.Remove(path, condition);
     }
     String type = change.type().orElse(change.text().isPresent() ? "text/plain" : OCTET_STREAM);
     Bytes plaintext = change.base64().or(() -> change.text().map(Bytes::utf8)).orElseThrow();
-    return new Edit.Store(name, condition, type, plaintext);
+    return new Edit.Store(path, condition, type, plaintext);
   }
 
   private Operation<Response> watch(Call call) {
     return reads
-        .watch(call.parameter("prefix").orElse(""), call.number("after"))
+        .watch(prefix(call), call.number("after"))
         .map(
             feed ->
                 Response.stream(
                     "application/x-ndjson", () -> feed.next().thenApply(ValueRoutes::lines)));
+  }
+
+  private static ValuePrefix prefix(Call call) {
+    return new ValuePrefix(call.mount(), call.parameter("prefix").orElse(""));
   }
 
   private static Bytes lines(ChangeFeed.Batch batch) {

@@ -180,9 +180,11 @@ final class Fields {
                     .collect(toSet()));
   }
 
-  /** An object of strings. Some of Vault's fields take it as a JSON text instead. */
+  /**
+   * An object of strings, in which null is empty. Some of Vault's fields take it as a JSON text.
+   */
   Optional<SortedMap<String, String>> stringMap(String name) {
-    return map(name, item -> scalar(name, item));
+    return map(name, item -> item == null ? "" : scalar(name, item));
   }
 
   /** An object whose values are lists or scalars. A scalar is not split at commas. */

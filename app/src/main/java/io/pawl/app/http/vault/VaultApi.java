@@ -41,6 +41,7 @@ public final class VaultApi {
     new JwtRoutes(services.roles(), services.jwt()).addTo(routes);
     new KubernetesRoutes(services.roles(), services.kubernetes()).addTo(routes);
     new KvRoutes(services.reads(), services.writes()).addTo(routes);
+    new KvMetadataRoutes(services.reads(), services.writes(), services.mounts()).addTo(routes);
     routes.otherwise(VaultApi::noRoute);
     return routes;
   }
@@ -122,11 +123,12 @@ public final class VaultApi {
     String message = String.valueOf(fault.getMessage());
     List<String> errors =
         switch (sentinel) {
-          case VALUE_UNKNOWN, POLICY_UNKNOWN -> List.of();
+          case VALUE_UNKNOWN, VERSION_UNKNOWN, POLICY_UNKNOWN -> List.of();
           case ROLE_UNKNOWN -> call.method().equals("POST") ? List.of(message) : List.of();
           case SECRET_ID_UNKNOWN -> List.of("failed to find accessor entry. " + message);
           case VERSION_MISMATCH ->
               List.of("check-and-set parameter did not match the current version");
+          case CONDITION_REQUIRED -> List.of("check-and-set parameter required for this call");
           case TOKEN_NOT_RENEWABLE -> List.of("lease is not renewable");
           case TOKEN_UNKNOWN -> List.of("permission denied: invalid token. " + message);
           case NOT_AUTHENTICATED, NOT_PERMITTED -> List.of("permission denied. " + message);
@@ -147,7 +149,7 @@ public final class VaultApi {
     return Response.json(
         switch (status) {
           case 401 -> 403;
-          case 409, 412 -> 400;
+          case 409, 412, 428 -> 400;
           default -> status;
         },
         new Errors(errors));

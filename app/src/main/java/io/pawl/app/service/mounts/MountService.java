@@ -13,6 +13,7 @@ import io.pawl.domain.access.Permission;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.mount.Mount;
+import io.pawl.domain.value.ValueSettings;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
@@ -120,20 +121,21 @@ public final class MountService {
   /** The mount that serves a path. A caller without access to it cannot tell whether it exists. */
   public Operation<Mount> covering(String path) {
     return Operation.read(
-        "mount.get",
-        Permission.CLIENT,
-        context ->
-            completedFuture(
-                context
-                    .state()
-                    .mounts()
-                    .covering(path)
-                    .filter(mount -> context.permits(new Permission.Within(mount.path())))
-                    .orElseThrow(
-                        () ->
-                            new Fault(
-                                Sentinel.NOT_PERMITTED,
-                                "Nothing is mounted at this path, or no policy grants access to the mount."))));
+            "mount.get",
+            Permission.CLIENT,
+            context ->
+                completedFuture(
+                    context
+                        .state()
+                        .mounts()
+                        .covering(path)
+                        .filter(mount -> context.permits(new Permission.Within(mount.path())))
+                        .orElseThrow(
+                            () ->
+                                new Fault(
+                                    Sentinel.NOT_PERMITTED,
+                                    "Nothing is mounted at this path, or no policy grants access to the mount."))))
+        .withResources(path);
   }
 
   public Operation<Void> add(Target target, Mount.Type type, Mount.Settings settings) {
@@ -156,6 +158,27 @@ public final class MountService {
             target.permission("/tune", Capability.UPDATE),
             context ->
                 propose(new Command.TuneMount(change.apply(target.find(context))), context)));
+  }
+
+  /** The defaults for the values of a KV mount. */
+  public Operation<ValueSettings> valueDefaults(Mount mount) {
+    return Operation.read(
+            "mount.config",
+            Permission.on(mount.path() + "config", Capability.READ),
+            context -> completedFuture(mount.settings().values()))
+        .withResources(mount.path());
+  }
+
+  public Operation<Void> configureValues(Mount mount, ValueSettings.Update update) {
+    Mount.Settings old = mount.settings();
+    Mount.Settings changed =
+        new Mount.Settings(
+            old.description(), old.defaultTtl(), old.maxTtl(), update.applyTo(old.values()));
+    return Operation.write(
+            "mount.configure",
+            Permission.on(mount.path() + "config", Capability.UPDATE),
+            context -> propose(new Command.TuneMount(mount.with(changed)), context))
+        .withResources(mount.path());
   }
 
   /** Removes a mount with all its data, if it exists. The tokens that it issued become invalid. */

@@ -6,8 +6,8 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import com.google.common.base.Utf8;
 import io.pawl.app.pipeline.Context;
 import io.pawl.app.service.values.ChangeCache.Segment;
-import io.pawl.domain.mount.Mount;
 import io.pawl.domain.value.ChangedValue;
+import io.pawl.domain.value.ValueName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +17,8 @@ import java.util.function.Function;
 /**
  * The changes of the values under a prefix, as this member applies them. A feed is only a cursor:
  * between batches it holds no changes, however far behind its client is. The caller is authorized
- * again for every batch, and the feed ends if this member loses the quorum.
+ * again for every batch, which only has the events that its current policies reveal. The feed ends
+ * if this member loses the quorum, or if the mount is changed or removed.
  */
 public final class ChangeFeed {
   /** A batch ends with the event that brings it to this size, even within a revision. */
@@ -28,7 +29,8 @@ public final class ChangeFeed {
 
   private final Context context;
   private final ChangeHub hub;
-  private final String prefix;
+  private final ValuePrefix prefix;
+  private final String keyPrefix;
   private final CompletableFuture<Void> outage;
 
   /** Every change up to this revision has been read. */
@@ -41,13 +43,13 @@ public final class ChangeFeed {
   public record Event(long revision, ChangedValue value) {
     private static final int OVERHEAD = 80;
 
-    String name() {
-      return value.name().value();
+    String key() {
+      return ChangeFeed.key(value.name().mount(), value.name().value());
     }
 
     /** Roughly what it takes to send, in bytes. */
     int size() {
-      return OVERHEAD + Utf8.encodedLength(name());
+      return OVERHEAD + Utf8.encodedLength(value.name().value());
     }
   }
 
@@ -58,13 +60,19 @@ public final class ChangeFeed {
    */
   public record Batch(List<Event> events, long revision) {}
 
-  ChangeFeed(Context context, ChangeHub hub, String prefix, long after) {
+  ChangeFeed(Context context, ChangeHub hub, ValuePrefix prefix, long after) {
     ChangeCache.requireRetained(context.state(), after);
     this.context = context;
     this.hub = hub;
     this.prefix = prefix;
+    this.keyPrefix = key(prefix.mount().id(), prefix.text());
     this.outage = hub.nextOutage();
     this.after = after;
+  }
+
+  /** How the hub matches the changes of all mounts with their feeds. */
+  private static String key(long mount, String name) {
+    return mount + ":" + name;
   }
 
   /** Waits for the next batch. A failure ends the feed. Call it again only after it completes. */
@@ -83,7 +91,13 @@ public final class ChangeFeed {
   private CompletableFuture<Batch> deliver(Batch batch) {
     // Authorizing after the read ensures that the batch has nothing that followed a revocation.
     context.authorize();
-    return outage.isDone() ? outage.thenApply(never -> batch) : completedFuture(batch);
+    Batch visible =
+        new Batch(
+            batch.events().stream()
+                .filter(event -> prefix.reveals(event.value().name(), context))
+                .toList(),
+            batch.revision());
+    return outage.isDone() ? outage.thenApply(never -> visible) : completedFuture(visible);
   }
 
   private CompletableFuture<Batch> catchUp() {
@@ -103,7 +117,7 @@ public final class ChangeFeed {
 
   /** Empty if there is more to read first. */
   private Optional<CompletableFuture<Batch>> awaitChange() {
-    return hub.awaitChange(context, prefix, after)
+    return hub.awaitChange(context, keyPrefix, after)
         .map(wakeup -> wakeup.thenCompose(this::readAfter));
   }
 
@@ -125,7 +139,8 @@ public final class ChangeFeed {
           return new Batch(batch, after);
         }
         Event event = events.get(offset++);
-        if (event.value().name().mount() == Mount.DEFAULT.id() && event.name().startsWith(prefix)) {
+        ValueName name = event.value().name();
+        if (name.mount() == prefix.mount().id() && name.value().startsWith(prefix.text())) {
           batch.add(event);
           bytes += event.size();
         }

@@ -162,7 +162,7 @@ public final class ChangeHub {
       return true;
     }
     Segment segment = cache.get(after, () -> newest);
-    List<String> names = Lists.transform(segment.events(), ChangeFeed.Event::name);
+    List<String> names = Lists.transform(segment.events(), ChangeFeed.Event::key);
     List<CompletableFuture<Long>> matching;
     synchronized (this) {
       matching = idle.removeMatching(names);

@@ -7,19 +7,18 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.value.ValueChange.Condition;
 import io.pawl.domain.value.ValueChange.Put;
-import io.pawl.domain.value.ValueName;
 import io.pawl.domain.wire.Bytes;
 
 /** A change of one value as a client requests it, before encryption. */
 public sealed interface Edit {
-  ValueName name();
+  ValuePath path();
 
   /**
    * Stores a new version.
    *
    * @param type the media type that reads return
    */
-  record Store(ValueName name, Condition condition, String type, Bytes plaintext) implements Edit {
+  record Store(ValuePath path, Condition condition, String type, Bytes plaintext) implements Edit {
     public Store {
       checkArgument(type.equals(type.strip()), "A media type must not start or end with a space.");
       if (plaintext.length() > Put.MAX_LENGTH) {
@@ -30,5 +29,5 @@ public sealed interface Edit {
   }
 
   /** Deletes the current version, which can be undone. */
-  record Remove(ValueName name, Condition condition) implements Edit {}
+  record Remove(ValuePath path, Condition condition) implements Edit {}
 }

@@ -137,7 +137,7 @@ public record Reencryption(ValueCipher cipher) {
       if (fault.sentinel() != Sentinel.INTEGRITY) {
         throw fault;
       }
-      damaged.add(name.value());
+      damaged.add(name.toString());
       return Optional.empty();
     }
   }

@@ -11,13 +11,13 @@ import io.pawl.domain.Page;
 import io.pawl.domain.State;
 import io.pawl.domain.ValueTable;
 import io.pawl.domain.access.Capability;
-import io.pawl.domain.access.Permission;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.mount.Mount;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.value.ValueHistory;
+import io.pawl.domain.value.ValueMetadata;
 import io.pawl.domain.value.ValueName;
 import io.pawl.domain.value.ValueVersion;
 import io.pawl.domain.wire.Bytes;
@@ -41,7 +41,7 @@ public record ValueReads(ValueCipher cipher, ChangeHub changes) {
    *
    * @param plaintext empty if the version is withheld because it is deleted
    */
-  public record Value(ValueVersion version, Optional<Bytes> plaintext) {}
+  public record Value(ValueMetadata metadata, ValueVersion version, Optional<Bytes> plaintext) {}
 
   /** The current version of a value. */
   public record Entry(ValueName name, ValueVersion version) {}
@@ -53,50 +53,49 @@ public record ValueReads(ValueCipher cipher, ChangeHub changes) {
    */
   public record Listing(List<Entry> entries, Optional<String> next) {}
 
-  /** Reads a value. A deleted version can still be read by its number, until it is destroyed. */
-  public Operation<Value> get(ValueName name, long number) {
-    Predicate<ValueVersion> isReadable =
-        version -> number == LATEST ? !version.deleted() : !version.destroyed();
-    return Operation.read(
-        "value.get",
-        Permission.on("secret/data/" + name.value(), Capability.READ),
-        context ->
-            read(name, number, isReadable, context)
-                .thenApply(
-                    found ->
-                        found
-                            .filter(value -> value.plaintext().isPresent())
-                            .orElseThrow(() -> notFound(name, number))));
+  /**
+   * Reads a version. One that is deleted must be restored first, which takes another permission.
+   */
+  public Operation<Value> get(ValuePath path, long number) {
+    return getUnlessDeleted(path, number)
+        .map(
+            value -> {
+              if (value.plaintext().isEmpty()) {
+                throw notFound(path.name(), number);
+              }
+              return value;
+            });
   }
 
-  /** Reads a value, or only the metadata of a version that is deleted. */
-  public Operation<Value> getUnlessDeleted(ValueName name, long number) {
+  /** Reads a version, or only its metadata if it is deleted. */
+  public Operation<Value> getUnlessDeleted(ValuePath path, long number) {
     return Operation.read(
-        "value.get",
-        Permission.on("secret/data/" + name.value(), Capability.READ),
-        context ->
-            read(name, number, version -> !version.deleted(), context)
-                .thenApply(found -> found.orElseThrow(() -> notFound(name, LATEST))));
+            "value.get",
+            path.permission(Section.DATA, Capability.READ),
+            context ->
+                read(path.name(), number, context)
+                    .thenApply(found -> found.orElseThrow(() -> notFound(path.name(), number))))
+        .withResources(path.toString());
   }
 
   /** Reads a value for Pawl's own use, as part of an operation that does not reveal it. */
   public CompletableFuture<Optional<Bytes>> current(ValueName name, Context context) {
-    return read(name, LATEST, version -> true, context)
-        .thenApply(found -> found.flatMap(Value::plaintext));
+    return read(name, LATEST, context).thenApply(found -> found.flatMap(Value::plaintext));
   }
 
-  CompletableFuture<Optional<Value>> read(
-      ValueName name, long number, Predicate<ValueVersion> isReadable, Context context) {
+  CompletableFuture<Optional<Value>> read(ValueName name, long number, Context context) {
     State state = context.state();
+    Optional<ValueHistory> history = history(name, context);
     Optional<ValueVersion> found =
-        state
-            .values()
-            .history(name)
-            .flatMap(all -> number == LATEST ? Optional.of(all.newest()) : all.version(number));
-    if (found.filter(isReadable).isEmpty()) {
-      return completedFuture(found.map(version -> new Value(version, Optional.empty())));
+        history.flatMap(all -> number == LATEST ? all.newest() : all.version(number));
+    if (found.isEmpty()) {
+      return completedFuture(Optional.empty());
     }
+    ValueMetadata metadata = history.orElseThrow().metadata();
     ValueVersion version = found.get();
+    if (version.deleted()) {
+      return completedFuture(Optional.of(new Value(metadata, version, Optional.empty())));
+    }
     // For the ciphertext, the plaintext and the response, so that a refusal wastes no decryption.
     context.reserve(3L * version.length());
     Optional<Bytes> envelope = state.values().envelope(name, version);
@@ -110,62 +109,85 @@ public record ValueReads(ValueCipher cipher, ChangeHub changes) {
         throw new Fault(
             Sentinel.STORED_VALUE_MALFORMED, "The ciphertext of %s is missing.".formatted(name));
       }
-      return read(name, number, isReadable, context);
+      return read(name, number, context);
     }
     context.accessed(version.number());
     // Re-encryption may have replaced the envelope since the history was read.
     DekId key = Envelope.key(envelope.get()).orElseThrow();
     return cipher
         .decrypt(name, key, envelope.get(), context)
-        .thenApply(plaintext -> Optional.of(new Value(version, Optional.of(plaintext))));
+        .thenApply(plaintext -> Optional.of(new Value(metadata, version, Optional.of(plaintext))));
   }
 
-  public Operation<ValueHistory> history(ValueName name) {
+  public Operation<ValueHistory> history(ValuePath path) {
     return Operation.read(
-        "value.history",
-        Permission.on("secret/data/" + name.value(), Capability.READ),
-        context ->
-            completedFuture(
-                context.state().values().history(name).orElseThrow(() -> notFound(name, LATEST))));
+            "value.history",
+            path.permission(Section.METADATA, Capability.READ),
+            context ->
+                completedFuture(
+                    history(path.name(), context).orElseThrow(() -> notFound(path.name(), LATEST))))
+        .withResources(path.toString());
   }
 
-  /** Lists the values whose names start with the prefix and follow {@code after}, in order. */
-  public Operation<Listing> list(String prefix, String after, int limit) {
+  static Optional<ValueHistory> history(ValueName name, Context context) {
+    return context.state().values().history(name).map(history -> history.asOf(context.now()));
+  }
+
+  /** Lists the values that follow {@code after} and that the caller may see, in order. */
+  public Operation<Listing> list(ValuePrefix prefix, String after, int limit) {
     return Operation.read(
-        "value.list",
-        Permission.on("secret/data/" + prefix, Capability.READ),
-        context ->
-            context.blocking(
-                () ->
-                    listing(
-                        context.state().values().list(Mount.DEFAULT.id(), prefix, after, limit))));
+            "value.list",
+            prefix.permission(),
+            context -> context.blocking(() -> list(prefix, after, limit, context)))
+        .withResources(prefix.toString());
   }
 
-  private static Listing listing(Page<ValueTable.Listed> scanned) {
+  private static Listing list(ValuePrefix prefix, String after, int limit, Context context) {
+    Predicate<ValueName> isVisible =
+        name -> {
+          boolean isRevealed = prefix.reveals(name, context);
+          // A page that ended among hidden values would give away their names.
+          if (!isRevealed && context.isOverdue()) {
+            throw new Fault(Sentinel.OVERLOADED, "Listing %s takes too long.".formatted(prefix));
+          }
+          return isRevealed;
+        };
+    Page<ValueTable.Listed> scanned =
+        context.state().values().list(prefix.mount().id(), prefix.text(), after, limit, isVisible);
+    long now = context.now();
     return new Listing(
         scanned.items().stream()
-            .filter(value -> value.history().current().isPresent())
-            .map(value -> new Entry(value.name(), value.history().newest()))
+            .flatMap(
+                value ->
+                    value
+                        .history()
+                        .asOf(now)
+                        .current()
+                        .map(it -> new Entry(value.name(), it))
+                        .stream())
             .toList(),
         scanned.next(value -> value.name().value()));
   }
 
   /**
-   * Lists the direct children of a directory. Subdirectories have a trailing slash. The result is
-   * not paginated, so a large directory is refused.
+   * Lists the direct children of a directory. Subdirectories have a trailing slash. As in Vault,
+   * the result is neither filtered nor paginated, so a large directory is refused.
    */
-  public Operation<List<String>> children(String directory) {
+  public Operation<List<String>> children(Mount mount, String name) {
+    ValuePrefix directory = new ValuePrefix(mount, name.isEmpty() ? "" : name + "/");
     return Operation.read(
-        "value.list",
-        Permission.on("secret/data/" + directory, Capability.READ),
-        context -> context.blocking(() -> children(directory, context.state())));
+            "value.list",
+            directory.permission(),
+            context -> context.blocking(() -> children(directory, context.state())))
+        .withResources(directory.toString());
   }
 
-  private static List<String> children(String directory, State state) {
+  private static List<String> children(ValuePrefix directory, State state) {
     List<String> children = new ArrayList<>();
     int bytes = 0;
-    for (Iterator<String> all = state.values().children(Mount.DEFAULT.id(), directory).iterator();
-        all.hasNext(); ) {
+    Iterator<String> all =
+        state.values().children(directory.mount().id(), directory.text()).iterator();
+    while (all.hasNext()) {
       String child = all.next();
       children.add(child);
       bytes += Utf8.encodedLength(child);
@@ -187,27 +209,36 @@ public record ValueReads(ValueCipher cipher, ChangeHub changes) {
    *
    * @param after the revision after which the feed starts; empty for the current one
    */
-  public Operation<ChangeFeed> watch(String prefix, Optional<Long> after) {
-    checkArgument(
-        Utf8.encodedLength(prefix) <= ValueName.MAX_LENGTH,
-        "A prefix must not exceed %s bytes.",
-        ValueName.MAX_LENGTH);
+  public Operation<ChangeFeed> watch(ValuePrefix prefix, Optional<Long> after) {
     return Operation.read(
-        "value.watch",
-        Permission.on("secret/data/" + prefix, Capability.READ),
-        context -> {
-          long newest = context.state().revision();
-          long start = after.orElse(newest);
-          checkArgument(start >= 0, "The revision must not be negative.");
-          checkArgument(
-              start <= newest, "Revision %s is in the future. The newest is %s.", start, newest);
-          return completedFuture(new ChangeFeed(context, changes, prefix, start));
-        });
+            "value.watch",
+            prefix.permission(),
+            context -> {
+              long newest = context.state().revision();
+              long start = after.orElse(newest);
+              checkArgument(start >= 0, "The revision must not be negative.");
+              checkArgument(
+                  start <= newest,
+                  "Revision %s is in the future. The newest is %s.",
+                  start,
+                  newest);
+              if (start < prefix.mount().id()) {
+                // The client may have seen the values of an earlier mount, which vanished without
+                // events.
+                throw new Fault(
+                    Sentinel.CHANGES_FORGOTTEN,
+                    "%s was mounted at revision %s."
+                        .formatted(prefix.mount().path(), prefix.mount().id()));
+              }
+              return completedFuture(new ChangeFeed(context, changes, prefix, start));
+            })
+        .withResources(prefix.toString());
   }
 
   static Fault notFound(ValueName name, long number) {
     return number == LATEST
-        ? new Fault(Sentinel.VALUE_UNKNOWN, "%s does not exist.".formatted(name))
-        : new Fault(Sentinel.VERSION_UNKNOWN, "%s has no version %s.".formatted(name, number));
+        ? new Fault(Sentinel.VALUE_UNKNOWN, "%s does not exist.".formatted(name.value()))
+        : new Fault(
+            Sentinel.VERSION_UNKNOWN, "%s has no version %s.".formatted(name.value(), number));
   }
 }

@@ -2,10 +2,16 @@
 package io.pawl.app.service.values;
 
 import static com.google.common.base.Preconditions.checkArgument;
+import static io.pawl.domain.access.Capability.CREATE;
+import static io.pawl.domain.access.Capability.DELETE;
+import static io.pawl.domain.access.Capability.PATCH;
+import static io.pawl.domain.access.Capability.READ;
+import static io.pawl.domain.access.Capability.UPDATE;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import com.google.common.base.Ascii;
+import com.google.common.collect.Lists;
 import io.pawl.app.pipeline.Context;
 import io.pawl.app.pipeline.Operation;
 import io.pawl.app.service.values.ValueCipher.Encryptor;
@@ -13,17 +19,20 @@ import io.pawl.domain.Command.Write;
 import io.pawl.domain.Result;
 import io.pawl.domain.Result.Done;
 import io.pawl.domain.Result.Refused;
-import io.pawl.domain.access.Capability;
 import io.pawl.domain.access.Permission;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.mount.Mount;
 import io.pawl.domain.value.ValueChange;
 import io.pawl.domain.value.ValueChange.Condition;
+import io.pawl.domain.value.ValueChange.Configure;
 import io.pawl.domain.value.ValueChange.Delete;
 import io.pawl.domain.value.ValueChange.Mark;
+import io.pawl.domain.value.ValueChange.Permitted;
 import io.pawl.domain.value.ValueChange.Put;
 import io.pawl.domain.value.ValueChange.Undo;
 import io.pawl.domain.value.ValueHistory;
+import io.pawl.domain.value.ValueMetadata;
 import io.pawl.domain.value.ValueName;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
@@ -42,62 +51,138 @@ public record ValueWrites(ValueCipher cipher, ValueReads reads) {
    */
   public record Written(long revision, long version, long at) {}
 
+  /** A new version, and the metadata that this member has for its value. */
+  public record Stored(Written written, ValueMetadata metadata) {}
+
   public Operation<Written> put(Edit.Store edit) {
-    return Operation.write(
-        "value.put",
-        Permission.on("secret/data/" + edit.name(), Capability.UPDATE),
-        context -> write(List.of(edit), 0, context));
+    return Operation.write("value.put", permission(edit), context -> write(List.of(edit), context))
+        .withResources(edit.path().toString());
   }
 
-  /** Applies all edits, or none. */
+  /** Applies all edits, or none. They must be in one mount. */
   public Operation<Written> transact(List<Edit> edits) {
     checkArgument(
         !edits.isEmpty() && edits.size() <= Write.MAX_CHANGES,
         "A transaction must have 1 to %s changes.",
         Write.MAX_CHANGES);
     return Operation.write(
-        "value.transaction",
-        edits.stream()
-            .map(edit -> Permission.on("secret/data/" + edit.name(), Capability.UPDATE))
-            .toList(),
-        context -> write(edits, 0, context));
+            "value.transaction",
+            edits.stream().map(ValueWrites::permission).toList(),
+            context -> write(edits, context))
+        .withResources(edits.stream().map(edit -> edit.path().toString()).toArray(String[]::new));
+  }
+
+  private static Permission permission(Edit edit) {
+    return edit instanceof Edit.Store
+        ? edit.path().permission(Section.DATA, CREATE, UPDATE)
+        : edit.path().permission(Section.DATA, DELETE);
   }
 
   /** Deletes the current version, or removes the value and its history permanently. */
-  public Operation<Written> delete(ValueName name, Condition condition, boolean withHistory) {
-    Delete change = new Delete(name, condition, withHistory);
-    return change(withHistory ? "value.purge" : "value.delete", change);
+  public Operation<Written> delete(ValuePath path, Condition condition, boolean withHistory) {
+    Delete change = deletion(path, condition, withHistory);
+    return delete(path, change, context -> propose(List.of(path), List.of(change), 0, context));
   }
 
   /** Like {@link #delete}, but succeeds if there is no such value. */
-  public Operation<Void> deleteIfPresent(ValueName name, boolean withHistory) {
-    Delete change = new Delete(name, Condition.NONE, withHistory);
-    return changeIfPresent(withHistory ? "value.purge" : "value.delete", change);
+  public Operation<Void> deleteIfPresent(ValuePath path, boolean withHistory) {
+    Delete change = deletion(path, Condition.NONE, withHistory);
+    return delete(path, change, context -> proposeIfPresent(path, change, context));
   }
 
-  /** Stores the previous version again as a new one; after a deletion, the deleted version. */
-  public Operation<Written> undo(ValueName name, Condition condition) {
-    return change("value.undo", new Undo(name, condition));
+  private static <T> Operation<T> delete(ValuePath path, Delete change, Operation.Body<T> body) {
+    return Operation.write(
+            change.withHistory() ? "value.purge" : "value.delete",
+            path.permission(change.withHistory() ? Section.METADATA : Section.DATA, DELETE),
+            body)
+        .withResources(path.toString());
+  }
+
+  /** In KV version 1, every deletion is permanent. */
+  private static Delete deletion(ValuePath path, Condition condition, boolean withHistory) {
+    return new Delete(path.name(), condition, withHistory || path.mount().type() == Mount.Type.KV1);
+  }
+
+  /**
+   * Stores the previous version again as a new one; after a deletion, the deleted version. With
+   * Vault's API, that takes undeleting it, reading it and writing it, so all three must be granted.
+   */
+  public Operation<Written> undo(ValuePath path, Condition condition) {
+    return Operation.write(
+            "value.undo",
+            List.of(
+                path.permission(Section.UNDELETE, UPDATE),
+                path.permission(Section.DATA, READ),
+                path.permission(Section.DATA, UPDATE)),
+            context ->
+                propose(List.of(path), List.of(new Undo(path.name(), condition)), 0, context))
+        .withResources(path.toString());
   }
 
   /** Deletes, restores or destroys versions. Succeeds if there is no such value. */
-  public Operation<Void> mark(ValueName name, Mark.Kind kind, List<Long> versions) {
-    String operation = "version." + Ascii.toLowerCase(kind.name());
-    return changeIfPresent(operation, new Mark(name, kind, versions));
+  public Operation<Void> mark(ValuePath path, Mark.Kind kind, List<Long> versions) {
+    Mark change = new Mark(path.name(), kind, versions);
+    Section section =
+        switch (kind) {
+          case DELETE -> Section.DELETE;
+          case RESTORE -> Section.UNDELETE;
+          case DESTROY -> Section.DESTROY;
+        };
+    return Operation.write(
+            "version." + Ascii.toLowerCase(kind.name()),
+            path.permission(section, UPDATE),
+            context -> proposeIfPresent(path, change, context))
+        .withResources(path.toString());
   }
 
-  /** Stores a value if its newest version has this number. Version 0 means that it has none. */
-  public Operation<Written> putIfVersion(ValueName name, long expected, String type, Bytes value) {
-    return Operation.readThenWrite(
-        "value.put",
-        Permission.on("secret/data/" + name, Capability.UPDATE),
-        context ->
-            ifVersion(
-                name,
-                expected,
-                context,
-                condition ->
-                    write(List.of(new Edit.Store(name, condition, type, value)), 0, context)));
+  /** Changes the metadata of a value, which need not have a version yet. */
+  public Operation<Void> configure(ValuePath path, ValueMetadata.Update update) {
+    return Operation.write(
+            "value.configure",
+            update.isPatch()
+                ? path.permission(Section.METADATA, PATCH)
+                : path.permission(Section.METADATA, CREATE, UPDATE),
+            context -> {
+              Permitted permitted =
+                  update.isPatch() ? Permitted.BOTH : permitted(path, Section.METADATA, context);
+              Configure change = new Configure(path.name(), permitted, update);
+              return context
+                  .propose(new Write(context.now(), List.of(change)))
+                  .thenAccept(Result::orThrow);
+            })
+        .withResources(path.toString());
+  }
+
+  /**
+   * Stores a value as Vault's clients do.
+   *
+   * @param expected the number that the newest version must have, if any; 0 if it must have none
+   */
+  public Operation<Stored> putIfVersion(
+      ValuePath path, Optional<Long> expected, String type, Bytes value) {
+    Edit.Store edit = new Edit.Store(path, Condition.NONE, type, value);
+    Operation<Stored> put =
+        expected.isEmpty()
+            ? Operation.write(
+                "value.put",
+                permission(edit),
+                context -> stored(path, write(List.of(edit), context), context))
+            : Operation.readThenWrite(
+                "value.put",
+                permission(edit),
+                context -> stored(path, putIfVersion(edit, expected.get(), context), context));
+    return put.withResources(path.toString());
+  }
+
+  private CompletableFuture<Written> putIfVersion(Edit.Store edit, long expected, Context context) {
+    return ifVersion(
+        edit.path(),
+        expected,
+        context,
+        condition ->
+            write(
+                List.of(new Edit.Store(edit.path(), condition, edit.type(), edit.plaintext())),
+                context));
   }
 
   /**
@@ -105,19 +190,24 @@ public record ValueWrites(ValueCipher cipher, ValueReads reads) {
    *
    * @param expected the number that the newest version must have, if any
    */
-  public Operation<Written> update(
-      ValueName name, Optional<Long> expected, String type, UnaryOperator<Bytes> update) {
-    Update work = new Update(name, type, update);
+  public Operation<Stored> update(
+      ValuePath path, Optional<Long> expected, String type, UnaryOperator<Bytes> update) {
+    Update work = new Update(path, type, update);
     return Operation.readThenWrite(
-        "value.patch",
-        Permission.on("secret/data/" + name, Capability.UPDATE),
-        context ->
-            expected.isPresent()
-                ? ifVersion(name, expected.get(), context, only -> update(work, only, 0, context))
-                : updateLatest(work, 0, context));
+            "value.patch",
+            path.permission(Section.DATA, PATCH),
+            context ->
+                stored(
+                    path,
+                    expected.isPresent()
+                        ? ifVersion(
+                            path, expected.get(), context, only -> update(work, only, 0, context))
+                        : updateLatest(work, 0, context),
+                    context))
+        .withResources(path.toString());
   }
 
-  private record Update(ValueName name, String type, UnaryOperator<Bytes> function) {}
+  private record Update(ValuePath path, String type, UnaryOperator<Bytes> function) {}
 
   private CompletableFuture<Written> updateLatest(Update work, int conflicts, Context context) {
     return update(work, Condition.NONE, conflicts, context)
@@ -128,7 +218,7 @@ public record ValueWrites(ValueCipher cipher, ValueReads reads) {
                 return failedFuture(failure);
               }
               if (context.isOverdue()) {
-                throw new Fault(Sentinel.OVERLOADED, work.name() + " changes too often.");
+                throw new Fault(Sentinel.OVERLOADED, work.path() + " changes too often.");
               }
               return context
                   .barrier()
@@ -138,41 +228,55 @@ public record ValueWrites(ValueCipher cipher, ValueReads reads) {
 
   private CompletableFuture<Written> update(
       Update work, Condition required, int conflicts, Context context) {
+    ValuePath path = work.path();
     return reads
-        .read(work.name(), ValueReads.LATEST, version -> !version.deleted(), context)
+        .read(path.name(), ValueReads.LATEST, context)
         .thenCompose(
             found -> {
-              Bytes plaintext =
+              ValueReads.Value current =
                   found
-                      .flatMap(ValueReads.Value::plaintext)
-                      .orElseThrow(() -> ValueReads.notFound(work.name(), ValueReads.LATEST));
+                      .filter(value -> value.plaintext().isPresent())
+                      .orElseThrow(() -> ValueReads.notFound(path.name(), ValueReads.LATEST));
               Condition condition =
-                  required.equals(Condition.NONE)
-                      ? new Condition(found.orElseThrow().version().revision())
-                      : required;
-              Bytes updated = work.function().apply(plaintext);
-              Edit edit = new Edit.Store(work.name(), condition, work.type(), updated);
-              return write(List.of(edit), conflicts, context);
+                  required.equals(Condition.NONE) ? implied(path, current) : required;
+              Bytes updated = work.function().apply(current.plaintext().orElseThrow());
+              Edit.Store edit = new Edit.Store(path, condition, work.type(), updated);
+              return cipher
+                  .encryptor(context)
+                  .thenApply(encryptor -> encrypt(edit, Permitted.BOTH, encryptor))
+                  .thenCompose(put -> propose(List.of(path), List.of(put), conflicts, context));
             });
+  }
+
+  /**
+   * Apply would take this condition for the client's own, so {@code cas_required} is checked here.
+   */
+  private static Condition implied(ValuePath path, ValueReads.Value current) {
+    if (current.metadata().settings().combinedWith(path.mount().valueDefaults()).casRequired()) {
+      throw new Fault(
+          Sentinel.CONDITION_REQUIRED,
+          "cas_required is set for %s.".formatted(path.name().value()));
+    }
+    return new Condition(current.version().revision());
   }
 
   /** Translates a version number into a condition on the revision, which never repeats. */
   private static CompletableFuture<Written> ifVersion(
-      ValueName name,
+      ValuePath path,
       long expected,
       Context context,
       Function<Condition, CompletableFuture<Written>> write) {
-    Optional<ValueHistory> history = context.state().values().history(name);
+    Optional<ValueHistory> history = ValueReads.history(path.name(), context);
     // Checked second: the version just read may be the one that an earlier attempt stored.
     Optional<Result> earlier = context.earlierResult();
     if (earlier.isPresent()) {
       return completedFuture(written(earlier.get(), context.now(), context));
     }
-    long newest = history.map(all -> all.newest().number()).orElse(0L);
+    long newest = history.map(ValueHistory::newestNumber).orElse(0L);
     if (newest != expected) {
       throw new Fault(
           Sentinel.VERSION_MISMATCH,
-          "%s is at version %s, not %s.".formatted(name, newest, expected));
+          "%s is at version %s, not %s.".formatted(path.name().value(), newest, expected));
     }
     return write.apply(
         history
@@ -181,50 +285,81 @@ public record ValueWrites(ValueCipher cipher, ValueReads reads) {
             .orElse(Condition.ABSENT));
   }
 
-  private CompletableFuture<Written> write(List<Edit> edits, int alternative, Context context) {
+  private CompletableFuture<Written> write(List<Edit> edits, Context context) {
     return cipher
         .encryptor(context)
-        .thenApply(encryptor -> edits.stream().map(edit -> encrypt(edit, encryptor)).toList())
-        .thenCompose(changes -> propose(changes, alternative, context));
+        .thenApply(
+            encryptor -> edits.stream().map(edit -> toChange(edit, encryptor, context)).toList())
+        .thenCompose(changes -> propose(Lists.transform(edits, Edit::path), changes, 0, context));
   }
 
-  private static ValueChange encrypt(Edit edit, Encryptor encryptor) {
-    if (edit instanceof Edit.Store store) {
-      Bytes envelope = encryptor.encrypt(store.name(), store.plaintext());
-      return new Put(store.name(), store.condition(), store.type(), envelope);
-    }
-    return new Delete(edit.name(), ((Edit.Remove) edit).condition(), false);
+  private static ValueChange toChange(Edit edit, Encryptor encryptor, Context context) {
+    return edit instanceof Edit.Store store
+        ? encrypt(store, permitted(store.path(), Section.DATA, context), encryptor)
+        : deletion(edit.path(), ((Edit.Remove) edit).condition(), false);
   }
 
-  private static Operation<Written> change(String operation, ValueChange change) {
-    return Operation.write(
-        operation,
-        Permission.on("secret/data/" + change.name(), Capability.UPDATE),
-        context -> propose(List.of(change), 0, context));
+  private static Put encrypt(Edit.Store store, Permitted permitted, Encryptor encryptor) {
+    ValueName name = store.path().name();
+    return new Put(
+        name,
+        permitted,
+        store.condition(),
+        store.type(),
+        encryptor.encrypt(name, store.plaintext()));
   }
 
-  private static Operation<Void> changeIfPresent(String operation, ValueChange change) {
-    return Operation.write(
-        operation,
-        Permission.on("secret/data/" + change.name(), Capability.UPDATE),
-        context ->
-            context
-                .propose(new Write(context.now(), List.of(change)))
-                .thenAccept(
-                    result -> {
-                      if (!(result instanceof Refused refused
-                          && refused.sentinel() == Sentinel.VALUE_UNKNOWN)) {
-                        result.orThrow();
-                      }
-                    }));
+  private static Permitted permitted(ValuePath path, Section section, Context context) {
+    return new Permitted(
+        context.permits(path.permission(section, CREATE)),
+        context.permits(path.permission(section, UPDATE)));
+  }
+
+  private static CompletableFuture<Void> proposeIfPresent(
+      ValuePath path, ValueChange change, Context context) {
+    return context
+        .propose(new Write(context.now(), path.mount().valueDefaults(), List.of(change)))
+        .thenAccept(
+            result -> {
+              if (!isRefused(result, Sentinel.VALUE_UNKNOWN)) {
+                result.orThrow();
+              }
+            });
   }
 
   private static CompletableFuture<Written> propose(
-      List<ValueChange> changes, int alternative, Context context) {
+      List<ValuePath> paths, List<ValueChange> changes, int alternative, Context context) {
     long at = context.now();
     return context
-        .propose(new Write(at, changes), alternative)
-        .thenApply(result -> written(result, at, context));
+        .propose(new Write(at, paths.get(0).mount().valueDefaults(), changes), alternative)
+        .thenApply(result -> written(redacted(result, paths, context), at, context));
+  }
+
+  /** A conflict names the current ETag, which only a reader may learn. */
+  private static Result redacted(Result result, List<ValuePath> paths, Context context) {
+    return isRefused(result, Sentinel.VERSION_MISMATCH)
+            && !paths.stream()
+                .allMatch(path -> context.permits(path.permission(Section.DATA, READ)))
+        ? new Refused(Sentinel.VERSION_MISMATCH, "A precondition does not hold.")
+        : result;
+  }
+
+  private static boolean isRefused(Result result, Sentinel reason) {
+    return result instanceof Refused refused && refused.sentinel() == reason;
+  }
+
+  private static CompletableFuture<Stored> stored(
+      ValuePath path, CompletableFuture<Written> write, Context context) {
+    return write.thenApply(
+        written ->
+            new Stored(
+                written,
+                context
+                    .state()
+                    .values()
+                    .history(path.name())
+                    .orElseGet(() -> ValueHistory.empty(written.at()))
+                    .metadata()));
   }
 
   private static Written written(Result result, long at, Context context) {

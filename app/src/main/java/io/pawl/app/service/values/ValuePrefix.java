@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.service.values;
+
+import static com.google.common.base.Preconditions.checkArgument;
+import static com.google.common.base.Preconditions.checkState;
+
+import com.google.common.base.Utf8;
+import io.pawl.app.pipeline.Context;
+import io.pawl.domain.access.Capability;
+import io.pawl.domain.access.Permission;
+import io.pawl.domain.mount.Mount;
+import io.pawl.domain.value.ValueName;
+
+/** The values of a KV mount whose names start with some text, at any depth. */
+public record ValuePrefix(Mount mount, String text) {
+  public ValuePrefix {
+    checkState(!mount.type().isLoginMethod());
+    checkArgument(
+        Utf8.encodedLength(text) <= ValueName.MAX_LENGTH,
+        "A prefix must not exceed %s bytes.",
+        ValueName.MAX_LENGTH);
+  }
+
+  /** What it takes to ask: {@code list} for a directory, and {@code read} for any other prefix. */
+  Permission permission() {
+    return text.isEmpty() || text.endsWith("/") ? toList(text) : toRead(text);
+  }
+
+  /**
+   * Whether a listing or a change stream may show a value with this prefix. The caller must be able
+   * to read it, and to discover its name with Vault's API, by listing one directory after another.
+   */
+  boolean reveals(ValueName value, Context context) {
+    String name = value.value();
+    if (!context.permits(toRead(name))) {
+      return false;
+    }
+    int directory = name.lastIndexOf('/') + 1;
+    for (int end = text.length() + 1; end < directory; end++) {
+      if (name.charAt(end - 1) == '/' && !context.permits(toList(name.substring(0, end)))) {
+        return false;
+      }
+    }
+    return name.equals(text) || context.permits(toList(name.substring(0, directory)));
+  }
+
+  private Permission toList(String directory) {
+    return Section.METADATA.permission(mount, directory, Capability.LIST);
+  }
+
+  private Permission toRead(String name) {
+    return Section.DATA.permission(mount, name, Capability.READ);
+  }
+
+  @Override
+  public String toString() {
+    return mount.path() + text;
+  }
+}

@@ -1,0 +1,197 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.http.vault;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.app.client.ValueApi;
+import io.pawl.app.http.InMemoryApi;
+import io.pawl.app.http.InMemoryApi.Client;
+import io.pawl.domain.Command;
+import io.pawl.domain.State;
+import io.pawl.domain.access.Capability;
+import io.pawl.domain.access.Rule;
+import io.pawl.domain.value.ValueChange.Condition;
+import io.pawl.domain.value.ValueChange.Put;
+import io.pawl.domain.value.ValueHistory;
+import io.pawl.domain.value.ValueName;
+import io.pawl.domain.value.ValueVersion;
+import io.pawl.domain.wire.Bytes;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The life cycle of mounts, on three members. */
+final class MountApiTest {
+  private final InMemoryApi api = new InMemoryApi();
+  private final Client operator = api.operator;
+
+  private Client with(Rule... rules) {
+    api.putPolicy("test", rules);
+    return api.withToken(operator.post("auth/token/create", "policies", "test"));
+  }
+
+  @Test
+  void a_new_mount_is_served_by_every_member_at_once() {
+    operator.post("sys/mounts/team/kv", "type", "kv", "options", Map.of("version", 2)).expect(204);
+
+    operator.race("PUT", "values/a?mount=team/kv", "x").forEach(reply -> reply.expect(204));
+    operator.get("team/kv/data/a").expect(200, "\"value\":\"x\"", "\"version\":3");
+    operator.get("values/a").expect(404);
+    operator.get("sys/mounts").expect(200, "\"secret/\"", "\"team/kv/\"");
+    operator
+        .get("sys/internal/ui/mounts/team/kv/a")
+        .expect(200, "\"path\":\"team/kv/\"", "\"version\":\"2\"");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "mounts/secret, kv",
+    "mounts/secret/inner, kv",
+    "mounts/team, kv",
+    "mounts/values, kv",
+    "mounts/sys/x, kv",
+    "mounts/auth, kv",
+    "mounts/auth/x, approle",
+    "mounts/x, approle",
+    "mounts/x, pki",
+    "mounts/a/../b, kv",
+    "auth/token, jwt",
+    "auth/cert/x, jwt",
+    "auth/x, kv"
+  })
+  void nested_reserved_and_mismatched_mounts_are_refused(String path, String type) {
+    operator.post("sys/mounts/team/kv", "type", "kv").expect(204);
+
+    operator.post("sys/" + path, "type", type).expect(400);
+  }
+
+  @Test
+  void a_mount_at_the_same_path_starts_empty_and_the_old_data_is_swept() {
+    List<ValueApi.Change> changes =
+        IntStream.rangeClosed(0, Command.SweepMount.MAX_KEYS)
+            .mapToObj(i -> ValueApi.Change.put("v" + i, "x"))
+            .toList();
+    operator.post("transactions", "changes", changes).expect(200);
+
+    operator.send("DELETE", "sys/mounts/secret", "").expect(204);
+    operator.race("PUT", "values/v0", "x").forEach(reply -> reply.expect(404, "MOUNT_UNKNOWN"));
+    operator.post("sys/mounts/secret", "type", "kv-v2").expect(204);
+    operator.race("GET", "values/v0", "").forEach(reply -> reply.expect(404, "VALUE_UNKNOWN"));
+    operator.get("changes?after=1").expect(410);
+    operator.send("PUT", "values/v1", "new").expect(204);
+    api.sweep();
+
+    operator.get("values/v1").expect(200, "new");
+    for (State state : api.states()) {
+      assertThat(state.values().listAll(Optional.empty(), 1000).items()).hasSize(1);
+      assertThat(state.values().versionsByKey().values()).containsExactly(1L);
+      assertThat(state.mounts().nextSweep()).isEmpty();
+    }
+  }
+
+  @Test
+  void tuning_changes_only_the_fields_that_are_given() {
+    operator
+        .post(
+            "sys/auth/ci",
+            "type",
+            "jwt",
+            "description",
+            "CI",
+            "config",
+            Map.of("max_lease_ttl", "2h"))
+        .expect(204);
+
+    operator
+        .post("sys/mounts/auth/ci/tune", "default_lease_ttl", "1h", "max_lease_ttl", "")
+        .expect(204);
+    operator.post("sys/auth/ci/tune", "default_lease_ttl", "3h").expect(400);
+    operator.post("sys/auth/ci/tune", "token_type", "batch").expect(400, "token_type");
+
+    operator
+        .get("sys/auth/ci/tune")
+        .expect(200, "\"default_lease_ttl\":3600", "\"max_lease_ttl\":7200", "\"CI\"");
+    operator.get("sys/auth").expect(200, "\"ci/\"", "\"token/\"", "auth_jwt_");
+    operator.get("sys/auth/other").expect(400, "No auth engine at other/");
+  }
+
+  @Test
+  void login_methods_are_enabled_and_disabled_only_with_sudo() {
+    Client admin = with(Rule.of("sys/*", Capability.READ, Capability.UPDATE, Capability.DELETE));
+    operator.post("sys/auth/ci", "type", "jwt").expect(204);
+
+    admin.post("sys/mounts/team", "type", "kv").expect(204);
+    admin.get("sys/auth").expect(200);
+    admin.get("sys/mounts/auth/ci").expect(200);
+    admin.get("sys/auth/ci").expect(403);
+    admin.post("sys/auth/other", "type", "jwt").expect(403);
+    admin.post("sys/auth/ci/tune").expect(403);
+    admin.send("DELETE", "sys/auth/ci", "").expect(403);
+    admin.send("DELETE", "sys/mounts/auth/ci", "").expect(400);
+
+    with(Rule.of("sys/auth/ci", Capability.DELETE, Capability.SUDO))
+        .send("DELETE", "sys/auth/ci", "")
+        .expect(204);
+  }
+
+  @Test
+  void only_callers_with_access_to_a_mount_can_look_it_up() {
+    operator.post("sys/mounts/team", "type", "kv").expect(204);
+    Client client = with(Rule.of("team/a/*", Capability.READ));
+
+    client.get("sys/internal/ui/mounts/team/b").expect(200);
+    assertThat(client.get("sys/internal/ui/mounts/secret").expect(403))
+        .isEqualTo(client.get("sys/internal/ui/mounts/none"));
+  }
+
+  @Test
+  void no_api_for_values_reaches_into_a_login_method() {
+    operator.post("sys/auth/k8s", "type", "kubernetes").expect(204);
+
+    for (String path : List.of("values/a", "values", "changes")) {
+      operator.get(path + "?mount=auth/k8s").expect(404, "MOUNT_UNKNOWN");
+    }
+    operator.get("auth/k8s/data/a").expect(404, "no handler for route");
+  }
+
+  @Test
+  void an_envelope_cannot_be_moved_to_another_mount() {
+    operator.post("sys/mounts/team", "type", "kv").expect(204);
+    operator.send("PUT", "values/a", "x").expect(204);
+    api.advance(Duration.ofSeconds(1));
+    State state = api.states().get(0);
+    ValueName source = new ValueName("a");
+    ValueVersion version =
+        state.values().history(source).flatMap(ValueHistory::current).orElseThrow();
+    ValueName target = new ValueName(state.mounts().get("team/").orElseThrow().id(), "a");
+    Bytes envelope = state.values().envelope(source, version).orElseThrow();
+
+    api.commit(
+        List.of(new Command.Write(1, List.of(new Put(target, Condition.NONE, "", envelope)))));
+
+    assertThat(operator.get("values/a?mount=team").body()).contains("INTEGRITY");
+  }
+
+  @Test
+  void reencryption_covers_every_mount() {
+    operator.post("sys/mounts/team", "type", "kv").expect(204);
+    operator.send("PUT", "values/z", "x".repeat(1 << 20)).expect(204);
+    operator.send("PUT", "values/a?mount=team", "y").expect(204);
+    operator.post("keys", "purpose", "storage").expect(200);
+
+    String next = operator.post("keys/reseal").expect(200, "\"reencrypted\":1").text("next");
+    assertThat(
+            operator
+                .post("keys/reseal?after=" + next)
+                .expect(200, "\"reencrypted\":1")
+                .field("next"))
+        .isNull();
+
+    operator.get("values/a?mount=team").expect(200, "y");
+  }
+}
