@@ -5,6 +5,7 @@ import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.json.Json;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.mount.Mount;
 import io.pawl.ports.AuditRecord;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -40,6 +41,12 @@ final class AuditCommand extends PawlCommand {
       paramLabel = "PREFIX",
       description = "Show only requests for values whose names start with PREFIX.")
   private String name = "";
+
+  @Option(
+      names = "--mount",
+      paramLabel = "PATH",
+      description = "KV mount that --name refers to. Default: secret/.")
+  private String mount = Mount.DEFAULT.path();
 
   @Option(
       names = "--caller",
@@ -104,10 +111,11 @@ final class AuditCommand extends PawlCommand {
   }
 
   private boolean matchesName(AuditRecord entry) {
+    String prefix = (mount.endsWith("/") ? mount : mount + "/") + name;
     // A request that was rejected before parsing has no resources, so match on its path.
     return entry.resources().isEmpty()
         ? entry.request().contains("/" + name)
-        : entry.resources().stream().anyMatch(resource -> resource.startsWith(name));
+        : entry.resources().stream().anyMatch(resource -> resource.startsWith(prefix));
   }
 
   /** Parses a line, or skips it with a warning: a full disk can leave a line truncated. */

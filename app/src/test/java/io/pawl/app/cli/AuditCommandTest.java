@@ -24,7 +24,7 @@ final class AuditCommandTest {
 
   private static String line(Instant time, String principal, String name, String outcome) {
     return """
-    {"time":"%s","principal":"%s","address":"10.0.0.7","operation":"value.get","request":"GET /v1/values/%s","resources":["%s"]%s}\
+    {"time":"%s","principal":"%s","address":"10.0.0.7","operation":"value.get","request":"GET /v1/values/%s","resources":["secret/%s"]%s}\
     """
         .formatted(time, principal, name, name, outcome);
   }
@@ -48,8 +48,8 @@ final class AuditCommandTest {
     assertThat(output.out())
         .isEqualTo(
             """
-            2026-12-24T07:59:00Z  NOT_PERMITTED  alice  10.0.0.7  value.get  app/db
-            2026-12-24T08:00:00Z  ok  billing  10.0.0.7  value.get  app/db  version 3
+            2026-12-24T07:59:00Z  NOT_PERMITTED  alice  10.0.0.7  value.get  secret/app/db
+            2026-12-24T08:00:00Z  ok  billing  10.0.0.7  value.get  secret/app/db  version 3
             """);
     assertThat(output.err()).contains("skipping a truncated or malformed line");
     assertThat(Output.of("audit", first.toString(), "--caller", "alice").out()).isEmpty();
@@ -59,10 +59,23 @@ final class AuditCommandTest {
   @Test
   void a_request_denied_before_parsing_is_matched_by_its_path() throws IOException {
     String record = line(Instant.EPOCH, "", "app/db", ",\"outcome\":\"TOKEN_UNKNOWN\"");
-    String file = auditLog("one", record.replace("[\"app/db\"]", "[]")).toString();
+    String file = auditLog("one", record.replace("[\"secret/app/db\"]", "[]")).toString();
 
     assertThat(Output.of("audit", file, "--name", "app/").out()).contains("GET /v1/values/app/db");
     assertThat(Output.of("audit", file, "--name", "other/").out()).isEmpty();
+  }
+
+  @Test
+  void a_name_is_relative_to_its_mount() throws IOException {
+    String record = line(Instant.EPOCH, "app", "app/db", ",\"outcome\":\"ok\"");
+    String file = auditLog("one", record, record.replace("secret/", "team/kv/")).toString();
+
+    assertThat(Output.of("audit", file, "--name", "app/").out())
+        .hasLineCount(1)
+        .contains("secret/app/db");
+    assertThat(Output.of("audit", file, "--mount", "team/kv", "--name", "app/").out())
+        .hasLineCount(1)
+        .contains("team/kv/app/db");
   }
 
   @Test
@@ -71,7 +84,8 @@ final class AuditCommandTest {
     String file = auditLog("one", record, record.replace("5f1c", "09ab")).toString();
 
     assertThat(Output.of("audit", file, "--caller", "5f1c").out())
-        .isEqualTo("1970-01-01T00:00:00Z  ok  app  10.0.0.7  value.get  app/db  token 5f1c\n");
+        .isEqualTo(
+            "1970-01-01T00:00:00Z  ok  app  10.0.0.7  value.get  secret/app/db  token 5f1c\n");
   }
 
   @Test

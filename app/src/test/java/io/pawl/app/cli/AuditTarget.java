@@ -39,7 +39,7 @@ public final class AuditTarget implements FuzzTarget {
                 "10.0.0.7",
                 "value.get",
                 "GET /v1/values/app/a",
-                List.of("app/a"),
+                List.of("secret/app/a"),
                 AuditRecord.OK,
                 Optional.of(1L),
                 Optional.empty()));

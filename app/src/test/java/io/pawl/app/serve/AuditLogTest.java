@@ -75,13 +75,13 @@ final class AuditLogTest {
 
       assertThat(records().stream().map(AuditLogTest::summary))
           .containsSubsequence(
-              "PUT /v1/values/app/a [app/a] started",
-              "PUT /v1/values/app/a [app/a] ok 1",
-              "GET /v1/values/app/a [app/a] ok 1",
-              "GET /v1/values/app/none [app/none] VALUE_UNKNOWN",
-              "POST /v1/transactions [app/b] started",
-              "POST /v1/transactions [app/b] ok 1",
-              "GET /v1/changes [] INPUT_MALFORMED");
+              "PUT /v1/values/app/a [secret/app/a] started",
+              "PUT /v1/values/app/a [secret/app/a] ok 1",
+              "GET /v1/values/app/a [secret/app/a] ok 1",
+              "GET /v1/values/app/none [secret/app/none] VALUE_UNKNOWN",
+              "POST /v1/transactions [secret/app/b] started",
+              "POST /v1/transactions [secret/app/b] ok 1",
+              "GET /v1/changes [secret/] INPUT_MALFORMED");
       assertThat(records()).allSatisfy(line -> assertThat(line.address()).isEqualTo("127.0.0.1"));
       assertThat(Files.readString(directory.resolve("audit.log"))).doesNotContain(SECRET);
     }
@@ -245,7 +245,7 @@ final class AuditLogTest {
       while (true) {
         String name = "a/" + next.incrementAndGet();
         assertThat(node.http().get("/v1/values/" + name).statusCode()).isEqualTo(404);
-        served.add(name);
+        served.add("secret/" + name);
       }
     } catch (UncheckedIOException killed) {
       // Expected: the test has killed the node.
