@@ -119,8 +119,8 @@ public enum RefusalCode {
   ROLE_ID_IN_USE(
       101, 0, 0, Sentinel.INPUT_MALFORMED, "Another role of this mount has this role ID."),
   ROLE_UNKNOWN(102, 0, 0, Sentinel.ROLE_UNKNOWN, "The role does not exist."),
-  // Vault's wording, which does not reveal which half of the credential is wrong.
-  SECRET_ID_INVALID(110, 0, 0, Sentinel.LOGIN_FAILED, "invalid role or secret ID"),
+  // Contains Vault's phrase, and does not reveal which half of the credential is wrong.
+  SECRET_ID_INVALID(110, 0, 0, Sentinel.LOGIN_FAILED, "Login failed: invalid role or secret ID."),
   SECRET_ID_EXISTS(111, 0, 0, Sentinel.INPUT_MALFORMED, "The role already has this secret ID."),
   SECRET_IDS_FULL(
       112, 0, 1, Sentinel.SECRET_IDS_FULL, "The role's secret IDs would exceed %d bytes.");
