@@ -168,6 +168,12 @@ public final class InMemoryApi {
         log, applier, member, router, new Sweeper(log, applier.readableState(), time, entropy));
   }
 
+  /** A client without a credential. */
+  public Client anonymous(String address) {
+    return new Client(
+        new Caller(address, Optional.empty(), Optional.empty()), new DefaultHttpHeaders());
+  }
+
   public Client withCertificate(String name) {
     return new Client(InMemoryMember.certificate(name), new DefaultHttpHeaders());
   }

@@ -94,6 +94,7 @@ final class RouteAccessTest {
   private static final Map<String, String> AUDIENCES =
       Map.of(
           "anyone", ".*",
+          "anyone-cert", ".*",
           "known", "UNPRIVILEGED.*|OWNER.*|OPERATOR.*|MEMBER",
           "client", "UNPRIVILEGED.*|OWNER.*|OPERATOR.*",
           "client-cert", "UNPRIVILEGED|OWNER|OPERATOR",
@@ -147,6 +148,8 @@ final class RouteAccessTest {
     operator.access().allow("app", Level.WRITE, "app/");
     mount("mounts/kv1", "kv");
     mount("auth/taken", "jwt");
+    mount("auth/approle", "approle");
+    connection(0, Sender.OPERATOR).send("POST", "/v1/auth/approle/role/web", "");
   }
 
   private static void mount(String path, String type) {
@@ -224,7 +227,11 @@ final class RouteAccessTest {
 
     HttpResponse<?> response =
         connection(member, sender)
-            .open(expected.method(), expected.target(), expected.body(), headers);
+            .open(
+                expected.method(),
+                expected.target(),
+                expected.body().replace("SENDER", sender.name()),
+                headers);
 
     String principal = ignoresTokens && !sender.hasCertificate ? "" : sender.principal;
     List<String> result =
@@ -234,7 +241,8 @@ final class RouteAccessTest {
       outcomes.add("started");
     }
     // Unauthenticated requests are only counted.
-    if (isAuthorized ? !expected.audit().equals("denials") : !principal.isEmpty()) {
+    boolean isRejected = !isAuthorized || expected.audit().equals("login");
+    if (isRejected ? !principal.isEmpty() : !expected.audit().equals("denials")) {
       outcomes.add(result.get(1));
     }
     String description = "%s as %s on member %s".formatted(expected.route(), sender, member);
