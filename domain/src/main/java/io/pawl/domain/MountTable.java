@@ -12,10 +12,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The mounts. No mount's path starts with that of another.
+ * The mounts, encoded by {@link MountCodec}. No mount's path starts with that of another.
  *
  * <pre>
- * "!mount|" path              see {@link MountCodec}; empty if the default mount has been removed
+ * "!mount|" path              the mount; empty if the default mount has been removed
  * "!mount-count|" directory   u64, the number of mounts that were added below the directory
  * "!mount-removed|" id u64    empty; the mount's data has yet to be swept
  * </pre>

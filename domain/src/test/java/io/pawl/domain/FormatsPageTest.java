@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pawl.domain.Command.Register;
 import io.pawl.domain.access.Policy;
 import io.pawl.domain.access.Token;
+import io.pawl.domain.mount.Mount;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -47,6 +48,8 @@ class FormatsPageTest {
     state.execute(new Register(TestState.registration(TestState.STORAGE, 1)));
     state.write(TestState.put("a".repeat(512)), TestState.put("b".repeat(512)));
     state.execute(new Command.PutPolicy(Policy.DEFAULT));
+    state.execute(new Command.AddMount(new Mount("a/", 0, Mount.Type.KV2, Mount.Settings.UNSET)));
+    state.execute(new Command.RemoveMount(Mount.DEFAULT.path()));
     Token parent = TestState.token(0, 10, Optional.empty());
     state.execute(TestState.create(parent));
     state.execute(TestState.create(TestState.token(1, 10, Optional.of(parent))));

@@ -19,9 +19,9 @@ class ResultTest {
 
   @Test
   void a_refusal_is_thrown_with_its_sentinel_and_detail() {
-    assertThatThrownBy(new Result.Refused(Sentinel.RULES_FULL, "The detail.")::orThrow)
+    assertThatThrownBy(new Result.Refused(Sentinel.POLICIES_FULL, "The detail.")::orThrow)
         .isInstanceOf(Fault.class)
-        .hasFieldOrPropertyWithValue("sentinel", Sentinel.RULES_FULL)
+        .hasFieldOrPropertyWithValue("sentinel", Sentinel.POLICIES_FULL)
         .hasMessageContaining("The detail.");
   }
 

@@ -4,7 +4,6 @@ package io.pawl.domain;
 import io.pawl.domain.access.PolicyName;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.KeyRingCodec;
-import io.pawl.domain.value.ValueName;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
@@ -29,10 +28,15 @@ public final class RowCodecs {
               ? KeyRingCodec.encode(view.keys().ring().orElseThrow())
               : StoredRowCodec.encodeValue(
                   view.writers().get(StoredRowCodec.decodeKey(key).orElseThrow()).orElseThrow());
-      case "!value" -> ValueCodec.encode(view.values().history(name(key.suffix(7))).orElseThrow());
+      case "!value" ->
+          ValueCodec.encode(view.values().history(ValueTable.nameOf(key)).orElseThrow());
       case "!change" ->
           ValueCodec.encode(
               view.changes().after(number(key.suffix(8)) - 1).items().get(0).values());
+      case "!mount" ->
+          row.isEmpty()
+              ? row
+              : MountCodec.write(new ByteWriter(), parse(row, MountCodec::read)).toBytes();
       case "!policy" ->
           PolicyCodec.write(
                   new ByteWriter(),
@@ -52,6 +56,7 @@ public final class RowCodecs {
               .u64(view.digest())
               .toBytes();
       case "!count",
+          "!mount-count",
           "!policy-bytes",
           "!revision",
           "!rules-version",
@@ -64,10 +69,6 @@ public final class RowCodecs {
 
   private static String text(Bytes utf8) {
     return new String(utf8.toArray(), StandardCharsets.UTF_8);
-  }
-
-  private static ValueName name(Bytes utf8) {
-    return new ValueName(text(utf8));
   }
 
   private static long number(Bytes bytes) {

@@ -10,6 +10,7 @@ import static io.pawl.domain.TestState.registration;
 import static io.pawl.domain.TestState.rotation;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.ImmutableSortedMap;
 import io.pawl.domain.Command.Bootstrap;
 import io.pawl.domain.Command.ChangeTokens;
 import io.pawl.domain.Command.Register;
@@ -29,10 +30,15 @@ import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.RingKey;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.key.WrappedKey;
+import io.pawl.domain.mount.Mount;
+import io.pawl.domain.value.ValueChange;
 import io.pawl.domain.value.ValueChange.Condition;
+import io.pawl.domain.value.ValueChange.Permitted;
 import io.pawl.domain.value.ValueChange.Put;
 import io.pawl.domain.value.ValueChange.Undo;
+import io.pawl.domain.value.ValueMetadata;
 import io.pawl.domain.value.ValueName;
+import io.pawl.domain.value.ValueSettings;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 import io.pawl.domain.writer.Incarnation;
@@ -59,6 +65,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class StoredResultTest {
   private static final DekId NEXT = new DekId(9);
+  private static final Mount MOUNT = new Mount("a/", 0, Mount.Type.KV2, Mount.Settings.UNSET);
   private static final Token TOKEN = TestState.token(0, 0, Optional.empty());
 
   /** Commands of which the last is refused, and the expected encoding of that refusal. */
@@ -77,6 +84,24 @@ class StoredResultTest {
           bootstrapped(
               "0006 0000000000000007 0000000000000009", rotation(Purpose.STORAGE, NEXT), put(0));
       case NO_ACTIVE_KEY -> empty("0007 0000000000000007", put(0));
+      case CREATE_DENIED ->
+          bootstrapped("0008 0001 61", configure(new Permitted(false, true), false, "k"));
+      case UPDATE_DENIED ->
+          bootstrapped("0009 0001 61", put(0), configure(new Permitted(true, false), false, "k"));
+      case CONDITION_REQUIRED ->
+          bootstrapped("000a 0001 61", configure(Permitted.BOTH, false, "k"), put(-1));
+      case METADATA_TOO_LARGE ->
+          bootstrapped(
+              "000b 0001 61 0000000000000040 0000000000002000", put(0), patch("k"), patch("l"));
+      case MOUNT_PATH_IN_USE ->
+          empty("0050 0002 612f", new Command.AddMount(MOUNT), new Command.AddMount(MOUNT));
+      case MOUNTS_FULL ->
+          sample(withFull("!mount-count|"), "0051 00000000000003e8", new Command.AddMount(MOUNT));
+      case MOUNT_UNKNOWN -> empty("0052 0002 612f", new Command.TuneMount(MOUNT));
+      case MOUNT_TYPE_FIXED ->
+          empty(
+              "0053 0007 7365637265742f",
+              new Command.TuneMount(new Mount("secret/", 0, Mount.Type.KV1, Mount.Settings.UNSET)));
       case WRITER_KEY_UNKNOWN ->
           bootstrapped(
               "0014 000000000000abcd 0000000000000009", new Register(registration(NEXT, 1)));
@@ -204,6 +229,21 @@ class StoredResultTest {
     Bytes envelope = UnencryptedEnvelope.of(STORAGE, Bytes.EMPTY);
     return new Write(
         5, List.of(new Put(new ValueName("a"), new Condition(expectedRevision), "", envelope)));
+  }
+
+  /** Sets {@code cas_required}, and half of the custom metadata that a value can have. */
+  private static Command configure(Permitted permitted, boolean isPatch, String key) {
+    ValueMetadata.Update update =
+        new ValueMetadata.Update(
+            isPatch,
+            new ValueSettings.Update(Optional.empty(), Optional.of(true), Optional.empty()),
+            Optional.of(
+                ImmutableSortedMap.of(key, "x".repeat(ValueMetadata.MAX_CUSTOM_BYTES / 2))));
+    return new Write(5, List.of(new ValueChange.Configure(new ValueName("a"), permitted, update)));
+  }
+
+  private static Command patch(String key) {
+    return configure(Permitted.BOTH, true, key);
   }
 
   private static Command undo() {

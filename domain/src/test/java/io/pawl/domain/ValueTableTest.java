@@ -5,6 +5,7 @@ import static io.pawl.domain.TestState.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.domain.value.ValueChange;
+import io.pawl.domain.value.ValueName;
 import io.pawl.domain.wire.Bytes;
 import java.util.Comparator;
 import java.util.List;
@@ -34,7 +35,7 @@ class ValueTableTest {
   }
 
   private static List<String> list(TestState state, String prefix, String after, int limit) {
-    return state.view().values().list(prefix, after, limit).items().stream()
+    return state.view().values().list(0, prefix, after, limit, name -> true).items().stream()
         .map(listed -> listed.name().value())
         .toList();
   }
@@ -45,7 +46,7 @@ class ValueTableTest {
     names.forEach(name -> state.write(put("dir/" + name)));
     state.write(put("dir0"));
 
-    assertThat(state.view().values().children("dir/").toList())
+    assertThat(state.view().values().children(0, "dir/").toList())
         .isEqualTo(
             names.stream()
                 .map(name -> name.replaceFirst("/.*", "/"))
@@ -62,6 +63,7 @@ class ValueTableTest {
         .ofMinSize(1)
         .ofMaxSize(4)
         .map(parts -> String.join("", parts))
+        .filter(name -> ValueName.validate(name).isEmpty())
         .list()
         .ofMaxSize(60);
   }

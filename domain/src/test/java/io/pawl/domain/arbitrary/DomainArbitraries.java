@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.arbitrary;
 
+import com.google.common.collect.ImmutableSortedMap;
 import io.pawl.domain.Command;
 import io.pawl.domain.Command.Bootstrap;
 import io.pawl.domain.Command.Register;
@@ -22,6 +23,7 @@ import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.key.WrappedKey;
+import io.pawl.domain.mount.Mount;
 import io.pawl.domain.value.ValueChange;
 import io.pawl.domain.value.ValueChange.Condition;
 import io.pawl.domain.value.ValueChange.Delete;
@@ -29,7 +31,9 @@ import io.pawl.domain.value.ValueChange.Mark;
 import io.pawl.domain.value.ValueChange.Put;
 import io.pawl.domain.value.ValueChange.Reencrypt;
 import io.pawl.domain.value.ValueChange.Undo;
+import io.pawl.domain.value.ValueMetadata;
 import io.pawl.domain.value.ValueName;
+import io.pawl.domain.value.ValueSettings;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.Incarnation;
 import io.pawl.domain.writer.LocalEpoch;
@@ -37,6 +41,7 @@ import io.pawl.domain.writer.NodeId;
 import io.pawl.domain.writer.NodeSlot;
 import io.pawl.domain.writer.Registration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import net.jqwik.api.Arbitraries;
@@ -115,6 +120,7 @@ public class DomainArbitraries extends DomainContextBase {
         Tuple.of(4, registrations().map(Register::new)),
         Tuple.of(3, tokenChanges()),
         Tuple.of(1, policyChanges()),
+        Tuple.of(1, mountChanges()),
         Tuple.of(1, Arbitraries.just(new Command.Noop())),
         Tuple.of(1, bootstraps(Arbitraries.just(Incarnation.ABSENT), unrecorded())),
         Tuple.of(1, bootstraps(presentIncarnations(), recorded())),
@@ -165,6 +171,16 @@ public class DomainArbitraries extends DomainContextBase {
                     new TreeMap<>(metadata),
                     login))
         .ignoreException(IllegalArgumentException.class);
+  }
+
+  private static Arbitrary<Command> mountChanges() {
+    Mount tuned = Mount.DEFAULT.with(new Mount.Settings("é", 1, 2, new ValueSettings(3, true, 4)));
+    Bytes row = Bytes.utf8("!value|").concat(new ValueName("a").toBytes());
+    return Arbitraries.of(
+        new Command.AddMount(new Mount("auth/a/", 0, Mount.Type.JWT, Mount.Settings.UNSET)),
+        new Command.TuneMount(tuned),
+        new Command.RemoveMount(tuned.path()),
+        new Command.SweepMount(0, List.of(row)));
   }
 
   private static Arbitrary<Command> policyChanges() {
@@ -261,8 +277,19 @@ public class DomainArbitraries extends DomainContextBase {
     Arbitrary<ValueChange> marks =
         Combinators.combine(valueNames(), Arbitraries.of(Mark.Kind.class), choice(1L, 2L))
             .as((name, kind, version) -> new Mark(name, kind, List.of(version)));
+    ValueSettings.Update settings =
+        new ValueSettings.Update(Optional.of(2L), Optional.of(false), Optional.of(9L));
+    Arbitrary<ValueChange> configurations =
+        Combinators.combine(valueNames(), choice(true, false))
+            .as(
+                (name, isPatch) ->
+                    new ValueChange.Configure(
+                        name,
+                        ValueChange.Permitted.BOTH,
+                        new ValueMetadata.Update(
+                            isPatch, settings, Optional.of(ImmutableSortedMap.of("k", "v")))));
     Arbitrary<List<ValueChange>> batches =
-        Arbitraries.oneOf(puts, puts, deletes, marks, reencryptions)
+        Arbitraries.oneOf(puts, puts, deletes, marks, reencryptions, configurations)
             .list()
             .uniqueElements(ValueChange::name)
             .ofMinSize(1)

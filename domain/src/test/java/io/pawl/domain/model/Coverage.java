@@ -28,6 +28,8 @@ final class Coverage {
   enum Scenario {
     REGISTRATION_UNDER_INHERITED_KEY,
     VERSION_EVICTED,
+    VERSION_EXPIRED,
+    VALUE_SWEPT,
     REENCRYPTED_UNDER_NEW_KEY,
     STALE_GUARD,
     EXPIRED_TOKEN,
@@ -55,11 +57,16 @@ final class Coverage {
 
   private static void check(StatisticsCoverage coverage) {
     List<Object> required = new ArrayList<>(EnumSet.allOf(Scenario.class));
-    // These limits take thousands of commands to reach. StoredResultTest covers their refusals.
+    // These limits take too many commands or bytes to reach. StoredResultTest covers their
+    // refusals.
     required.addAll(
         EnumSet.complementOf(
             EnumSet.of(
-                RefusalCode.KEY_RING_FULL, RefusalCode.TOKENS_FULL, RefusalCode.POLICIES_FULL)));
+                RefusalCode.KEY_RING_FULL,
+                RefusalCode.MOUNTS_FULL,
+                RefusalCode.METADATA_TOO_LARGE,
+                RefusalCode.TOKENS_FULL,
+                RefusalCode.POLICIES_FULL)));
     Stream.of(
             Command.class,
             ValueChange.class,

@@ -37,6 +37,7 @@ final class Model {
   final KeysModel keys = new KeysModel();
   final ValuesModel values = new ValuesModel(keys);
   final TokensModel tokens = new TokensModel();
+  final MountsModel mounts = new MountsModel();
   final PoliciesModel policies = new PoliciesModel();
 
   private final List<Proposal> history = new ArrayList<>();
@@ -133,10 +134,30 @@ final class Model {
     } else if (command instanceof Command.DeletePolicy delete) {
       policies.delete(delete.name());
       rulesVersion = next;
+    } else if (command instanceof Command.AddMount add) {
+      mounts.add(add.mount(), next);
+      rulesVersion = next;
+    } else if (command instanceof Command.TuneMount tune) {
+      mounts.tune(tune.mount());
+      rulesVersion = next;
+    } else if (command instanceof Command.RemoveMount remove) {
+      mounts.remove(remove.path());
+      rulesVersion = next;
+    } else if (command instanceof Command.SweepMount sweep) {
+      sweep(sweep);
     } else if (!(command instanceof Command.Noop)) {
       throw new AssertionError("Add a rule to the model for " + command.getClass());
     }
     return new Done(next, 0);
+  }
+
+  private void sweep(Command.SweepMount sweep) {
+    if (mounts.isUnswept(sweep.mount())) {
+      values.sweep(sweep.keys());
+      if (sweep.keys().isEmpty()) {
+        mounts.swept(sweep.mount());
+      }
+    }
   }
 
   void restoreFromBackup(Command.Bootstrap newKeys, ClusterId origin, boolean keepTokens) {
@@ -157,6 +178,7 @@ final class Model {
     values.verify(state, Tables.rows(rows, "!envelope|").size());
     tokens.verify(rows);
     policies.verify(rows);
+    mounts.verify(rows);
 
     // Forgotten results are garbage-collected lazily, so they may or may not still be stored.
     Stream<RequestId> stored =

@@ -42,6 +42,7 @@ final class Proposals {
             Tuple.of(8, KeyCommands.registrations()),
             Tuple.of(5, TokenCommands.changes()),
             Tuple.of(3, PolicyCommands.changes()),
+            Tuple.of(4, MountCommands.changes()),
             Tuple.of(3, KeyCommands.rotations()),
             Tuple.of(2, KeyCommands.rewraps()),
             Tuple.of(1, KeyCommands.bootstraps()),

@@ -53,6 +53,12 @@ final class Rejection extends Exception {
       case TOKEN_EXISTS, TOKEN_TOO_DEEP -> Sentinel.INPUT_MALFORMED;
       case TOKEN_NOT_RENEWABLE -> Sentinel.TOKEN_NOT_RENEWABLE;
       case TOKENS_FULL -> Sentinel.TOKENS_FULL;
+      case CREATE_DENIED, UPDATE_DENIED -> Sentinel.NOT_PERMITTED;
+      case CONDITION_REQUIRED -> Sentinel.CONDITION_REQUIRED;
+      case METADATA_TOO_LARGE, MOUNT_TYPE_FIXED -> Sentinel.INPUT_MALFORMED;
+      case MOUNT_PATH_IN_USE -> Sentinel.MOUNT_CONFLICT;
+      case MOUNT_UNKNOWN -> Sentinel.MOUNT_UNKNOWN;
+      case MOUNTS_FULL -> Sentinel.MOUNTS_FULL;
       case POLICIES_FULL -> Sentinel.POLICIES_FULL;
     };
   }

@@ -5,23 +5,30 @@ import static net.jqwik.api.Arbitraries.frequency;
 import static net.jqwik.api.Arbitraries.frequencyOf;
 import static net.jqwik.api.Combinators.combine;
 
+import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Lists;
 import io.pawl.domain.Command;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.model.ValuesModel.Version;
+import io.pawl.domain.mount.Mount;
 import io.pawl.domain.value.ValueChange;
 import io.pawl.domain.value.ValueChange.Condition;
+import io.pawl.domain.value.ValueChange.Configure;
 import io.pawl.domain.value.ValueChange.Delete;
 import io.pawl.domain.value.ValueChange.Mark;
+import io.pawl.domain.value.ValueChange.Permitted;
 import io.pawl.domain.value.ValueChange.Put;
 import io.pawl.domain.value.ValueChange.Reencrypt;
 import io.pawl.domain.value.ValueChange.Undo;
+import io.pawl.domain.value.ValueMetadata;
 import io.pawl.domain.value.ValueName;
+import io.pawl.domain.value.ValueSettings;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Tuple;
@@ -34,7 +41,7 @@ final class ValueCommands {
     T resolve(Model model, ValueName name);
   }
 
-  private record NamedChange(ValueName name, ForValue<ValueChange> change) {}
+  private record NamedChange(String name, ForValue<ValueChange> change) {}
 
   private ValueCommands() {}
 
@@ -44,6 +51,7 @@ final class ValueCommands {
             frequencyOf(
                 Tuple.of(14, puts()),
                 Tuple.of(2, deletes()),
+                Tuple.of(2, configurations()),
                 Tuple.of(3, marks()),
                 Tuple.of(3, reencryptions())));
     Arbitrary<List<NamedChange>> changes =
@@ -52,41 +60,89 @@ final class ValueCommands {
             Tuple.of(2, change.list().ofMinSize(2).ofMaxSize(3)),
             Tuple.of(1, named(undos()).map(List::of)));
     // Timestamps come from several members' clocks, so they need not increase.
-    return combine(Arbitraries.longs().between(1, 99), changes).as(ValueCommands::write);
+    return combine(Arbitraries.longs().between(1, 99), mounts(), defaults(), changes)
+        .as(ValueCommands::write);
   }
 
-  private static Template<Command> write(long time, List<NamedChange> changes) {
+  private static Arbitrary<Template<Long>> mounts() {
+    Template<Long> latest = model -> model.mounts.get("a/").map(Mount::id).orElse(1L);
+    return frequency(Tuple.of(6, Template.constant(0L)), Tuple.of(1, latest));
+  }
+
+  private static Arbitrary<ValueSettings> defaults() {
+    return frequency(
+        Tuple.of(16, ValueSettings.UNSET),
+        Tuple.of(1, new ValueSettings(3, false, 0)),
+        Tuple.of(1, new ValueSettings(0, true, 0)),
+        Tuple.of(2, new ValueSettings(0, false, 20)));
+  }
+
+  private static Arbitrary<Permitted> permissions() {
+    return frequency(
+        Tuple.of(10, Permitted.BOTH),
+        Tuple.of(1, new Permitted(true, false)),
+        Tuple.of(1, new Permitted(false, true)));
+  }
+
+  private static Arbitrary<ForValue<ValueChange>> configurations() {
+    Arbitrary<ValueSettings.Update> settings =
+        combine(
+                Arbitraries.of(0L, 2L, 11L).optional(0.5),
+                Arbitraries.of(false, true).optional(0.5),
+                Arbitraries.of(0L, 10L, 40L).optional(0.5))
+            .as(ValueSettings.Update::new);
+    Arbitrary<Optional<SortedMap<String, String>>> custom =
+        combine(Arbitraries.of("k", "l"), Arbitraries.of("", "v"))
+            .<SortedMap<String, String>>as(ImmutableSortedMap::of)
+            .optional(0.7);
+    return combine(permissions(), Arbitraries.of(false, true), settings, custom)
+        .as(
+            (permitted, prefersPatch, changed, entries) -> {
+              // Only a patch can remove an entry.
+              boolean isPatch =
+                  prefersPatch || entries.filter(map -> map.containsValue("")).isPresent();
+              return (model, name) ->
+                  new Configure(
+                      name, permitted, new ValueMetadata.Update(isPatch, changed, entries));
+            });
+  }
+
+  private static Template<Command> write(
+      long time, Template<Long> mount, ValueSettings defaults, List<NamedChange> changes) {
     return model -> {
       // A write may reseal a value any number of times, but change it only once.
       Set<ValueName> changed = new HashSet<>();
       List<ValueChange> valid = new ArrayList<>();
       for (NamedChange named : changes) {
-        ValueChange change = named.change().resolve(model, named.name());
-        if (change instanceof Reencrypt || changed.add(named.name())) {
+        ValueName name = new ValueName(mount.resolve(model), named.name());
+        ValueChange change = named.change().resolve(model, name);
+        if (change instanceof Reencrypt || changed.add(name)) {
           valid.add(change);
         }
       }
-      return new Command.Write(time, valid);
+      return new Command.Write(time, defaults, valid);
     };
   }
 
   /** One name is hot, so that its history overflows, and is a prefix of another. */
   private static Arbitrary<NamedChange> named(Arbitrary<ForValue<ValueChange>> changes) {
     Arbitrary<String> names = frequency(Tuple.of(4, "a"), Tuple.of(1, "a/b"), Tuple.of(1, "é"));
-    return combine(names.map(ValueName::new), changes).as(NamedChange::new);
+    return combine(names, changes).as(NamedChange::new);
   }
 
   private static Arbitrary<ForValue<ValueChange>> puts() {
     return combine(
+            permissions(),
             conditions(),
             Arbitraries.of("", "text/plain"),
             KeyCommands.keyIds(),
             Arbitraries.of(0, 1, 20))
         .as(
-            (condition, type, key, length) ->
+            (permitted, condition, type, key, length) ->
                 (model, name) ->
                     new Put(
                         name,
+                        permitted,
                         condition.resolve(model, name),
                         type,
                         FakeEnvelope.of(key.resolve(model), model.revision(), length)));

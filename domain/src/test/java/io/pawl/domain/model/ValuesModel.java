@@ -14,30 +14,39 @@ import io.pawl.domain.model.Coverage.Scenario;
 import io.pawl.domain.value.ChangedValue;
 import io.pawl.domain.value.ValueChange;
 import io.pawl.domain.value.ValueChange.Condition;
+import io.pawl.domain.value.ValueChange.Configure;
 import io.pawl.domain.value.ValueChange.Delete;
 import io.pawl.domain.value.ValueChange.Mark;
+import io.pawl.domain.value.ValueChange.Permitted;
 import io.pawl.domain.value.ValueChange.Put;
 import io.pawl.domain.value.ValueChange.Reencrypt;
 import io.pawl.domain.value.ValueChange.Undo;
+import io.pawl.domain.value.ValueMetadata;
 import io.pawl.domain.value.ValueName;
+import io.pawl.domain.value.ValueSettings;
 import io.pawl.domain.value.ValueVersion;
 import io.pawl.domain.wire.Bytes;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** Specifies versioned values and their change events. */
 final class ValuesModel {
-  private static final int MAX_VERSIONS = 10;
+  private static final int DEFAULT_VERSIONS = 10;
 
   /**
    * One version of a value.
    *
    * @param deletedAt 0 unless the version is soft-deleted
+   * @param expiresAt 0 unless the version is due to be soft-deleted
    * @param ciphertext empty once the version is destroyed
    */
   record Version(
@@ -47,6 +56,7 @@ final class ValuesModel {
       String type,
       int length,
       long deletedAt,
+      long expiresAt,
       long key,
       Optional<Bytes> ciphertext) {
 
@@ -54,19 +64,24 @@ final class ValuesModel {
       return deletedAt == 0 && ciphertext.isPresent();
     }
 
-    Version withDeletedAt(long time) {
-      return new Version(number, revision, storedAt, type, length, time, key, ciphertext);
+    Version withTimes(long deletion, long expiry) {
+      return new Version(
+          number, revision, storedAt, type, length, deletion, expiry, key, ciphertext);
     }
 
     Version withCiphertext(long newKey, Optional<Bytes> envelope) {
-      return new Version(number, revision, storedAt, type, length, deletedAt, newKey, envelope);
+      return new Version(
+          number, revision, storedAt, type, length, deletedAt, expiresAt, newKey, envelope);
     }
   }
 
-  private record Event(long revision, String name, long version, boolean deleted) {}
+  private record Event(long revision, ValueName name, long version, boolean deleted) {}
+
+  private record Value(ValueMetadata metadata, List<Version> versions) {}
 
   private final KeysModel keys;
-  private final Map<String, List<Version>> values = new TreeMap<>();
+  private final Map<ValueName, Value> values =
+      new TreeMap<>(Comparator.comparing(ValueName::toBytes));
   private final List<Event> events = new ArrayList<>();
 
   ValuesModel(KeysModel keys) {
@@ -75,7 +90,7 @@ final class ValuesModel {
 
   /** The retained versions of a value, oldest first. */
   List<Version> versions(ValueName name) {
-    return values.getOrDefault(name.value(), List.of());
+    return Optional.ofNullable(values.get(name)).map(Value::versions).orElse(List.of());
   }
 
   /** The revision that stored the newest version, or 0 if that version is not live. */
@@ -89,23 +104,35 @@ final class ValuesModel {
 
   /** Applies all changes or none, and returns the version number that the last one reports. */
   long write(Command.Write command, long revision) throws Rejection {
-    Map<String, Draft> drafts = new HashMap<>();
+    Map<ValueName, Draft> drafts = new HashMap<>();
     List<Event> newEvents = new ArrayList<>();
     long reported = 0;
     for (ValueChange change : command.changes()) {
       Draft draft =
-          drafts.computeIfAbsent(
-              change.name().value(),
-              name -> new Draft(name, versions(change.name()), revision, command.at()));
+          drafts.computeIfAbsent(change.name(), name -> new Draft(name, command, revision));
       Optional<Event> event = draft.apply(change);
       event.ifPresent(newEvents::add);
       reported = event.map(Event::version).orElse(0L);
     }
-    drafts.forEach((name, draft) -> values.put(name, draft.versions));
-    values.values().removeIf(List::isEmpty);
+    drafts.values().forEach(Draft::commit);
     events.addAll(newEvents);
     command.changes().forEach(change -> Coverage.record(change.getClass()));
     return reported;
+  }
+
+  /** The keys of the rows that a sweep of this mount would name. */
+  Stream<Bytes> keysOf(long mount) {
+    return values.keySet().stream().filter(name -> name.mount() == mount).map(ValuesModel::key);
+  }
+
+  private static Bytes key(ValueName name) {
+    return Bytes.utf8("!value|").concat(name.toBytes());
+  }
+
+  void sweep(List<Bytes> rows) {
+    if (values.keySet().removeIf(name -> rows.contains(key(name)))) {
+      Coverage.record(Scenario.VALUE_SWEPT);
+    }
   }
 
   void clearEvents() {
@@ -114,23 +141,50 @@ final class ValuesModel {
 
   /** A working copy of one value, which is discarded if the write is refused. */
   private final class Draft {
+    private final ValueName valueName;
     private final String name;
     private final List<Version> versions;
+    private final ValueSettings defaults;
     private final long revision;
     private final long now;
+    private ValueMetadata metadata;
+    private boolean exists;
 
-    Draft(String name, List<Version> versions, long revision, long now) {
-      this.name = name;
-      this.versions = new ArrayList<>(versions);
+    Draft(ValueName valueName, Command.Write command, long revision) {
+      this.valueName = valueName;
+      this.name = valueName.value();
+      this.versions = new ArrayList<>(versions(valueName));
+      this.defaults = command.defaults();
       this.revision = revision;
-      this.now = now;
+      this.now = command.at();
+      Value old = values.get(valueName);
+      this.exists = old != null;
+      this.metadata =
+          old != null
+              ? old.metadata()
+              : new ValueMetadata(ValueSettings.UNSET, new TreeMap<>(), now, now);
+    }
+
+    void commit() {
+      if (exists) {
+        values.put(valueName, new Value(metadata, versions));
+      } else {
+        values.remove(valueName);
+      }
     }
 
     Optional<Event> apply(ValueChange change) throws Rejection {
+      if (!(change instanceof Reencrypt)) {
+        versions.replaceAll(this::deletedIfExpired);
+      }
       if (change instanceof Put put) {
-        requireCondition(put.condition());
+        requirePermission(put.permitted());
+        requireConditionToStore(put.condition());
         requireActiveKey(put.envelope());
         return Optional.of(append(put.type(), put.envelope()));
+      } else if (change instanceof Configure configure) {
+        configure(configure);
+        return Optional.empty();
       } else if (change instanceof Delete delete) {
         return Optional.of(delete(delete));
       } else if (change instanceof Undo undo) {
@@ -148,27 +202,67 @@ final class ValuesModel {
       long number = versions.isEmpty() ? 1 : newest(versions).number() + 1;
       int length = FakeEnvelope.contentLength(envelope);
       long key = FakeEnvelope.key(envelope);
-      versions.add(new Version(number, revision, now, type, length, 0, key, Optional.of(envelope)));
-      if (versions.size() > MAX_VERSIONS) {
+      versions.add(
+          new Version(
+              number, revision, now, type, length, 0, expiry(), key, Optional.of(envelope)));
+      exists = true;
+      long limit = Math.max(defaults.maxVersions(), metadata.settings().maxVersions());
+      while (versions.size() > (limit == 0 ? DEFAULT_VERSIONS : limit)) {
         versions.remove(0);
         Coverage.record(Scenario.VERSION_EVICTED);
       }
       return event();
     }
 
+    private long expiry() {
+      return LongStream.of(defaults.deleteAfter(), metadata.settings().deleteAfter())
+          .filter(duration -> duration > 0)
+          .map(duration -> now + duration)
+          .min()
+          .orElse(0);
+    }
+
+    private Version deletedIfExpired(Version version) {
+      if (version.expiresAt() == 0 || now < version.expiresAt()) {
+        return version;
+      }
+      Coverage.record(Scenario.VERSION_EXPIRED);
+      return version.withTimes(version.expiresAt(), 0);
+    }
+
+    private void configure(Configure configure) throws Rejection {
+      ValueMetadata.Update update = configure.update();
+      require(exists || !update.isPatch(), RefusalCode.VALUE_UNKNOWN, name);
+      requirePermission(configure.permitted());
+      SortedMap<String, String> custom = new TreeMap<>(update.custom().orElse(metadata.custom()));
+      if (update.isPatch()) {
+        metadata.custom().forEach(custom::putIfAbsent);
+        custom.values().removeIf(String::isEmpty);
+      }
+      ValueSettings old = metadata.settings();
+      ValueSettings settings =
+          new ValueSettings(
+              update.settings().maxVersions().orElse(old.maxVersions()),
+              update.settings().casRequired().orElse(old.casRequired()),
+              update.settings().deleteAfter().orElse(old.deleteAfter()));
+      metadata = new ValueMetadata(settings, custom, metadata.createdAt(), now);
+      exists = true;
+    }
+
     private Event delete(Delete delete) throws Rejection {
       requireCondition(delete.condition());
-      boolean exists = delete.withHistory() ? !versions.isEmpty() : etag(versions) != 0;
-      require(exists, RefusalCode.VALUE_UNKNOWN, name);
-      Event event = mark(Mark.Kind.DELETE, List.of(newest(versions).number()));
+      require(delete.withHistory() ? exists : etag(versions) != 0, RefusalCode.VALUE_UNKNOWN, name);
+      Event event =
+          versions.isEmpty() ? event() : mark(Mark.Kind.DELETE, List.of(newest(versions).number()));
       if (delete.withHistory()) {
         versions.clear();
+        exists = false;
       }
       return event;
     }
 
     private Event undo(Undo undo) throws Rejection {
-      requireCondition(undo.condition());
+      requireConditionToStore(undo.condition());
       require(!versions.isEmpty(), RefusalCode.VALUE_UNKNOWN, name);
       int index = versions.size() - (newest(versions).isLive() ? 2 : 1);
       require(
@@ -188,9 +282,12 @@ final class ValuesModel {
 
     private Version marked(Version version, Mark.Kind kind) {
       return switch (kind) {
-        case DELETE -> version.isLive() ? version.withDeletedAt(now) : version;
-        case RESTORE -> version.withDeletedAt(0);
-        case DESTROY -> version.withCiphertext(version.key(), Optional.empty());
+        case DELETE -> version.isLive() ? version.withTimes(now, 0) : version;
+        case RESTORE -> version.ciphertext().isPresent() ? version.withTimes(0, expiry()) : version;
+        case DESTROY ->
+            version
+                .withTimes(version.deletedAt(), 0)
+                .withCiphertext(version.key(), Optional.empty());
       };
     }
 
@@ -209,6 +306,17 @@ final class ValuesModel {
           }
         }
       }
+    }
+
+    private void requirePermission(Permitted permitted) throws Rejection {
+      require(exists || permitted.create(), RefusalCode.CREATE_DENIED, name);
+      require(!exists || permitted.update(), RefusalCode.UPDATE_DENIED, name);
+    }
+
+    private void requireConditionToStore(Condition condition) throws Rejection {
+      boolean isRequired = defaults.casRequired() || metadata.settings().casRequired();
+      require(!isRequired || condition.revision() >= 0, RefusalCode.CONDITION_REQUIRED, name);
+      requireCondition(condition);
     }
 
     private void requireCondition(Condition condition) throws Rejection {
@@ -230,7 +338,11 @@ final class ValuesModel {
     }
 
     private Event event() {
-      return new Event(revision, name, newest(versions).number(), !newest(versions).isLive());
+      return new Event(
+          revision,
+          valueName,
+          versions.isEmpty() ? 0 : newest(versions).number(),
+          etag(versions) == 0);
     }
   }
 
@@ -240,7 +352,7 @@ final class ValuesModel {
 
     List<DekId> keysInUse =
         values.values().stream()
-            .flatMap(List::stream)
+            .flatMap(value -> value.versions().stream())
             .filter(version -> version.ciphertext().isPresent())
             .map(version -> new DekId(version.key()))
             .toList();
@@ -251,9 +363,10 @@ final class ValuesModel {
             keysInUse.stream().collect(Collectors.groupingBy(key -> key, Collectors.counting())));
   }
 
-  private static Map<String, List<Version>> storedValues(State state) {
-    Map<String, List<Version>> stored = new TreeMap<>();
-    for (ValueTable.Listed value : state.values().list("", "", Integer.MAX_VALUE).items()) {
+  private static Map<ValueName, Value> storedValues(State state) {
+    Map<ValueName, Value> stored = new HashMap<>();
+    for (ValueTable.Listed value :
+        state.values().listAll(Optional.empty(), Integer.MAX_VALUE).items()) {
       List<Version> versions = new ArrayList<>();
       for (ValueVersion version : value.history().versions()) {
         Optional<Bytes> ciphertext = state.values().envelope(value.name(), version);
@@ -266,10 +379,11 @@ final class ValuesModel {
                 version.type(),
                 version.length(),
                 version.deletedAt(),
+                version.expiresAt(),
                 version.key().value(),
                 ciphertext));
       }
-      stored.put(value.name().value(), versions);
+      stored.put(value.name(), new Value(value.history().metadata(), versions));
     }
     return stored;
   }
@@ -279,8 +393,7 @@ final class ValuesModel {
     for (ChangeTable.ChangeSet changed : state.changes().after(0).items()) {
       assertThat(changed.values()).as("events of one revision").isNotEmpty();
       for (ChangedValue value : changed.values()) {
-        stored.add(
-            new Event(changed.revision(), value.name().value(), value.version(), value.deleted()));
+        stored.add(new Event(changed.revision(), value.name(), value.version(), value.deleted()));
       }
     }
     return stored;

@@ -41,8 +41,8 @@ class ValueChangeTest {
   }
 
   @Test
-  void a_mark_is_limited_to_10_versions() {
-    assertLimit(10, count -> new Mark(NAME, Mark.Kind.DELETE, nCopies(count, 1L)));
+  void a_mark_is_limited_to_100_versions() {
+    assertLimit(100, count -> new Mark(NAME, Mark.Kind.DELETE, nCopies(count, 1L)));
   }
 
   @ParameterizedTest

@@ -14,12 +14,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ValueHistoryTest {
   private static final DekId KEY = new DekId(7);
+  private static final ValueMetadata METADATA = ValueHistory.empty(1).metadata();
 
   @Test
-  void a_history_must_have_1_to_10_versions() {
-    assertThatIllegalArgumentException().isThrownBy(() -> history());
+  void a_history_must_not_exceed_100_versions() {
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> new ValueHistory(nCopies(11, version(1))));
+        .isThrownBy(() -> new ValueHistory(METADATA, nCopies(101, version(1))));
   }
 
   @Test
@@ -27,7 +27,7 @@ class ValueHistoryTest {
     ValueHistory history = history(version(1));
 
     for (int number = 2; number <= 12; number++) {
-      history = history.with(version(number));
+      history = history.with(version(number), 10);
     }
 
     assertThat(history.versions()).hasSize(10).startsWith(version(3)).endsWith(version(12));
@@ -46,7 +46,7 @@ class ValueHistoryTest {
     "5, false, RESTORE, 0, false, true",
     "5, false, DESTROY, 5, true,  false",
     "0, true,  DELETE,  0, true,  false",
-    "5, true,  RESTORE, 0, true,  false",
+    "5, true,  RESTORE, 5, true,  false",
     "5, true,  DESTROY, 5, true,  false"
   })
   void a_deletion_can_be_undone_but_a_destruction_cannot(
@@ -58,7 +58,7 @@ class ValueHistoryTest {
       boolean readable) {
     ValueHistory history = history(version(1), version(2, deletedAt, destroyed, KEY));
 
-    ValueHistory marked = history.marked(mark, List.of(2L, 3L), 9);
+    ValueHistory marked = history.marked(mark, List.of(2L, 3L), 9, ValueSettings.UNSET);
 
     ValueVersion expected = version(2, expectedDeletedAt, expectedDestroyed, KEY);
     assertThat(marked).isEqualTo(history(version(1), expected));
@@ -74,7 +74,7 @@ class ValueHistoryTest {
   }
 
   private static ValueHistory history(ValueVersion... versions) {
-    return new ValueHistory(List.of(versions));
+    return new ValueHistory(METADATA, List.of(versions));
   }
 
   private static ValueVersion version(long number) {
@@ -82,6 +82,6 @@ class ValueHistoryTest {
   }
 
   private static ValueVersion version(long number, long deletedAt, boolean destroyed, DekId key) {
-    return new ValueVersion(number, 100 + number, 1, deletedAt, destroyed, key, 3, "text/plain");
+    return new ValueVersion(number, 100 + number, 1, deletedAt, 0, destroyed, key, 3, "text/plain");
   }
 }

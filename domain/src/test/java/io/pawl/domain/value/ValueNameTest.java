@@ -19,14 +19,14 @@ class ValueNameTest {
   void a_name_round_trips_through_utf_8(String value) {
     ValueName name = new ValueName(value);
 
-    assertThat(read(name.utf8())).isEqualTo(new Decoded.Value<>(name));
+    assertThat(read(name.toBytes().suffix(Long.BYTES))).isEqualTo(new Decoded.Value<>(name));
     assertThat(name).hasToString(value);
   }
 
   /** The limit counts bytes, not characters. */
   @Test
   void a_name_must_be_1_to_512_bytes_long() {
-    assertThat(new ValueName("é".repeat(256)).utf8().length()).isEqualTo(ValueName.MAX_LENGTH);
+    assertThat(ValueName.validate("é".repeat(256))).isEmpty();
     assertThat(ValueName.validate("a".repeat(512))).isEmpty();
     assertRejected("", "The name is empty.");
     assertRejected("a".repeat(513), "The name is 513 bytes long. The limit is 512.");
@@ -37,6 +37,12 @@ class ValueNameTest {
   @ValueSource(strings = {"a\nb", "\u0000", "\u001f", "\u007f", "\u009f"})
   void control_characters_are_rejected(String value) {
     assertRejected(value, "The name contains a line break or another control character.");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/", "/a", "a/", "a//b", "é/"})
+  void an_empty_segment_is_rejected(String value) {
+    assertRejected(value, "The name starts or ends with a slash, or contains two in a row.");
   }
 
   /** UTF-8 encodes every lone surrogate as a question mark, so distinct names would collide. */

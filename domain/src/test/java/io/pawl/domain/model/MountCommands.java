@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.model;
+
+import static net.jqwik.api.Arbitraries.frequencyOf;
+import static net.jqwik.api.Combinators.combine;
+
+import io.pawl.domain.Command;
+import io.pawl.domain.mount.Mount;
+import io.pawl.domain.value.ValueSettings;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Tuple;
+
+/** Generates changes to mounts. */
+final class MountCommands {
+  private MountCommands() {}
+
+  static Arbitrary<Template<Command>> changes() {
+    // Some paths contain others, and one is only a prefix of another's name.
+    Arbitrary<String> paths = Arbitraries.of("secret/", "secret/a/", "a/", "a/b/", "a/c/", "ab/");
+    Arbitrary<Mount> mounts =
+        combine(paths, Arbitraries.of(Mount.Type.KV1, Mount.Type.KV2), Arbitraries.of(0L, 3L))
+            .as(
+                (path, type, number) ->
+                    new Mount(
+                        path,
+                        0,
+                        type,
+                        new Mount.Settings("", number, 0, new ValueSettings(number, false, 0))));
+    return frequencyOf(
+        Tuple.of(3, mounts.map(mount -> Template.<Command>constant(new Command.AddMount(mount)))),
+        Tuple.of(3, mounts.map(MountCommands::tune)),
+        Tuple.of(2, paths.map(path -> Template.<Command>constant(new Command.RemoveMount(path)))),
+        Tuple.of(3, Arbitraries.of(0, 1, 9).map(MountCommands::sweep)));
+  }
+
+  private static Template<Command> tune(Mount tuned) {
+    return model -> {
+      long id = model.mounts.get(tuned.path()).map(Mount::id).orElse(0L);
+      return new Command.TuneMount(new Mount(tuned.path(), id, tuned.type(), tuned.settings()));
+    };
+  }
+
+  /** If no mount has been removed, this sweeps the default one, which must have no effect. */
+  private static Template<Command> sweep(int limit) {
+    return model -> {
+      long mount = model.mounts.firstUnswept().orElse(0L);
+      return new Command.SweepMount(mount, model.values.keysOf(mount).limit(limit).toList());
+    };
+  }
+}
