@@ -103,19 +103,24 @@ public final class Acl {
     return wildcards.stream().filter(match -> match.rule().pattern().matches(path));
   }
 
-  /** Whether any rule grants anything in a directory, whose name ends with a slash. */
+  /**
+   * Whether the ACL grants anything in a directory, whose name ends with a slash. This is Vault's
+   * test for revealing a mount. It is approximate, and never decides access to what is inside.
+   */
   public boolean reachesInto(String directory) {
     return isRoot()
-        || Stream.concat(exact.values().stream(), wildcards.stream())
-            .map(Match::rule)
-            .filter(rule -> !rule.capabilities().contains(Capability.DENY))
-            .anyMatch(rule -> rule.pattern().reachesInto(directory));
+        || Stream.concat(
+                matches(directory, Capability.LIST).limit(1),
+                all().filter(match -> match.rule().pattern().reachesInto(directory)))
+            .anyMatch(match -> match.rule().capabilities().stream().anyMatch(match::grants));
+  }
+
+  private Stream<Match> all() {
+    return Stream.concat(exact.values().stream(), wildcards.stream());
   }
 
   /** Roughly the memory that this ACL takes, in bytes. */
   public int footprint() {
-    return Stream.concat(exact.values().stream(), wildcards.stream())
-        .mapToInt(match -> 256 + 2 * match.rule().pattern().text().length())
-        .sum();
+    return all().mapToInt(match -> 256 + 2 * match.rule().pattern().text().length()).sum();
   }
 }

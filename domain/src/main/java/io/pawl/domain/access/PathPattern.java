@@ -37,14 +37,17 @@ public record PathPattern(String text) {
     return isPrefix() ? end >= 0 : end == path.length();
   }
 
-  /** Whether the pattern matches any path in a directory, whose name ends with a slash. */
+  /**
+   * Whether the pattern spells out a directory, whose name ends with a slash, or matches its name
+   * with a segment wildcard.
+   */
   boolean reachesInto(String directory) {
     for (int slash = text.indexOf('/'); slash >= 0; slash = text.indexOf('/', slash + 1)) {
       if (consume(directory, slash + 1) == directory.length()) {
         return true;
       }
     }
-    return matches(directory);
+    return segmentWildcards() > 0 && matches(directory.substring(0, directory.length() - 1));
   }
 
   public boolean isExact() {
@@ -83,7 +86,9 @@ public record PathPattern(String text) {
     return IntStream.range(0, text.length()).filter(this::isSegmentWildcard).count();
   }
 
-  /** Once Vault suspects a segment wildcard, it ranks by the first plus sign, even a literal one. */
+  /**
+   * Once Vault suspects a segment wildcard, it ranks by the first plus sign, even a literal one.
+   */
   private int firstWildcard() {
     if (text.equals("+") || text.startsWith("+/") || text.contains("/+")) {
       return text.indexOf('+');

@@ -147,12 +147,24 @@ class AclTest {
     "a/b/, true",
     "+/b/c, true",
     "a*, true",
-    "a/b, false",
+    "a/b, true",
+    "a/c, false",
     "a/bc/*, false"
   })
-  void a_rule_reaches_into_a_directory_if_it_matches_a_path_there(String pattern, boolean reaches) {
+  void a_rule_reaches_into_a_directory_if_it_matches_it_or_a_path_there(
+      String pattern, boolean reaches) {
     assertThat(acl(Rule.of(pattern, LIST)).reachesInto("a/b/")).isEqualTo(reaches);
     assertThat(acl(Rule.of(pattern, DENY)).reachesInto("a/b/")).isFalse();
+    assertThat(acl(Rule.of(pattern)).reachesInto("a/b/")).isFalse();
+  }
+
+  /** Observed on Vault 2.0.1. */
+  @ParameterizedTest
+  @CsvSource({"*, a*, false", "a*, a/, false", "*, a/*, true", "a/b, *, true", "+, a/, true"})
+  void a_denial_hides_a_directory_only_from_a_plain_prefix_that_it_overrides(
+      String granted, String denied, boolean reaches) {
+    assertThat(acl(Rule.of(granted, READ), Rule.of(denied, DENY)).reachesInto("a/"))
+        .isEqualTo(reaches);
   }
 
   /** Puts each rule in a policy of its own. */
