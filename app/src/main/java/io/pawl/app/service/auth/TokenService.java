@@ -102,7 +102,7 @@ public record TokenService(Entropy entropy) {
             context -> {
               boolean hasSudo = context.permits(Permission.on(path, Capability.SUDO));
               checkArgument(
-                  hasSudo || !(mayBeChild && request.isOrphan()),
+                  hasSudo || !request.isOrphan(),
                   "root or sudo privileges required to create orphan token.");
               checkArgument(
                   hasSudo || request.period() == 0,

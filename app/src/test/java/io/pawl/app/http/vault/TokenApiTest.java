@@ -123,6 +123,7 @@ final class TokenApiTest {
         .forEach(
             (field, value) -> {
               plain.post(CREATE, field, value).expect(400);
+              plain.post(CREATE + "-orphan", field, value).expect(400);
               sudo.post(CREATE, field, value).expect(200);
             });
     sudo.post(CREATE, "policies", " ROOT ").expect(400, "root tokens may not be created");
