@@ -120,6 +120,12 @@ public final class VaultApi {
       // Vault sends no body here, and its CLI shows the difference.
       return Response.of(404);
     }
+    if (sentinel == Sentinel.NAME_MALFORMED
+        && call.method().equals("GET")
+        && call.path().endsWith("/")) {
+      // Vault only refuses to write such a name.
+      return Response.json(404, new Errors(List.of()));
+    }
     String message = String.valueOf(fault.getMessage());
     List<String> errors =
         switch (sentinel) {

@@ -129,6 +129,13 @@ final class KvApiTest {
     operator.post("sys/mounts/old/tune", "options", Map.of("version", "1")).expect(400);
   }
 
+  @Test
+  void reading_a_directory_as_a_secret_finds_nothing() {
+    put(1);
+
+    operator.get("secret/data/a/").expect(404, "{\"errors\":[]}");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"a/", "a//b", "/a", "a%2F%2Fb"})
   void a_name_with_an_empty_segment_cannot_be_written(String name) {
