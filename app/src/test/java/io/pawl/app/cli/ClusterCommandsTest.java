@@ -4,6 +4,9 @@ package io.pawl.app.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.cli.command.Console;
+import io.pawl.app.client.ClientSettings;
+import io.pawl.app.client.PawlClient;
+import io.pawl.app.client.ValueApi;
 import io.pawl.app.demo.LocalCluster;
 import io.pawl.app.serve.TestHttpClient;
 import java.io.ByteArrayInputStream;
@@ -91,6 +94,32 @@ final class ClusterCommandsTest {
 
     pawl("delete", "app/b", "--history");
     assertThat(pawl("undo", "app/b").err()).startsWith("VALUE_UNKNOWN: ");
+  }
+
+  @Test
+  void the_commands_for_values_can_address_another_mount() {
+    int port = ClientSettings.of(cluster.addresses()).members().get(0).getPort();
+    new TestHttpClient(port, null).send("POST", "/v1/sys/mounts/team", "{\"type\": \"kv-v2\"}");
+    put("m/a", "one", "--mount", "team");
+    put("m/a", "two", "--mount", "team/", "--if-version", "1");
+    pawl("undo", "m/a", "--mount", "team");
+
+    assertThat(pawl("get", "m/a", "--mount", "team").out()).isEqualTo("one");
+    assertThat(pawl("get", "m/a").err()).startsWith("VALUE_UNKNOWN: ");
+    assertThat(pawl("get", "m/a", "--mount", "none").err()).startsWith("MOUNT_UNKNOWN: ");
+    assertThat(pawl("exec", "--mount=team", "--env=A=m/a", "true").code()).isZero();
+    try (PawlClient client = PawlClient.connect(cluster.addresses())) {
+      PawlClient team = client.inMount("team");
+      long revision = team.apply(List.of(ValueApi.Change.delete("m/a"))).orThrow().revision();
+      assertThat(team.watch("m/", revision - 1).findFirst())
+          .contains(new PawlClient.Event(revision, "m/a", 3, true));
+    }
+
+    pawl("allow", "carol", "read", "m/", "--mount", "team");
+    assertThat(pawl("deny", "carol", "--mount", "team").err()).contains("requires a PREFIX");
+    assertThat(pawl("access", "carol").out()).contains("team/data/m/*");
+    pawl("deny", "carol", "m/", "--mount", "team");
+    assertThat(pawl("access", "carol").out()).contains("no rules");
   }
 
   @Test

@@ -145,6 +145,22 @@ final class ValueAccessTest {
   }
 
   @Test
+  void the_documented_rules_hide_a_subtree_from_both_apis() {
+    api.putPolicy(
+        "test",
+        Rule.of("secret/*", Capability.READ, Capability.LIST),
+        Rule.of("secret/data/app/private/*", Capability.DENY),
+        Rule.of("secret/metadata/app/private", Capability.DENY),
+        Rule.of("secret/metadata/app/private/*", Capability.DENY));
+    put("app/private/a", "app/private/sub/b");
+
+    client.get("values").expect(200, "[]");
+    client.get("values?prefix=app/private/").expect(403);
+    client.send("LIST", "secret/metadata/app/private", "").expect(403);
+    client.send("LIST", "secret/metadata/app/private/sub", "").expect(403);
+  }
+
+  @Test
   void an_idempotency_key_and_an_audit_record_are_scoped_by_the_mount() {
     operator.post("sys/mounts/team", "type", "kv-v2").expect(204);
     Client retrying = operator.withHeader("Idempotency-Key", "1-0123456789");
