@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.http.vault;
 
-
 import io.pawl.app.http.Call;
 import io.pawl.app.http.Response;
 import io.pawl.app.http.Routes;
@@ -18,6 +17,9 @@ record SysRoutes(StatusService status, Function<Member, String> urlOf) {
   private static final String SEAL_STATUS = "/v1/sys/seal-status";
   private static final String LEADER = "/v1/sys/leader";
   private static final String INIT = "/v1/sys/init";
+
+  /** Clients such as Terraform choose features by Vault's version, so Pawl's own would mislead. */
+  private static final String VERSION = "2.0.1+pawl";
 
   private record HealthResponse(
       boolean initialized, boolean sealed, boolean standby, String version) {}
@@ -55,7 +57,7 @@ record SysRoutes(StatusService status, Function<Member, String> urlOf) {
     boolean isAcceptable = health.isLeader() || VaultApi.isSet(call, "standbyok");
     return Response.json(
         !health.hasKeys() ? 503 : isAcceptable ? 200 : 429,
-        new HealthResponse(true, !health.hasKeys(), !health.isLeader(), health.status().version()));
+        new HealthResponse(true, !health.hasKeys(), !health.isLeader(), VERSION));
   }
 
   private static Response seal(StatusService.Health health) {
@@ -67,7 +69,7 @@ record SysRoutes(StatusService status, Function<Member, String> urlOf) {
             1,
             1,
             0,
-            self.version(),
+            VERSION,
             self.kekKind(),
             self.engine(),
             self.cluster().toString()));
