@@ -63,6 +63,7 @@ public final class Pawl extends PawlCommand {
           .put("init", MemberCommands.Init.class)
           .put("members", MemberCommands.Members.class)
           .put("backup", BackupCommand.class)
+          .put("import", ImportCommand.class)
           .put("snapshot", MemberCommands.Snapshot.class)
           .put("recover", MemberCommands.Recover.class)
           .put("keys", KeyCommands.Keys.class)

@@ -169,6 +169,11 @@ public enum Sentinel {
       ExitClass.USAGE,
       "A file or directory could not be read.",
       "Check the path, its permissions and the disk, then retry."),
+  IMPORT_INTERRUPTED(
+      ExitClass.UNKNOWN_OUTCOME,
+      "The import stopped, because Vault or Pawl could not serve a request.",
+      "Check that both are reachable and that Vault is unsealed. Then run `pawl import vault`"
+          + " again, which resumes where it stopped."),
   OUTPUT_FAILED(
       ExitClass.UNKNOWN_OUTCOME,
       "The command's output could not be written completely.",

@@ -311,6 +311,11 @@ public final class PawlClient implements AutoCloseable {
     return new ClusterAdmin(this, transport);
   }
 
+  /** Returns the client for Vault's API. */
+  public VaultApiClient vaultApi() {
+    return new VaultApiClient(transport);
+  }
+
   /** Closes all watches. Subsequent requests throw {@link IllegalStateException}. */
   @Override
   public void close() {

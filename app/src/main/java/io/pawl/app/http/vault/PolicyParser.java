@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * block      "{" { "capabilities" "=" "[" STRING, ... "]" | ("policy" | "comment") "=" STRING } "}"
  * </pre>
  */
-final class PolicyParser {
+public final class PolicyParser {
   private static final Pattern SPACE =
       Pattern.compile("(?:\\s++|#.*+|//.*+|/\\*(?s:.*?)\\*/)*+", Pattern.UNIX_LINES);
   private static final Pattern STRING = Pattern.compile("\"(?:[^\"\\\\\\n]++|\\\\.)*+\"");
@@ -66,7 +66,7 @@ final class PolicyParser {
   }
 
   /** Throws an {@link IllegalArgumentException} or a {@link Fault} that says what is wrong. */
-  static Policy parse(PolicyName name, String source) {
+  public static Policy parse(PolicyName name, String source) {
     // Checks the length before any work is done.
     PolicyParser parser = new PolicyParser(new Policy(name, source, List.of()).source());
     if (source.stripLeading().startsWith("{")) {

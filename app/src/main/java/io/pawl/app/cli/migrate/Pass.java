@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.cli.migrate;
+
+import io.pawl.app.cli.migrate.Finding.Status;
+import io.pawl.app.client.VaultApiClient;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** One pass over what Vault holds. It decides whether a difference is written or only reported. */
+public record Pass(
+    VaultApiClient vault, VaultApiClient pawl, Mode mode, Consumer<Finding> findings) {
+  /** What a pass may change in Pawl. No pass changes Vault. */
+  public enum Mode {
+    COMPARE,
+    COPY_MISSING,
+    OVERWRITE
+  }
+
+  /** Compares something that has no versions. */
+  static <T> Status compare(Optional<T> copy, T original) {
+    return copy.map(it -> it.equals(original) ? Status.IDENTICAL : Status.DIFFERENT)
+        .orElse(Status.MISSING);
+  }
+
+  /** Runs {@code copy} if the status and the mode call for it, and reports the outcome. */
+  void reconcile(String path, Status status, Runnable copy) {
+    if ((status == Status.MISSING && mode != Mode.COMPARE)
+        || (status == Status.DIFFERENT && mode == Mode.OVERWRITE)) {
+      copy.run();
+      report(Status.COPIED, path, "");
+    } else {
+      report(status, path, status == Status.DIFFERENT ? "--overwrite would replace it." : "");
+    }
+  }
+
+  /** Reports a refusal instead of throwing it, so that one path does not hold up the others. */
+  void attempt(String path, Runnable step) {
+    try {
+      step.run();
+    } catch (Fault e) {
+      if (e.sentinel() != Sentinel.INPUT_MALFORMED) {
+        throw e;
+      }
+      report(Status.FAILED, path, e.detail());
+    }
+  }
+
+  void report(Status status, String path, String detail) {
+    findings.accept(new Finding(status, path, detail));
+  }
+}

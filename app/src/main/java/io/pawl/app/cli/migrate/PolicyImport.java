@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.cli.migrate;
+
+import io.pawl.app.cli.migrate.Finding.Status;
+import io.pawl.app.http.vault.PolicyParser;
+import io.pawl.domain.access.PolicyName;
+import java.util.Map;
+import java.util.Set;
+
+/** Copies ACL policies verbatim. One that Pawl cannot enforce in full is not copied at all. */
+public record PolicyImport(Pass pass) {
+  private static final String POLICIES = "sys/policies/acl/";
+  private static final Set<String> BUILT_IN = Set.of("root", "default-ceiling");
+
+  public void run() {
+    pass.attempt(POLICIES, () -> pass.vault().list(POLICIES).forEach(this::visit));
+  }
+
+  private void visit(String name) {
+    String path = POLICIES + name;
+    if (BUILT_IN.contains(name)) {
+      pass.report(Status.SKIPPED, path, "It is built into Vault.");
+    } else if (name.equals(PolicyName.DEFAULT.value())) {
+      pass.report(
+          Status.SKIPPED, path, "Pawl has its own. Copy any rules that you added, above all deny.");
+    } else if (name.startsWith(PolicyName.OWN)) {
+      pass.report(Status.SKIPPED, path, "In Pawl, this name would grant access to a principal.");
+    } else {
+      pass.attempt(
+          path, () -> pass.vault().read(path).ifPresent(it -> copy(name, it.string("policy"))));
+    }
+  }
+
+  private void copy(String name, String source) {
+    String path = POLICIES + name;
+    try {
+      // Parsed here, so that a dry run reports what Pawl would refuse.
+      var unused = PolicyParser.parse(PolicyName.parse(name), source);
+    } catch (IllegalArgumentException e) {
+      pass.report(Status.FAILED, path, String.valueOf(e.getMessage()));
+      return;
+    }
+    pass.reconcile(
+        path,
+        Pass.compare(pass.pawl().read(path).map(policy -> policy.string("policy")), source),
+        () -> pass.pawl().write(path, Map.of("policy", source)));
+  }
+}
