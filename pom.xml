@@ -62,7 +62,7 @@
 
     <pawl.app.forks>2</pawl.app.forks>
     <!-- Tests with these tags are slow, and run only in the profile of the same name. -->
-    <pawl.excluded.tags>faults,fuzz</pawl.excluded.tags>
+    <pawl.excluded.tags>clients,faults,fuzz</pawl.excluded.tags>
     <pawl.included.tags/>
     <pawl.jqwik.tries>100</pawl.jqwik.tries>
   </properties>
@@ -441,6 +441,16 @@
         <pawl.app.forks>1</pawl.app.forks>
         <pawl.excluded.tags/>
         <pawl.included.tags>faults</pawl.included.tags>
+      </properties>
+    </profile>
+
+    <!-- Runs only the tests with real clients. See docs/testing.md for the programs they need. -->
+    <profile>
+      <id>clients</id>
+      <properties>
+        <pawl.app.forks>1</pawl.app.forks>
+        <pawl.excluded.tags/>
+        <pawl.included.tags>clients</pawl.included.tags>
       </properties>
     </profile>
 

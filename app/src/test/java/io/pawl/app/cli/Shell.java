@@ -3,11 +3,14 @@ package io.pawl.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -17,12 +20,36 @@ import java.util.stream.Collectors;
  * pawl}.
  *
  * @param home the working directory
+ * @param environment additional environment variables
  */
-record Shell(Path home) {
+public record Shell(Path home, Map<String, String> environment) {
   private static final Pattern BLOCK = Pattern.compile("(?s)\n```\n(.*?)```\n");
+  private static final long TIMEOUT_MINUTES = 10;
+
+  Shell(Path home) {
+    this(home, Map.of());
+  }
+
+  /** A running script. Closing it kills the script and the processes that it started. */
+  public record Job(Process process, Path log) implements AutoCloseable {
+    /** Returns the combined output so far. */
+    public String output() {
+      try {
+        return Files.readString(log);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+
+    @Override
+    public void close() {
+      process.descendants().forEach(ProcessHandle::destroyForcibly);
+      process.destroyForcibly().onExit().join();
+    }
+  }
 
   /** Runs the code blocks of a page in docs/ as one script, and stops its background jobs. */
-  String runPage(String page) throws IOException, InterruptedException {
+  String runPage(String page) throws IOException {
     String commands =
         BLOCK
             .matcher(Files.readString(Path.of("..", "docs", page)))
@@ -33,7 +60,37 @@ record Shell(Path home) {
   }
 
   /** Runs a script, asserts that it succeeds, and returns its combined output. */
-  String run(String script) throws IOException, InterruptedException {
+  @CanIgnoreReturnValue
+  public String run(String script) {
+    try (Job job = start(script)) {
+      boolean exited = job.process().waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES);
+      assertThat(exited && job.process().exitValue() == 0).as(job::output).isTrue();
+      return job.output();
+    } catch (InterruptedException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** Starts a script without waiting for it. */
+  public Job start(String script) {
+    try {
+      installPawl();
+      Path log = Files.createTempFile(home, "output", "");
+      ProcessBuilder bash =
+          new ProcessBuilder("bash", "-c", script)
+              .directory(home.toFile())
+              .redirectErrorStream(true)
+              .redirectOutput(log.toFile());
+      bash.environment().keySet().removeIf(name -> name.startsWith("VAULT_"));
+      bash.environment().putAll(environment);
+      bash.environment().merge("PATH", home.toString(), (path, own) -> own + ":" + path);
+      return new Job(bash.start(), log);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private void installPawl() throws IOException {
     Path pawl = home.resolve("pawl");
     Files.writeString(
         pawl,
@@ -43,22 +100,5 @@ record Shell(Path home) {
                 System.getProperty("java.class.path"),
                 Pawl.class.getName()));
     Files.setPosixFilePermissions(pawl, PosixFilePermissions.fromString("rwx------"));
-    Path output = home.resolve("output");
-    ProcessBuilder bash =
-        new ProcessBuilder("bash", "-c", script)
-            .directory(home.toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(output.toFile());
-    bash.environment().merge("PATH", home.toString(), (path, own) -> own + ":" + path);
-    assertThat(bash.start().waitFor()).as(() -> read(output)).isZero();
-    return read(output);
-  }
-
-  private static String read(Path file) {
-    try {
-      return Files.readString(file);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }
