@@ -3,11 +3,13 @@ package io.pawl.app.cli.offline;
 
 import io.pawl.adapters.ratis.sealed.StoredLog;
 import io.pawl.app.kek.KekSource;
+import io.pawl.domain.Command;
 import io.pawl.domain.Command.Write;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.ValueTable;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.login.LoginChange;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.value.ValueChange;
 import io.pawl.domain.value.ValueChange.Put;
@@ -123,6 +125,11 @@ record EnvelopeSearch(
           onEnvelope(reencrypt.envelope(), location);
         }
       }
+    } else if (part.content() instanceof Proposal proposal
+        && proposal.command() instanceof Command.ChangeLogins logins
+        && logins.change() instanceof LoginChange.Configure configure) {
+      String location = "login secret, %s in %s".formatted(part.location(), file);
+      configure.secret().ifPresent(envelope -> onEnvelope(envelope, location));
     }
   }
 
