@@ -122,6 +122,7 @@ public class DomainArbitraries extends DomainContextBase {
         Tuple.of(1, policyChanges()),
         Tuple.of(1, mountChanges()),
         Tuple.of(1, Arbitraries.just(new Command.Noop())),
+        Tuple.of(2, ProviderLogins.changes(envelopes())),
         Tuple.of(1, bootstraps(Arbitraries.just(Incarnation.ABSENT), unrecorded())),
         Tuple.of(1, bootstraps(presentIncarnations(), recorded())),
         Tuple.of(1, rotations(Arbitraries.just(Incarnation.ABSENT), unrecorded())),
