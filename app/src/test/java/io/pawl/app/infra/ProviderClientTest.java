@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("faults")
 class ProviderClientTest extends ProviderFixture {
   private static CompletableFuture<ProviderClient.Reply> get(Endpoint endpoint) {
     return CLIENT.send(endpoint, HttpRequest.Builder::GET);
@@ -73,7 +74,6 @@ class ProviderClientTest extends ProviderFixture {
   }
 
   @Test
-  @Tag("faults")
   void the_timeout_covers_the_queue_and_the_body_and_frees_every_permit() {
     ProviderClient impatient = new ProviderClient(Runnable::run, Duration.ofSeconds(3));
     Endpoint slow = provider.endpoint("/slow");
@@ -98,7 +98,6 @@ class ProviderClientTest extends ProviderFixture {
   }
 
   @Test
-  @Tag("faults")
   void requests_beyond_the_limit_wait_without_delaying_other_providers() {
     int limit = ProviderClient.MAX_CONCURRENT_REQUESTS;
     CountDownLatch released = new CountDownLatch(1);
