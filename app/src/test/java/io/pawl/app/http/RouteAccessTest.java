@@ -150,6 +150,8 @@ final class RouteAccessTest {
     mount("auth/taken", "jwt");
     mount("auth/approle", "approle");
     connection(0, Sender.OPERATOR).send("POST", "/v1/auth/approle/role/web", "");
+    mount("auth/jwt", "jwt");
+    mount("auth/kubernetes", "kubernetes");
   }
 
   private static void mount(String path, String type) {
