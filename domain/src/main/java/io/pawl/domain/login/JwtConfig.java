@@ -11,7 +11,10 @@ import java.util.stream.Stream;
  * Which JWTs a mount trusts, whatever the role.
  *
  * <pre>
- * {@link SigningKeys} | bound_issuer | default_role
+ * config    keys | bound_issuer | default_role
+ * keys      static 1     count u16 | pems
+ *           jwks 2       url | ca_pem
+ *           discovery 3  url | ca_pem
  * </pre>
  *
  * @param boundIssuer if it is empty, discovery requires its own issuer, and other sources any

@@ -12,7 +12,7 @@ import java.util.Optional;
  * The cluster that reviews a mount's service account tokens.
  *
  * <pre>
- * {@link Endpoint} | has_reviewer u8 | ignores_local_pod u8
+ * url | ca_pem | has_reviewer u8 | ignores_local_pod u8
  * </pre>
  *
  * @param hasReviewer whether the configuration has a reviewer token, which is its secret

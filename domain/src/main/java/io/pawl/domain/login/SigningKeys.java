@@ -5,13 +5,7 @@ import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import java.util.List;
 
-/**
- * The source of the public keys that may sign a JWT. The JWT itself is never such a source.
- *
- * <pre>
- * static 1 | count u16 | pems    or    jwks 2 | {@link Endpoint}    or    discovery 3 | {@link Endpoint}
- * </pre>
- */
+/** The source of the public keys that may sign a JWT. The JWT itself is never such a source. */
 public sealed interface SigningKeys {
   ByteWriter writeTo(ByteWriter out);
 
