@@ -12,6 +12,7 @@ import io.pawl.app.tls.Credentials;
 import io.pawl.app.tls.TestCa;
 import io.pawl.domain.login.Endpoint;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +40,7 @@ public final class TestProvider implements AutoCloseable {
   public TestProvider(Path directory) throws IOException {
     TestCa ca = new TestCa(directory, "provider-ca");
     caPem = Files.readString(ca.file());
-    server = HttpsServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.setHttpsConfigurator(
         new HttpsConfigurator(Credentials.of(ca.issueForServer("provider")).context()));
     server.setExecutor(threads);
