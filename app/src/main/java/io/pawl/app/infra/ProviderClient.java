@@ -112,7 +112,6 @@ public final class ProviderClient {
   }
 
   /** However the reply completes, the request leaves the queue or gives up its permit. */
-  @SuppressWarnings("FutureReturnValueIgnored") // Every outcome is reported through the reply.
   private CompletableFuture<Reply> inTurn(Endpoint to, Pool pool, HttpRequest request) {
     CompletableFuture<Reply> reply =
         new CompletableFuture<Reply>().orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS);
@@ -131,7 +130,6 @@ public final class ProviderClient {
   }
 
   /** Canceling the result closes the connection, unless the response is complete. */
-  @SuppressWarnings("FutureReturnValueIgnored") // Every outcome is reported through the reply.
   private static CompletableFuture<?> exchange(
       Endpoint to, HttpClient client, HttpRequest request, CompletableFuture<Reply> reply) {
     ByteArrayOutputStream body = new ByteArrayOutputStream();
