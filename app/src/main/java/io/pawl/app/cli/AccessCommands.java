@@ -172,7 +172,7 @@ final class AccessCommands {
     @Parameters(
         index = "0",
         paramLabel = "PRINCIPAL",
-        description = "Name of the principal, or ID of a token.")
+        description = "Name of the principal, ID of a token, or role such as auth/approle/billing.")
     private String principal = "";
 
     @Parameters(

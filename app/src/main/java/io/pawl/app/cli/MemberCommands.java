@@ -262,7 +262,7 @@ final class MemberCommands {
     @Option(
         names = "--keep-tokens",
         description =
-            "Keep the backup's tokens valid, including any that were revoked after it was taken.")
+            "Keep the backup's tokens and secret IDs valid, including any that were revoked since.")
     private boolean keepTokens;
 
     /** A token in the environment belongs to another cluster, and the new one would reject it. */
