@@ -13,15 +13,16 @@ import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 
 /**
- * Encodes roles, login configurations and changes to them.
+ * Encodes roles, login configurations and changes to them. Each {@link Binding} and {@link
+ * LoginConfig} encodes its own fields.
  *
  * <pre>
  * change    put role 1     mount_id u64 | role
  *           delete role 2  mount_id u64 | name
  *           configure 3    mount_id u64 | config | has_secret u8 | if so: length u16 | envelope
  * role      name | count u8 | policies | omits_default u8 | ttl_ms u64 | max_ttl_ms u64
- *           | explicit_max_ttl_ms u64 | period_ms u64 | max_uses u64 | method u8 | {@link Binding}
- * config    method u8 | {@link LoginConfig}
+ *           | explicit_max_ttl_ms u64 | period_ms u64 | max_uses u64 | method u8 | binding
+ * config    method u8 | fields
  * strings   length u16 | UTF-8
  * </pre>
  */

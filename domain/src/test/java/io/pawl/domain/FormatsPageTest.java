@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain;
 
+import static io.pawl.domain.LoginFixtures.configure;
+import static io.pawl.domain.LoginFixtures.createSecretId;
+import static io.pawl.domain.LoginFixtures.deleteRole;
+import static io.pawl.domain.LoginFixtures.putRole;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.domain.Command.Register;
@@ -53,6 +57,14 @@ class FormatsPageTest {
     Token parent = TestState.token(0, 10, Optional.empty());
     state.execute(TestState.create(parent));
     state.execute(TestState.create(TestState.token(1, 10, Optional.of(parent))));
+    List.of(
+            putRole("web"),
+            createSecretId("a", 1),
+            deleteRole(),
+            putRole("web"),
+            createSecretId("a", 1),
+            configure())
+        .forEach(state::execute);
     // Triggers a cleanup, which writes its cursor.
     state.skipTo(StateMachine.RESULT_RETENTION + 999);
     state.apply(

@@ -2,8 +2,10 @@
 package io.pawl.domain;
 
 import io.pawl.domain.access.PolicyName;
+import io.pawl.domain.access.Token;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.KeyRingCodec;
+import io.pawl.domain.login.SecretId;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
@@ -42,6 +44,13 @@ public final class RowCodecs {
                   new ByteWriter(),
                   view.policies().get(new PolicyName(text(key.suffix(8)))).orElseThrow())
               .toBytes();
+      case "!role" ->
+          LoginCodec.write(new ByteWriter(), parse(row, LoginCodec::readRole)).toBytes();
+      case "!secret-id" -> {
+        Bytes digest = key.suffix(key.length() - Token.DIGEST_LENGTH);
+        SecretId secretId = parse(row, in -> SecretIdCodec.readSecretId(digest, in));
+        yield SecretIdCodec.write(new ByteWriter(), secretId).toBytes();
+      }
       case "!token" ->
           TokenCodec.write(new ByteWriter(), view.tokens().stored(key.suffix(7)).orElseThrow())
               .toBytes();

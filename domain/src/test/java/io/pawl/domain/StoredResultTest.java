@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain;
 
+import static io.pawl.domain.LoginFixtures.createSecretId;
+import static io.pawl.domain.LoginFixtures.putRole;
+import static io.pawl.domain.LoginFixtures.redeem;
 import static io.pawl.domain.TestState.RAFT;
 import static io.pawl.domain.TestState.STORAGE;
 import static io.pawl.domain.TestState.TIME;
@@ -160,6 +163,15 @@ class StoredResultTest {
       case TOKEN_TOO_DEEP -> empty("003f 0000000000000010", generations(17));
       case TOKENS_FULL ->
           sample(withFull("!token-bytes|app"), "0040 0000000004000000", create(TOKEN));
+      case ROLES_FULL -> sample(withFull("!login-bytes"), "0064 0000000004000000", putRole("web"));
+      case ROLE_ID_IN_USE -> empty("0065", putRole("web"), putRole("api"));
+      case ROLE_UNKNOWN -> empty("0066", createSecretId("a", 0));
+      case SECRET_ID_INVALID -> empty("006e", redeem("a"));
+      case SECRET_ID_EXISTS ->
+          empty("006f", putRole("web"), createSecretId("a", 0), createSecretId("a", 0));
+      case SECRET_IDS_FULL ->
+          sample(
+              withFullGroup(1000), "0070 0000000001000000", putRole("web"), createSecretId("a", 0));
       case POLICIES_FULL ->
           sample(
               withFull("!policy-bytes"),
@@ -282,6 +294,12 @@ class StoredResultTest {
   private static TestState withFull(String byteCounter) {
     TestState state = TestState.bootstrapped();
     state.putCounter(byteCounter, 64 << 20);
+    return state;
+  }
+
+  private static TestState withFullGroup(long group) {
+    TestState state = new TestState();
+    state.putCounter(Bytes.utf8("!secret-id-bytes|").concat(Rows.u64(group)), 16 << 20);
     return state;
   }
 

@@ -91,7 +91,11 @@ final class TestState implements OrderedBytes {
 
   /** Overwrites a counter, so that a test can reach a limit without storing that much. */
   void putCounter(String key, long value) {
-    rows.put(Bytes.utf8(key), Rows.u64(value));
+    putCounter(Bytes.utf8(key), value);
+  }
+
+  void putCounter(Bytes key, long value) {
+    rows.put(key, Rows.u64(value));
   }
 
   void change(Consumer<State> change) {

@@ -120,6 +120,7 @@ public class DomainArbitraries extends DomainContextBase {
         Tuple.of(4, registrations().map(Register::new)),
         Tuple.of(3, tokenChanges()),
         Tuple.of(1, policyChanges()),
+        Tuple.of(2, AppRoles.changes(tokenSpecs())),
         Tuple.of(1, mountChanges()),
         Tuple.of(1, Arbitraries.just(new Command.Noop())),
         Tuple.of(2, ProviderLogins.changes(envelopes())),

@@ -5,6 +5,8 @@ import io.pawl.domain.Command;
 import io.pawl.domain.Guard;
 import io.pawl.domain.access.TokenChange;
 import io.pawl.domain.fault.RefusalCode;
+import io.pawl.domain.login.LoginChange;
+import io.pawl.domain.login.SecretIdChange;
 import io.pawl.domain.value.ValueChange;
 import io.pawl.domain.writer.RegistrationOutcome;
 import java.util.ArrayList;
@@ -37,6 +39,8 @@ final class Coverage {
     RENEWAL_CAPPED,
     LAST_USE,
     TOKEN_SWEPT,
+    SECRET_ID_USED_UP,
+    SECRET_ID_SWEPT,
     FUTURE_ID,
     FORGOTTEN_ID,
     RETRY_OF_SUCCESS,
@@ -66,11 +70,15 @@ final class Coverage {
                 RefusalCode.MOUNTS_FULL,
                 RefusalCode.METADATA_TOO_LARGE,
                 RefusalCode.TOKENS_FULL,
+                RefusalCode.ROLES_FULL,
+                RefusalCode.SECRET_IDS_FULL,
                 RefusalCode.POLICIES_FULL)));
     Stream.of(
             Command.class,
             ValueChange.class,
             TokenChange.class,
+            LoginChange.class,
+            SecretIdChange.class,
             Guard.class,
             RegistrationOutcome.Accepted.class)
         .forEach(type -> Collections.addAll(required, type.getPermittedSubclasses()));

@@ -38,6 +38,7 @@ final class Model {
   final ValuesModel values = new ValuesModel(keys);
   final TokensModel tokens = new TokensModel();
   final MountsModel mounts = new MountsModel();
+  final LoginsModel logins = new LoginsModel(tokens);
   final PoliciesModel policies = new PoliciesModel();
 
   private final List<Proposal> history = new ArrayList<>();
@@ -128,6 +129,11 @@ final class Model {
       keys.rewrap(rewrap);
     } else if (command instanceof Command.ChangeTokens change) {
       tokens.change(change.change());
+    } else if (command instanceof Command.ChangeLogins change) {
+      logins.change(change.change());
+      rulesVersion = next;
+    } else if (command instanceof Command.ChangeSecretIds change) {
+      logins.change(change.change(), next);
     } else if (command instanceof Command.PutPolicy put) {
       policies.put(put.policy());
       rulesVersion = next;
@@ -166,6 +172,7 @@ final class Model {
     values.clearEvents();
     if (!keepTokens) {
       tokens.clear();
+      logins.clearSecretIds();
     }
   }
 
@@ -177,6 +184,7 @@ final class Model {
     keys.verify(state);
     values.verify(state, Tables.rows(rows, "!envelope|").size());
     tokens.verify(rows);
+    logins.verify(rows);
     policies.verify(rows);
     mounts.verify(rows);
 

@@ -55,6 +55,7 @@ public final class ModelRun<S extends SystemUnderTest> {
     return ActionChain.startWith(() -> new ModelRun<>(newSystem.get()))
         .withAction(200, appending(Proposals.entries()))
         .withAction(20, appending(Proposals.tokenEntries()))
+        .withAction(12, appending(Proposals.loginEntries()))
         .withAction(1, appending(Arbitraries.just(Proposals.tooManyGenerations())))
         .withAction(4, Action.just(step("retry everything", ModelRun::retryEverything)))
         .withAction(1, Action.just(step("restore", run -> run.restoreFromBackup(false))))

@@ -27,6 +27,11 @@ final class Proposals {
     return TokenCommands.changes().map(Proposals::unguarded).list().ofMinSize(4).ofMaxSize(8);
   }
 
+  /** Entries that only concern logins, each of which needs a mount, a role and a secret ID. */
+  static Arbitrary<List<Template<Proposal>>> loginEntries() {
+    return LoginCommands.changes().map(Proposals::unguarded).list().ofMinSize(8).ofMaxSize(12);
+  }
+
   static List<Template<Proposal>> tooManyGenerations() {
     return TokenCommands.tooManyGenerations().stream().map(Proposals::unguarded).toList();
   }
@@ -41,6 +46,7 @@ final class Proposals {
             Tuple.of(20, ValueCommands.writes()),
             Tuple.of(8, KeyCommands.registrations()),
             Tuple.of(5, TokenCommands.changes()),
+            Tuple.of(1, LoginCommands.changes()),
             Tuple.of(3, PolicyCommands.changes()),
             Tuple.of(4, MountCommands.changes()),
             Tuple.of(3, KeyCommands.rotations()),

@@ -59,6 +59,11 @@ final class Rejection extends Exception {
       case MOUNT_PATH_IN_USE -> Sentinel.MOUNT_CONFLICT;
       case MOUNT_UNKNOWN -> Sentinel.MOUNT_UNKNOWN;
       case MOUNTS_FULL -> Sentinel.MOUNTS_FULL;
+      case ROLE_ID_IN_USE, SECRET_ID_EXISTS -> Sentinel.INPUT_MALFORMED;
+      case ROLE_UNKNOWN -> Sentinel.ROLE_UNKNOWN;
+      case ROLES_FULL -> Sentinel.ROLES_FULL;
+      case SECRET_ID_INVALID -> Sentinel.LOGIN_FAILED;
+      case SECRET_IDS_FULL -> Sentinel.SECRET_IDS_FULL;
       case POLICIES_FULL -> Sentinel.POLICIES_FULL;
     };
   }

@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.model;
+
+import static net.jqwik.api.Arbitraries.frequency;
+import static net.jqwik.api.Arbitraries.frequencyOf;
+import static net.jqwik.api.Combinators.combine;
+
+import com.google.common.collect.ImmutableSortedMap;
+import io.pawl.domain.Command;
+import io.pawl.domain.Command.ChangeLogins;
+import io.pawl.domain.Command.ChangeSecretIds;
+import io.pawl.domain.access.Token;
+import io.pawl.domain.access.TokenSpec;
+import io.pawl.domain.login.AppRoleBinding;
+import io.pawl.domain.login.JwtConfig;
+import io.pawl.domain.login.LoginChange;
+import io.pawl.domain.login.LoginConfig;
+import io.pawl.domain.login.Role;
+import io.pawl.domain.login.RoleName;
+import io.pawl.domain.login.SecretId;
+import io.pawl.domain.login.SecretIdChange;
+import io.pawl.domain.login.SigningKeys;
+import io.pawl.domain.login.TokenSettings;
+import io.pawl.domain.mount.Mount;
+import io.pawl.domain.wire.Bytes;
+import java.util.List;
+import java.util.Optional;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Tuple;
+
+/** Generates changes to roles and secret IDs, from pools so small that most logins succeed. */
+final class LoginCommands {
+  private static final Mount APPROLE =
+      new Mount("auth/approle/", 0, Mount.Type.APPROLE, Mount.Settings.UNSET);
+  private static final LoginConfig CONFIG =
+      new JwtConfig(new SigningKeys.Static(List.of("key")), "", "");
+
+  private LoginCommands() {}
+
+  /** A command about a role of the mount. */
+  private interface Action {
+    Command on(Mount mount, RoleName role, Model model);
+  }
+
+  static Arbitrary<Template<Command>> changes() {
+    Arbitrary<Action> actions =
+        frequencyOf(
+            Tuple.of(3, Arbitraries.of("a", "b").map(LoginCommands::putRole)),
+            Tuple.of(1, Arbitraries.just(deleteRole())),
+            Tuple.of(1, Arbitraries.just(configure())),
+            Tuple.of(
+                6,
+                combine(digests(), Arbitraries.of(0L, 10L, 20L), Arbitraries.of(0L, 1L, 1L, 2L))
+                    .as(LoginCommands::create)),
+            Tuple.of(
+                7,
+                combine(digests(), Arbitraries.of(1, 2, 3, 4, 5, 6), Arbitraries.of(10L, 19L, 20L))
+                    .as(LoginCommands::redeem)),
+            Tuple.of(1, digests().map(LoginCommands::destroy)),
+            Tuple.of(2, TokenCommands.times().map(LoginCommands::sweep)));
+    return combine(actions, frequency(Tuple.of(4, "web"), Tuple.of(1, "api")))
+        .as(
+            (action, role) ->
+                model ->
+                    model
+                        .mounts
+                        .get(APPROLE.path())
+                        .map(mount -> action.on(mount, new RoleName(role), model))
+                        .orElse(new Command.AddMount(APPROLE)));
+  }
+
+  private static Role role(RoleName name, String roleId) {
+    return new Role(name, TokenSettings.DEFAULT, new AppRoleBinding(roleId, 0, 0));
+  }
+
+  private static Action putRole(String roleId) {
+    return (mount, name, model) ->
+        new ChangeLogins(new LoginChange.PutRole(mount.id(), role(name, roleId)));
+  }
+
+  private static Action deleteRole() {
+    return (mount, name, model) -> new ChangeLogins(new LoginChange.DeleteRole(mount.id(), name));
+  }
+
+  private static Action configure() {
+    return (mount, name, model) ->
+        new ChangeLogins(new LoginChange.Configure(mount.id(), CONFIG, Optional.empty()));
+  }
+
+  /** Usually creates the role first, if it is missing. */
+  private static Action create(Bytes digest, long ttl, long uses) {
+    SecretId secretId = new SecretId(digest, 10, ttl, uses, ImmutableSortedMap.of("k", "v"));
+    return (mount, name, model) ->
+        model.logins.hasRole(mount.id(), name) || uses == 2
+            ? new ChangeSecretIds(new SecretIdChange.Create(mount.id(), name, secretId))
+            : putRole("a").on(mount, name, model);
+  }
+
+  /** Tokens collide too, so that a refused token must leave the secret ID unspent. */
+  private static Action redeem(Bytes digest, int serial, long now) {
+    return (mount, name, model) -> {
+      TokenSpec spec = role(name, "a").tokenSpec(mount, "approle", ImmutableSortedMap.of());
+      Token token = Token.issue(Token.digestOf("token " + serial), spec, Optional.empty(), now);
+      return new ChangeSecretIds(new SecretIdChange.Redeem(digest, token));
+    };
+  }
+
+  private static Action destroy(Bytes digest) {
+    return (mount, name, model) ->
+        new ChangeSecretIds(new SecretIdChange.Destroy(mount.id(), name, digest));
+  }
+
+  /** Names the valid secret IDs too, which must survive. */
+  private static Action sweep(long at) {
+    return (mount, name, model) ->
+        new ChangeSecretIds(new SecretIdChange.Sweep(at, model.logins.keys()));
+  }
+
+  private static Arbitrary<Bytes> digests() {
+    return Arbitraries.of("x", "y").map(Token::digestOf);
+  }
+}

@@ -1,0 +1,155 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.model;
+
+import static io.pawl.domain.model.Rejection.require;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.domain.OrderedBytes;
+import io.pawl.domain.State;
+import io.pawl.domain.access.TokenSpec;
+import io.pawl.domain.fault.RefusalCode;
+import io.pawl.domain.login.AppRoleBinding;
+import io.pawl.domain.login.LoginChange;
+import io.pawl.domain.login.LoginConfig;
+import io.pawl.domain.login.Role;
+import io.pawl.domain.login.RoleName;
+import io.pawl.domain.login.SecretId;
+import io.pawl.domain.login.SecretIdChange;
+import io.pawl.domain.login.SecretIdChange.Key;
+import io.pawl.domain.model.Coverage.Scenario;
+import io.pawl.domain.wire.Bytes;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Specifies roles, login configurations and secret IDs, without any index. */
+final class LoginsModel {
+  private final TokensModel tokens;
+  private final Map<RoleKey, Role> roles = new HashMap<>();
+  private final Map<Long, LoginConfig> configs = new HashMap<>();
+  private final Map<RoleKey, Long> groups = new HashMap<>();
+  private final Map<Key, SecretId> secretIds = new LinkedHashMap<>();
+
+  private record RoleKey(long mountId, RoleName name) {}
+
+  LoginsModel(TokensModel tokens) {
+    this.tokens = tokens;
+  }
+
+  boolean hasRole(long mountId, RoleName name) {
+    return roles.containsKey(new RoleKey(mountId, name));
+  }
+
+  /** The stored secret IDs, valid or not. */
+  List<Key> keys() {
+    return List.copyOf(secretIds.keySet());
+  }
+
+  void change(LoginChange change) throws Rejection {
+    if (change instanceof LoginChange.PutRole put) {
+      RoleKey key = new RoleKey(put.mountId(), put.role().name());
+      require(
+          roles.keySet().stream()
+              .filter(other -> other.mountId() == key.mountId() && !other.equals(key))
+              .noneMatch(
+                  other -> roleId(requireNonNull(roles.get(other))).equals(roleId(put.role()))),
+          RefusalCode.ROLE_ID_IN_USE);
+      roles.put(key, put.role());
+    } else if (change instanceof LoginChange.DeleteRole delete) {
+      roles.remove(new RoleKey(delete.mountId(), delete.name()));
+      groups.remove(new RoleKey(delete.mountId(), delete.name()));
+    } else {
+      configs.put(change.mountId(), ((LoginChange.Configure) change).config());
+    }
+    Coverage.record(change.getClass());
+  }
+
+  private static String roleId(Role role) {
+    return ((AppRoleBinding) role.binding()).roleId();
+  }
+
+  void change(SecretIdChange change, long revision) throws Rejection {
+    if (change instanceof SecretIdChange.Create create) {
+      RoleKey role = new RoleKey(create.mountId(), create.role());
+      Key key = new Key(groups.getOrDefault(role, revision), create.secretId().digest());
+      require(roles.containsKey(role), RefusalCode.ROLE_UNKNOWN);
+      require(!secretIds.containsKey(key), RefusalCode.SECRET_ID_EXISTS);
+      groups.put(role, key.group());
+      secretIds.put(key, create.secretId());
+    } else if (change instanceof SecretIdChange.Redeem redeem) {
+      redeem(redeem);
+    } else if (change instanceof SecretIdChange.Destroy destroy) {
+      secretIds.remove(key(destroy.mountId(), destroy.role(), destroy.digest()));
+    } else {
+      SecretIdChange.Sweep sweep = (SecretIdChange.Sweep) change;
+      if (secretIds
+          .keySet()
+          .removeIf(key -> sweep.keys().contains(key) && !isValid(key, sweep.at()))) {
+        Coverage.record(Scenario.SECRET_ID_SWEPT);
+      }
+    }
+    Coverage.record(change.getClass());
+  }
+
+  private void redeem(SecretIdChange.Redeem redeem) throws Rejection {
+    TokenSpec.Login login = redeem.token().spec().login().orElseThrow();
+    Key key = key(login.mountId(), new RoleName(login.role()), redeem.digest());
+    require(isValid(key, redeem.token().createdAt()), RefusalCode.SECRET_ID_INVALID);
+    tokens.create(redeem.token());
+
+    SecretId old = requireNonNull(secretIds.get(key));
+    if (old.usesLeft() == 1) {
+      Coverage.record(Scenario.SECRET_ID_USED_UP);
+      secretIds.remove(key);
+    } else if (old.usesLeft() > 1) {
+      secretIds.put(
+          key,
+          new SecretId(
+              old.digest(), old.createdAt(), old.ttl(), old.usesLeft() - 1, old.metadata()));
+    }
+  }
+
+  private Key key(long mountId, RoleName role, Bytes digest) {
+    return new Key(groups.getOrDefault(new RoleKey(mountId, role), -1L), digest);
+  }
+
+  private boolean isValid(Key key, long at) {
+    SecretId secretId = secretIds.get(key);
+    return secretId != null
+        && groups.containsValue(key.group())
+        && (secretId.ttl() == 0 || at < secretId.createdAt() + secretId.ttl());
+  }
+
+  void clearSecretIds() {
+    groups.clear();
+    secretIds.clear();
+  }
+
+  void verify(OrderedBytes rows) {
+    State state = new State(rows);
+    roles.forEach(
+        (key, role) ->
+            assertThat(state.logins().roleWithId(key.mountId(), roleId(role))).contains(role));
+    configs.forEach(
+        (mountId, config) -> assertThat(state.logins().config(mountId)).contains(config));
+    assertThat(Tables.rows(rows, "!role")).as("roles and role IDs").hasSize(2 * roles.size());
+
+    groups.forEach(
+        (role, group) ->
+            secretIds.forEach(
+                (key, secretId) ->
+                    assertThat(state.secretIds().find(role.mountId(), role.name(), key.digest()))
+                        .isEqualTo(
+                            Optional.ofNullable(secretIds.get(new Key(group, key.digest()))))));
+    assertThat(Tables.rows(rows, "!secret-id|")).as("secret IDs").hasSize(secretIds.size());
+    assertThat(Tables.rows(rows, "!secret-id-expiry|").size())
+        .as("expiring secret IDs")
+        .isEqualTo(secretIds.values().stream().filter(secretId -> secretId.ttl() > 0).count());
+    assertThat(state.secretIds().nextSweep(20).isEmpty())
+        .as("nothing to sweep")
+        .isEqualTo(secretIds.keySet().stream().allMatch(key -> isValid(key, 20)));
+  }
+}
