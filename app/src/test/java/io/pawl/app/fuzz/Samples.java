@@ -33,7 +33,9 @@ import io.pawl.domain.seal.Nonce;
 import io.pawl.domain.seal.Salt;
 import io.pawl.domain.value.ValueChange;
 import io.pawl.domain.value.ValueChange.Condition;
+import io.pawl.domain.value.ValueMetadata;
 import io.pawl.domain.value.ValueName;
+import io.pawl.domain.value.ValueSettings;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.Incarnation;
@@ -42,6 +44,7 @@ import io.pawl.domain.writer.NodeId;
 import io.pawl.domain.writer.NodeSlot;
 import io.pawl.domain.writer.Registration;
 import io.pawl.ports.contract.InMemoryStore;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,7 +57,7 @@ public final class Samples {
 
   private static final DekId STORAGE = new DekId(1);
   private static final DekId RAFT = new DekId(2);
-  private static final DekId ROTATED = new DekId(3);
+  static final DekId ROTATED = new DekId(3);
   private static final CreatedAt.Recorded TIME = new CreatedAt.Recorded(5);
   private static final ValueName NAME = new ValueName("app/a");
   private static final ValueName OTHER = new ValueName("app/b");
@@ -78,7 +81,8 @@ public final class Samples {
   private Samples() {}
 
   private static ImmutableList<Proposal> log() {
-    List<Command> commands = commands();
+    List<Command> commands = new ArrayList<>(commands());
+    MountSamples.addTo(commands);
     return IntStream.range(0, commands.size())
         .mapToObj(index -> new Proposal(new RequestId(0, 0, index), commands.get(index)))
         .collect(ImmutableList.toImmutableList());
@@ -98,6 +102,14 @@ public final class Samples {
         new Command.Rotate(
             TIME, Command.Rotate.Kind.ROTATE, Purpose.STORAGE, key(ROTATED, 3), writer(ROTATED, 0)),
         write(new ValueChange.Reencrypt(NAME, 1, 4, envelope(ROTATED))),
+        write(
+            new ValueChange.Configure(
+                OTHER,
+                ValueChange.Permitted.BOTH,
+                new ValueMetadata.Update(
+                    false,
+                    new ValueSettings.Update(Optional.of(2L), Optional.of(true), Optional.of(9L)),
+                    Optional.of(ImmutableSortedMap.of("a", "b"))))),
         new Command.Rewrap(TIME, List.of(key(STORAGE, 4), key(RAFT, 5), key(ROTATED, 6))),
         AccessFixtures.create(PARENT),
         AccessFixtures.create(CHILD),
