@@ -4,7 +4,6 @@ package io.pawl.domain.mount;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.base.Utf8;
-import io.pawl.domain.access.Lifetime;
 import io.pawl.domain.value.ValueSettings;
 import java.util.Arrays;
 import java.util.Set;
@@ -97,11 +96,9 @@ public record Mount(String path, long id, Type type, Settings settings) {
           Utf8.encodedLength(description) <= MAX_DESCRIPTION_BYTES,
           "A description must not exceed %s bytes.",
           MAX_DESCRIPTION_BYTES);
+      checkArgument(defaultTtl >= 0 && maxTtl >= 0, "A TTL must not be negative.");
       checkArgument(
-          maxTtl >= 0 && maxTtl <= Lifetime.LONGEST, "max_lease_ttl must not exceed 100 years.");
-      checkArgument(
-          defaultTtl >= 0 && defaultTtl <= (maxTtl == 0 ? Lifetime.DEFAULT_TTL : maxTtl),
-          "default_lease_ttl must not exceed max_lease_ttl.");
+          maxTtl == 0 || defaultTtl <= maxTtl, "default_lease_ttl must not exceed max_lease_ttl.");
     }
   }
 

@@ -3,8 +3,8 @@ package io.pawl.domain.value;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import io.pawl.domain.access.Lifetime;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
  * How the versions of a value are written and retained. Both a value and its mount have settings.
@@ -14,12 +14,15 @@ import java.util.Optional;
  * @param deleteAfter how long a new version stays readable, in milliseconds; 0 if unset
  */
 public record ValueSettings(long maxVersions, boolean casRequired, long deleteAfter) {
-  public static final ValueSettings UNSET = new ValueSettings(0, false, 0);
-
   /** Every write of a value rewrites the list of its versions, so the list must stay short. */
   public static final int MAX_VERSIONS = 100;
 
   public static final int DEFAULT_VERSIONS = 10;
+
+  /** A century, so that adding it to a timestamp cannot overflow. */
+  private static final long MAX_DELETE_AFTER = TimeUnit.DAYS.toMillis(36_525);
+
+  public static final ValueSettings UNSET = new ValueSettings(0, false, 0);
 
   /** Changes some of the settings. */
   public record Update(
@@ -46,7 +49,7 @@ public record ValueSettings(long maxVersions, boolean casRequired, long deleteAf
         "max_versions must not exceed %s.",
         MAX_VERSIONS);
     checkArgument(
-        deleteAfter >= 0 && deleteAfter <= Lifetime.LONGEST,
+        deleteAfter >= 0 && deleteAfter <= MAX_DELETE_AFTER,
         "delete_version_after must not exceed 100 years.");
   }
 
