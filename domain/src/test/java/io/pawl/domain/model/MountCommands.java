@@ -7,6 +7,7 @@ import static net.jqwik.api.Combinators.combine;
 import io.pawl.domain.Command;
 import io.pawl.domain.mount.Mount;
 import io.pawl.domain.value.ValueSettings;
+import java.util.List;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Tuple;
@@ -32,6 +33,11 @@ final class MountCommands {
         Tuple.of(3, mounts.map(MountCommands::tune)),
         Tuple.of(2, paths.map(path -> Template.<Command>constant(new Command.RemoveMount(path)))),
         Tuple.of(3, Arbitraries.of(0, 1, 9).map(MountCommands::sweep)));
+  }
+
+  /** Removes the default mount and sweeps a value. Random changes rarely get that far. */
+  static List<Template<Command>> removal() {
+    return List.of(Template.constant(new Command.RemoveMount(Mount.DEFAULT.path())), sweep(1));
   }
 
   private static Template<Command> tune(Mount tuned) {

@@ -36,6 +36,10 @@ final class Proposals {
     return TokenCommands.tooManyGenerations().stream().map(Proposals::unguarded).toList();
   }
 
+  static List<Template<Proposal>> mountRemoval() {
+    return MountCommands.removal().stream().map(Proposals::unguarded).toList();
+  }
+
   private static Template<Proposal> unguarded(Template<Command> command) {
     return request(0, command, Template.constant(Guard.NONE));
   }
