@@ -10,7 +10,7 @@ import io.pawl.app.client.ClusterApi;
 import io.pawl.app.client.KeyApi;
 import io.pawl.app.client.ValueApi;
 import io.pawl.app.json.Json;
-import io.pawl.domain.access.Level;
+import io.pawl.domain.mount.Level;
 import io.pawl.domain.wire.Bytes;
 import java.time.Instant;
 import java.util.Comparator;

@@ -12,7 +12,7 @@ import io.pawl.app.serve.TestNode;
 import io.pawl.app.tls.Credentials;
 import io.pawl.app.tls.TestCa;
 import io.pawl.app.tls.TlsFiles;
-import io.pawl.domain.access.Level;
+import io.pawl.domain.mount.Level;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

@@ -12,7 +12,7 @@ import io.pawl.app.client.PawlClient;
 import io.pawl.app.http.InMemoryApi;
 import io.pawl.app.json.Json;
 import io.pawl.app.serve.TestCluster.Kind;
-import io.pawl.domain.access.Level;
+import io.pawl.domain.mount.Level;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

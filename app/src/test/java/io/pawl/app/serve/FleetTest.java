@@ -10,7 +10,7 @@ import io.pawl.app.client.PawlClient;
 import io.pawl.app.node.NodeSettings.Security;
 import io.pawl.app.tls.Credentials;
 import io.pawl.app.tls.TestCa;
-import io.pawl.domain.access.Level;
+import io.pawl.domain.mount.Level;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pawl.app.client.AccessApi;
 import io.pawl.app.client.ClusterApi;
 import io.pawl.app.json.Json;
-import io.pawl.domain.access.Level;
+import io.pawl.domain.mount.Level;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

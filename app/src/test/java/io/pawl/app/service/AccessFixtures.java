@@ -3,13 +3,13 @@ package io.pawl.app.service;
 
 import io.pawl.domain.Command;
 import io.pawl.domain.access.Identity;
-import io.pawl.domain.access.Level;
 import io.pawl.domain.access.Policy;
 import io.pawl.domain.access.PolicyName;
 import io.pawl.domain.access.Rule;
 import io.pawl.domain.access.Token;
 import io.pawl.domain.access.TokenChange;
 import io.pawl.domain.access.TokenSpec;
+import io.pawl.domain.mount.Level;
 import io.pawl.domain.mount.Mount;
 import java.util.List;
 import java.util.Optional;

@@ -9,6 +9,7 @@ import static io.pawl.domain.access.Permission.PUBLIC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.pawl.domain.mount.Level;
 import io.pawl.domain.mount.Mount;
 import io.pawl.domain.writer.NodeName;
 import java.util.EnumSet;

@@ -3,8 +3,8 @@ package io.pawl.app.client;
 
 import com.google.common.base.Joiner;
 import io.pawl.domain.access.Capability;
-import io.pawl.domain.access.Level;
 import io.pawl.domain.access.Rule;
+import io.pawl.domain.mount.Level;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,7 @@
 package io.pawl.app.client;
 
 import io.pawl.app.client.HttpTransport.Call;
-import io.pawl.domain.access.Level;
+import io.pawl.domain.mount.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.domain.access;
+package io.pawl.domain.mount;
 
 import static com.google.common.base.Preconditions.checkArgument;
 import static io.pawl.domain.access.Capability.CREATE;
@@ -9,7 +9,8 @@ import static io.pawl.domain.access.Capability.PATCH;
 import static io.pawl.domain.access.Capability.UPDATE;
 
 import com.google.common.base.Ascii;
-import io.pawl.domain.mount.Mount;
+import io.pawl.domain.access.Capability;
+import io.pawl.domain.access.Rule;
 import java.util.List;
 
 /** The shorthand of {@code pawl allow}: a level of access to the values under a prefix. */
