@@ -103,7 +103,7 @@ final class SpuriousRepairTest {
 
   /** A bug could write such a row on every member, so a repair would not help. */
   @ParameterizedTest
-  @CsvSource({"!value|a, MALFORMED", "!envelope|a, ENVELOPE_SHORT"})
+  @CsvSource({"!value|, MALFORMED", "!envelope|, ENVELOPE_SHORT"})
   void reading_an_authentic_row_that_cannot_be_decoded_triggers_no_repair(
       String prefix, String error) throws IOException {
     assertThat(node.start().http().put("a", "content").statusCode()).isEqualTo(204);
