@@ -138,9 +138,12 @@ class TokenTableTest {
   /** Returns the number of sweeps that it took. */
   private static int sweepAll(TestState state, long now) {
     int sweeps = 0;
-    for (Optional<Sweep> next; (next = state.view().tokens().nextSweep(now)).isPresent(); ) {
+    Optional<Sweep> next = state.view().tokens().nextSweep(now);
+    while (next.isPresent()) {
       apply(state, next.get());
-      assertThat(++sweeps).as("sweeps").isLessThan(10);
+      sweeps++;
+      assertThat(sweeps).as("sweeps").isLessThan(10);
+      next = state.view().tokens().nextSweep(now);
     }
     return sweeps;
   }
