@@ -86,7 +86,7 @@ public final class InMemoryMember {
   public final List<AuditRecord> auditLog = new ArrayList<>();
 
   private final LoginService logins;
-  private final AppRoleService appRoles;
+  public final AppRoleService appRoles;
   private final KeyGenerator generator;
   private final MemberRegistry registry;
   private final ClusterView cluster;
