@@ -129,7 +129,7 @@ final class VaultImportTest {
     vault.run(
         """
         set -e
-        vault secrets enable -path=legacy kv
+        vault secrets enable -path=legacy -default-lease-ttl=1h kv
         vault kv put legacy/app/db password=s3cret
         echo 'path "legacy/*" { capabilities = ["read"] } # verbatim' > policy.hcl
         for name in reader edited principal:billing; do vault policy write $name policy.hcl; done
@@ -141,6 +141,7 @@ final class VaultImportTest {
 
     assertThat(importWith("--mount legacy", 11))
         .contains(
+            "skipped legacy/ Its tuning is not copied: [default_lease_ttl].",
             "copied sys/policies/acl/reader\n",
             "different sys/policies/acl/edited ",
             "failed sys/policies/acl/restricted Pawl does not support denied_parameters",
@@ -177,5 +178,12 @@ final class VaultImportTest {
         .contains("copied partial/open\n")
         .containsPattern("failed partial/closed .* HTTP 403");
     assertThat(pawl.run("vault kv list partial")).doesNotContain("closed");
+  }
+
+  @Test
+  void a_vault_with_an_untrusted_certificate_stops_the_import() {
+    source = new Servers.Server(source.url(), servers.pawl().ca(), source.token());
+
+    assertThat(importWith("", 15)).contains("IMPORT_INTERRUPTED", "not signed by a trusted CA");
   }
 }

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Copies a KV mount to the same path in Pawl, one secret at a time.
@@ -46,11 +47,20 @@ public record MountImport(Pass pass, String mount) {
             "options", Map.of("version", version),
             "description", original.string("description"));
     pass.reconcile(mount, status, () -> pass.pawl().write("sys/mounts/" + mount, request));
+    Map<?, ?> tuning = Maps.filterValues(original.object("config").fields(), MountImport::isSet);
+    if (!tuning.isEmpty()) {
+      pass.report(
+          Status.SKIPPED, mount, "Its tuning is not copied: %s.".formatted(tuning.keySet()));
+    }
     boolean isVersioned = version.equals("2");
     if (isVersioned) {
       copyConfig();
     }
     copyDirectory("", isVersioned);
+  }
+
+  private static boolean isSet(@Nullable Object value) {
+    return value != null && !Set.of(0L, false, "").contains(value);
   }
 
   private Optional<Data> findMount(VaultApiClient server) {
@@ -118,30 +128,22 @@ public record MountImport(Pass pass, String mount) {
   }
 
   private void copyUnversioned(String path) {
-    Optional<Data> original = pass.vault().read(path);
-    if (original.isEmpty()) {
-      reportVanished(path);
-      return;
-    }
+    Data original = pass.readListed(path);
     pass.reconcile(
         path,
-        Pass.compare(pass.pawl().read(path), original.get()),
-        () -> pass.pawl().write(path, original.get().fields()));
+        Pass.compare(pass.pawl().read(path), original),
+        () -> pass.pawl().write(path, original.fields()));
   }
 
   private void copyVersioned(String name) {
     String metadataPath = mount + "metadata/" + name;
     String dataPath = mount + "data/" + name;
-    Optional<Data> metadata = pass.vault().read(metadataPath);
-    if (metadata.isEmpty()) {
-      reportVanished(mount + name);
-      return;
-    }
-    History original = History.read(pass.vault(), dataPath, metadata.get());
+    Data metadata = pass.readListed(metadataPath);
+    History original = History.read(pass.vault(), dataPath, metadata);
     Optional<Data> copiedMetadata = pass.pawl().read(metadataPath);
     History copy = History.read(pass.pawl(), dataPath, copiedMetadata.orElse(Data.EMPTY));
 
-    Map<String, ?> settings = settings(metadata.get());
+    Map<String, ?> settings = settings(metadata);
     Status ofSettings = Pass.compare(copiedMetadata.map(MountImport::settings), settings);
     Status ofVersions = copy.compareWith(original);
     pass.reconcile(
@@ -156,7 +158,7 @@ public record MountImport(Pass pass, String mount) {
           pass.pawl().write(metadataPath, settings);
           appendVersions(name, original, isReplaced ? History.EMPTY : copy);
         });
-    reportLosses(mount + name, metadata.get(), original, copy);
+    reportLosses(mount + name, metadata, original, copy);
   }
 
   /** Check-and-set keeps a concurrent writer from causing a duplicate or being overwritten. */
@@ -200,9 +202,5 @@ public record MountImport(Pass pass, String mount) {
             version -> !versions.object(version.toString()).string("deletion_time").isEmpty())) {
       pass.report(Status.SKIPPED, path, "Deletion times restart when a version is copied.");
     }
-  }
-
-  private void reportVanished(String path) {
-    pass.report(Status.FAILED, path, "Vault lists it, but does not return it.");
   }
 }

@@ -3,6 +3,7 @@ package io.pawl.app.cli.migrate;
 
 import io.pawl.app.cli.migrate.Finding.Status;
 import io.pawl.app.client.VaultApiClient;
+import io.pawl.app.client.VaultApiClient.Data;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import java.util.Optional;
@@ -22,6 +23,14 @@ public record Pass(
   static <T> Status compare(Optional<T> copy, T original) {
     return copy.map(it -> it.equals(original) ? Status.IDENTICAL : Status.DIFFERENT)
         .orElse(Status.MISSING);
+  }
+
+  /** Reads a path that Vault has listed. If it is gone, the enclosing attempt fails. */
+  Data readListed(String path) {
+    return vault
+        .read(path)
+        .orElseThrow(
+            () -> new Fault(Sentinel.INPUT_MALFORMED, "Vault lists it, but does not return it."));
   }
 
   /** Runs {@code copy} if the status and the mode call for it, and reports the outcome. */

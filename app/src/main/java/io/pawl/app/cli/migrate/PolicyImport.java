@@ -26,8 +26,7 @@ public record PolicyImport(Pass pass) {
     } else if (name.startsWith(PolicyName.OWN)) {
       pass.report(Status.SKIPPED, path, "In Pawl, this name would grant access to a principal.");
     } else {
-      pass.attempt(
-          path, () -> pass.vault().read(path).ifPresent(it -> copy(name, it.string("policy"))));
+      pass.attempt(path, () -> copy(name, pass.readListed(path).string("policy")));
     }
   }
 
