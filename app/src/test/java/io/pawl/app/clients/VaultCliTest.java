@@ -46,8 +46,7 @@ final class VaultCliTest {
         .replaceAll("(?m)^(created|deleted|last_updated)_by .*\n", "")
         .replaceAll("\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z", "TIME")
         .replaceAll("https://127.0.0.1:\\d+", "ADDRESS")
-        .replaceAll("\"request_id\": \"[^\"]+\"", "ID")
-        .replaceAll("\"mount_type\": \"[^\"]*\"", "TYPE");
+        .replaceAll("\"request_id\": \"[^\"]+\"", "ID");
   }
 
   @Test

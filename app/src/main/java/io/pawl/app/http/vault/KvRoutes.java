@@ -82,7 +82,7 @@ record KvRoutes(ValueReads reads, ValueWrites writes) {
   private Operation<Response> getUnversioned(Call call) {
     return reads
         .get(call.valuePath(), ValueReads.LATEST)
-        .map(value -> VaultResponse.data(fields(value.plaintext().orElseThrow(), call)));
+        .map(value -> VaultResponse.secret(200, fields(value.plaintext().orElseThrow(), call)));
   }
 
   private Operation<Response> putUnversioned(Call call) {
@@ -109,7 +109,7 @@ record KvRoutes(ValueReads reads, ValueWrites writes) {
                           deletionTime(version),
                           version.destroyed(),
                           version.number()));
-              return VaultResponse.of(value.plaintext().isPresent() ? 200 : 404, secret, null);
+              return VaultResponse.secret(value.plaintext().isPresent() ? 200 : 404, secret);
             });
   }
 

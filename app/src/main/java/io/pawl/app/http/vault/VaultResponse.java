@@ -25,6 +25,12 @@ record VaultResponse(
     return of(200, data, null);
   }
 
+  /** A secret that was read from a KV mount. */
+  static Response secret(int status, Object data) {
+    String id = UUID.randomUUID().toString();
+    return Response.json(status, new VaultResponse(id, "", false, 0, data, null, null, null, "kv"));
+  }
+
   /** A listing. As in Vault, an empty one is a 404. */
   static Response keys(List<String> keys) {
     return keys.isEmpty() ? Response.json(404, Map.of("errors", keys)) : data(Map.of("keys", keys));
