@@ -7,7 +7,7 @@ import static io.pawl.domain.TokenCodec.readDigest;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.login.SecretId;
 import io.pawl.domain.login.SecretIdChange;
-import io.pawl.domain.login.SecretIdChange.Key;
+import io.pawl.domain.login.SecretIdChange.StorageKey;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
@@ -57,12 +57,12 @@ final class SecretIdCodec {
     };
   }
 
-  static ByteWriter write(ByteWriter out, Key key) {
+  static ByteWriter write(ByteWriter out, StorageKey key) {
     return out.u64(key.group()).bytes(key.digest());
   }
 
-  static Key readKey(ByteReader in) {
-    return new Key(in.u64("group"), readDigest(in));
+  static StorageKey readKey(ByteReader in) {
+    return new StorageKey(in.u64("group"), readDigest(in));
   }
 
   /** Omits the digest, which is part of the row's key. */

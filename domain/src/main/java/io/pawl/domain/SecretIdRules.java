@@ -8,7 +8,7 @@ import io.pawl.domain.fault.RefusalCode;
 import io.pawl.domain.login.RoleName;
 import io.pawl.domain.login.SecretId;
 import io.pawl.domain.login.SecretIdChange;
-import io.pawl.domain.login.SecretIdChange.Key;
+import io.pawl.domain.login.SecretIdChange.StorageKey;
 import io.pawl.domain.wire.Bytes;
 import java.util.Optional;
 
@@ -26,7 +26,7 @@ record SecretIdRules(State state, long revision) {
     if (change instanceof SecretIdChange.Destroy destroy) {
       secretIds
           .group(destroy.mountId(), destroy.role())
-          .ifPresent(group -> secretIds.remove(new Key(group, destroy.digest())));
+          .ifPresent(group -> secretIds.remove(new StorageKey(group, destroy.digest())));
     } else {
       SecretIdChange.Sweep sweep = (SecretIdChange.Sweep) change;
       sweep.keys().stream().filter(key -> isObsolete(key, sweep.at())).forEach(secretIds::remove);
@@ -40,7 +40,7 @@ record SecretIdRules(State state, long revision) {
     }
     SecretIdTable secretIds = state.secretIds();
     long group = secretIds.group(mountId, role).orElse(revision);
-    if (secretIds.stored(new Key(group, secretId.digest())).isPresent()) {
+    if (secretIds.stored(new StorageKey(group, secretId.digest())).isPresent()) {
       return Refusal.of(RefusalCode.SECRET_ID_EXISTS);
     }
 
@@ -55,10 +55,10 @@ record SecretIdRules(State state, long revision) {
   private StoredResult redeem(Bytes digest, Token token) {
     TokenSpec.Login login = token.spec().login().orElseThrow();
     SecretIdTable secretIds = state.secretIds();
-    Optional<Key> key =
+    Optional<StorageKey> key =
         RoleName.tryParse(login.role())
             .flatMap(role -> secretIds.group(login.mountId(), role))
-            .map(group -> new Key(group, digest));
+            .map(group -> new StorageKey(group, digest));
     Optional<SecretId> valid =
         key.flatMap(secretIds::stored).filter(secretId -> secretId.isValidAt(token.createdAt()));
     if (valid.isEmpty()) {
@@ -74,7 +74,7 @@ record SecretIdRules(State state, long revision) {
     return new TokenRules(state.tokens(), revision).create(token);
   }
 
-  private boolean isObsolete(Key key, long at) {
+  private boolean isObsolete(StorageKey key, long at) {
     return state.secretIds().isDropped(key.group())
         || state.secretIds().stored(key).filter(secretId -> !secretId.isValidAt(at)).isPresent();
   }

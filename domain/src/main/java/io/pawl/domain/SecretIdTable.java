@@ -4,7 +4,7 @@ package io.pawl.domain;
 import io.pawl.domain.access.Token;
 import io.pawl.domain.login.RoleName;
 import io.pawl.domain.login.SecretId;
-import io.pawl.domain.login.SecretIdChange.Key;
+import io.pawl.domain.login.SecretIdChange.StorageKey;
 import io.pawl.domain.login.SecretIdChange.Sweep;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Secret IDs, encoded by {@link SecretIdCodec}. Those of one role form a {@linkplain Key group}.
- * Deleting the role drops the group in constant time, and sweeps remove its rows later.
+ * Secret IDs, encoded by {@link SecretIdCodec}. Those of one role form a {@linkplain StorageKey
+ * group}. Deleting the role drops the group in constant time, and sweeps remove its rows later.
  *
  * <pre>
  * "!secret-id|" group u64 | digest 32                       the secret ID
@@ -43,7 +43,7 @@ public final class SecretIdTable {
   /** A role's secret ID with this digest, unless it has expired. */
   public Optional<SecretId> valid(long mountId, RoleName role, Bytes digest, long at) {
     return group(mountId, role)
-        .flatMap(group -> stored(new Key(group, digest)))
+        .flatMap(group -> stored(new StorageKey(group, digest)))
         .filter(secretId -> secretId.isValidAt(at));
   }
 
@@ -62,7 +62,7 @@ public final class SecretIdTable {
   public Page<String> accessors(long mountId, RoleName role, String after) {
     // The padding skips the digest that the previous page ended with.
     Bytes from = Bytes.ofHex(after.isEmpty() ? "" : after + "ff".repeat(Token.DIGEST_LENGTH));
-    Page<Key> page =
+    Page<StorageKey> page =
         group(mountId, role)
             .map(group -> keysFrom(group, from, Page.MAX_ITEMS))
             .orElse(new Page<>(List.of(), false));
@@ -70,25 +70,26 @@ public final class SecretIdTable {
         page.items().stream().map(key -> Token.accessorOf(key.digest())).toList(), page.hasMore());
   }
 
-  private Page<Key> keysFrom(long group, Bytes from, int limit) {
+  private Page<StorageKey> keysFrom(long group, Bytes from, int limit) {
     Bytes prefix = key(SECRET_IDS, group);
-    return rows.page(prefix, prefix.concat(from), limit, (digest, row) -> new Key(group, digest));
+    return rows.page(
+        prefix, prefix.concat(from), limit, (digest, row) -> new StorageKey(group, digest));
   }
 
   /** The next sweep, or empty if no secret ID has expired or lost its role. Scans the store. */
   public Optional<Sweep> nextSweep(long now) {
-    List<Key> dropped = someDropped();
-    List<Key> batch = dropped.isEmpty() ? someExpired(now) : dropped;
+    List<StorageKey> dropped = someDropped();
+    List<StorageKey> batch = dropped.isEmpty() ? someExpired(now) : dropped;
     return batch.isEmpty() ? Optional.empty() : Optional.of(new Sweep(now, batch));
   }
 
-  private List<Key> someDropped() {
+  private List<StorageKey> someDropped() {
     return rows.page(DROPPED, DROPPED, 1, (group, row) -> Rows.number(group)).items().stream()
         .flatMap(group -> keysFrom(group, Bytes.EMPTY, Sweep.MAX_KEYS).items().stream())
         .toList();
   }
 
-  private List<Key> someExpired(long now) {
+  private List<StorageKey> someExpired(long now) {
     return rows.page(EXPIRIES, EXPIRIES, Sweep.MAX_KEYS, (key, row) -> key).items().stream()
         .takeWhile(key -> Rows.number(key.prefix(Long.BYTES)) <= now)
         .map(key -> Rows.parse(key.suffix(Long.BYTES), SecretIdCodec::readKey))
@@ -122,19 +123,19 @@ public final class SecretIdTable {
     return rows.counter(key(SIZES, group));
   }
 
-  Optional<SecretId> stored(Key key) {
+  Optional<SecretId> stored(StorageKey key) {
     return rows.get(rowKey(key), in -> SecretIdCodec.readSecretId(key.digest(), in));
   }
 
   void put(long group, SecretId secretId) {
-    Key key = new Key(group, secretId.digest());
+    StorageKey key = new StorageKey(group, secretId.digest());
     Bytes row = SecretIdCodec.write(new ByteWriter(), secretId).toBytes();
     rows.putCounted(rowKey(key), row, key(SIZES, group));
     secretId.expiry().ifPresent(at -> rows.put(expiryKey(at, key), Bytes.EMPTY));
   }
 
   /** Removes a secret ID, if it exists. */
-  void remove(Key key) {
+  void remove(StorageKey key) {
     stored(key).flatMap(SecretId::expiry).ifPresent(at -> rows.remove(expiryKey(at, key)));
     rows.removeCounted(rowKey(key), key(SIZES, key.group()));
     if (bytesOf(key.group()) == 0) {
@@ -147,11 +148,11 @@ public final class SecretIdTable {
     rows.removeCommitted(ALL);
   }
 
-  private static Bytes rowKey(Key key) {
+  private static Bytes rowKey(StorageKey key) {
     return key(SECRET_IDS, key.group()).concat(key.digest());
   }
 
-  private static Bytes expiryKey(long at, Key key) {
+  private static Bytes expiryKey(long at, StorageKey key) {
     return SecretIdCodec.write(new ByteWriter().bytes(EXPIRIES).u64(at), key).toBytes();
   }
 

@@ -7,7 +7,6 @@ import static io.pawl.domain.LoginFixtures.redeem;
 import static io.pawl.domain.TestState.RAFT;
 import static io.pawl.domain.TestState.STORAGE;
 import static io.pawl.domain.TestState.TIME;
-import static io.pawl.domain.TestState.create;
 import static io.pawl.domain.TestState.key;
 import static io.pawl.domain.TestState.registration;
 import static io.pawl.domain.TestState.rotation;
@@ -156,13 +155,15 @@ class StoredResultTest {
       case REWRAP_DUPLICATE ->
           bootstrapped("0030", new Rewrap(TIME, List.of(key(STORAGE), withStorageBytes(RAFT))));
       case TOKEN_INVALID -> empty("003c", new ChangeTokens(new TokenChange.Use(TOKEN.digest(), 0)));
-      case TOKEN_EXISTS -> empty("003d", create(TOKEN), create(TOKEN));
+      case TOKEN_EXISTS -> empty("003d", TestState.create(TOKEN), TestState.create(TOKEN));
       case TOKEN_NOT_RENEWABLE ->
           empty(
-              "003e", create(TOKEN), new ChangeTokens(new TokenChange.Renew(TOKEN.digest(), 0, 0)));
+              "003e",
+              TestState.create(TOKEN),
+              new ChangeTokens(new TokenChange.Renew(TOKEN.digest(), 0, 0)));
       case TOKEN_TOO_DEEP -> empty("003f 0000000000000010", generations(17));
       case TOKENS_FULL ->
-          sample(withFull("!token-bytes|app"), "0040 0000000004000000", create(TOKEN));
+          sample(withFull("!token-bytes|app"), "0040 0000000004000000", TestState.create(TOKEN));
       case ROLES_FULL -> sample(withFull("!login-bytes"), "0064 0000000004000000", putRole("web"));
       case ROLE_ID_IN_USE -> empty("0065", putRole("web"), putRole("api"));
       case ROLE_UNKNOWN -> empty("0066", createSecretId("a", 0));

@@ -82,7 +82,8 @@ final class MountSamples {
             new SecretIdChange.Redeem(
                 secretId.digest(), Token.issue(Token.digestOf("login"), spec, Optional.empty(), 6)),
             new SecretIdChange.Destroy(mount.id(), ROLE, Token.digestOf("other")),
-            new SecretIdChange.Sweep(7, List.of(new SecretIdChange.Key(1, secretId.digest()))))
+            new SecretIdChange.Sweep(
+                7, List.of(new SecretIdChange.StorageKey(1, secretId.digest()))))
         .forEach(change -> log.add(new Command.ChangeSecretIds(change)));
   }
 

@@ -4,6 +4,7 @@ package io.pawl.app.infra;
 import static io.pawl.app.infra.TestProvider.TOKEN_REVIEWS;
 import static io.pawl.app.infra.TestProvider.reply;
 import static io.pawl.app.infra.TestProvider.reviewed;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Iterables;
@@ -40,7 +41,7 @@ class HttpTokenReviewerTest extends ProviderFixture {
   private String authorizationOfAReview() {
     provider.on(TOKEN_REVIEWS, reviewed(BILLING));
     assertThat(review(JWT, "", Optional.empty()).join()).isPresent();
-    return Iterables.getLast(provider.requests).authorization();
+    return requireNonNull(Iterables.getLast(provider.requests)).authorization();
   }
 
   @Test
@@ -49,7 +50,7 @@ class HttpTokenReviewerTest extends ProviderFixture {
 
     assertThat(review(JWT, "pawl", REVIEWER).join())
         .contains(new ServiceAccount("shop", "billing", "uid-1"));
-    TestProvider.Received request = Iterables.getOnlyElement(provider.requests);
+    TestProvider.Received request = requireNonNull(Iterables.getOnlyElement(provider.requests));
     assertThat(request.authorization()).isEqualTo("Bearer reviewer");
     assertThat(Json.read(request.body()))
         .isEqualTo(Map.of("spec", Map.of("token", JWT, "audiences", List.of("pawl"))));

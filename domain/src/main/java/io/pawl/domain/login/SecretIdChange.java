@@ -31,7 +31,7 @@ public sealed interface SecretIdChange {
   }
 
   /** Removes those of the secret IDs that have expired or lost their role. */
-  record Sweep(long at, List<Key> keys) implements SecretIdChange {
+  record Sweep(long at, List<StorageKey> keys) implements SecretIdChange {
     public static final int MAX_KEYS = 500;
 
     public Sweep {
@@ -46,8 +46,8 @@ public sealed interface SecretIdChange {
    * @param group the revision at which the role got its first secret ID. A later role with the same
    *     name has another group
    */
-  record Key(long group, Bytes digest) {
-    public Key {
+  record StorageKey(long group, Bytes digest) {
+    public StorageKey {
       Token.requireDigest(digest);
     }
   }

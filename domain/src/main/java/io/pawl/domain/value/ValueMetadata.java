@@ -6,6 +6,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import com.google.common.base.Utf8;
 import com.google.common.collect.ImmutableSortedMap;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -46,7 +47,7 @@ public record ValueMetadata(
 
     /** The changed metadata, or empty if it would be too large. */
     public Optional<ValueMetadata> applyTo(ValueMetadata old, long at) {
-      SortedMap<String, String> merged = new TreeMap<>();
+      NavigableMap<String, String> merged = new TreeMap<>();
       if (isPatch || custom.isEmpty()) {
         merged.putAll(old.custom);
       }

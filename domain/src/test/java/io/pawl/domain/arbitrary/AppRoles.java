@@ -45,7 +45,7 @@ final class AppRoles {
         Arbitraries.<SecretIdChange>of(
                 new SecretIdChange.Create(MOUNT_ID, WEB, secretId),
                 new SecretIdChange.Destroy(MOUNT_ID, WEB, DIGEST),
-                new SecretIdChange.Sweep(5, List.of(new SecretIdChange.Key(2, DIGEST))))
+                new SecretIdChange.Sweep(5, List.of(new SecretIdChange.StorageKey(2, DIGEST))))
             .map(Command.ChangeSecretIds::new),
         logins.map(token -> new Command.ChangeSecretIds(new SecretIdChange.Redeem(DIGEST, token))));
   }

@@ -16,7 +16,7 @@ import io.pawl.domain.login.Role;
 import io.pawl.domain.login.RoleName;
 import io.pawl.domain.login.SecretId;
 import io.pawl.domain.login.SecretIdChange;
-import io.pawl.domain.login.SecretIdChange.Key;
+import io.pawl.domain.login.SecretIdChange.StorageKey;
 import io.pawl.domain.model.Coverage.Scenario;
 import io.pawl.domain.wire.Bytes;
 import java.util.HashMap;
@@ -31,7 +31,7 @@ final class LoginsModel {
   private final Map<RoleKey, Role> roles = new HashMap<>();
   private final Map<Long, LoginConfig> configs = new HashMap<>();
   private final Map<RoleKey, Long> groups = new HashMap<>();
-  private final Map<Key, SecretId> secretIds = new LinkedHashMap<>();
+  private final Map<StorageKey, SecretId> secretIds = new LinkedHashMap<>();
 
   private record RoleKey(long mountId, RoleName name) {}
 
@@ -44,7 +44,7 @@ final class LoginsModel {
   }
 
   /** The stored secret IDs, valid or not. */
-  List<Key> keys() {
+  List<StorageKey> keys() {
     return List.copyOf(secretIds.keySet());
   }
 
@@ -74,7 +74,8 @@ final class LoginsModel {
   void change(SecretIdChange change, long revision) throws Rejection {
     if (change instanceof SecretIdChange.Create create) {
       RoleKey role = new RoleKey(create.mountId(), create.role());
-      Key key = new Key(groups.getOrDefault(role, revision), create.secretId().digest());
+      StorageKey key =
+          new StorageKey(groups.getOrDefault(role, revision), create.secretId().digest());
       require(roles.containsKey(role), RefusalCode.ROLE_UNKNOWN);
       require(!secretIds.containsKey(key), RefusalCode.SECRET_ID_EXISTS);
       groups.put(role, key.group());
@@ -96,7 +97,7 @@ final class LoginsModel {
 
   private void redeem(SecretIdChange.Redeem redeem) throws Rejection {
     TokenSpec.Login login = redeem.token().spec().login().orElseThrow();
-    Key key = key(login.mountId(), new RoleName(login.role()), redeem.digest());
+    StorageKey key = key(login.mountId(), new RoleName(login.role()), redeem.digest());
     require(isValid(key, redeem.token().createdAt()), RefusalCode.SECRET_ID_INVALID);
     tokens.create(redeem.token());
 
@@ -112,11 +113,11 @@ final class LoginsModel {
     }
   }
 
-  private Key key(long mountId, RoleName role, Bytes digest) {
-    return new Key(groups.getOrDefault(new RoleKey(mountId, role), -1L), digest);
+  private StorageKey key(long mountId, RoleName role, Bytes digest) {
+    return new StorageKey(groups.getOrDefault(new RoleKey(mountId, role), -1L), digest);
   }
 
-  private boolean isValid(Key key, long at) {
+  private boolean isValid(StorageKey key, long at) {
     SecretId secretId = secretIds.get(key);
     return secretId != null
         && groups.containsValue(key.group())
@@ -143,7 +144,8 @@ final class LoginsModel {
                 (key, secretId) ->
                     assertThat(state.secretIds().find(role.mountId(), role.name(), key.digest()))
                         .isEqualTo(
-                            Optional.ofNullable(secretIds.get(new Key(group, key.digest()))))));
+                            Optional.ofNullable(
+                                secretIds.get(new StorageKey(group, key.digest()))))));
     assertThat(Tables.rows(rows, "!secret-id|")).as("secret IDs").hasSize(secretIds.size());
     assertThat(Tables.rows(rows, "!secret-id-expiry|").size())
         .as("expiring secret IDs")

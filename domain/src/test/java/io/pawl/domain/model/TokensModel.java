@@ -186,7 +186,7 @@ final class TokensModel {
     Map<Bytes, Long> counters = new HashMap<>();
     for (Token token : expected) {
       Bytes key = key("!token|", token.digest());
-      long size = key.length() + requireNonNull(stored.remove(key)).length();
+      long size = (long) key.length() + requireNonNull(stored.remove(key)).length();
       Bytes principal = Bytes.utf8(token.spec().identity().name());
       counters.merge(key("!token-bytes|", principal), size, Long::sum);
       if (token.expiresAt() != NEVER) {

@@ -31,8 +31,8 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -234,7 +234,8 @@ final class ValuesModel {
       ValueMetadata.Update update = configure.update();
       require(exists || !update.isPatch(), RefusalCode.VALUE_UNKNOWN, name);
       requirePermission(configure.permitted());
-      SortedMap<String, String> custom = new TreeMap<>(update.custom().orElse(metadata.custom()));
+      NavigableMap<String, String> custom =
+          new TreeMap<>(update.custom().orElse(metadata.custom()));
       if (update.isPatch()) {
         metadata.custom().forEach(custom::putIfAbsent);
         custom.values().removeIf(String::isEmpty);

@@ -4,6 +4,7 @@ package io.pawl.app.http.vault;
 import static io.pawl.app.infra.TestProvider.TOKEN_REVIEWS;
 import static io.pawl.app.infra.TestProvider.reply;
 import static io.pawl.app.infra.TestProvider.reviewed;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Iterables;
@@ -84,7 +85,7 @@ class KubernetesLoginTest {
 
   private String authorizationOfALogin() {
     login().expect(200);
-    return Iterables.getLast(cluster.requests).authorization();
+    return requireNonNull(Iterables.getLast(cluster.requests)).authorization();
   }
 
   private long storedSecrets() {
