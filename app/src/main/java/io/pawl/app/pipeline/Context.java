@@ -10,7 +10,6 @@ import io.pawl.domain.Command;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.RequestId;
 import io.pawl.domain.Result;
-import io.pawl.domain.Result.Done;
 import io.pawl.domain.Result.Refused;
 import io.pawl.domain.State;
 import io.pawl.domain.StateMachine;
@@ -25,15 +24,10 @@ import io.pawl.ports.AuditRecord;
 import io.pawl.ports.ReplicatedLog;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.EnumSet;
-import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,26 +38,13 @@ import org.slf4j.LoggerFactory;
  */
 public final class Context {
   private static final Logger LOG = LoggerFactory.getLogger(Context.class);
-  private static final int KEY_RANDOM_BYTES = 16;
-
-  /** These refusals are not stored, so they say nothing about earlier attempts with the same id. */
-  private static final Set<Sentinel> UNDECIDED =
-      EnumSet.of(
-          Sentinel.NO_LEADER,
-          Sentinel.OVERLOADED,
-          Sentinel.DISK_SPACE_LOW,
-          Sentinel.AUTHORIZATION_STALE,
-          Sentinel.KEY_REPLACED,
-          Sentinel.REQUEST_FORGOTTEN);
-
-  private static final Set<Sentinel> UNFINISHED =
-      EnumSet.of(Sentinel.NO_LEADER, Sentinel.MEMBERS_CHANGING);
 
   private final Environment environment;
   private final Queues queues;
   private final Request request;
 
   private final Authorization authorization;
+  private final Attempts attempts;
   private final long deadline;
 
   private Operation<?> operation;
@@ -71,15 +52,8 @@ public final class Context {
   /** Whether the mounts that the operation was selected for are those of a state. */
   private Predicate<State> isRoutedFor = state -> true;
 
-  private @Nullable String generatedKey;
   private Optional<Long> version = Optional.empty();
-
-  private boolean isConfirmed;
   private boolean hasStarted;
-  private boolean mayHaveApplied;
-
-  /** The proposals that may still commit. */
-  private final Set<RequestId> unresolved = new HashSet<>();
 
   Context(
       Environment environment,
@@ -93,6 +67,7 @@ public final class Context {
     this.request = request;
     this.operation = operation;
     this.authorization = authorization;
+    this.attempts = new Attempts(environment, request.idempotencyKey());
     this.deadline = deadline;
   }
 
@@ -279,19 +254,19 @@ public final class Context {
    * alternative has its own id, because the cluster remembers refusals too.
    */
   public CompletableFuture<Result> propose(Command command, int alternative) {
-    RequestId id = requestId(idempotencyKey());
+    RequestId id = requestId(attempts.idempotencyKey());
     return propose(new RequestId(id.seenRevision(), id.high(), id.low() + alternative), command);
   }
 
   /** Proposes a command whose response cannot be replayed, ignoring the client's key. */
   public CompletableFuture<Result> proposeFresh(Command command) {
-    return propose(requestId(generatedKey()), command);
+    return propose(requestId(attempts.generatedKey()), command);
   }
 
   /** The result of an earlier attempt at this request. Only meaningful after a barrier. */
   public Optional<Result> earlierResult() {
-    RequestId id = requestId(idempotencyKey());
-    return StateMachine.earlierResult(state(), id).map(result -> observe(id, result));
+    RequestId id = requestId(attempts.idempotencyKey());
+    return StateMachine.earlierResult(state(), id).map(result -> attempts.observe(id, result));
   }
 
   /**
@@ -299,17 +274,13 @@ public final class Context {
    * lack of a leader or is still under way, the change may yet take effect.
    */
   public <T> CompletableFuture<T> stepOutsideLog(CompletableFuture<T> step) {
-    return resume(step)
-        .whenComplete(
-            (value, thrown) ->
-                mayHaveApplied =
-                    thrown == null || UNFINISHED.contains(Pipeline.faultOf(thrown).sentinel()));
+    return resume(step).whenComplete((value, thrown) -> attempts.observeStep(thrown));
   }
 
   private CompletableFuture<Result> propose(RequestId id, Command command) {
     checkState(operation.writes(), "%s may not propose.", operation.name());
     Proposal proposal = new Proposal(id, command, authorization.guard());
-    return submit(proposal).thenApply(result -> observe(id, result));
+    return submit(proposal).thenApply(result -> attempts.observe(id, result));
   }
 
   private CompletableFuture<Result> submit(Proposal proposal) {
@@ -349,38 +320,10 @@ public final class Context {
             });
   }
 
-  private Result observe(RequestId id, Result result) {
-    if (result instanceof Result.Unknown) {
-      unresolved.add(id);
-    } else if (result instanceof Refused refused && UNDECIDED.contains(refused.sentinel())) {
-      if (refused.sentinel() == Sentinel.REQUEST_FORGOTTEN && !mayHaveTakenEffect()) {
-        // This member lagged so far behind that the revision in its key was already too old.
-        generatedKey = null;
-      }
-    } else {
-      isConfirmed = true;
-      unresolved.remove(id);
-      mayHaveApplied |= result instanceof Done;
-    }
-    return result;
-  }
-
   /** The same key on another operation or resource is a different request, not a retry. */
   private RequestId requestId(String key) {
     String resources = String.join("\n", operation.resources());
     return RequestId.of(principal().name() + "\n" + operation.name() + "\n" + resources, key);
-  }
-
-  String idempotencyKey() {
-    return request.idempotencyKey().orElseGet(this::generatedKey);
-  }
-
-  private String generatedKey() {
-    if (generatedKey == null) {
-      byte[] random = environment.entropy().nextBytes(KEY_RANDOM_BYTES).array();
-      generatedKey = state().revision() + "-" + HexFormat.of().formatHex(random);
-    }
-    return generatedKey;
   }
 
   /** Passes a read barrier. Completes with false if there is no quorum. */
@@ -388,7 +331,7 @@ public final class Context {
     return resume(environment.log().map(ReplicatedLog::readBarrier).orElse(completedFuture(false)))
         .thenApply(
             isCurrent -> {
-              isConfirmed |= isCurrent;
+              attempts.observeBarrier(isCurrent);
 
               return isCurrent;
             });
@@ -445,12 +388,7 @@ public final class Context {
     return authorization.denial().isPresent();
   }
 
-  /** Whether a barrier or a decided proposal has ruled out that the request saw a stale state. */
-  boolean isConfirmed() {
-    return isConfirmed;
-  }
-
-  boolean mayHaveTakenEffect() {
-    return mayHaveApplied || !unresolved.isEmpty();
+  Attempts attempts() {
+    return attempts;
   }
 }

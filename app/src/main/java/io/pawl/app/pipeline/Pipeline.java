@@ -126,7 +126,7 @@ public final class Pipeline {
             thrown ->
                 faultOf(thrown).sentinel() == Sentinel.MOUNT_CHANGED
                         && !context.isOverdue()
-                        && !context.mayHaveTakenEffect()
+                        && !context.attempts().mayHaveTakenEffect()
                     ? execute(context, parser)
                     : failedFuture(thrown));
   }
@@ -162,7 +162,7 @@ public final class Pipeline {
     if (!operation.writes()) {
       // The state kept advancing, so the read may have seen a write that followed a revocation.
       context.authorize();
-    } else if (!context.isConfirmed()) {
+    } else if (!context.attempts().isConfirmed()) {
       return context.barrier().thenApply(confirmed -> value);
     }
     return completedFuture(value);
@@ -179,7 +179,7 @@ public final class Pipeline {
     }
     if (operation.is(Trait.LOCAL)) {
       // A denial may be outdated, but without a quorum it stands.
-      return context.isDenied() && !context.isConfirmed()
+      return context.isDenied() && !context.attempts().isConfirmed()
           ? context
               .catchUp()
               .thenCompose(
@@ -190,10 +190,15 @@ public final class Pipeline {
       case NO_LEADER, OUTCOME_UNKNOWN, MEMBERS_CHANGING -> retryLater(context, operation);
       case AUTHORIZATION_STALE, KEY_REPLACED -> attempt(context, operation, true);
       case OVERLOADED ->
-          context.mayHaveTakenEffect() ? retryLater(context, operation) : failedFuture(fault);
+          context.attempts().mayHaveTakenEffect()
+              ? retryLater(context, operation)
+              : failedFuture(fault);
       case MOUNT_CHANGED, TRAIL_FAILED, INTERNAL_ERROR, NOT_INITIALIZED, STORE_CORRUPTED ->
           failedFuture(fault);
-      default -> context.isConfirmed() ? failedFuture(fault) : attempt(context, operation, true);
+      default ->
+          context.attempts().isConfirmed()
+              ? failedFuture(fault)
+              : attempt(context, operation, true);
     };
   }
 
@@ -204,12 +209,12 @@ public final class Pipeline {
   /** Reports an unknown outcome instead of a refusal if an earlier attempt may have committed. */
   private static <T> Outcome<T> failure(Context context, Throwable thrown) {
     Fault fault = faultOf(thrown);
-    if (!context.mayHaveTakenEffect()) {
+    if (!context.attempts().mayHaveTakenEffect()) {
       return new Outcome.Failure<>(fault, Optional.empty());
     }
     return new Outcome.Failure<>(
         new Fault(Sentinel.OUTCOME_UNKNOWN, "No attempt could be confirmed."),
-        Optional.of(context.idempotencyKey()));
+        Optional.of(context.attempts().idempotencyKey()));
   }
 
   /**
