@@ -243,7 +243,10 @@ final class AccessCommands {
       name = "create",
       description = "Create a token and print it. The token cannot be retrieved later.",
       footer = "pawl token create billing --ttl 30d")
-  static final class Create extends PrincipalCommand {
+  static final class Create extends ClusterCommand {
+    @Parameters(paramLabel = "PRINCIPAL", description = "Name of the token's principal.")
+    private String principal = "";
+
     @Option(
         names = "--ttl",
         paramLabel = "DURATION",
