@@ -14,7 +14,7 @@ import java.util.Optional;
  * <pre>
  * "!applied"          term u64 | index u64 | digest u64, of the last applied log entry
  * "!revision"         u64, the current revision
- * "!rules-version"    u64, the revision that last changed the access rules
+ * "!rules-version"    u64, the revision that last changed a policy, a mount or a login method
  * </pre>
  *
  * <p>Writes are buffered until the caller commits {@link #pendingWrites} atomically. Instances are

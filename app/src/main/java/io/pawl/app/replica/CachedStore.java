@@ -17,7 +17,7 @@ import java.util.function.BiPredicate;
 
 /**
  * A bounded cache of rows in front of any engine. Every request reads the same few: its token, the
- * access rules, the key ring. Rows are cached as they are stored, so values stay encrypted.
+ * policies, the key ring. Rows are cached as they are stored, so values stay encrypted.
  *
  * <p>Readers never see half of a commit. Its rows leave the cache before the engine changes them,
  * and nothing enters the cache during a commit, so they switch over atomically in the engine.

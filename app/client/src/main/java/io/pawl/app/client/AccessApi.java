@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** The JSON bodies for tokens and access rules. See {@link Api}. */
+/** The JSON bodies for tokens and the principals' own policies. See {@link Api}. */
 public final class AccessApi {
   private AccessApi() {}
 

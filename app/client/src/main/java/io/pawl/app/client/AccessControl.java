@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Manages a cluster's tokens and access rules. All methods require operator permissions. */
+/** Manages tokens and the principals' own policies. Most methods require an operator. */
 public final class AccessControl {
   private static final String TOKENS = "/v1/tokens";
   private static final String RULES = "/v1/access";

@@ -72,7 +72,7 @@ public final class ClusterAdmin {
 
   /**
    * Initializes a new cluster from a backup. The node must have the KEK of the cluster that was
-   * backed up. Access rules are restored as they were when the backup was taken.
+   * backed up. Policies and roles are restored as they were when the backup was taken.
    *
    * @param keepTokens whether the backup's tokens stay valid, including any that have been revoked
    *     since. If false, this client must not authenticate with one of them

@@ -301,7 +301,7 @@ public final class PawlClient implements AutoCloseable {
         done -> Json.readResponse(done.body(), KeyApi.RegisterResponse.class).toResult());
   }
 
-  /** Returns the client for tokens and access rules. */
+  /** Returns the client for tokens and permissions. */
   public AccessControl access() {
     return new AccessControl(this);
   }

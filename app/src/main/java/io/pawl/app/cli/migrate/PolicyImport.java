@@ -22,7 +22,9 @@ public record PolicyImport(Pass pass) {
       pass.report(Status.SKIPPED, path, "It is built into Vault.");
     } else if (name.equals(PolicyName.DEFAULT.value())) {
       pass.report(
-          Status.SKIPPED, path, "Pawl has its own. Copy any rules that you added, above all deny.");
+          Status.SKIPPED,
+          path,
+          "Pawl has its own. Copy any rules that you added, especially deny rules.");
     } else if (name.startsWith(PolicyName.OWN)) {
       pass.report(Status.SKIPPED, path, "In Pawl, this name would grant access to a principal.");
     } else {

@@ -149,7 +149,7 @@ public final class AccessService {
   }
 
   /**
-   * Explains a principal's access to a path. One that ends with a slash stands for a listing.
+   * Explains a principal's access to a path, or to its listing if the path ends with a slash.
    *
    * @param principal the accessor of a token, a role such as {@code auth/approle/billing}, or else
    *     the name in a certificate

@@ -57,7 +57,7 @@ final class LoginLimiter {
     this.nanos = nanos;
   }
 
-  /** They do not depend on whether the role exists, so the limits do not reveal that. */
+  /** The buckets do not depend on whether the role exists, so the limits do not reveal that. */
   static List<Bucket> bucketsOf(Account origin, LoginService.Attempt attempt) {
     long role = fingerprint(attempt.mount().id(), attempt.role());
     return List.of(

@@ -204,7 +204,7 @@ public record TokenService(Entropy entropy) {
   }
 
   public Operation<Lease> lookup(TokenRef ref) {
-    return about(
+    return withAccessor(
         ref,
         Operation.read(
             "token.lookup" + ref.suffix(),
@@ -214,12 +214,12 @@ public record TokenService(Entropy entropy) {
   }
 
   /**
-   * Extends a token's life, as far as its maximum TTL allows.
+   * Extends a token's TTL, as far as its maximum TTL allows.
    *
    * @param increment in milliseconds from now, or 0 for the token's own TTL
    */
   public Operation<Lease> renew(TokenRef ref, long increment) {
-    return about(
+    return withAccessor(
         ref,
         Operation.readThenWrite(
             "token.renew" + ref.suffix(),
@@ -267,7 +267,7 @@ public record TokenService(Entropy entropy) {
     // Without a barrier, so that a token which has revoked itself is not checked again.
     return ref instanceof TokenRef.Self
         ? Operation.write(name, permission("revoke", ref), body)
-        : about(ref, Operation.readThenWrite(name, permission("revoke", ref), body))
+        : withAccessor(ref, Operation.readThenWrite(name, permission("revoke", ref), body))
             .evenIfAuditFails();
   }
 
@@ -293,7 +293,7 @@ public record TokenService(Entropy entropy) {
     return Permission.on(PATH + verb + ref.suffix(), Capability.UPDATE);
   }
 
-  private static <T> Operation<T> about(TokenRef ref, Operation<T> operation) {
+  private static <T> Operation<T> withAccessor(TokenRef ref, Operation<T> operation) {
     return ref.resource().map(operation::withResources).orElse(operation);
   }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The use cases for tokens and access rules. */
+/** The use cases for tokens, policies, roles and logins. */
 @NullMarked
 package io.pawl.app.service.auth;
 

@@ -60,7 +60,7 @@ public final class MountService {
       return Permission.on(endpoint.path + "/" + name + suffix, capability);
     }
 
-    private <T> Operation<T> complete(String suffix, Operation<T> operation) {
+    private <T> Operation<T> withResourceAndSudo(String suffix, Operation<T> operation) {
       Operation<T> named = operation.withResources(path());
       return endpoint == Endpoint.AUTH
           ? named.requiring(permission(suffix, Capability.SUDO))
@@ -110,7 +110,7 @@ public final class MountService {
   }
 
   private static Operation<Mount> read(Target target, String suffix) {
-    return target.complete(
+    return target.withResourceAndSudo(
         suffix,
         Operation.read(
             "mount.get",
@@ -141,7 +141,7 @@ public final class MountService {
   public Operation<Void> add(Target target, Mount.Type type, Mount.Settings settings) {
     target.checkEndpoint();
     Command add = new Command.AddMount(new Mount(target.path(), 0, type, settings));
-    return target.complete(
+    return target.withResourceAndSudo(
         "",
         Operation.write(
             "mount.add",
@@ -151,7 +151,7 @@ public final class MountService {
 
   /** Changes a mount. The proposal's guard ensures that no concurrent change is lost. */
   public Operation<Void> tune(Target target, UnaryOperator<Mount> change) {
-    return target.complete(
+    return target.withResourceAndSudo(
         "/tune",
         Operation.readThenWrite(
             "mount.tune",
@@ -193,7 +193,7 @@ public final class MountService {
                         && context.earlierResult().isEmpty()
                     ? completedFuture(null)
                     : propose(new Command.RemoveMount(target.path()), context));
-    return target.complete(
+    return target.withResourceAndSudo(
         "", target.endpoint == Endpoint.AUTH ? removal.evenIfAuditFails() : removal);
   }
 

@@ -21,9 +21,9 @@ public record ValuePrefix(Mount mount, String text) {
         ValueName.MAX_LENGTH);
   }
 
-  /** What it takes to ask: {@code list} for a directory, and {@code read} for any other prefix. */
+  /** A listing or a watch needs {@code list} on a directory, or {@code read} on another prefix. */
   Permission permission() {
-    return text.isEmpty() || text.endsWith("/") ? toList(text) : toRead(text);
+    return text.isEmpty() || text.endsWith("/") ? listPermission(text) : readPermission(text);
   }
 
   /**
@@ -32,23 +32,23 @@ public record ValuePrefix(Mount mount, String text) {
    */
   boolean reveals(ValueName value, Context context) {
     String name = value.value();
-    if (!context.permits(toRead(name))) {
+    if (!context.permits(readPermission(name))) {
       return false;
     }
     int directory = name.lastIndexOf('/') + 1;
     for (int end = text.length() + 1; end < directory; end++) {
-      if (name.charAt(end - 1) == '/' && !context.permits(toList(name.substring(0, end)))) {
+      if (name.charAt(end - 1) == '/' && !context.permits(listPermission(name.substring(0, end)))) {
         return false;
       }
     }
-    return name.equals(text) || context.permits(toList(name.substring(0, directory)));
+    return name.equals(text) || context.permits(listPermission(name.substring(0, directory)));
   }
 
-  private Permission toList(String directory) {
+  private Permission listPermission(String directory) {
     return Section.METADATA.permission(mount, directory, Capability.LIST);
   }
 
-  private Permission toRead(String name) {
+  private Permission readPermission(String name) {
     return Section.DATA.permission(mount, name, Capability.READ);
   }
 
