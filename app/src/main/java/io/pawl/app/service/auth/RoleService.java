@@ -117,9 +117,12 @@ public final class RoleService {
         .withResources(mount.path());
   }
 
-  /** A retry may find the role that its own first attempt created. */
+  /**
+   * A retry may find the role that its own first attempt created. A refusal is no evidence of such
+   * an attempt: a key from a future revision is refused now, but may be valid when it is applied.
+   */
   private static void requireCreateOrUpdate(String path, boolean exists, Context context) {
-    if (context.earlierResult().isEmpty()) {
+    if (context.earlierResult().map(Result::orThrow).isEmpty()) {
       context.require(Permission.on(path, exists ? Capability.UPDATE : Capability.CREATE));
     }
   }
