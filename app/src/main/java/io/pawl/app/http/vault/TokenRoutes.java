@@ -113,7 +113,7 @@ record TokenRoutes(TokenService tokens) {
         fields -> {
           fields.require("type", "service");
           return new TokenRequest(
-              fields.policies("policies").orElse(Set.of()),
+              requestedPolicies(fields),
               fields.flag("no_default_policy").orElse(false),
               fields.flag("no_parent").orElse(false),
               fields.millis("ttl").orElse(0L),
@@ -130,6 +130,14 @@ record TokenRoutes(TokenService tokens) {
                   .orElse("token"),
               fields.stringMap("meta").orElseGet(TreeMap::new));
         });
+  }
+
+  /** A blank name, as from an unset shell variable, must not select all the creator's policies. */
+  private static Set<PolicyName> requestedPolicies(Fields fields) {
+    Set<PolicyName> named = fields.policies("policies").orElse(Set.of());
+    boolean hasOnlyBlanks =
+        named.isEmpty() && !fields.strings("policies").orElse(List.of()).isEmpty();
+    return hasOnlyBlanks ? Set.of(PolicyName.DEFAULT) : named;
   }
 
   private static Subject subject(Call call, Fields fields) {

@@ -114,6 +114,15 @@ final class TokenApiTest {
     }
   }
 
+  /** This is what {@code vault token create -policy="$UNSET"} sends. */
+  @Test
+  void a_blank_policy_name_does_not_inherit_the_creators_policies() {
+    for (Client creator : List.of(operator, withPolicies("issuer"))) {
+      assertThat(creator.post(CREATE, "policies", List.of("")).text("auth.policies"))
+          .isEqualTo("[default]");
+    }
+  }
+
   @Test
   void other_policies_a_period_and_no_parent_require_sudo() {
     Client plain = withPolicies("issuer");
