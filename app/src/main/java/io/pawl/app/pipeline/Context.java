@@ -255,7 +255,13 @@ public final class Context {
    */
   public CompletableFuture<Result> propose(Command command, int alternative) {
     RequestId id = requestId(attempts.idempotencyKey());
-    return propose(new RequestId(id.seenRevision(), id.high(), id.low() + alternative), command);
+    RequestId own = new RequestId(id.seenRevision(), id.high(), id.low() + alternative);
+    // A revocation is exempt from the disk reserve, so a client must not be able to repeat one.
+    Optional<Result> settled =
+        operation.is(Trait.BARRIER_FIRST) && request.idempotencyKey().isPresent()
+            ? earlierResult(own)
+            : Optional.empty();
+    return settled.map(CompletableFuture::completedFuture).orElseGet(() -> propose(own, command));
   }
 
   /** Proposes a command whose response cannot be replayed, ignoring the client's key. */
@@ -265,7 +271,10 @@ public final class Context {
 
   /** The result of an earlier attempt at this request. Only meaningful after a barrier. */
   public Optional<Result> earlierResult() {
-    RequestId id = requestId(attempts.idempotencyKey());
+    return earlierResult(requestId(attempts.idempotencyKey()));
+  }
+
+  private Optional<Result> earlierResult(RequestId id) {
     return StateMachine.earlierResult(state(), id).map(result -> attempts.observe(id, result));
   }
 

@@ -111,8 +111,8 @@ public final class DiskReserve {
   }
 
   /**
-   * Only operators and members can repeat these. A client can revoke only its own token, once, and
-   * its registrations carry a guard.
+   * Only operators and members can repeat these. A client's revocation is only proposed while there
+   * is something to revoke, and its registrations carry a guard.
    */
   private static boolean isAlwaysAdmitted(Proposal proposal) {
     Command command = proposal.command();

@@ -123,6 +123,24 @@ final class TokenApiTest {
     }
   }
 
+  /**
+   * Revocations are exempt from the disk reserve, so one that can be repeated could fill a disk.
+   */
+  @Test
+  void a_revocation_that_its_idempotency_key_rules_out_is_not_appended_to_the_log() {
+    String accessor = operator.post(CREATE).text("auth.accessor");
+    api.advance(Duration.ofSeconds(1));
+    var applied = api.states().get(0).applied();
+
+    operator
+        .withHeader("Idempotency-Key", "999999-abcdefgh")
+        .post("auth/token/revoke-accessor", "accessor", accessor)
+        .expect(400, "idempotency key");
+
+    api.advance(Duration.ofSeconds(1));
+    assertThat(api.states().get(0).applied()).isEqualTo(applied);
+  }
+
   @Test
   void other_policies_a_period_and_no_parent_require_sudo() {
     Client plain = withPolicies("issuer");
