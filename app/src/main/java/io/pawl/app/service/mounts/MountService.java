@@ -140,6 +140,8 @@ public final class MountService {
 
   public Operation<Void> add(Target target, Mount.Type type, Mount.Settings settings) {
     target.checkEndpoint();
+    // Otherwise, the permission to tune one mount would also add another.
+    checkArgument(!target.name().endsWith("/tune"), "A mount path must not end with /tune.");
     Command add = new Command.AddMount(new Mount(target.path(), 0, type, settings));
     return target.withResourceAndSudo(
         "",

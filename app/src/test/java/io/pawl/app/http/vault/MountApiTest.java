@@ -24,6 +24,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The life cycle of mounts, on three members. */
 final class MountApiTest {
@@ -147,6 +148,14 @@ final class MountApiTest {
     client.get("sys/internal/ui/mounts/team/b").expect(200);
     assertThat(client.get("sys/internal/ui/mounts/secret").expect(403))
         .isEqualTo(client.get("sys/internal/ui/mounts/none"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"team/tune/", "team/%74une", "team%2Ftune"})
+  void the_permission_to_tune_mounts_does_not_add_one(String path) {
+    with(Rule.of("sys/mounts/+/tune", Capability.UPDATE))
+        .post("sys/mounts/" + path, "type", "kv")
+        .expect(400, "/tune");
   }
 
   @Test
