@@ -76,6 +76,10 @@ final class RoutePattern {
     return fits ? Optional.of(new Call.Match(mount, middle)) : Optional.empty();
   }
 
+  boolean isBelowMount() {
+    return mountType.isPresent();
+  }
+
   boolean matchesQuery(Call call) {
     if (parameter.isEmpty()) {
       return true;

@@ -4,6 +4,7 @@ package io.pawl.app.http;
 import static com.google.common.base.Preconditions.checkState;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import com.google.common.base.Joiner;
 import io.pawl.app.pipeline.MountLookup;
 import io.pawl.app.pipeline.Operation;
 import io.pawl.domain.access.Permission;
@@ -153,14 +154,19 @@ public final class Routes {
         return operation;
       }
     }
-    List<String> alternatives =
+    List<Route> alternatives =
         table.stream()
             .filter(route -> route.pattern().match(call.path(), mounts).isPresent())
-            .map(Route::toString)
             .toList();
-    return alternatives.isEmpty()
-        ? fallback.operation(call)
-        : refuse(
-            Sentinel.METHOD_UNKNOWN, "Supported: %s.".formatted(String.join(", ", alternatives)));
+    if (alternatives.isEmpty()) {
+      return fallback.operation(call);
+    }
+    // The alternatives would tell an anonymous client what is mounted where.
+    boolean isMounted = alternatives.stream().anyMatch(route -> route.pattern().isBelowMount());
+    return Operation.refused(
+        isMounted ? Permission.AUTHENTICATED : Permission.PUBLIC,
+        new Fault(
+            Sentinel.METHOD_UNKNOWN,
+            "Supported: %s.".formatted(Joiner.on(", ").join(alternatives))));
   }
 }

@@ -150,6 +150,15 @@ final class MountApiTest {
         .isEqualTo(client.get("sys/internal/ui/mounts/none"));
   }
 
+  @Test
+  void an_unsupported_method_does_not_reveal_a_mount_to_an_anonymous_client() {
+    Client anonymous = api.anonymous("10.0.0.1");
+
+    assertThat(anonymous.get("secret/destroy/a").expect(403))
+        .isEqualTo(anonymous.get("none/destroy/a"));
+    operator.get("secret/destroy/a").expect(405);
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"team/tune/", "team/%74une", "team%2Ftune"})
   void the_permission_to_tune_mounts_does_not_add_one(String path) {
