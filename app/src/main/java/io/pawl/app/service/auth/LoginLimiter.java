@@ -3,6 +3,7 @@ package io.pawl.app.service.auth;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.base.Ascii;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.hash.Hashing;
 import io.pawl.app.pipeline.Account;
@@ -59,7 +60,7 @@ final class LoginLimiter {
 
   /** The buckets do not depend on whether the role exists, so the limits do not reveal that. */
   static List<Bucket> bucketsOf(Account origin, LoginService.Attempt attempt) {
-    long role = fingerprint(attempt.mount().id(), attempt.role());
+    long role = fingerprint(attempt.mount().id(), Ascii.toLowerCase(attempt.role()));
     return List.of(
         new Bucket(origin, Scope.CREDENTIAL, fingerprint(role, attempt.credential())),
         new Bucket(origin, Scope.ROLE, role),

@@ -62,6 +62,12 @@ final class LoginLimiterTest {
   }
 
   @Test
+  void all_spellings_of_a_role_share_its_limit() {
+    assertThat(fail(300, i -> buckets("10.0.0.1", i % 2 == 0 ? "web" : "WEB", "guess " + i)))
+        .isEqualTo(100);
+  }
+
+  @Test
   void changing_roles_block_only_their_network() {
     assertThat(fail(1100, i -> buckets("2001:db8::" + i, "guess " + i, ""))).isEqualTo(1000);
     assertThat(admits(buckets("2001:db8:0:1::1", "web", "valid"))).isTrue();
