@@ -95,10 +95,7 @@ public final class VaultApi {
     return operation.map(done -> Response.of(204));
   }
 
-  /**
-   * This member may not know of a new mount yet. Callers without access to a path do not learn
-   * whether anything is mounted there.
-   */
+  /** This member may not know of a new mount yet. Anonymous callers are denied either way. */
   private static Operation<Response> noRoute(Call call) {
     String path = call.path().substring(Math.min(ROOT.length(), call.path().length()));
     if (path.startsWith("auth/") && path.endsWith("/login")) {
