@@ -5,6 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.stream.Collectors.toSet;
 
+import com.google.common.base.Ascii;
 import io.pawl.app.pipeline.Context;
 import io.pawl.app.pipeline.Operation;
 import io.pawl.domain.Command;
@@ -99,6 +100,10 @@ public final class AccessService {
    * nothing.
    */
   public Operation<Done> deny(String principal) {
+    String role = principal.substring(principal.lastIndexOf('/') + 1);
+    checkArgument(
+        !principal.startsWith(Principal.ASSIGNED) || role.equals(Ascii.toLowerCase(role)),
+        "No principal has this name. Write the name of the role in lower case.");
     Command suspension = replace(PolicyName.ownedBy(principal), List.of(Policy.DENY_ALL));
     return Operation.write(
             "access.deny",
