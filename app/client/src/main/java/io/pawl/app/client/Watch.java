@@ -82,7 +82,9 @@ final class Watch implements AutoCloseable {
       revision = line.revision();
       delivered.clear();
     }
-    return line.name().isPresent() && delivered.add(line.name().get())
+    return line.revision() == revision
+            && line.name().isPresent()
+            && delivered.add(line.name().get())
         ? new Event(
             line.revision(),
             line.name().get(),
