@@ -148,9 +148,10 @@ final class RatisLogTest {
       cluster.append(1);
       cluster.stop("n3");
       cluster.append(2);
-      // Ratis purges only whole segments, and a new term starts a new segment.
-      cluster.stop("n2");
-      cluster.start("n2");
+      // Ratis purges only whole segments, and a new term starts a new segment. Restarting only a
+      // follower might be too quick for the leader to step down.
+      List.of("n1", "n2").forEach(cluster::stop);
+      List.of("n1", "n2").forEach(cluster::start);
       cluster.append(3);
       for (String name : List.of("n1", "n2")) {
         cluster.log(name).takeSnapshot().join();
