@@ -47,6 +47,16 @@ class WatchTest {
     }
   }
 
+  @Test
+  void a_watch_ignores_events_before_the_revision_that_it_has_reached() {
+    try (ScriptedMember member =
+            ScriptedMember.start(request -> stream(request, FIRST + SECOND + FIRST + THIRD));
+        PawlClient pawl = PawlClient.connect(member.address());
+        Stream<Event> changes = pawl.watch("app/")) {
+      assertThat(changes.limit(3).map(Event::revision)).containsExactly(18L, 18L, 41L);
+    }
+  }
+
   /** The second member's address has since been reused by a different cluster. */
   @Test
   @Timeout(20)
