@@ -15,6 +15,7 @@ import java.lang.reflect.Field;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Proves that every rule in {@link ArchitectureTest} can fail. */
 public final class ArchitectureViolationsTest {
@@ -43,5 +44,14 @@ public final class ArchitectureViolationsTest {
   @MethodSource("rules")
   void every_rule_detects_a_violation(ArchRule rule) {
     assertThat(rule.evaluate(VIOLATIONS).hasViolation()).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Permission.isGrantedTo", "Acl.permits"})
+  void each_way_to_check_a_permission_is_reserved_for_the_pipeline(String method) {
+    ArchRule rule = ArchitectureTest.only_the_pipeline_authorizes_and_audits;
+
+    assertThat(rule.evaluate(VIOLATIONS).getFailureReport().getDetails())
+        .anyMatch(violation -> violation.contains(method));
   }
 }

@@ -2,6 +2,7 @@
 package io.pawl.app.service;
 
 import io.pawl.domain.access.Acl;
+import io.pawl.domain.access.Capability;
 import io.pawl.domain.access.Permission;
 import io.pawl.domain.access.Principal;
 import io.pawl.ports.AuditLog;
@@ -21,5 +22,9 @@ public final class UseCaseViolations {
   static boolean authorize(Principal principal, AuditLog log, AuditRecord record) {
     log.append(record, Runnable::run);
     return Permission.OPERATOR.isGrantedTo(principal, Acl.ROOT);
+  }
+
+  boolean evaluatesPolicies(Acl acl) {
+    return acl.permits("sys/mounts", Capability.READ);
   }
 }
