@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Every member enforces tokens and access rules. */
+/** Every member enforces tokens and policies. */
 // Heartbeats keep a stream that should have ended from ever hitting the socket timeout.
 @Timeout(value = 60, threadMode = SEPARATE_THREAD)
 final class AccessControlTest {

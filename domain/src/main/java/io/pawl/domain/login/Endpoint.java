@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 /**
  * Where to reach an identity provider.
  *
- * @param url always HTTPS, because whoever can forge a response can log in as anyone
+ * @param url always HTTPS, because an attacker who can forge a response can log in as anyone
  * @param caPem the only CAs to trust. If it is empty, the JVM's trust store applies
  */
 public record Endpoint(String url, String caPem) {

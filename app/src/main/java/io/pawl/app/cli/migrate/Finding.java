@@ -25,7 +25,7 @@ public record Finding(Status status, String path, String detail) {
     FAILED
   }
 
-  /** Whoever can write to Vault chooses the paths, so they must not control the terminal. */
+  /** Any Vault user with write access chooses the paths, so they must not control the terminal. */
   @Override
   public String toString() {
     String line = "%-9s  %s  %s".formatted(Ascii.toLowerCase(status.name()), path, detail);

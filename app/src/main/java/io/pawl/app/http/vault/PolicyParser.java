@@ -49,7 +49,7 @@ public final class PolicyParser {
   private static final Pattern STRING = Pattern.compile("\"(?:[^\"\\\\\\n]++|\\\\.)*+\"");
   private static final Pattern IDENTIFIER = Pattern.compile("[a-zA-Z_][\\w.-]*+");
 
-  /** What the {@code policy} attribute, which preceded capabilities, stands for. */
+  /** The capabilities for each value of Vault's legacy {@code policy} attribute. */
   private static final Map<String, Set<Capability>> LEGACY_LEVELS =
       Map.of(
           "deny", Set.of(DENY),

@@ -110,7 +110,7 @@ final class PolicyApiTest {
     }
   }
 
-  /** Otherwise, whoever manages policies could suspend an operator, or lift a suspension. */
+  /** Otherwise, a policy administrator could suspend an operator, or lift a suspension. */
   @Test
   void only_an_operator_can_change_the_own_policy_of_a_principal() {
     api.putPolicy("admin", Rule.of("*", Capability.UPDATE, Capability.DELETE, Capability.SUDO));
