@@ -128,7 +128,14 @@ final class Watch implements AutoCloseable {
     LineReader(HttpTransport transport, String target, long after) {
       this.transport = transport;
       response = transport.openStream(target + "&after=" + after, this);
-      var unused = response.whenComplete((end, failure) -> received.add(END));
+      // Success says nothing about the lines, which may still be waiting to be requested.
+      var unused =
+          response.whenComplete(
+              (end, failure) -> {
+                if (failure != null) {
+                  received.add(END);
+                }
+              });
     }
 
     String next() throws InterruptedException {
@@ -165,7 +172,9 @@ final class Watch implements AutoCloseable {
     public void onError(Throwable failure) {}
 
     @Override
-    public void onComplete() {}
+    public void onComplete() {
+      received.add(END);
+    }
 
     @Override
     public void close() {

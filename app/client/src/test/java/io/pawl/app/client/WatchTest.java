@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.client;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,6 +10,7 @@ import io.pawl.app.client.PawlClient.Event;
 import io.pawl.domain.fault.Sentinel;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -42,8 +44,20 @@ class WatchTest {
               new Event(18, "b", 2, true),
               new Event(41, "a", 1, true));
       assertThat(killed.requests()).containsOnly("GET /v1/changes?prefix=app%2F&after=17 ");
-      // Its stream ends too, which can cost the client its last lines and another request.
-      assertThat(other.requests()).startsWith("GET /v1/changes?prefix=app%2F&after=17 ");
+      assertThat(other.requests()).containsExactly("GET /v1/changes?prefix=app%2F&after=17 ");
+    }
+  }
+
+  /** The response is complete long before the client has consumed its lines. */
+  @Test
+  void a_watch_reads_a_response_to_its_end_before_it_reconnects() {
+    String events =
+        IntStream.range(18, 1018).mapToObj(i -> FIRST.replace("18", "" + i)).collect(joining());
+    try (ScriptedMember member = ScriptedMember.start(request -> stream(request, events));
+        PawlClient pawl = PawlClient.connect(member.address());
+        Stream<Event> changes = pawl.watch("app/", 17)) {
+      assertThat(changes.limit(1000)).hasSize(1000);
+      assertThat(member.requests()).hasSize(1);
     }
   }
 
