@@ -27,13 +27,6 @@
       <groupId>com.google.crypto.tink</groupId>
       <artifactId>tink</artifactId>
       <scope>test</scope>
-      <exclusions>
-        <!-- Conflicts with the version that Guava depends on. -->
-        <exclusion>
-          <groupId>com.google.errorprone</groupId>
-          <artifactId>error_prone_annotations</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>de.hhu.stups</groupId>

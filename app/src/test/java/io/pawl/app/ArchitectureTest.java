@@ -41,6 +41,7 @@ import io.pawl.ports.AuditLog;
 import io.pawl.ports.ReplicatedLog;
 import io.pawl.ports.WriterRegistryStore;
 import io.pawl.ports.support.GuardedStore;
+import io.pawl.ports.support.StreamingCipher;
 import java.time.InstantSource;
 import java.util.Random;
 import java.util.Set;
@@ -236,12 +237,12 @@ class ArchitectureTest {
               "org.apache.ratis.server.leader..",
               "org.apache.ratis.grpc.server..");
 
-  /** Keeps Tink out of the client library, and out of the startup time of most commands. */
+  /** Tink is an optional dependency, and most commands start without loading it. */
   @ArchTest
   static final ArchRule only_the_streaming_cipher_uses_tink =
       noClasses()
           .that()
-          .resideOutsideOfPackage("io.pawl.app.crypto")
+          .doNotBelongToAnyOf(StreamingCipher.class)
           .should()
           .dependOnClassesThat()
           .resideInAPackage("com.google.crypto.tink..");

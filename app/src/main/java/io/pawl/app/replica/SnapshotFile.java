@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.replica;
 
-import io.pawl.app.crypto.StreamingCipher;
 import io.pawl.domain.LogPosition;
 import io.pawl.domain.OrderedBytes;
 import io.pawl.domain.State;
@@ -12,6 +11,7 @@ import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.KeyRingCodec;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.support.DurableFile;
+import io.pawl.ports.support.StreamingCipher;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.pawl.app.cli.offline.BackupCheck;
-import io.pawl.app.crypto.StreamingCipher;
 import io.pawl.app.service.AccessFixtures;
 import io.pawl.domain.Command;
 import io.pawl.domain.fault.Fault;
@@ -16,6 +15,7 @@ import io.pawl.domain.seal.KeyWrap;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.contract.InMemoryStore;
+import io.pawl.ports.support.StreamingCipher;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
