@@ -5,10 +5,9 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.base.Utf8;
 import com.google.common.collect.ImmutableSortedMap;
-import com.google.common.collect.Streams;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.stream.Stream;
 
 /**
  * The properties of a token that never change.
@@ -43,11 +42,10 @@ public record TokenSpec(
   public TokenSpec {
     metadata = ImmutableSortedMap.copyOf(metadata);
     checkArgument(maxUses >= 0, "The number of uses must not be negative.");
-    long labelBytes =
-        Streams.concat(
-                Stream.of(displayName), metadata.keySet().stream(), metadata.values().stream())
-            .mapToLong(label -> Short.BYTES + Utf8.encodedLength(label))
-            .sum();
+    long labelBytes = sizeOf(displayName);
+    for (Map.Entry<String, String> entry : metadata.entrySet()) {
+      labelBytes += sizeOf(entry.getKey()) + sizeOf(entry.getValue());
+    }
     checkArgument(
         labelBytes <= MAX_LABEL_BYTES,
         "A token's display name and metadata must not exceed %s bytes.",
@@ -55,6 +53,10 @@ public record TokenSpec(
     checkArgument(
         login.isEmpty() || !identity.policies().contains(PolicyName.ROOT),
         "A login method cannot issue root tokens.");
+  }
+
+  private static int sizeOf(String label) {
+    return Short.BYTES + Utf8.encodedLength(label);
   }
 
   /** A token for a named principal, which cannot be renewed. */
