@@ -13,6 +13,7 @@ import io.pawl.domain.key.WrappedKey;
 import io.pawl.domain.login.LoginChange;
 import io.pawl.domain.login.SecretIdChange;
 import io.pawl.domain.mount.Mount;
+import io.pawl.domain.transit.TransitChange;
 import io.pawl.domain.value.ValueChange;
 import io.pawl.domain.value.ValueName;
 import io.pawl.domain.value.ValueSettings;
@@ -160,6 +161,14 @@ public sealed interface Command {
     @Override
     public StoredResult decide(State state, long revision) {
       return new SecretIdRules(state, revision).decide(change);
+    }
+  }
+
+  /** Creates, rotates, configures, deletes or re-encrypts a transit key. */
+  record ChangeTransit(TransitChange change) implements Command {
+    @Override
+    public StoredResult decide(State state, long revision) {
+      return new TransitRules(state, revision).decide(change);
     }
   }
 

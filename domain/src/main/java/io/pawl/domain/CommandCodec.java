@@ -8,6 +8,7 @@ import io.pawl.domain.Command.Bootstrap;
 import io.pawl.domain.Command.ChangeLogins;
 import io.pawl.domain.Command.ChangeSecretIds;
 import io.pawl.domain.Command.ChangeTokens;
+import io.pawl.domain.Command.ChangeTransit;
 import io.pawl.domain.Command.DeletePolicy;
 import io.pawl.domain.Command.Noop;
 import io.pawl.domain.Command.PutPolicy;
@@ -59,6 +60,7 @@ import java.util.stream.Stream;
  * 0f sweep      version u8 = 2 | mount u64 | rows, each: len u32 | key
  * 10 logins     version u8 = 2 | change, see {@link LoginCodec}
  * 11 secret IDs version u8 = 2 | change, see {@link SecretIdCodec}
+ * 12 transit    version u8 = 2 | change, see {@link TransitCodec}
  * </pre>
  *
  * <p>Decoding is strict. A decoder that skipped unknown bytes would let members diverge. Encoding a
@@ -79,6 +81,7 @@ public final class CommandCodec {
   private static final int SWEEP_MOUNT = 0x0f;
   private static final int CHANGE_LOGINS = 0x10;
   private static final int CHANGE_SECRET_IDS = 0x11;
+  private static final int CHANGE_TRANSIT = 0x12;
   private static final int REWRAP = 2;
 
   private CommandCodec() {}
@@ -103,6 +106,8 @@ public final class CommandCodec {
       LoginCodec.write(out.u8(CHANGE_LOGINS).u8(2), logins.change());
     } else if (command instanceof ChangeSecretIds secretIds) {
       SecretIdCodec.write(out.u8(CHANGE_SECRET_IDS).u8(2), secretIds.change());
+    } else if (command instanceof ChangeTransit transit) {
+      TransitCodec.write(out.u8(CHANGE_TRANSIT).u8(2), transit.change());
     } else if (command instanceof PutPolicy put) {
       PolicyCodec.write(out.u8(PUT_POLICY).u8(2), put.policy());
     } else if (command instanceof DeletePolicy delete) {
@@ -165,6 +170,7 @@ public final class CommandCodec {
       case CHANGE_TOKENS -> new ChangeTokens(TokenCodec.read(requireVersion2(in)));
       case CHANGE_LOGINS -> new ChangeLogins(LoginCodec.read(requireVersion2(in)));
       case CHANGE_SECRET_IDS -> new ChangeSecretIds(SecretIdCodec.read(requireVersion2(in)));
+      case CHANGE_TRANSIT -> new ChangeTransit(TransitCodec.read(requireVersion2(in)));
       case PUT_POLICY -> new PutPolicy(PolicyCodec.read(requireVersion2(in)));
       case DELETE_POLICY -> new DeletePolicy(PolicyCodec.readName(requireVersion2(in)));
       case ADD_MOUNT -> new AddMount(MountCodec.read(requireVersion2(in)));

@@ -57,6 +57,7 @@ final class KeyRules {
     RingKey raft = new RingKey(command.raft(), Purpose.RAFT, command.createdAt(), revision);
     KeyRing ring = state.keys().ring().orElseThrow();
     state.keys().put(ring.restoredFrom(origin).rotatedTo(storage).rotatedTo(raft));
+    state.transit().markRestored(revision);
   }
 
   static StoredResult rotate(State state, Rotate command, long revision) {
@@ -73,6 +74,9 @@ final class KeyRules {
     Optional<RingKey> conflict = existing.conflictWith(added);
     if (conflict.isPresent()) {
       return conflict(conflict.get(), added);
+    }
+    if (state.keys().isTaken(id)) {
+      return Refusal.of(RefusalCode.KEY_ID_IN_USE, id.value());
     }
     if (existing.isFull()) {
       return Refusal.of(RefusalCode.KEY_RING_FULL, existing.keys().size());
@@ -102,6 +106,17 @@ final class KeyRules {
     }
     state.keys().put(existing.rewrapped(wrapped));
     return new Done(revision, 0);
+  }
+
+  /** Refuses an envelope under any but the active storage key, so that old keys gain no data. */
+  static Optional<StoredResult> refusalUnlessActive(State state, DekId key) {
+    Optional<DekId> active = state.keys().activeStorageKey();
+    if (active.isEmpty()) {
+      return Optional.of(Refusal.of(RefusalCode.NO_ACTIVE_KEY, key.value()));
+    }
+    return active.get().equals(key)
+        ? Optional.empty()
+        : Optional.of(Refusal.of(RefusalCode.KEY_REPLACED, key.value(), active.get().value()));
   }
 
   /** A command may register writers only under the keys that it adds. */

@@ -30,6 +30,11 @@ public final class KeyTable {
     return rows.get(KeyRingCodec.KEY).map(KeyRingCodec::activeStorage);
   }
 
+  /** Whether a new key, in the ring or of a transit mount, must not have this id. */
+  public boolean isTaken(DekId id) {
+    return get(id).isPresent() || new TransitTable(rows).hasId(id);
+  }
+
   void put(KeyRing ring) {
     rows.put(KeyRingCodec.KEY, KeyRingCodec.encode(ring));
   }

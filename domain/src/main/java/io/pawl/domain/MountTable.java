@@ -28,7 +28,12 @@ public final class MountTable {
    * follows this prefix.
    */
   private static final List<Bytes> MOUNT_DATA =
-      List.of(ValueTable.HISTORIES, LoginTable.ROLES, LoginTable.CONFIGS);
+      List.of(
+          ValueTable.HISTORIES,
+          LoginTable.ROLES,
+          LoginTable.CONFIGS,
+          TransitTable.VERSIONS,
+          TransitTable.KEYS);
 
   private static final Bytes MOUNTS = Bytes.utf8("!mount|");
   private static final Bytes COUNTS = Bytes.utf8("!mount-count|");
@@ -135,6 +140,8 @@ public final class MountTable {
     for (Bytes key : sweep.keys()) {
       if (key.startsWith(ValueTable.HISTORIES)) {
         new ValueTable(rows).purge(ValueTable.nameOf(key));
+      } else if (key.startsWith(TransitTable.VERSIONS) || key.startsWith(TransitTable.KEYS)) {
+        new TransitTable(rows).purge(key);
       } else {
         new LoginTable(rows).purge(sweep.mount(), key);
       }

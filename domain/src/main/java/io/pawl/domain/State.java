@@ -71,6 +71,10 @@ public final class State {
     return new SecretIdTable(rows);
   }
 
+  public TransitTable transit() {
+    return new TransitTable(rows);
+  }
+
   ResultTable results() {
     return new ResultTable(rows);
   }

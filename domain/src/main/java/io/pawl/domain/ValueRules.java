@@ -132,16 +132,8 @@ final class ValueRules {
             : Refusal.of(RefusalCode.ETAG_MISMATCH, name, current, expected));
   }
 
-  /** Refuses an envelope that is not under the active key, so that old keys gain no new values. */
   private Optional<StoredResult> refusal(Bytes envelope) {
-    DekId key = keyOf(envelope);
-    Optional<DekId> active = state.keys().activeStorageKey();
-    if (active.isEmpty()) {
-      return Optional.of(Refusal.of(RefusalCode.NO_ACTIVE_KEY, key.value()));
-    }
-    return active.get().equals(key)
-        ? Optional.empty()
-        : Optional.of(Refusal.of(RefusalCode.KEY_REPLACED, key.value(), active.get().value()));
+    return KeyRules.refusalUnlessActive(state, keyOf(envelope));
   }
 
   private static DekId keyOf(Bytes envelope) {

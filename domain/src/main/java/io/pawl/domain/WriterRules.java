@@ -3,6 +3,7 @@ package io.pawl.domain;
 
 import io.pawl.domain.Result.Done;
 import io.pawl.domain.fault.RefusalCode;
+import io.pawl.domain.key.DekId;
 import io.pawl.domain.writer.Registration;
 import io.pawl.domain.writer.RegistrationOutcome;
 import io.pawl.domain.writer.RegistrationOutcome.Accepted;
@@ -16,7 +17,9 @@ final class WriterRules {
 
   /** Only keys that this cluster generated accept writers. Restored keys are decrypt-only. */
   static StoredResult register(State state, Registration registration, long revision) {
-    if (state.keys().get(registration.dek()).filter(key -> key.origin().isEmpty()).isEmpty()) {
+    DekId dek = registration.dek();
+    boolean isTransit = state.transit().acceptsWriters(dek);
+    if (!isTransit && state.keys().get(dek).filter(key -> key.origin().isEmpty()).isEmpty()) {
       return Refusal.of(
           RefusalCode.WRITER_KEY_UNKNOWN, registration.node().bits(), registration.dek().value());
     }
@@ -34,6 +37,9 @@ final class WriterRules {
     }
     if (!(outcome instanceof Replayed)) {
       writers.put(registration.rowKey(), outcome.row());
+    }
+    if (isTransit && outcome instanceof RegistrationOutcome.Inserted) {
+      state.transit().addWriter(registration.rowKey());
     }
     return Done.registered(revision, (Accepted) outcome);
   }

@@ -10,6 +10,7 @@ import io.pawl.domain.writer.StoredRow;
 import io.pawl.domain.writer.StoredRowCodec;
 import io.pawl.domain.writer.WriterKey;
 import io.pawl.domain.writer.WriterRow;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -67,6 +68,12 @@ public final class WriterTable {
     int highestEpoch = Math.max(before.highestEpoch(), row.lastEpoch().value());
     rows.put(summaryKey(key.dek()), new ByteWriter().u32(writers).u16(highestEpoch).toBytes());
     rows.put(StoredRowCodec.encodeKey(key), StoredRowCodec.encodeValue(row));
+  }
+
+  /** Forgets the writers of a key that no longer exists. The slots must be all of them. */
+  void remove(DekId dek, List<NodeSlot> slots) {
+    slots.forEach(slot -> rows.remove(StoredRowCodec.encodeKey(new WriterKey(dek, slot))));
+    rows.remove(summaryKey(dek));
   }
 
   private static Bytes summaryKey(DekId dek) {

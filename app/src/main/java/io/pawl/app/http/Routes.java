@@ -95,7 +95,7 @@ public final class Routes {
     String path = name.endsWith("/") ? name : name + "/";
     return mounts
         .covering(path)
-        .filter(mount -> mount.path().equals(path) && !mount.type().isLoginMethod())
+        .filter(mount -> mount.path().equals(path) && mount.type().isKv())
         .map(mount -> handler.operation(call.withMount(mount)))
         .orElseGet(
             () ->
@@ -148,7 +148,7 @@ public final class Routes {
       if (match.isPresent() && route.pattern().matchesQuery(call)) {
         Operation<Response> operation = route.handler().apply(call.matched(match.get()), mounts);
         checkState(
-            !(operation.writes() && READ_METHODS.contains(route.method())),
+            !(operation.hasEffects() && READ_METHODS.contains(route.method())),
             "%s must not write.",
             route);
         return operation;

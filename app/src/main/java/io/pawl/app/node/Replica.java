@@ -45,6 +45,9 @@ import io.pawl.app.service.keys.MemberRegistry;
 import io.pawl.app.service.keys.RaftCipher;
 import io.pawl.app.service.keys.WriterService;
 import io.pawl.app.service.mounts.MountService;
+import io.pawl.app.service.transit.TransitCipher;
+import io.pawl.app.service.transit.TransitKeyService;
+import io.pawl.app.service.transit.TransitService;
 import io.pawl.app.service.values.ChangeHub;
 import io.pawl.app.service.values.Reencryption;
 import io.pawl.app.service.values.ValueCipher;
@@ -212,6 +215,7 @@ final class Replica implements AutoCloseable {
   private Services services() {
     Environment environment = node.environment();
     ValueCipher cipher = new ValueCipher(keys, sessions);
+    TransitCipher transit = new TransitCipher(cipher, environment.entropy());
     ChangeHub changes =
         new ChangeHub(applier.readableState(), applier::nextCommit, log, environment.scheduler());
     ValueReads reads = new ValueReads(cipher, changes);
@@ -224,6 +228,8 @@ final class Replica implements AutoCloseable {
         reads,
         new ValueWrites(cipher, reads),
         new Reencryption(cipher),
+        new TransitService(transit, environment.entropy()),
+        new TransitKeyService(transit),
         new KeyService(node.keyGenerator(keys), cluster),
         new WriterService(log),
         tokens,

@@ -269,6 +269,21 @@ public final class Context {
     return propose(requestId(attempts.generatedKey()), command);
   }
 
+  /**
+   * Audits and commits a command that a read depends on, and waits until this member has applied
+   * it. Every attempt at the request may commit it again, so it must be idempotent.
+   */
+  public CompletableFuture<Result.Done> commitPrerequisite(Command command) {
+    checkState(operation.is(Trait.MAY_WRITE), "%s may not propose.", operation.name());
+    Proposal proposal =
+        new Proposal(
+            environment.entropy().requestId(state().revision()), command, authorization.guard());
+    return audit(AuditRecord.STARTED)
+        .thenCompose(audited -> submit(proposal))
+        .thenApply(Result::orThrow)
+        .thenCompose(done -> barrier().thenApply(applied -> done));
+  }
+
   /** The result of an earlier attempt at this request. Only meaningful after a barrier. */
   public Optional<Result> earlierResult() {
     return earlierResult(requestId(attempts.idempotencyKey()));

@@ -33,6 +33,7 @@ public final class Operation<T> {
 
   enum Trait {
     WRITES,
+    MAY_WRITE,
     BARRIER_FIRST,
     LOCAL,
     AUDIT_ONLY_IF_DENIED,
@@ -140,6 +141,11 @@ public final class Operation<T> {
     return new Operation<>(name, permissions, List.of(names), traits, body);
   }
 
+  /** Marks a read that may {@linkplain Context#commitPrerequisite commit a prerequisite}. */
+  public Operation<T> mayWrite() {
+    return with(Trait.MAY_WRITE);
+  }
+
   /** Marks monitoring and cluster traffic, which is only audited when it is denied. */
   public Operation<T> auditOnlyIfDenied() {
     return with(Trait.AUDIT_ONLY_IF_DENIED);
@@ -162,6 +168,11 @@ public final class Operation<T> {
   public <R> Operation<R> map(Function<? super T, R> mapper) {
     return new Operation<>(
         name, permissions, resources, traits, context -> body.run(context).thenApply(mapper));
+  }
+
+  /** Whether it could change anything. */
+  public boolean hasEffects() {
+    return writes() || is(Trait.MAY_WRITE);
   }
 
   public boolean writes() {

@@ -16,4 +16,12 @@ public sealed interface Outcome<T> {
    * @param idempotencyKey present if the outcome is unknown: the key under which a retry is safe
    */
   record Failure<T>(Fault fault, Optional<String> idempotencyKey) implements Outcome<T> {}
+
+  /** Returns the value, or throws the fault. */
+  default T orThrow() {
+    if (this instanceof Failure<T> failure) {
+      throw failure.fault();
+    }
+    return ((Success<T>) this).value();
+  }
 }

@@ -242,7 +242,8 @@ public final class Pipeline {
         : AuditRecord.OK;
   }
 
-  static Fault faultOf(Throwable thrown) {
+  /** The fault that a client is told about. Anything unexpected is logged as a bug. */
+  public static Fault faultOf(Throwable thrown) {
     Throwable cause = thrown;
     while (cause instanceof CompletionException && cause.getCause() != null) {
       cause = cause.getCause();

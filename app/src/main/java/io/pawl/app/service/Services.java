@@ -15,6 +15,8 @@ import io.pawl.app.service.cluster.StatusService;
 import io.pawl.app.service.keys.KeyService;
 import io.pawl.app.service.keys.WriterService;
 import io.pawl.app.service.mounts.MountService;
+import io.pawl.app.service.transit.TransitKeyService;
+import io.pawl.app.service.transit.TransitService;
 import io.pawl.app.service.values.Reencryption;
 import io.pawl.app.service.values.ValueReads;
 import io.pawl.app.service.values.ValueWrites;
@@ -24,6 +26,8 @@ public record Services(
     ValueReads reads,
     ValueWrites writes,
     Reencryption reencryption,
+    TransitService transit,
+    TransitKeyService transitKeys,
     KeyService keys,
     WriterService writers,
     TokenService tokens,

@@ -32,6 +32,9 @@ import io.pawl.app.service.keys.Keys;
 import io.pawl.app.service.keys.MemberRegistry;
 import io.pawl.app.service.keys.WriterService;
 import io.pawl.app.service.mounts.MountService;
+import io.pawl.app.service.transit.TransitCipher;
+import io.pawl.app.service.transit.TransitKeyService;
+import io.pawl.app.service.transit.TransitService;
 import io.pawl.app.service.values.ChangeHub;
 import io.pawl.app.service.values.Reencryption;
 import io.pawl.app.service.values.ValueCipher;
@@ -77,6 +80,8 @@ public final class InMemoryMember {
   public final ValueReads reads;
   public final ValueWrites writes;
   public final Reencryption reencryption;
+  public final TransitService transit;
+  public final TransitKeyService transitKeys;
   public final KeyService keys;
   public final TokenService tokens;
   public final AccessService access = new AccessService();
@@ -105,6 +110,9 @@ public final class InMemoryMember {
             cipher, new ChangeHub(applier.readableState(), applier::nextCommit, log, scheduler));
     writes = new ValueWrites(cipher, reads);
     reencryption = new Reencryption(cipher);
+    TransitCipher transitCipher = new TransitCipher(cipher, entropy);
+    transit = new TransitService(transitCipher, entropy);
+    transitKeys = new TransitKeyService(transitCipher);
     tokens = new TokenService(entropy);
     logins = new LoginService(tokens, scheduler::nanos);
     appRoles = new AppRoleService(logins, entropy);
@@ -154,6 +162,8 @@ public final class InMemoryMember {
         reads,
         writes,
         reencryption,
+        transit,
+        transitKeys,
         keys,
         new WriterService(log),
         tokens,

@@ -123,7 +123,32 @@ public enum RefusalCode {
   SECRET_ID_INVALID(110, 0, 0, Sentinel.LOGIN_FAILED, "Login failed: invalid role or secret ID."),
   SECRET_ID_EXISTS(111, 0, 0, Sentinel.INPUT_MALFORMED, "The role already has this secret ID."),
   SECRET_IDS_FULL(
-      112, 0, 1, Sentinel.SECRET_IDS_FULL, "The role's secret IDs would exceed %d bytes.");
+      112, 0, 1, Sentinel.SECRET_IDS_FULL, "The role's secret IDs would exceed %d bytes."),
+
+  // Vault's clients look for the phrases that these start with.
+  TRANSIT_KEY_UNKNOWN(120, 0, 0, Sentinel.TRANSIT_KEY_UNKNOWN, "encryption key not found."),
+  TRANSIT_DELETION_FORBIDDEN(
+      121,
+      0,
+      0,
+      Sentinel.INPUT_MALFORMED,
+      "deletion is not allowed for this key. Set deletion_allowed in its config first."),
+
+  TRANSIT_VERSIONS_TRIMMED(
+      122,
+      0,
+      1,
+      Sentinel.INPUT_MALFORMED,
+      "min_available_version cannot be lowered: the versions below %d have been destroyed."),
+  TRANSIT_VERSIONS_UNORDERED(
+      123,
+      0,
+      4,
+      Sentinel.INPUT_MALFORMED,
+      "min_available_version (%d), min_decryption_version (%d), min_encryption_version (%d) and"
+          + " latest_version (%d) must be in ascending order. min_encryption_version may be 0 until the key is trimmed."),
+  TRANSIT_KEYS_FULL(
+      124, 0, 1, Sentinel.TRANSIT_KEYS_FULL, "The mount's keys would exceed %d bytes.");
 
   private static final ImmutableMap<Integer, RefusalCode> BY_CODE =
       Maps.uniqueIndex(Arrays.asList(values()), RefusalCode::code);

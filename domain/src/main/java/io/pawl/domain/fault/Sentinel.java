@@ -115,6 +115,14 @@ public enum Sentinel {
       ExitClass.REFUSED,
       "The cluster has reached its limit for mounts.",
       "Remove mounts that are no longer used."),
+  TRANSIT_KEY_UNKNOWN(
+      ExitClass.REFUSED,
+      "The transit mount has no such key.",
+      "Create it with `vault write -f MOUNT/keys/NAME`."),
+  TRANSIT_KEYS_FULL(
+      ExitClass.REFUSED,
+      "The transit mount has reached its limit for keys.",
+      "Trim old versions, delete unused keys, or use another mount."),
   LOGIN_FAILED(
       ExitClass.REFUSED,
       "The login method did not accept the credential.",

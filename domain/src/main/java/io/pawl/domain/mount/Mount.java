@@ -55,6 +55,7 @@ public record Mount(String path, long id, Type type, Settings settings) {
   public enum Type {
     KV1(1),
     KV2(2),
+    TRANSIT(3),
     APPROLE(16),
     JWT(17),
     KUBERNETES(18);
@@ -76,8 +77,12 @@ public record Mount(String path, long id, Type type, Settings settings) {
           .orElseThrow(() -> new IllegalArgumentException("Unknown mount type " + code + "."));
     }
 
+    public boolean isKv() {
+      return this == KV1 || this == KV2;
+    }
+
     public boolean isLoginMethod() {
-      return this != KV1 && this != KV2;
+      return !isKv() && this != TRANSIT;
     }
   }
 

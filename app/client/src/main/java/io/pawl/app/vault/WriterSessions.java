@@ -6,6 +6,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.seal.Keystore;
+import io.pawl.domain.seal.NonceSequence;
 import io.pawl.domain.seal.Receipts;
 import io.pawl.domain.seal.Sealer;
 import io.pawl.domain.writer.LocalEpoch;
@@ -66,7 +67,19 @@ public final class WriterSessions {
         ? existing
         : sealers.compute(
             key,
-            (id, last) -> last == null || last.isCompletedExceptionally() ? open(key, 0, 0) : last);
+            (id, last) ->
+                last == null || last.isCompletedExceptionally()
+                    ? open(key, receipts, 0, 0)
+                        .thenApply(nonces -> new Sealer(keys, nonces, entropy))
+                    : last);
+  }
+
+  /**
+   * Registers a new epoch under a key that may not last as long as this process, and keeps no
+   * record of it. The future fails as that of {@link #sealer} does.
+   */
+  public CompletableFuture<NonceSequence> registerEpoch(DekId key) {
+    return open(key, new Receipts(keys.cluster()), 0, 0);
   }
 
   /**
@@ -74,7 +87,8 @@ public final class WriterSessions {
    *
    * @param collisions how many of this writer's names have collided with another writer's slot
    */
-  private CompletableFuture<Sealer> open(DekId key, int collisions, int races) {
+  private CompletableFuture<NonceSequence> open(
+      DekId key, Receipts redeemer, int collisions, int races) {
     NodeId node = NodeId.of(writer.afterCollisions(collisions));
     return registry
         .row(new WriterKey(key, node.slot()))
@@ -87,7 +101,7 @@ public final class WriterSessions {
                       "The slots of %s and all its fallback names are taken."
                           .formatted(writer.value()));
                 }
-                return open(key, collisions + 1, races);
+                return open(key, redeemer, collisions + 1, races);
               }
               // Generate the incarnation as late as possible: a clone made before this point gets
               // its own.
@@ -95,7 +109,7 @@ public final class WriterSessions {
                   new Registration(key, node, nextEpoch(row), entropy.incarnation());
               return registry
                   .register(next)
-                  .thenCompose(result -> onRegistered(next, result, collisions, races));
+                  .thenCompose(result -> onRegistered(next, result, redeemer, collisions, races));
             });
   }
 
@@ -109,17 +123,16 @@ public final class WriterSessions {
     return new LocalEpoch(last + 1);
   }
 
-  private CompletableFuture<Sealer> onRegistered(
-      Registration registration, Result result, int collisions, int races) {
+  private CompletableFuture<NonceSequence> onRegistered(
+      Registration registration, Result result, Receipts redeemer, int collisions, int races) {
     if (result instanceof Result.Refused refused
         && LOST_RACES.contains(refused.sentinel())
         && races < MAX_RACES) {
-      return open(registration.dek(), collisions, races + 1);
+      return open(registration.dek(), redeemer, collisions, races + 1);
     }
     // An unknown outcome is not a confirmation, so it throws too. The next attempt rereads the row,
     // and moves on to a later epoch if this one was registered after all.
     long revision = result.orThrow().revision();
-    return CompletableFuture.completedFuture(
-        new Sealer(keys, receipts.redeem(registration, revision), entropy));
+    return CompletableFuture.completedFuture(redeemer.redeem(registration, revision));
   }
 }

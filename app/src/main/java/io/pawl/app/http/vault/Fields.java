@@ -55,7 +55,8 @@ final class Fields {
     return read("The body", text.isBlank() ? null : Json.read(text), reader);
   }
 
-  private static <T> T read(String name, @Nullable Object json, Function<Fields, T> reader) {
+  /** Reads a parsed object, such as an element of a list. */
+  static <T> T read(String name, @Nullable Object json, Function<Fields, T> reader) {
     if (json != null && !(json instanceof Map)) {
       throw invalid(name, "a JSON object");
     }

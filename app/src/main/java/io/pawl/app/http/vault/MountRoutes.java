@@ -39,19 +39,21 @@ record MountRoutes(MountService mounts) {
       boolean sealWrap,
       boolean externalEntropyAccess) {
     static Description of(Mount mount) {
-      boolean isLogin = mount.type().isLoginMethod();
-      return isLogin
-          ? of(Ascii.toLowerCase(mount.type().name()), mount.id(), mount.settings(), null)
-          : of(
-              "kv",
-              mount.id(),
-              mount.settings(),
-              Map.of("version", mount.type() == Mount.Type.KV1 ? "1" : "2"));
+      Mount.Type type = mount.type();
+      return of(
+          type.isKv() ? "kv" : Ascii.toLowerCase(type.name()),
+          mount.id(),
+          mount.settings(),
+          type.isLoginMethod(),
+          type.isKv() ? Map.of("version", type == Mount.Type.KV1 ? "1" : "2") : null);
     }
 
     static Description of(
-        String type, long id, Settings settings, @Nullable Map<String, String> options) {
-      boolean isLogin = options == null;
+        String type,
+        long id,
+        Settings settings,
+        boolean isLogin,
+        @Nullable Map<String, String> options) {
       return new Description(
           type,
           "%s%s_%08x".formatted(isLogin ? "auth_" : "", type, id),
@@ -106,12 +108,13 @@ record MountRoutes(MountService mounts) {
           case "kv" -> version.orElse(Mount.Type.KV1);
           case "kv-v1" -> Mount.Type.KV1;
           case "kv-v2" -> Mount.Type.KV2;
+          case "transit" -> Mount.Type.TRANSIT;
           case "approle" -> Mount.Type.APPROLE;
           case "jwt" -> Mount.Type.JWT;
           case "kubernetes" -> Mount.Type.KUBERNETES;
           default ->
               throw new IllegalArgumentException(
-                  "Pawl supports only the types kv, kv-v2, approle, jwt and kubernetes.");
+                  "Pawl supports only the types kv, kv-v2, transit, approle, jwt and kubernetes.");
         };
     return VaultApi.noContent(mounts.add(target, type, settings));
   }
@@ -173,7 +176,8 @@ record MountRoutes(MountService mounts) {
     Map<String, Description> byPath = new TreeMap<>();
     if (endpoint == Endpoint.AUTH) {
       List.of("token", "cert")
-          .forEach(type -> byPath.put(type + "/", Description.of(type, 0, Settings.UNSET, null)));
+          .forEach(
+              type -> byPath.put(type + "/", Description.of(type, 0, Settings.UNSET, true, null)));
     }
     int prefix = endpoint == Endpoint.AUTH ? Mount.AUTH.length() : 0;
     all.forEach(mount -> byPath.put(mount.path().substring(prefix), Description.of(mount)));

@@ -42,6 +42,8 @@ public final class VaultApi {
     new KubernetesRoutes(services.roles(), services.kubernetes()).addTo(routes);
     new KvRoutes(services.reads(), services.writes()).addTo(routes);
     new KvMetadataRoutes(services.reads(), services.writes(), services.mounts()).addTo(routes);
+    new TransitKeyRoutes(services.transitKeys()).addTo(routes);
+    new TransitRoutes(services.transit()).addTo(routes);
     routes.otherwise(VaultApi::noRoute);
     return routes;
   }
@@ -128,6 +130,7 @@ public final class VaultApi {
         switch (sentinel) {
           case VALUE_UNKNOWN, VERSION_UNKNOWN, POLICY_UNKNOWN -> List.of();
           case ROLE_UNKNOWN -> call.method().equals("POST") ? List.of(message) : List.of();
+          case TRANSIT_KEY_UNKNOWN -> call.method().equals("GET") ? List.of() : List.of(message);
           case SECRET_ID_UNKNOWN -> List.of("failed to find accessor entry. " + message);
           case VERSION_MISMATCH ->
               List.of("check-and-set parameter did not match the current version");
@@ -147,6 +150,7 @@ public final class VaultApi {
         switch (sentinel) {
           case TOKEN_NOT_FOUND -> call.path().endsWith("/lookup") ? 403 : 400;
           case MOUNT_UNKNOWN -> 400;
+          case TRANSIT_KEY_UNKNOWN -> call.method().equals("GET") ? 404 : 400;
           default -> Response.statusOf(sentinel);
         };
     return Response.json(

@@ -8,6 +8,7 @@ import com.google.common.base.CharMatcher;
 import com.google.common.collect.Maps;
 import io.pawl.app.pipeline.Context;
 import io.pawl.app.pipeline.Operation;
+import io.pawl.app.service.Listings;
 import io.pawl.domain.Command;
 import io.pawl.domain.Result;
 import io.pawl.domain.Result.Done;

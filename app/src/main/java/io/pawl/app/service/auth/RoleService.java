@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.app.pipeline.Context;
 import io.pawl.app.pipeline.Operation;
+import io.pawl.app.service.Listings;
 import io.pawl.domain.Command;
 import io.pawl.domain.Result;
 import io.pawl.domain.access.Capability;

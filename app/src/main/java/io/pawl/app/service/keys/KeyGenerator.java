@@ -59,7 +59,7 @@ public record KeyGenerator(NodeName self, Keys keys, Entropy entropy, Scheduler 
   }
 
   private WrappedKey generate(Purpose purpose, State state) {
-    DekId id = unusedId(state);
+    DekId id = unusedId(state, entropy);
     KeyBinding binding = new KeyBinding(keys.keystore().cluster(), id, purpose);
     try (SecretBytes dek = SecretBytes.filledBy(entropy::fill)) {
       WrappedDek wrapped = keys.kek().wrap(binding, dek);
@@ -72,11 +72,11 @@ public record KeyGenerator(NodeName self, Keys keys, Entropy entropy, Scheduler 
   }
 
   /** Random, so that envelopes from different clusters rarely name the same key. */
-  private DekId unusedId(State state) {
+  public static DekId unusedId(State state, Entropy entropy) {
     long id;
     do {
       id = Integer.toUnsignedLong(entropy.nextBytes(Integer.BYTES).getInt());
-    } while (DekId.isReserved(id) || state.keys().get(new DekId(id)).isPresent());
+    } while (DekId.isReserved(id) || state.keys().isTaken(new DekId(id)));
     return new DekId(id);
   }
 

@@ -32,17 +32,19 @@ public record ValueCipher(Keys keys, WriterSessions sessions) {
     }
   }
 
-  /** An encryptor for the active key. If that key is outdated, apply refuses the envelope. */
   CompletableFuture<Encryptor> encryptor(Context context) {
+    return sealer(context).thenApply(Encryptor::new);
+  }
+
+  /** A sealer for the active storage key. If that key is outdated, apply refuses the envelope. */
+  public CompletableFuture<Sealer> sealer(Context context) {
     DekId key =
         context
             .state()
             .keys()
             .activeStorageKey()
             .orElseThrow(() -> new Fault(Sentinel.NO_LEADER, "The cluster has no keys yet."));
-    return load(key, context)
-        .thenCompose(loaded -> context.resume(sessions.sealer(key)))
-        .thenApply(Encryptor::new);
+    return load(key, context).thenCompose(loaded -> context.resume(sessions.sealer(key)));
   }
 
   public CompletableFuture<Bytes> encrypt(ValueName name, Bytes plaintext, Context context) {
@@ -62,7 +64,7 @@ public record ValueCipher(Keys keys, WriterSessions sessions) {
   }
 
   /** Unwraps a key that was added since the last refresh. */
-  private CompletableFuture<?> load(DekId key, Context context) {
+  public CompletableFuture<?> load(DekId key, Context context) {
     return keys.keystore().contains(key)
         ? completedFuture(key)
         : context.blocking(

@@ -14,7 +14,7 @@ import java.util.Optional;
 /** A value in a KV mount. Clients can only address values this way, whichever API they use. */
 public record ValuePath(Mount mount, ValueName name) {
   public ValuePath {
-    checkState(!mount.type().isLoginMethod() && name.mount() == mount.id());
+    checkState(mount.type().isKv() && name.mount() == mount.id());
   }
 
   /**

@@ -14,7 +14,7 @@ import io.pawl.domain.value.ValueName;
 /** The values of a KV mount whose names start with some text, at any depth. */
 public record ValuePrefix(Mount mount, String text) {
   public ValuePrefix {
-    checkState(!mount.type().isLoginMethod());
+    checkState(mount.type().isKv());
     checkArgument(
         Utf8.encodedLength(text) <= ValueName.MAX_LENGTH,
         "A prefix must not exceed %s bytes.",

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.service.auth;
+package io.pawl.app.service;
 
 import io.pawl.app.pipeline.Context;
 import io.pawl.domain.Page;
@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /** Vault's API does not paginate, so a listing holds all names in memory. */
-final class Listings {
+public final class Listings {
   private Listings() {}
 
   /**
@@ -18,7 +18,7 @@ final class Listings {
    *
    * @param pageAfter the page that follows a name, or the first page for the empty string
    */
-  static CompletableFuture<List<String>> all(
+  public static CompletableFuture<List<String>> all(
       Context context, Function<String, Page<String>> pageAfter) {
     return context.blocking(
         () -> {

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.transit;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.seal.Envelope;
+import io.pawl.domain.seal.SecretBytes;
+import io.pawl.domain.wire.ByteWriter;
+import io.pawl.domain.wire.Bytes;
+
+/**
+ * The secret of one version of a transit key, encrypted under a storage key.
+ *
+ * @param id under which writers register their epochs. It is not in the key ring
+ * @param createdAt in Unix milliseconds, by the clock of the member that generated it
+ */
+public record KeyMaterial(DekId id, long createdAt, Bytes envelope) {
+  public static final int ENVELOPE_LENGTH = Envelope.lengthOf(SecretBytes.LENGTH);
+
+  public KeyMaterial {
+    checkArgument(createdAt >= 0, "Negative creation time.");
+    checkArgument(envelope.length() == ENVELOPE_LENGTH, "Not the envelope of a key.");
+    var unused = Envelope.key(envelope).orElseThrow();
+  }
+
+  /** The context of the envelope. No value has the same one, because its name contains no NUL. */
+  public static byte[] context(TransitName name, DekId id) {
+    return new ByteWriter().bytes(name.toBytes()).u8(0).u32(id.value()).toBytes().toArray();
+  }
+
+  /** The key that the envelope is encrypted under. */
+  public DekId storageKey() {
+    return Envelope.key(envelope).orElseThrow();
+  }
+}

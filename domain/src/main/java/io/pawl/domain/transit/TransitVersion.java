@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.transit;
+
+import io.pawl.domain.key.DekId;
+
+/**
+ * One version of a transit key.
+ *
+ * @param revision the revision that added it. Unlike a number or an id, it is never used again
+ */
+public record TransitVersion(TransitName name, long number, long revision, KeyMaterial material) {
+  public DekId id() {
+    return material.id();
+  }
+}
