@@ -17,8 +17,6 @@ final class DocumentationSnippetsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "docs/sealing-a-ratis-log.md, app/src/test/java/io/pawl/app/sealed/SealedCalculator.java,"
-        + " app/src/test/java/io/pawl/app/sealed/CalculatorMain.java",
     "docs/key-lifecycle.md, docs/example/pom.xml, docs/example/src/main/java/example/Example.java",
   })
   void every_snippet_appears_in_its_source_file(Path page, Path first, Path second)

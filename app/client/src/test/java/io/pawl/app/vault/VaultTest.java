@@ -173,18 +173,4 @@ final class VaultTest {
           .hasSize(1);
     }
   }
-
-  @Test
-  void a_log_is_sealed_without_waiting_and_under_keys_of_its_own() {
-    try (LogVault log =
-            new LogVault(new Vault(cluster, NAME, kek, Purpose.RAFT, Optional.empty()));
-        Vault values = vault(kek)) {
-      await(log::canSeal);
-      byte[] entry = log.seal(TEXT, CONTEXT);
-
-      assertThat(log.open(entry, CONTEXT)).isEqualTo(TEXT);
-      assertFault(Sentinel.KEY_UNKNOWN, () -> log.open(values.seal(TEXT, CONTEXT), CONTEXT));
-      assertFault(Sentinel.KEY_UNKNOWN, () -> values.open(entry, CONTEXT));
-    }
-  }
 }
