@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.replica;
 
-import io.pawl.app.vault.SystemEntropy;
 import io.pawl.domain.Command;
 import io.pawl.domain.LogPosition;
 import io.pawl.domain.OrderedBytes;
@@ -21,6 +20,7 @@ import io.pawl.ports.WriterRegistryStore;
 import io.pawl.ports.WriterRegistryStore.Engine;
 import io.pawl.ports.contract.InMemoryKek;
 import io.pawl.ports.contract.InMemoryStore;
+import io.pawl.ports.support.SystemEntropy;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

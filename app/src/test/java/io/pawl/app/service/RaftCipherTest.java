@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.app.service.keys.Keys;
 import io.pawl.app.service.keys.RaftCipher;
-import io.pawl.app.vault.SystemEntropy;
 import io.pawl.domain.Command;
 import io.pawl.domain.Guard;
 import io.pawl.domain.Proposal;
@@ -32,6 +31,7 @@ import io.pawl.domain.writer.Registration;
 import io.pawl.ports.Entropy;
 import io.pawl.ports.Kek;
 import io.pawl.ports.contract.InMemoryKek;
+import io.pawl.ports.support.SystemEntropy;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

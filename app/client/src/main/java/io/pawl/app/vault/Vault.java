@@ -11,6 +11,7 @@ import io.pawl.domain.seal.Sealer;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.Kek;
+import io.pawl.ports.support.SystemEntropy;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -28,6 +28,7 @@ import io.pawl.domain.writer.WriterKey;
 import io.pawl.domain.writer.WriterRow;
 import io.pawl.ports.Kek;
 import io.pawl.ports.contract.InMemoryStore;
+import io.pawl.ports.support.SystemEntropy;
 import java.net.ConnectException;
 import java.util.List;
 import java.util.Optional;

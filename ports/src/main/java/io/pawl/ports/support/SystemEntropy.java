@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.vault;
+package io.pawl.ports.support;
 
 import io.pawl.ports.Entropy;
 import java.security.NoSuchAlgorithmException;
