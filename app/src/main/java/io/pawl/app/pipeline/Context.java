@@ -138,6 +138,11 @@ public final class Context {
     return new State(environment.state());
   }
 
+  /** Whether a refusal would be final. Otherwise, the pipeline passes a barrier and retries. */
+  public boolean isCurrent() {
+    return attempts.isConfirmed();
+  }
+
   /** Whether to stop retrying, because the deadline has passed or the client has disconnected. */
   public boolean isOverdue() {
     return request.lease().isAbandoned() || environment.scheduler().nanos() - deadline >= 0;

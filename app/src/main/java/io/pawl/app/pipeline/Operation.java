@@ -87,13 +87,14 @@ public final class Operation<T> {
 
   /**
    * Exchanges a credential in the request for a token. It ignores a bearer token, and counts as an
-   * unauthenticated request until its body calls {@link Context#loggedIn}.
+   * unauthenticated request until its body calls {@link Context#loggedIn}. Like any write, it skips
+   * the read barrier.
    */
   public static <T> Operation<T> login(String name, Body<T> body) {
     return of(
         name,
         List.of(Permission.PUBLIC),
-        EnumSet.of(Trait.WRITES, Trait.BARRIER_FIRST, Trait.CERTIFICATE_ONLY, Trait.LOGIN),
+        EnumSet.of(Trait.WRITES, Trait.CERTIFICATE_ONLY, Trait.LOGIN),
         body);
   }
 
@@ -139,6 +140,11 @@ public final class Operation<T> {
    */
   public Operation<T> withResources(String... names) {
     return new Operation<>(name, permissions, List.of(names), traits, body);
+  }
+
+  /** Starts a write with a read barrier, because its guard cannot undo what it does first. */
+  public Operation<T> afterBarrier() {
+    return with(Trait.BARRIER_FIRST);
   }
 
   /** Marks a read that may {@linkplain Context#commitPrerequisite commit a prerequisite}. */

@@ -32,7 +32,8 @@ public record JwtLogin(LoginService logins, RoleService roles, JwtVerifier verif
   }
 
   public Operation<TokenService.Issued> login(Attempt attempt) {
-    return logins.login(attempt, context -> verify(attempt, context));
+    // An outdated configuration could name a provider that is no longer trusted.
+    return logins.login(attempt, context -> verify(attempt, context)).afterBarrier();
   }
 
   private CompletableFuture<Verified> verify(Attempt attempt, Context context) {

@@ -74,7 +74,8 @@ public record KubernetesLogin(
   }
 
   public Operation<TokenService.Issued> login(Attempt attempt) {
-    return logins.login(attempt, context -> verify(attempt, context));
+    // An outdated configuration could send the JWT to a server that is no longer trusted.
+    return logins.login(attempt, context -> verify(attempt, context)).afterBarrier();
   }
 
   private CompletableFuture<Verified> verify(Attempt attempt, Context context) {

@@ -130,7 +130,7 @@ public final class LoginService {
         .thenCompose(verifier::run)
         .whenComplete(
             (verified, failure) -> {
-              if (failure != null && !isOutage(failure)) {
+              if (failure != null && context.isCurrent() && !isOutage(failure)) {
                 limiter.recordFailure(buckets);
               }
             });

@@ -116,6 +116,25 @@ final class AppRoleApiTest {
     logIn("stale").expect(400);
   }
 
+  /** Each login goes to another member than the one that has just created the secret ID. */
+  @Test
+  void a_member_that_lags_neither_refuses_a_new_secret_id_nor_counts_it_as_a_failure() {
+    for (int i = 0; i < 500; i++) {
+      logIn(secretId()).expect(200);
+    }
+  }
+
+  @Test
+  void a_member_that_lags_refuses_a_destroyed_secret_id_and_uses_the_current_role() {
+    for (int i = 0; i < 10; i++) {
+      String secretId = secretId();
+      operator.post(WEB, "token_policies", "p" + i).expect(204);
+      logIn(secretId).expect(200, "p" + i);
+      operator.post(SECRET_ID + "/destroy", "secret_id", secretId).expect(204);
+      logIn(secretId).expect(400, INVALID);
+    }
+  }
+
   @Test
   void a_role_id_can_be_replaced_but_not_shared() {
     String secretId = secretId();
