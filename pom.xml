@@ -24,6 +24,7 @@
     <module>adapters-mvstore</module>
     <module>adapters-ratis</module>
     <module>app/client</module>
+    <module>app/kek</module>
     <module>app</module>
   </modules>
 
@@ -186,6 +187,11 @@
       </dependency>
       <dependency>
         <groupId>io.pawl</groupId>
+        <artifactId>pawl-kek</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.pawl</groupId>
         <artifactId>pawl-ports</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -337,7 +343,7 @@
           <java>
             <includes>
               <include>*/src/*/java/**/*.java</include>
-              <include>app/client/src/*/java/**/*.java</include>
+              <include>app/*/src/*/java/**/*.java</include>
             </includes>
             <googleJavaFormat>
               <version>${google-java-format.version}</version>
