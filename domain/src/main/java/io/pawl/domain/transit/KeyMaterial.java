@@ -8,6 +8,7 @@ import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.domain.wire.Decoded;
 
 /**
  * The secret of one version of a transit key, encrypted under a storage key.
@@ -20,8 +21,9 @@ public record KeyMaterial(DekId id, long createdAt, Bytes envelope) {
 
   public KeyMaterial {
     checkArgument(createdAt >= 0, "Negative creation time.");
-    checkArgument(envelope.length() == ENVELOPE_LENGTH, "Not the envelope of a key.");
-    var unused = Envelope.key(envelope).orElseThrow();
+    checkArgument(
+        envelope.length() == ENVELOPE_LENGTH && Envelope.key(envelope) instanceof Decoded.Value,
+        "Not the envelope of a key.");
   }
 
   /** The context of the envelope. No value has the same one, because its name contains no NUL. */
