@@ -51,10 +51,12 @@ record TransitRules(State state, long revision) {
       return Refusal.of(RefusalCode.KEY_ID_IN_USE, material.id().value());
     }
     TransitTable transit = state.transit();
+    // A restored key cannot encrypt without this version, so a full mount must not prevent it.
+    boolean isLimited = transit.latestIfRestored(before).isEmpty();
     TransitKey key = before.rotated();
     transit.put(key);
     transit.add(new TransitVersion(key.name(), key.latestVersion(), revision, material));
-    return transit.bytesOf(key.name().mount()) > TransitTable.MAX_BYTES_PER_MOUNT
+    return isLimited && transit.bytesOf(key.name().mount()) > TransitTable.MAX_BYTES_PER_MOUNT
         ? Refusal.of(RefusalCode.TRANSIT_KEYS_FULL, TransitTable.MAX_BYTES_PER_MOUNT)
         : new Done(revision, key.latestVersion());
   }

@@ -95,6 +95,13 @@ public final class TransitTable {
         .isPresent();
   }
 
+  /** The id of the key's latest version, if that only decrypts. The key then needs a new one. */
+  public Optional<DekId> latestIfRestored(TransitKey key) {
+    return version(key.name(), key.latestVersion())
+        .map(TransitVersion::id)
+        .filter(id -> !acceptsWriters(id));
+  }
+
   void markRestored(long revision) {
     rows.put(RESTORED, Rows.u64(revision));
   }

@@ -10,7 +10,6 @@ import io.pawl.app.pipeline.Outcome;
 import io.pawl.app.pipeline.Pipeline;
 import io.pawl.domain.Command;
 import io.pawl.domain.Result.Done;
-import io.pawl.domain.TransitTable;
 import io.pawl.domain.access.Capability;
 import io.pawl.domain.access.Permission;
 import io.pawl.domain.fault.Fault;
@@ -18,7 +17,6 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.transit.TransitChange;
 import io.pawl.domain.transit.TransitKey;
-import io.pawl.domain.transit.TransitVersion;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Entropy;
 import java.util.ArrayList;
@@ -167,12 +165,7 @@ public record TransitService(TransitCipher cipher, Entropy entropy) {
   /** The key, with a new version if its latest one was restored from a backup. */
   private CompletableFuture<TransitKey> forEncryption(KeyPath path, Context context) {
     TransitKey key = path.existing(context);
-    TransitTable transit = context.state().transit();
-    Optional<DekId> restored =
-        transit
-            .version(key.name(), key.latestVersion())
-            .map(TransitVersion::id)
-            .filter(id -> !transit.acceptsWriters(id));
+    Optional<DekId> restored = context.state().transit().latestIfRestored(key);
     if (restored.isEmpty()) {
       return completedFuture(key);
     }
