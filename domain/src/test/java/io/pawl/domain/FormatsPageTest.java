@@ -63,8 +63,10 @@ class FormatsPageTest {
             deleteRole(),
             putRole("web"),
             createSecretId("a", 1),
-            configure())
+            configure(),
+            TransitFixtures.createKey(100))
         .forEach(state::execute);
+    state.change(view -> view.transit().markRestored(1));
     // Triggers a cleanup, which writes its cursor.
     state.skipTo(StateMachine.RESULT_RETENTION + 999);
     state.apply(

@@ -54,6 +54,8 @@ public final class RowCodecs {
       case "!token" ->
           TokenCodec.write(new ByteWriter(), view.tokens().stored(key.suffix(7)).orElseThrow())
               .toBytes();
+      case "!transit-key" -> TransitCodec.encode(Rows.parse(row, TransitCodec::readKey));
+      case "!transit-version" -> TransitCodec.encode(Rows.parse(row, TransitCodec::readVersion));
       case "!result" -> {
         RequestId id = parse(key.suffix(8), RequestId::read);
         yield StoredResult.encode(view.results().get(id).orElseThrow());
@@ -70,7 +72,10 @@ public final class RowCodecs {
           "!revision",
           "!rules-version",
           "!token-bytes",
-          "!token-children" ->
+          "!token-children",
+          "!transit-bytes",
+          "!transit-count",
+          "!transit-restored" ->
           Rows.u64(Rows.number(row));
       default -> row;
     };

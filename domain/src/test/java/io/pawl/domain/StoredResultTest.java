@@ -10,6 +10,9 @@ import static io.pawl.domain.TestState.TIME;
 import static io.pawl.domain.TestState.key;
 import static io.pawl.domain.TestState.registration;
 import static io.pawl.domain.TestState.rotation;
+import static io.pawl.domain.TransitFixtures.createKey;
+import static io.pawl.domain.TransitFixtures.deleteKey;
+import static io.pawl.domain.TransitFixtures.setMinimums;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableSortedMap;
@@ -173,6 +176,18 @@ class StoredResultTest {
       case SECRET_IDS_FULL ->
           sample(
               withFullGroup(1000), "0070 0000000001000000", putRole("web"), createSecretId("a", 0));
+      case TRANSIT_KEY_UNKNOWN -> empty("0078", deleteKey());
+      case TRANSIT_DELETION_FORBIDDEN -> bootstrapped("0079", createKey(100), deleteKey());
+      case TRANSIT_VERSIONS_TRIMMED ->
+          bootstrapped(
+              "007a 0000000000000001", createKey(100), setMinimums(1, 1, 1), setMinimums(0, 1, 1));
+      case TRANSIT_VERSIONS_UNORDERED ->
+          bootstrapped(
+              "007b 0000000000000002 0000000000000003 0000000000000004 0000000000000001",
+              createKey(100),
+              setMinimums(2, 3, 4));
+      case TRANSIT_KEYS_FULL ->
+          sample(withFull(TransitFixtures.SIZE), "007c 0000000000800000", createKey(100));
       case POLICIES_FULL ->
           sample(
               withFull("!policy-bytes"),
@@ -293,6 +308,10 @@ class StoredResultTest {
   }
 
   private static TestState withFull(String byteCounter) {
+    return withFull(Bytes.utf8(byteCounter));
+  }
+
+  private static TestState withFull(Bytes byteCounter) {
     TestState state = TestState.bootstrapped();
     state.putCounter(byteCounter, 64 << 20);
     return state;

@@ -124,6 +124,7 @@ public class DomainArbitraries extends DomainContextBase {
         Tuple.of(1, mountChanges()),
         Tuple.of(1, Arbitraries.just(new Command.Noop())),
         Tuple.of(2, ProviderLogins.changes(envelopes())),
+        Tuple.of(5, TransitKeys.changes(dekIds(), storageKeys())),
         Tuple.of(1, bootstraps(Arbitraries.just(Incarnation.ABSENT), unrecorded())),
         Tuple.of(1, bootstraps(presentIncarnations(), recorded())),
         Tuple.of(1, rotations(Arbitraries.just(Incarnation.ABSENT), unrecorded())),
@@ -312,11 +313,12 @@ public class DomainArbitraries extends DomainContextBase {
   }
 
   /** Biased toward key 7, which is the active storage key in {@code TestState}. */
+  private Arbitrary<DekId> storageKeys() {
+    return Arbitraries.oneOf(Arbitraries.just(new DekId(7)), dekIds());
+  }
+
   private Arbitrary<Bytes> envelopes() {
-    return Combinators.combine(
-            Arbitraries.oneOf(Arbitraries.just(new DekId(7)), dekIds()),
-            choice(0, 1, 20),
-            Arbitraries.longs())
+    return Combinators.combine(storageKeys(), choice(0, 1, 20), Arbitraries.longs())
         .as((key, length, seed) -> UnencryptedEnvelope.of(key, randomBytes(length, seed)));
   }
 

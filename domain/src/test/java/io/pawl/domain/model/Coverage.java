@@ -7,6 +7,7 @@ import io.pawl.domain.access.TokenChange;
 import io.pawl.domain.fault.RefusalCode;
 import io.pawl.domain.login.LoginChange;
 import io.pawl.domain.login.SecretIdChange;
+import io.pawl.domain.transit.TransitChange;
 import io.pawl.domain.value.ValueChange;
 import io.pawl.domain.writer.RegistrationOutcome;
 import java.util.ArrayList;
@@ -41,6 +42,15 @@ final class Coverage {
     TOKEN_SWEPT,
     SECRET_ID_USED_UP,
     SECRET_ID_SWEPT,
+    LOGIN_SECRET_DESTROYED,
+    TRANSIT_ROTATION_OVERTAKEN,
+    TRANSIT_VERSION_TRIMMED,
+    TRANSIT_VERSION_REENCRYPTED,
+    TRANSIT_VERSION_SWEPT,
+    TRANSIT_VERSION_WITH_RING_ID,
+    RING_KEY_WITH_TRANSIT_ID,
+    WRITERS_REMOVED_WITH_VERSION,
+    REGISTRATION_UNDER_INHERITED_VERSION,
     FUTURE_ID,
     FORGOTTEN_ID,
     RETRY_OF_SUCCESS,
@@ -72,6 +82,7 @@ final class Coverage {
                 RefusalCode.TOKENS_FULL,
                 RefusalCode.ROLES_FULL,
                 RefusalCode.SECRET_IDS_FULL,
+                RefusalCode.TRANSIT_KEYS_FULL,
                 RefusalCode.POLICIES_FULL)));
     Stream.of(
             Command.class,
@@ -79,6 +90,7 @@ final class Coverage {
             TokenChange.class,
             LoginChange.class,
             SecretIdChange.class,
+            TransitChange.class,
             Guard.class,
             RegistrationOutcome.Accepted.class)
         .forEach(type -> Collections.addAll(required, type.getPermittedSubclasses()));

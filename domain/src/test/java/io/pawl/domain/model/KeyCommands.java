@@ -30,6 +30,10 @@ import net.jqwik.api.Tuple;
 final class KeyCommands {
   private static final CreatedAt.Recorded NOW = new CreatedAt.Recorded(5);
 
+  /** The active storage key, or an unknown key before the bootstrap. */
+  static final Template<DekId> ACTIVE_KEY =
+      model -> model.keys.activeStorageKey().map(DekId::new).orElse(newKey(model, 1).id());
+
   /** What is wrong with a key in a command. */
   private enum Defect {
     NONE,
@@ -51,22 +55,31 @@ final class KeyCommands {
 
   /** Usually the active storage key, sometimes an older key, and rarely an unknown one. */
   static Arbitrary<Template<DekId>> keyIds() {
-    Template<DekId> active =
-        model -> model.keys.activeStorageKey().map(DekId::new).orElse(newKey(model, 1).id());
     Arbitrary<Template<DekId>> older =
         Arbitraries.of(0, 1, 2).map(index -> model -> existingKey(model, index).id());
     Template<DekId> unknown = model -> newKey(model, 1).id();
     return frequencyOf(
-        Tuple.of(16, Arbitraries.just(active)),
+        Tuple.of(16, Arbitraries.just(ACTIVE_KEY)),
         Tuple.of(3, older),
         Tuple.of(1, Arbitraries.just(unknown)));
   }
 
   static Arbitrary<Template<Command>> registrations() {
+    return registrations(keyIds());
+  }
+
+  static Arbitrary<Template<Command>> registrations(Arbitrary<Template<DekId>> keyIds) {
     Arbitrary<Incarnation> incarnations =
         frequencyOf(Tuple.of(3, incarnations()), Tuple.of(1, Arbitraries.just(Incarnation.ABSENT)));
-    return registrations(keyIds(), incarnations)
+    return registrations(keyIds, incarnations)
         .map(registration -> model -> new Register(registration.resolve(model)));
+  }
+
+  /** The registration of a node that has not registered before. */
+  static Register registration(DekId key, Model model) {
+    NodeId node = new NodeId(0x100L + model.history().size());
+    return new Register(
+        new Registration(key, node, new LocalEpoch(0), new Incarnation.Present(1, 1)));
   }
 
   static Arbitrary<Template<Command>> bootstraps() {
@@ -93,8 +106,8 @@ final class KeyCommands {
     };
   }
 
-  /** The first keys of a cluster that is initialized from a backup. */
-  static Bootstrap keysAfterRestore(Model model) {
+  /** The first keys of a cluster, which may be initialized from a backup. */
+  static Bootstrap validBootstrap(Model model) {
     return new Bootstrap(NOW, newKey(model, 1), newKey(model, 2), List.of());
   }
 
@@ -117,6 +130,15 @@ final class KeyCommands {
     return model -> {
       WrappedKey key = defect.applyTo(newKey(model, 1), existingKey(model, 1));
       return new Rotate(time, kind, purpose, key, proposer.resolve(model));
+    };
+  }
+
+  /** A rotation that succeeds unless the id is taken. */
+  static Template<Command> storageRotation(Template<DekId> id) {
+    return model -> {
+      WrappedKey key = wrap(id.resolve(model), model);
+      Registration proposer = registration(key.id(), model).registration();
+      return new Rotate(NOW, Rotate.Kind.ROTATE, Purpose.STORAGE, key, proposer);
     };
   }
 

@@ -5,9 +5,11 @@ import static io.pawl.domain.model.Rejection.require;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Sets;
 import io.pawl.domain.Command.Bootstrap;
 import io.pawl.domain.Command.Rewrap;
 import io.pawl.domain.Command.Rotate;
+import io.pawl.domain.OrderedBytes;
 import io.pawl.domain.State;
 import io.pawl.domain.WriterTable;
 import io.pawl.domain.fault.RefusalCode;
@@ -20,6 +22,7 @@ import io.pawl.domain.key.RingKey;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.key.WrappedKey;
 import io.pawl.domain.model.Coverage.Scenario;
+import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.Incarnation;
 import io.pawl.domain.writer.LocalEpoch;
 import io.pawl.domain.writer.NodeId;
@@ -56,6 +59,9 @@ final class KeysModel {
   private final Map<Purpose, Long> active = new EnumMap<>(Purpose.class);
   private final Map<Slot, WriterRow> writers = new HashMap<>();
 
+  /** The ids of transit versions, and whether each was inherited from a backup. */
+  private final Map<Long, Boolean> transitIds = new HashMap<>();
+
   /** The keys, ordered by id. */
   List<WrappedKey> ring() {
     return keys.entrySet().stream()
@@ -67,15 +73,44 @@ final class KeysModel {
     return Optional.ofNullable(active.get(Purpose.STORAGE));
   }
 
+  void requireActiveKey(Bytes envelope) throws Rejection {
+    long key = FakeEnvelope.key(envelope);
+    long expected =
+        activeStorageKey().orElseThrow(() -> new Rejection(RefusalCode.NO_ACTIVE_KEY, key));
+    require(key == expected, RefusalCode.KEY_REPLACED, key, expected);
+  }
+
+  boolean isTaken(DekId id) {
+    return keys.containsKey(id.value()) || transitIds.containsKey(id.value());
+  }
+
+  void addTransitId(DekId id) throws Rejection {
+    if (keys.containsKey(id.value())) {
+      Coverage.record(Scenario.TRANSIT_VERSION_WITH_RING_ID);
+    }
+    require(!isTaken(id), RefusalCode.KEY_ID_IN_USE, id.value());
+    transitIds.put(id.value(), false);
+  }
+
+  void removeTransitId(DekId id) {
+    transitIds.remove(id.value());
+    if (writers.keySet().removeIf(slot -> slot.key() == id.value())) {
+      Coverage.record(Scenario.WRITERS_REMOVED_WITH_VERSION);
+    }
+  }
+
   Accepted register(Registration registration) throws Rejection {
     long id = registration.dek().value();
+    if (transitIds.getOrDefault(id, false)) {
+      Coverage.record(Scenario.REGISTRATION_UNDER_INHERITED_VERSION);
+    }
     Key key = keys.get(id);
     boolean inherited = key != null && key.origin().isPresent();
     if (inherited) {
       Coverage.record(Scenario.REGISTRATION_UNDER_INHERITED_KEY);
     }
-    require(
-        key != null && !inherited, RefusalCode.WRITER_KEY_UNKNOWN, registration.node().bits(), id);
+    boolean isOwn = key != null ? !inherited : !transitIds.getOrDefault(id, true);
+    require(isOwn, RefusalCode.WRITER_KEY_UNKNOWN, registration.node().bits(), id);
     Accepted outcome = register(registration, writers);
     Coverage.record(outcome.getClass());
     return outcome;
@@ -134,6 +169,10 @@ final class KeysModel {
     require(subtag == 1, RefusalCode.ROTATION_UNSUPPORTED, subtag, key.id().value());
     require(!keys.isEmpty(), RefusalCode.NOT_BOOTSTRAPPED);
     requireDistinct(key, ring());
+    if (transitIds.containsKey(key.id().value())) {
+      Coverage.record(Scenario.RING_KEY_WITH_TRANSIT_ID);
+    }
+    require(!isTaken(key.id()), RefusalCode.KEY_ID_IN_USE, key.id().value());
     registerAll(List.of(command.proposer()), List.of(key.id()));
     activate(key, command.purpose(), command.createdAt(), revision);
   }
@@ -170,6 +209,7 @@ final class KeysModel {
                 key.createdAt(),
                 key.revision(),
                 Optional.of(origin)));
+    transitIds.replaceAll((id, inherited) -> true);
     activateBoth(newKeys, revision);
   }
 
@@ -216,26 +256,37 @@ final class KeysModel {
     active.put(purpose, id);
   }
 
-  void verify(State state) {
+  void verify(OrderedBytes rows) {
+    State state = new State(rows);
     Map<Long, Key> storedKeys = new TreeMap<>();
     Map<Purpose, Long> storedActive = new EnumMap<>(Purpose.class);
-    Map<Slot, WriterRow> storedWriters = new HashMap<>();
     Optional<KeyRing> ring = state.keys().ring();
     for (RingKey key : ring.map(KeyRing::keys).orElse(List.of())) {
       long id = key.id().value();
       storedKeys.put(
           id, new Key(key.purpose(), key.wrapped(), key.createdAt(), key.revision(), key.origin()));
       storedActive.put(key.purpose(), ring.orElseThrow().active(key.purpose()).id().value());
-      List<StoredRow> rows = state.writers().list(key.id(), Optional.empty()).items();
+    }
+    assertThat(storedKeys).as("keys").isEqualTo(keys);
+    assertThat(storedActive).as("active keys").isEqualTo(active);
+    verifyWriters(state.writers());
+    assertThat(Tables.rows(rows, "!encryption|writers|")).as("writer rows").hasSameSizeAs(writers);
+    assertThat(Tables.rows(rows, "!writers|").size())
+        .as("summaries")
+        .isEqualTo(writers.keySet().stream().map(Slot::key).distinct().count());
+  }
+
+  private void verifyWriters(WriterTable table) {
+    Map<Slot, WriterRow> storedWriters = new HashMap<>();
+    for (long id : Sets.union(keys.keySet(), transitIds.keySet())) {
+      List<StoredRow> rows = table.list(new DekId(id), Optional.empty()).items();
       int highestEpoch = rows.stream().mapToInt(it -> it.row().lastEpoch().value()).max().orElse(0);
-      assertThat(state.writers().summary(key.id()))
+      assertThat(table.summary(new DekId(id)))
           .isEqualTo(new WriterTable.Summary(rows.size(), highestEpoch));
       for (StoredRow stored : rows) {
         storedWriters.put(new Slot(id, stored.key().slot().value()), stored.row());
       }
     }
-    assertThat(storedKeys).as("keys").isEqualTo(keys);
-    assertThat(storedActive).as("active keys").isEqualTo(active);
     assertThat(storedWriters).as("writers").isEqualTo(writers);
   }
 }

@@ -11,8 +11,14 @@ import io.pawl.domain.Command.ChangeLogins;
 import io.pawl.domain.Command.ChangeSecretIds;
 import io.pawl.domain.access.Token;
 import io.pawl.domain.access.TokenSpec;
+import io.pawl.domain.key.DekId;
 import io.pawl.domain.login.AppRoleBinding;
+import io.pawl.domain.login.Binding;
+import io.pawl.domain.login.Endpoint;
+import io.pawl.domain.login.JwtBinding;
 import io.pawl.domain.login.JwtConfig;
+import io.pawl.domain.login.KubernetesBinding;
+import io.pawl.domain.login.KubernetesConfig;
 import io.pawl.domain.login.LoginChange;
 import io.pawl.domain.login.LoginConfig;
 import io.pawl.domain.login.Role;
@@ -33,8 +39,8 @@ import net.jqwik.api.Tuple;
 final class LoginCommands {
   private static final Mount APPROLE =
       new Mount("auth/approle/", 0, Mount.Type.APPROLE, Mount.Settings.UNSET);
-  private static final LoginConfig CONFIG =
-      new JwtConfig(new SigningKeys.Static(List.of("key")), "", "");
+  private static final Endpoint A = new Endpoint("https://a", "");
+  private static final Endpoint B = new Endpoint("https://b", "ca");
 
   private LoginCommands() {}
 
@@ -48,7 +54,6 @@ final class LoginCommands {
         frequencyOf(
             Tuple.of(3, Arbitraries.of("a", "b").map(LoginCommands::putRole)),
             Tuple.of(1, Arbitraries.just(deleteRole())),
-            Tuple.of(1, Arbitraries.just(configure())),
             Tuple.of(
                 6,
                 combine(digests(), Arbitraries.of(0L, 10L, 20L), Arbitraries.of(0L, 1L, 1L, 2L))
@@ -60,14 +65,62 @@ final class LoginCommands {
             Tuple.of(1, digests().map(LoginCommands::destroy)),
             Tuple.of(2, TokenCommands.times().map(LoginCommands::sweep)));
     return combine(actions, frequency(Tuple.of(4, "web"), Tuple.of(1, "api")))
-        .as(
-            (action, role) ->
-                model ->
-                    model
-                        .mounts
-                        .get(APPROLE.path())
-                        .map(mount -> action.on(mount, new RoleName(role), model))
-                        .orElse(new Command.AddMount(APPROLE)));
+        .as((action, role) -> inMount(APPROLE, role, action));
+  }
+
+  /** Changes to JWT and Kubernetes mounts. Only the latter can have a secret. */
+  static Arbitrary<Template<Command>> providerChanges() {
+    Arbitrary<LoginConfig> jwt =
+        Arbitraries.of(
+            new JwtConfig(new SigningKeys.Static(List.of("key")), "issuer", ""),
+            new JwtConfig(new SigningKeys.Jwks(A), "", "web"),
+            new JwtConfig(new SigningKeys.Discovery(B), "", ""));
+    Arbitrary<LoginConfig> kubernetes =
+        combine(Arbitraries.of(A, B), frequency(Tuple.of(3, true), Tuple.of(1, false)))
+            .as((server, hasReviewer) -> new KubernetesConfig(server, hasReviewer, false));
+    Arbitrary<Binding> bindings =
+        Arbitraries.of(
+            new JwtBinding("sub", List.of("pawl"), "", false, List.of()),
+            new KubernetesBinding(List.of("app"), List.of("*"), ""));
+    return frequencyOf(
+        Tuple.of(1, combine(jwt, KeyCommands.keyIds()).as(LoginCommands::configure)),
+        Tuple.of(3, combine(kubernetes, KeyCommands.keyIds()).as(LoginCommands::configure)),
+        Tuple.of(1, combine(Arbitraries.of("web", "api"), bindings).as(LoginCommands::bind)));
+  }
+
+  private static Mount mount(Mount.Type method) {
+    return new Mount("auth/method-" + method.code() + "/", 0, method, Mount.Settings.UNSET);
+  }
+
+  /** Adds the mount instead, if it is missing. */
+  private static Template<Command> inMount(Mount wanted, String role, Action action) {
+    return model ->
+        model
+            .mounts
+            .get(wanted.path())
+            .map(mount -> action.on(mount, new RoleName(role), model))
+            .orElse(new Command.AddMount(wanted));
+  }
+
+  private static Template<Command> bind(String role, Binding binding) {
+    Action put =
+        (mount, name, model) ->
+            new ChangeLogins(
+                new LoginChange.PutRole(
+                    mount.id(), new Role(name, TokenSettings.DEFAULT, binding)));
+    return inMount(mount(binding.method()), role, put);
+  }
+
+  private static Template<Command> configure(LoginConfig config, Template<DekId> key) {
+    Action configure =
+        (mount, name, model) -> {
+          Optional<Bytes> secret =
+              config
+                  .secretName(mount.id())
+                  .map(secretName -> FakeEnvelope.of(key.resolve(model), model.revision(), 1));
+          return new ChangeLogins(new LoginChange.Configure(mount.id(), config, secret));
+        };
+    return inMount(mount(config.method()), "web", configure);
   }
 
   private static Role role(RoleName name, String roleId) {
@@ -81,11 +134,6 @@ final class LoginCommands {
 
   private static Action deleteRole() {
     return (mount, name, model) -> new ChangeLogins(new LoginChange.DeleteRole(mount.id(), name));
-  }
-
-  private static Action configure() {
-    return (mount, name, model) ->
-        new ChangeLogins(new LoginChange.Configure(mount.id(), CONFIG, Optional.empty()));
   }
 
   /** Usually creates the role first, if it is missing. */

@@ -5,6 +5,7 @@ import static io.pawl.domain.model.Rejection.require;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.domain.Command;
 import io.pawl.domain.OrderedBytes;
 import io.pawl.domain.State;
 import io.pawl.domain.access.TokenSpec;
@@ -18,6 +19,9 @@ import io.pawl.domain.login.SecretId;
 import io.pawl.domain.login.SecretIdChange;
 import io.pawl.domain.login.SecretIdChange.StorageKey;
 import io.pawl.domain.model.Coverage.Scenario;
+import io.pawl.domain.value.ValueChange;
+import io.pawl.domain.value.ValueChange.Condition;
+import io.pawl.domain.value.ValueName;
 import io.pawl.domain.wire.Bytes;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -27,7 +31,9 @@ import java.util.Optional;
 
 /** Specifies roles, login configurations and secret IDs, without any index. */
 final class LoginsModel {
+  private final KeysModel keys;
   private final TokensModel tokens;
+  private final ValuesModel values;
   private final Map<RoleKey, Role> roles = new HashMap<>();
   private final Map<Long, LoginConfig> configs = new HashMap<>();
   private final Map<RoleKey, Long> groups = new HashMap<>();
@@ -35,8 +41,10 @@ final class LoginsModel {
 
   private record RoleKey(long mountId, RoleName name) {}
 
-  LoginsModel(TokensModel tokens) {
+  LoginsModel(KeysModel keys, TokensModel tokens, ValuesModel values) {
+    this.keys = keys;
     this.tokens = tokens;
+    this.values = values;
   }
 
   boolean hasRole(long mountId, RoleName name) {
@@ -48,27 +56,49 @@ final class LoginsModel {
     return List.copyOf(secretIds.keySet());
   }
 
-  void change(LoginChange change) throws Rejection {
+  void change(LoginChange change, long revision) throws Rejection {
     if (change instanceof LoginChange.PutRole put) {
       RoleKey key = new RoleKey(put.mountId(), put.role().name());
       require(
           roles.keySet().stream()
               .filter(other -> other.mountId() == key.mountId() && !other.equals(key))
-              .noneMatch(
-                  other -> roleId(requireNonNull(roles.get(other))).equals(roleId(put.role()))),
+              .map(other -> roleId(requireNonNull(roles.get(other))))
+              .noneMatch(id -> id.isPresent() && id.equals(roleId(put.role()))),
           RefusalCode.ROLE_ID_IN_USE);
       roles.put(key, put.role());
     } else if (change instanceof LoginChange.DeleteRole delete) {
       roles.remove(new RoleKey(delete.mountId(), delete.name()));
       groups.remove(new RoleKey(delete.mountId(), delete.name()));
     } else {
-      configs.put(change.mountId(), ((LoginChange.Configure) change).config());
+      configure((LoginChange.Configure) change, revision);
     }
     Coverage.record(change.getClass());
   }
 
-  private static String roleId(Role role) {
-    return ((AppRoleBinding) role.binding()).roleId();
+  /** The secret of a configuration is a value of its mount, with only one version. */
+  private void configure(LoginChange.Configure change, long revision) throws Rejection {
+    long mountId = change.mountId();
+    if (change.secret().isPresent()) {
+      keys.requireActiveKey(change.secret().get());
+    }
+    Optional.ofNullable(configs.put(mountId, change.config()))
+        .flatMap(old -> old.secretName(mountId))
+        .ifPresent(
+            name -> {
+              values.purge(name);
+              Coverage.record(Scenario.LOGIN_SECRET_DESTROYED);
+            });
+    if (change.secret().isPresent()) {
+      ValueName name = change.config().secretName(mountId).orElseThrow();
+      ValueChange put = new ValueChange.Put(name, Condition.NONE, "", change.secret().get());
+      var unused = values.write(new Command.Write(0, List.of(put)), revision);
+    }
+  }
+
+  private static Optional<String> roleId(Role role) {
+    return role.binding() instanceof AppRoleBinding appRole
+        ? Optional.of(appRole.roleId())
+        : Optional.empty();
   }
 
   void change(SecretIdChange change, long revision) throws Rejection {
@@ -132,11 +162,18 @@ final class LoginsModel {
   void verify(OrderedBytes rows) {
     State state = new State(rows);
     roles.forEach(
-        (key, role) ->
-            assertThat(state.logins().roleWithId(key.mountId(), roleId(role))).contains(role));
+        (key, role) -> {
+          assertThat(state.logins().role(key.mountId(), key.name())).contains(role);
+          roleId(role)
+              .ifPresent(
+                  id -> assertThat(state.logins().roleWithId(key.mountId(), id)).contains(role));
+        });
     configs.forEach(
         (mountId, config) -> assertThat(state.logins().config(mountId)).contains(config));
-    assertThat(Tables.rows(rows, "!role")).as("roles and role IDs").hasSize(2 * roles.size());
+    assertThat(Tables.rows(rows, "!role|")).as("roles").hasSameSizeAs(roles);
+    assertThat(Tables.rows(rows, "!role-id|").size())
+        .as("role IDs")
+        .isEqualTo(roles.values().stream().filter(role -> roleId(role).isPresent()).count());
 
     groups.forEach(
         (role, group) ->

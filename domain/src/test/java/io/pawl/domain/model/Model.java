@@ -38,7 +38,8 @@ final class Model {
   final ValuesModel values = new ValuesModel(keys);
   final TokensModel tokens = new TokensModel();
   final MountsModel mounts = new MountsModel();
-  final LoginsModel logins = new LoginsModel(tokens);
+  final LoginsModel logins = new LoginsModel(keys, tokens, values);
+  final TransitModel transit = new TransitModel(keys);
   final PoliciesModel policies = new PoliciesModel();
 
   private final List<Proposal> history = new ArrayList<>();
@@ -121,6 +122,8 @@ final class Model {
       return new Done(next, values.write(write, next));
     } else if (command instanceof Command.Register register) {
       return new Done(next, 0, Optional.of(keys.register(register.registration())));
+    } else if (command instanceof Command.ChangeTransit change) {
+      return new Done(next, transit.change(change.change(), next));
     } else if (command instanceof Command.Bootstrap bootstrap) {
       keys.bootstrap(bootstrap, next);
     } else if (command instanceof Command.Rotate rotate) {
@@ -130,7 +133,7 @@ final class Model {
     } else if (command instanceof Command.ChangeTokens change) {
       tokens.change(change.change());
     } else if (command instanceof Command.ChangeLogins change) {
-      logins.change(change.change());
+      logins.change(change.change(), next);
       rulesVersion = next;
     } else if (command instanceof Command.ChangeSecretIds change) {
       logins.change(change.change(), next);
@@ -160,6 +163,7 @@ final class Model {
   private void sweep(Command.SweepMount sweep) {
     if (mounts.isUnswept(sweep.mount())) {
       values.sweep(sweep.keys());
+      transit.sweep(sweep.keys());
       if (sweep.keys().isEmpty()) {
         mounts.swept(sweep.mount());
       }
@@ -181,7 +185,8 @@ final class Model {
     State state = new State(rows);
     assertThat(state.revision()).as("revision").isEqualTo(revision);
     assertThat(state.rulesVersion()).as("rules version").isEqualTo(rulesVersion);
-    keys.verify(state);
+    keys.verify(rows);
+    transit.verify(rows);
     values.verify(state, Tables.rows(rows, "!envelope|").size());
     tokens.verify(rows);
     logins.verify(rows);

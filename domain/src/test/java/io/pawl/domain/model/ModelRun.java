@@ -56,6 +56,8 @@ public final class ModelRun<S extends SystemUnderTest> {
         .withAction(200, appending(Proposals.entries()))
         .withAction(20, appending(Proposals.tokenEntries()))
         .withAction(12, appending(Proposals.loginEntries()))
+        .withAction(14, appending(Proposals.transitEntries()))
+        .withAction(2, appending(Arbitraries.just(Proposals.transitRemoval())))
         .withAction(1, appending(Arbitraries.just(Proposals.tooManyGenerations())))
         .withAction(2, appending(Arbitraries.just(Proposals.mountRemoval())))
         .withAction(4, Action.just(step("retry everything", ModelRun::retryEverything)))
@@ -144,8 +146,11 @@ public final class ModelRun<S extends SystemUnderTest> {
       return;
     }
     restored = true;
-    Command.Bootstrap keys = KeyCommands.keysAfterRestore(model);
+    append(Proposals.transitUse());
+    Command.Bootstrap keys = KeyCommands.validBootstrap(model);
     model.restoreFromBackup(keys, system.restoreFromBackup(keys, keepTokens), keepTokens);
+    verifyState();
+    append(Proposals.transitUse());
   }
 
   /** Reads back every stored result by retrying each proposal without its guard. */

@@ -28,6 +28,11 @@ final class MountsModel {
     return unswept.stream().findFirst();
   }
 
+  /** The newest of the mounts that have yet to be swept. */
+  Optional<Long> lastUnswept() {
+    return unswept.stream().max(Long::compare);
+  }
+
   boolean isUnswept(long id) {
     return unswept.contains(id);
   }

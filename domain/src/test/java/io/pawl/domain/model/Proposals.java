@@ -10,6 +10,7 @@ import io.pawl.domain.Guard;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.RequestId;
 import java.util.List;
+import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Tuple;
@@ -32,6 +33,21 @@ final class Proposals {
     return LoginCommands.changes().map(Proposals::unguarded).list().ofMinSize(8).ofMaxSize(12);
   }
 
+  /** Entries that only concern transit, so that keys gain versions and writers. */
+  static Arbitrary<List<Template<Proposal>>> transitEntries() {
+    return TransitCommands.changes().map(Proposals::unguarded).list().ofMinSize(10).ofMaxSize(16);
+  }
+
+  static List<Template<Proposal>> transitUse() {
+    return TransitCommands.use().stream().map(Proposals::unguarded).toList();
+  }
+
+  static List<Template<Proposal>> transitRemoval() {
+    return Stream.concat(TransitCommands.use().stream(), TransitCommands.removal().stream())
+        .map(Proposals::unguarded)
+        .toList();
+  }
+
   static List<Template<Proposal>> tooManyGenerations() {
     return TokenCommands.tooManyGenerations().stream().map(Proposals::unguarded).toList();
   }
@@ -51,6 +67,8 @@ final class Proposals {
             Tuple.of(8, KeyCommands.registrations()),
             Tuple.of(5, TokenCommands.changes()),
             Tuple.of(1, LoginCommands.changes()),
+            Tuple.of(3, LoginCommands.providerChanges()),
+            Tuple.of(1, TransitCommands.changes()),
             Tuple.of(3, PolicyCommands.changes()),
             Tuple.of(4, MountCommands.changes()),
             Tuple.of(3, KeyCommands.rotations()),

@@ -64,6 +64,10 @@ final class Rejection extends Exception {
       case ROLES_FULL -> Sentinel.ROLES_FULL;
       case SECRET_ID_INVALID -> Sentinel.LOGIN_FAILED;
       case SECRET_IDS_FULL -> Sentinel.SECRET_IDS_FULL;
+      case TRANSIT_KEY_UNKNOWN -> Sentinel.TRANSIT_KEY_UNKNOWN;
+      case TRANSIT_DELETION_FORBIDDEN, TRANSIT_VERSIONS_TRIMMED, TRANSIT_VERSIONS_UNORDERED ->
+          Sentinel.INPUT_MALFORMED;
+      case TRANSIT_KEYS_FULL -> Sentinel.TRANSIT_KEYS_FULL;
       case POLICIES_FULL -> Sentinel.POLICIES_FULL;
     };
   }

@@ -135,6 +135,11 @@ final class ValuesModel {
     }
   }
 
+  /** Removes a value with its history, without an event. */
+  void purge(ValueName name) {
+    values.remove(name);
+  }
+
   void clearEvents() {
     events.clear();
   }
@@ -180,7 +185,7 @@ final class ValuesModel {
       if (change instanceof Put put) {
         requirePermission(put.permitted());
         requireConditionToStore(put.condition());
-        requireActiveKey(put.envelope());
+        keys.requireActiveKey(put.envelope());
         return Optional.of(append(put.type(), put.envelope()));
       } else if (change instanceof Configure configure) {
         configure(configure);
@@ -294,7 +299,7 @@ final class ValuesModel {
 
     /** Does nothing if the version has been evicted, destroyed or replaced in the meantime. */
     private void reencrypt(Reencrypt reencrypt) throws Rejection {
-      requireActiveKey(reencrypt.envelope());
+      keys.requireActiveKey(reencrypt.envelope());
       long key = FakeEnvelope.key(reencrypt.envelope());
       for (int i = 0; i < versions.size(); i++) {
         Version version = versions.get(i);
@@ -329,13 +334,6 @@ final class ValuesModel {
         require(actual != 0, RefusalCode.VALUE_MISSING, name, expected);
         require(actual == expected, RefusalCode.ETAG_MISMATCH, name, actual, expected);
       }
-    }
-
-    private void requireActiveKey(Bytes envelope) throws Rejection {
-      long key = FakeEnvelope.key(envelope);
-      long active =
-          keys.activeStorageKey().orElseThrow(() -> new Rejection(RefusalCode.NO_ACTIVE_KEY, key));
-      require(key == active, RefusalCode.KEY_REPLACED, key, active);
     }
 
     private Event event() {
