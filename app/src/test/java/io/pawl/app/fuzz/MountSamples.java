@@ -87,7 +87,7 @@ final class MountSamples {
         .forEach(change -> log.add(new Command.ChangeSecretIds(change)));
   }
 
-  private static Mount add(List<Command> log, String path, Mount.Type type) {
+  static Mount add(List<Command> log, String path, Mount.Type type) {
     log.add(new Command.AddMount(new Mount(path, 0, type, Mount.Settings.UNSET)));
     return new Mount(path, log.size(), type, Mount.Settings.UNSET);
   }

@@ -83,6 +83,7 @@ public final class Samples {
   private static ImmutableList<Proposal> log() {
     List<Command> commands = new ArrayList<>(commands());
     MountSamples.addTo(commands);
+    TransitSamples.addTo(commands);
     return IntStream.range(0, commands.size())
         .mapToObj(index -> new Proposal(new RequestId(0, 0, index), commands.get(index)))
         .collect(ImmutableList.toImmutableList());
@@ -163,7 +164,12 @@ public final class Samples {
 
   /** A well-formed envelope. The state machine never decrypts one. */
   public static Bytes envelope(DekId key) {
+    return envelope(key, 4);
+  }
+
+  static Bytes envelope(DekId key, int plaintextLength) {
     Nonce nonce = new Nonce(new NodeSlot(0), new LocalEpoch(0), 1);
-    return new Envelope(key, new Salt(0, 0), nonce, Bytes.wrap(new byte[20])).bytes();
+    Bytes withTag = Bytes.wrap(new byte[plaintextLength + 16]);
+    return new Envelope(key, new Salt(0, 0), nonce, withTag).bytes();
   }
 }
