@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.apache.ratis.protocol.ClientId;
@@ -34,16 +33,12 @@ import org.apache.ratis.server.RaftServer;
  * not the leader.
  */
 final class LocalLeader implements Leader {
-  /** "pawl.log" in ASCII. Lets offline tools tell Pawl's entries from other applications'. */
-  static final long CLIENT_ID_PREFIX = 0x7061776c2e6c6f67L;
-
   private final RaftServer.Division division;
   private final ReadConfirmation confirmation;
   private final Function<Proposal, Optional<Result>> admission;
   private final MembershipChanges changes;
   private final LogCipher cipher;
-  private final ClientId clientId =
-      ClientId.valueOf(new UUID(CLIENT_ID_PREFIX, UUID.randomUUID().getLeastSignificantBits()));
+  private final ClientId clientId = ClientId.randomId();
 
   // Ratis logs messages, so keep the content out of toString().
   private final ProposalBatcher batcher =

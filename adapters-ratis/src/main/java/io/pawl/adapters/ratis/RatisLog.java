@@ -3,18 +3,15 @@ package io.pawl.adapters.ratis;
 
 import com.google.common.base.Throwables;
 import com.google.common.primitives.Ints;
-import com.google.common.primitives.Longs;
 import io.pawl.adapters.ratis.patched.LogHook;
 import io.pawl.adapters.ratis.patched.PatchedRpc;
 import io.pawl.adapters.ratis.patched.ReadConfirmation;
-import io.pawl.adapters.ratis.sealed.StoredEntry;
 import io.pawl.domain.LogPosition;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.Result;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Applier;
 import io.pawl.ports.LogCipher;
 import io.pawl.ports.Member;
@@ -247,11 +244,6 @@ public final class RatisLog implements ReplicatedLog {
   /** Returns the latest snapshot in the directory of a {@code StoredLog}. */
   public static Optional<Path> latestSnapshot(Path groupDirectory) throws IOException {
     return new SnapshotDirectory(groupDirectory).newest();
-  }
-
-  /** Returns whether an entry was written by Pawl, rather than by another Ratis application. */
-  public static boolean isPawlEntry(StoredEntry entry) {
-    return entry.clientId().startsWith(Bytes.wrap(Longs.toByteArray(LocalLeader.CLIENT_ID_PREFIX)));
   }
 
   @Override

@@ -176,7 +176,7 @@ final class TornLogTest {
     cluster.close();
   }
 
-  /** This happens when {@code pawl log scan} runs against a live server. */
+  /** This happens when the log of a running member is read. */
   @Test
   void a_reader_visits_each_entry_once_even_if_the_segment_rolls_during_the_scan()
       throws IOException {

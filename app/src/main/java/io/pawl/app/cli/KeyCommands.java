@@ -106,7 +106,7 @@ final class KeyCommands {
         names = "--purpose",
         required = true,
         paramLabel = "storage|raft",
-        description = "Key to rotate: storage for values, raft for Apache Ratis application logs.")
+        description = "Key to rotate: storage for values, raft for the log and snapshots.")
     private Purpose purpose = Purpose.STORAGE;
 
     private record NewKey(long id, Purpose purpose) {}

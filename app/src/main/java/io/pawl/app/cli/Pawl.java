@@ -11,7 +11,6 @@ import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.cli.offline.CheckNoncesCommand;
 import io.pawl.app.cli.offline.InspectCommand;
-import io.pawl.app.cli.offline.LogCommand;
 import io.pawl.app.node.Node;
 import io.pawl.domain.fault.ExitClass;
 import io.pawl.domain.fault.Fault;
@@ -79,7 +78,6 @@ public final class Pawl extends PawlCommand {
           .put("kek", KekCommand.class)
           .put("check-nonces", CheckNoncesCommand.class)
           .put("inspect", InspectCommand.class)
-          .put("log", LogCommand.class)
           .put("generate-completion", CompletionCommand.class)
           .buildOrThrow();
 

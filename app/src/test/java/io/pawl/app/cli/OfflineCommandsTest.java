@@ -35,7 +35,6 @@ final class OfflineCommandsTest {
 
   @TempDir private static Path home;
   private static Path data;
-  private static Path log;
   private static Path kek;
   private static Output whileRunning;
 
@@ -51,7 +50,6 @@ final class OfflineCommandsTest {
         PawlClient pawl = PawlClient.connect(node.http().url())) {
       data = node.data;
       kek = node.kek;
-      log = node.memberDirectory().resolve("log");
       pawl.put("app/a", SECRET).orThrow();
       pawl.put("app/a", SECRET + 2).orThrow();
       pawl.put("app/b", SECRET).orThrow();
@@ -228,18 +226,6 @@ final class OfflineCommandsTest {
 
     assertThat(check.code()).isEqualTo(14);
     assertThat(damaged).allSatisfy(file -> assertThat(check.out()).contains(file.toString()));
-  }
-
-  @Test
-  void log_scan_fails_on_plaintext_entries_only_if_encryption_is_required() {
-    Output scan = Output.of("log", "scan", log.toString());
-    Output strict = Output.of("log", "scan", "--require-sealed", log.toString());
-
-    assertThat(scan.code()).isZero();
-    assertThat(scan.out()).startsWith("GROUP").contains("PLAINTEXT INDEXES");
-    assertThat(strict.code()).isEqualTo(11);
-    assertThat(strict.out()).contains("LOG_NOT_SEALED: ");
-    assertThat(Output.of("log", "scan", directory.toString()).code()).isEqualTo(2);
   }
 
   private static Output withKek(String... arguments) {

@@ -215,11 +215,6 @@ public enum Sentinel {
       "The Raft log is corrupt.",
       "The member rejoins its cluster automatically. If it is the only member, restore a"
           + " backup, or salvage what is readable with `pawl recover --force`."),
-  LOG_NOT_SEALED(
-      ExitClass.REFUSED,
-      "The log contains unencrypted entries.",
-      "Old entries disappear when the log is purged after a snapshot. If new ones appear, find the"
-          + " member that does not encrypt."),
   LOG_NOT_READY(
       ExitClass.REFUSED,
       "This member cannot encrypt yet, because it has not registered an epoch.",

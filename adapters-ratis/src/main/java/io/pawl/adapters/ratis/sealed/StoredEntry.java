@@ -38,28 +38,14 @@ public final class StoredEntry {
         : Optional.empty();
   }
 
-  /** The Ratis client that submitted the entry. Empty for Ratis' own entries. */
-  public Bytes clientId() {
-    return Bytes.wrap(body.getClientId().toByteArray());
-  }
-
   /** The application's data as it is stored. If there is a {@link #key}, this is an envelope. */
   public Bytes data() {
     return Bytes.wrap(body.getLogData().toByteArray());
   }
 
-  /** The key that encrypted the entry, or empty if it is not completely encrypted. */
+  /** The key that encrypted the entry, or empty if it is not encrypted. */
   public Optional<DekId> key() {
-    return hasExternalData() ? Optional.empty() : SealedEntry.key(entry);
-  }
-
-  /** Whether the entry has application data, as opposed to a membership change, for example. */
-  public boolean hasData() {
-    return hasExternalData() || !body.getLogData().isEmpty();
-  }
-
-  private boolean hasExternalData() {
-    return !body.getStateMachineEntry().getStateMachineData().isEmpty();
+    return SealedEntry.key(entry);
   }
 
   /**

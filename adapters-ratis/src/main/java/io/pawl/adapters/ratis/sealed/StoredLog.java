@@ -43,20 +43,6 @@ public record StoredLog(Path directory) {
 
   private static final Logger LOG = LoggerFactory.getLogger(StoredLog.class);
 
-  /** Returns all logs in a server's storage directory, or the single log in a group directory. */
-  public static List<StoredLog> in(Path directory) throws IOException {
-    if (isGroupDirectory(directory)) {
-      return List.of(new StoredLog(directory));
-    }
-    try (Stream<Path> groups = Files.list(directory)) {
-      return groups.filter(StoredLog::isGroupDirectory).sorted().map(StoredLog::new).toList();
-    }
-  }
-
-  private static boolean isGroupDirectory(Path directory) {
-    return Files.isDirectory(directory.resolve(SEGMENT_DIRECTORY));
-  }
-
   /**
    * Reads a single segment file, which may be in any directory.
    *
@@ -122,7 +108,7 @@ public record StoredLog(Path directory) {
 
   /** Returns the index of the first entry, or empty if there are no segments. */
   public OptionalLong firstIndex() throws IOException {
-    return isGroupDirectory(directory)
+    return Files.isDirectory(directory.resolve(SEGMENT_DIRECTORY))
         ? segments().stream().mapToLong(Segment::first).findFirst()
         : OptionalLong.empty();
   }

@@ -6,12 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.key.DekId;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -130,30 +128,6 @@ final class SealedLogTest {
         assertThat(Files.readString(file, StandardCharsets.ISO_8859_1)).doesNotContain(SECRET);
       }
     }
-    assertThat(sealedEntries()).containsOnly(new DekId(7)).hasSize(2);
-  }
-
-  /** Returns the key ID of each encrypted entry, read the way {@code pawl log scan} reads it. */
-  private List<DekId> sealedEntries() throws IOException {
-    List<DekId> keys = new ArrayList<>();
-    LogVisitor visitor =
-        new LogVisitor() {
-          @Override
-          public void entry(StoredEntry entry) {
-            if (entry.hasData()) {
-              keys.add(entry.key().orElseThrow());
-            }
-          }
-
-          @Override
-          public void damaged(long offset, String reason) {
-            throw new AssertionError(reason);
-          }
-        };
-    for (StoredLog log : StoredLog.in(directory)) {
-      log.read(visitor);
-    }
-    return keys;
   }
 
   @Test

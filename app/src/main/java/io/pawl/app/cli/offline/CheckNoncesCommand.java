@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
     name = "check-nonces",
     description = {
       "Scan stored ciphertexts for nonce reuse. Exits with code 14 if any is found.",
-      "Reads the data directories of stopped nodes, other Apache Ratis logs, snapshots, backups and files"
+      "Reads the data directories of stopped nodes, snapshots, backups and files"
           + " written by `pawl seal`. A file that cannot be decrypted is an error, and so is finding"
           + " no ciphertexts."
     },

@@ -2,7 +2,6 @@
 package io.pawl.app.cli.offline;
 
 import com.google.common.base.Suppliers;
-import io.pawl.adapters.ratis.RatisLog;
 import io.pawl.adapters.ratis.sealed.LogVisitor;
 import io.pawl.adapters.ratis.sealed.StoredEntry;
 import io.pawl.adapters.ratis.sealed.StoredLog;
@@ -31,13 +30,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Decodes files written by Pawl nodes and other Ratis servers, using the node's own codecs. */
+/** Decodes files written by Pawl nodes, using the node's own codecs. */
 final class StoredFile {
-  /**
-   * The path of a node's snapshot. The name alone is not enough, because other Ratis applications
-   * use it for their own formats.
-   */
-  private static final String SNAPSHOT_PATH = ".*-\\p{XDigit}{8}/log/[^/]+/sm/snapshot\\.\\d+_\\d+";
+  private static final String SNAPSHOT_NAME = "snapshot\\.\\d+_\\d+";
 
   private StoredFile() {}
 
@@ -71,7 +66,7 @@ final class StoredFile {
           "%s is a log segment that has been renamed. Restore its original file name."
               .formatted(file));
     } else if (prefix.startsWith(SnapshotFile.MAGIC)
-        || file.toRealPath().toString().matches(SNAPSHOT_PATH)) {
+        || String.valueOf(file.getFileName()).matches(SNAPSHOT_NAME)) {
       SnapshotFile.verify(file, keys.kekFor(file)::unwrap)
           .forEachRow((key, row) -> parts.accept(row(key, row)));
     } else if (isEnvelope(prefix)) {
@@ -165,12 +160,10 @@ final class StoredFile {
       if (entry.key().isPresent()) {
         add(entry.index(), envelope(entry.data()));
       }
-      if (RatisLog.isPawlEntry(entry)) {
+      if (entry.configuration().isEmpty()) {
         Proposal.decode(opener.get().apply(entry))
             .orElseThrow()
             .forEach(proposal -> add(entry.index(), proposal));
-      } else if (entry.key().isEmpty() && entry.hasData()) {
-        add(entry.index(), entry.data());
       }
     }
 
