@@ -5,6 +5,10 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.seal.Keystore.Dek;
+import io.pawl.domain.writer.Incarnation;
+import io.pawl.domain.writer.LocalEpoch;
+import io.pawl.domain.writer.NodeId;
+import io.pawl.domain.writer.Registration;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
@@ -49,6 +53,22 @@ public final class Sealer {
     this.keys = keys;
     this.nonces = nonces;
     this.salts = salts;
+  }
+
+  /**
+   * Generates a key, adds it to the keystore, and returns the only sealer that it will ever have.
+   * Its nonces need no registration, because no other writer can hold a sequence for this key.
+   *
+   * @throws Fault {@code KEY_CONFLICT} if the keystore already has a key with this id
+   */
+  public static Sealer withNewKey(Keystore keys, KeyBinding binding, SaltSource random) {
+    try (SecretBytes key = SecretBytes.filledBy(random::fill)) {
+      keys.add(binding, key);
+    }
+    Registration onlyWriter =
+        new Registration(binding.id(), new NodeId(1), new LocalEpoch(0), Incarnation.ABSENT);
+    return new Sealer(
+        keys, new NonceSequence(binding.cluster(), onlyWriter, NonceSequence.FIRST), random);
   }
 
   /**

@@ -2,7 +2,7 @@
 
 /**
  * Authenticated encryption and key wrapping. Nonces are never reused, because the only way to
- * obtain them is a committed registration.
+ * obtain them for an existing key is a committed registration.
  *
  * <p>Read in this order:
  *
