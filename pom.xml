@@ -22,6 +22,7 @@
     <module>ports</module>
     <module>adapters-rocksdb</module>
     <module>adapters-mvstore</module>
+    <module>adapters-ratis/sealed-log</module>
     <module>adapters-ratis</module>
     <module>app/client</module>
     <module>app/kek</module>
@@ -202,6 +203,11 @@
         <type>test-jar</type>
       </dependency>
       <dependency>
+        <groupId>io.pawl</groupId>
+        <artifactId>pawl-sealed-log</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
         <groupId>net.jqwik</groupId>
         <artifactId>jqwik</artifactId>
         <version>${jqwik.version}</version>
@@ -343,6 +349,7 @@
           <java>
             <includes>
               <include>*/src/*/java/**/*.java</include>
+              <include>adapters-ratis/*/src/*/java/**/*.java</include>
               <include>app/*/src/*/java/**/*.java</include>
             </includes>
             <googleJavaFormat>

@@ -145,33 +145,6 @@
           </systemPropertyVariables>
         </configuration>
       </plugin>
-      <!-- The SealedLog tests run Ratis' example applications. Their jar bundles its own copy of Ratis,
-           so the examples are unpacked instead of being declared as a dependency. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>unpack-ratis-examples</id>
-            <goals>
-              <goal>unpack</goal>
-            </goals>
-            <phase>generate-test-resources</phase>
-            <configuration>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>org.apache.ratis</groupId>
-                  <artifactId>ratis-examples</artifactId>
-                  <version>${ratis.version}</version>
-                  <includes>org/apache/ratis/examples/**,com/beust/jcommander/**</includes>
-                </artifactItem>
-              </artifactItems>
-              <outputDirectory>${project.build.testOutputDirectory}</outputDirectory>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-
       <!-- Assembles the distribution in target/pawl, which the app/pawl script runs. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

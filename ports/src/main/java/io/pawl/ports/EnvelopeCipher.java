@@ -4,17 +4,12 @@ package io.pawl.ports;
 /** Encrypts and decrypts the entries of a replicated log. Thread-safe. */
 public interface EnvelopeCipher {
 
-  /**
-   * Returns whether {@link #seal} may be called. This is false while a writer session is being
-   * opened, and then true until the implementation is closed.
-   */
-  boolean canSeal();
+  /** Returns the number of bytes that {@link #seal} adds to a plaintext. */
+  int overhead();
 
   /**
    * Encrypts a plaintext into an envelope that is bound to {@code context}. Never blocks, because
    * that would stall every append to the log.
-   *
-   * @throws IllegalStateException if {@link #canSeal} is false
    */
   byte[] seal(byte[] plaintext, byte[] context);
 

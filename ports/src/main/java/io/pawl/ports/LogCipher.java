@@ -2,6 +2,7 @@
 package io.pawl.ports;
 
 import io.pawl.domain.Proposal;
+import io.pawl.domain.seal.Envelope;
 import java.util.List;
 import java.util.function.BinaryOperator;
 
@@ -14,6 +15,17 @@ import java.util.function.BinaryOperator;
  * than the first unapplied one, because an entry may carry the key of those that follow.
  */
 public interface LogCipher extends EnvelopeCipher {
+
+  /**
+   * Returns whether {@link #seal} may be called. This is false until the first epoch has been
+   * registered, and true from then on.
+   */
+  boolean canSeal();
+
+  @Override
+  default int overhead() {
+    return Envelope.OVERHEAD;
+  }
 
   /**
    * Returns whether a proposal may be a prerequisite for sealing. It must then be appended with a

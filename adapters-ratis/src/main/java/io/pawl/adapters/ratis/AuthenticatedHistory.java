@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis;
 
-import io.pawl.adapters.ratis.sealed.StoredEntry;
+import io.pawl.adapters.ratis.stored.StoredEntry;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import java.util.HashMap;

@@ -10,6 +10,7 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.LogCipher;
 import io.pawl.ports.Member;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,12 +28,16 @@ import org.apache.ratis.protocol.exceptions.StateMachineException;
 import org.apache.ratis.rpc.CallId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Performs the leader's operations on this member. Refuses them with {@code NO_LEADER} while it is
  * not the leader.
  */
 final class LocalLeader implements Leader {
+  /** How long a leader refuses writes for lack of a writer session before it steps down. */
+  private static final Duration STEP_DOWN_TIMEOUT = Duration.ofSeconds(5);
+
   private final RaftServer.Division division;
   private final ReadConfirmation confirmation;
   private final Function<Proposal, Optional<Result>> admission;
@@ -48,6 +53,9 @@ final class LocalLeader implements Leader {
   /** A queue of their own, because the proposals in the other one may be waiting for these. */
   private final ProposalBatcher prerequisites =
       new ProposalBatcher(entry -> append(new Prerequisites(entry)), ProposalBatcher.TIMEOUT);
+
+  /** When the first write was refused for lack of a session, or null if none has been. */
+  private volatile @Nullable Long firstRefusalNanos;
 
   LocalLeader(
       RaftServer.Division division,
@@ -115,6 +123,9 @@ final class LocalLeader implements Leader {
     if (!isReady()) {
       return CompletableFuture.failedFuture(notLeader());
     }
+    if (!(entry instanceof Prerequisites) && !cipher.canSeal()) {
+      return refuseWithoutSession();
+    }
     RaftClientRequest request =
         RaftClientRequest.newBuilder()
             .setClientId(clientId)
@@ -134,6 +145,23 @@ final class LocalLeader implements Leader {
     }
   }
 
+  /** Steps down if the refusals persist, because another member may have a session. */
+  private CompletableFuture<List<Result>> refuseWithoutSession() {
+    Long first = firstRefusalNanos;
+    if (first == null) {
+      firstRefusalNanos = System.nanoTime();
+    } else if (System.nanoTime() - first > STEP_DOWN_TIMEOUT.toNanos()) {
+      firstRefusalNanos = null;
+      changes.stepDown();
+    }
+    return CompletableFuture.failedFuture(cannotEncrypt());
+  }
+
+  private Fault cannotEncrypt() {
+    return new Fault(
+        Sentinel.NO_LEADER, "%s cannot encrypt log entries yet.".formatted(division.getId()));
+  }
+
   /**
    * Extracts the results from a reply, or returns an empty list if the outcome is unknown. A {@code
    * NotLeaderException} is not a refusal, because Ratis also reports it for entries that it has
@@ -147,8 +175,7 @@ final class LocalLeader implements Leader {
     if (reply.getException() instanceof LeaderNotReadyException
         || (reply.getException() instanceof StateMachineException refusal
             && refusal.getCause() instanceof Fault)) {
-      throw new Fault(
-          Sentinel.NO_LEADER, "%s cannot encrypt log entries yet.".formatted(division.getId()));
+      throw cannotEncrypt();
     }
     return reply.getMessage() instanceof LogStateMachine.Results applied
         ? applied.results()

@@ -3,7 +3,7 @@ package io.pawl.adapters.ratis;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.adapters.ratis.patched.OpenSegment;
-import io.pawl.adapters.ratis.sealed.StoredLog;
+import io.pawl.adapters.ratis.stored.StoredLog;
 import io.pawl.domain.Command;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.RequestId;

@@ -2,8 +2,8 @@
 package io.pawl.adapters.ratis;
 
 import io.pawl.adapters.ratis.patched.LogHook;
-import io.pawl.adapters.ratis.sealed.ConfigurationMac;
 import io.pawl.adapters.ratis.sealed.SealedLog;
+import io.pawl.adapters.ratis.stored.ConfigurationMac;
 import io.pawl.domain.LogPosition;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.Result;
@@ -215,7 +215,7 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
             .build();
     try {
       return request.getMessage() instanceof Prerequisites entry
-          ? sealedLog.authenticating(transaction, cipher.mac(decode(entry.content())))
+          ? sealedLog.sealingWith(transaction, cipher.mac(decode(entry.content())))
           : sealedLog.sealing(transaction);
     } catch (Fault noKey) {
       // Ratis would never reply if this method threw.

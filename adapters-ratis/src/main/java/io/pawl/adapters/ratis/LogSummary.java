@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis;
 
-import io.pawl.adapters.ratis.sealed.LogVisitor;
-import io.pawl.adapters.ratis.sealed.StoredEntry;
-import io.pawl.adapters.ratis.sealed.StoredLog;
+import io.pawl.adapters.ratis.stored.LogVisitor;
+import io.pawl.adapters.ratis.stored.StoredEntry;
+import io.pawl.adapters.ratis.stored.StoredLog;
 import io.pawl.domain.LogPosition;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;

@@ -26,6 +26,7 @@ import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.rpc.CallId;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -267,19 +268,28 @@ final class MembershipChanges {
             .map(RaftPeer::getId)
             .max(Comparator.comparing(confirmation::matchIndex))
             .orElseThrow();
+    pending = startTransfer(next);
+    return new Fault(Sentinel.NO_LEADER, "Leadership is being transferred to %s.".formatted(next));
+  }
+
+  /** Gives up the leadership without choosing a successor. */
+  void stepDown() {
+    var unused = startTransfer(null);
+  }
+
+  private CompletableFuture<?> startTransfer(@Nullable RaftPeerId next) {
     try {
-      pending =
-          server.transferLeadershipAsync(
-              new TransferLeadershipRequest(
-                  clientId,
-                  division.getId(),
-                  division.getMemberId().getGroupId(),
-                  CallId.getAndIncrement(),
-                  next,
-                  TRANSFER_TIMEOUT_MILLIS));
+      return server.transferLeadershipAsync(
+          new TransferLeadershipRequest(
+              clientId,
+              division.getId(),
+              division.getMemberId().getGroupId(),
+              CallId.getAndIncrement(),
+              next,
+              TRANSFER_TIMEOUT_MILLIS));
     } catch (IOException e) {
       LOG.info("Could not start the leadership transfer.", e);
+      return CompletableFuture.completedFuture(null);
     }
-    return new Fault(Sentinel.NO_LEADER, "Leadership is being transferred to %s.".formatted(next));
   }
 }

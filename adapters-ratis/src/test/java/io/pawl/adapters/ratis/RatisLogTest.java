@@ -28,6 +28,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.apache.ratis.server.RaftServer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -237,6 +238,18 @@ final class RatisLogTest {
       assertThat(log.propose(TestCluster.proposal(2)).join()).isEqualTo(full);
       assertThat(log.propose(registration(3)).join()).isInstanceOf(Result.Done.class);
       assertThat(cluster.applier("n1").proposals()).containsExactly(3L);
+    }
+  }
+
+  @Test
+  @Tag("faults")
+  void a_leader_that_stays_without_a_session_makes_way_for_another_member() {
+    try (TestCluster cluster = TestCluster.started(directory, 3)) {
+      String leader = cluster.awaitLeader();
+      RatisLog log = cluster.log(leader);
+      cluster.cipher(leader).canSeal = false;
+
+      await(() -> log.propose(TestCluster.proposal(1)).join() instanceof Result.Done);
     }
   }
 

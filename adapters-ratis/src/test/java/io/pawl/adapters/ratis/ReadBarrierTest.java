@@ -4,7 +4,6 @@ package io.pawl.adapters.ratis;
 import static io.pawl.adapters.ratis.TestCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.adapters.ratis.sealed.FakeCipher;
 import io.pawl.domain.LogPosition;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -7,7 +7,6 @@ import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import com.google.common.net.HostAndPort;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.pawl.adapters.ratis.sealed.FakeCipher;
 import io.pawl.domain.Command;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.RequestId;

@@ -4,7 +4,6 @@ package io.pawl.adapters.ratis;
 import com.google.common.base.Stopwatch;
 import io.pawl.adapters.ratis.patched.PatchedRpc;
 import io.pawl.adapters.ratis.patched.ReadConfirmation;
-import io.pawl.adapters.ratis.sealed.FakeCipher;
 import io.pawl.ports.Member;
 import java.io.IOException;
 import java.nio.file.Path;

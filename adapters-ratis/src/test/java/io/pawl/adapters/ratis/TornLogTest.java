@@ -4,9 +4,9 @@ package io.pawl.adapters.ratis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pawl.adapters.ratis.sealed.LogVisitor;
-import io.pawl.adapters.ratis.sealed.StoredEntry;
-import io.pawl.adapters.ratis.sealed.StoredLog;
+import io.pawl.adapters.ratis.stored.LogVisitor;
+import io.pawl.adapters.ratis.stored.StoredEntry;
+import io.pawl.adapters.ratis.stored.StoredLog;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import java.io.IOException;

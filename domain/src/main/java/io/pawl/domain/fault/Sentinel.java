@@ -215,11 +215,6 @@ public enum Sentinel {
       "The Raft log is corrupt.",
       "The member rejoins its cluster automatically. If it is the only member, restore a"
           + " backup, or salvage what is readable with `pawl recover --force`."),
-  LOG_NOT_READY(
-      ExitClass.REFUSED,
-      "This member cannot encrypt yet, because it has not registered an epoch.",
-      "Clients and the member retry automatically. If this persists, check the member's server"
-          + " log."),
   LOG_ENTRY_TOO_LARGE(
       ExitClass.REFUSED,
       "The encrypted entry would exceed Ratis' size limit.",
@@ -318,8 +313,14 @@ public enum Sentinel {
   SNAPSHOT_MALFORMED(
       ExitClass.INTEGRITY,
       "The snapshot or backup is incomplete, corrupt or has been tampered with.",
-      "Take the backup again, or get another copy of it. A member replaces its own snapshot"
+      "Take the backup again, or get another copy of it. A Pawl member replaces its own snapshot"
           + " automatically."),
+  SNAPSHOT_PLAIN(
+      ExitClass.INTEGRITY,
+      "A Ratis application's snapshot is unencrypted, but this member requires encryption.",
+      "If the snapshot predates encryption, run this member in SEALING mode until it has taken a"
+          + " new one. Otherwise the file was damaged or tampered with: remove this member from its"
+          + " group, and add it again with an empty directory."),
   SNAPSHOT_VERSION_UNKNOWN(
       ExitClass.INTEGRITY,
       "The snapshot has an unsupported format version.",

@@ -3,19 +3,15 @@ package io.pawl.adapters.ratis.patched;
 
 import static com.google.common.base.Preconditions.checkState;
 import static java.util.Objects.requireNonNull;
-import static java.util.stream.Collectors.joining;
-import static java.util.stream.Collectors.toSet;
 
-import com.google.common.collect.Sets;
 import com.google.common.reflect.AbstractInvocationHandler;
 import com.google.common.reflect.Reflection;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +44,8 @@ public final class Interceptor<T> {
    */
   public Interceptor(Class<T> type, Map<String, Handler> handlers, Handler fallback) {
     for (String name : handlers.keySet()) {
-      Set<String> found = signatures(type, method -> method.getName().equals(name));
+      List<Method> found =
+          Stream.of(type.getMethods()).filter(method -> method.getName().equals(name)).toList();
       checkState(
           found.size() == 1,
           "Expected one method named %s in %s, but found %s. %s",
@@ -60,35 +57,6 @@ public final class Interceptor<T> {
     this.type = type;
     this.handlers = Map.copyOf(handlers);
     this.fallback = fallback;
-  }
-
-  /**
-   * Checks that the methods of {@code type} that match {@code filter} are exactly the expected
-   * ones. Use this where a new method could bypass the interception.
-   *
-   * @param expected signatures with simple type names, such as {@code "char charAt(int)"}
-   * @throws IllegalStateException if a method was added, removed or changed
-   */
-  public static void requireMethods(Class<?> type, Predicate<Method> filter, Set<String> expected) {
-    Set<String> found = signatures(type, filter);
-    checkState(
-        found.equals(expected),
-        "%s has changed. Missing methods: %s. Unknown methods: %s. %s",
-        type.getName(),
-        Sets.difference(expected, found),
-        Sets.difference(found, expected),
-        REMEDY);
-  }
-
-  private static Set<String> signatures(Class<?> type, Predicate<Method> filter) {
-    return Stream.of(type.getMethods()).filter(filter).map(Interceptor::signature).collect(toSet());
-  }
-
-  private static String signature(Method method) {
-    String parameters =
-        Stream.of(method.getParameterTypes()).map(Class::getSimpleName).collect(joining(", "));
-    return "%s %s(%s)"
-        .formatted(method.getReturnType().getSimpleName(), method.getName(), parameters);
   }
 
   /** Returns a proxy that passes calls for {@code target} to the handlers. */

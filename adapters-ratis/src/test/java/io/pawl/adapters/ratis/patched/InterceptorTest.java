@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.adapters.ratis.patched.Interceptor.Invocation;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class InterceptorTest {
@@ -41,14 +40,7 @@ final class InterceptorTest {
             () ->
                 new Interceptor<>(
                     Appendable.class, Map.of("append", Invocation::proceed), Invocation::proceed))
-        .withMessageContainingAll("append(char)", "append(CharSequence)");
-  }
-
-  @Test
-  void an_added_method_fails_the_api_check() {
-    assertThatIllegalStateException()
-        .isThrownBy(() -> Interceptor.requireMethods(Runnable.class, method -> true, Set.of()))
-        .withMessageContaining("Missing methods: []. Unknown methods: [void run()].");
+        .withMessageContainingAll("append(char)", "append(java.lang.CharSequence)");
   }
 
   private static Interceptor<CharSequence> intercepting(String name) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.offline;
 
-import io.pawl.adapters.ratis.sealed.StoredLog;
+import io.pawl.adapters.ratis.stored.StoredLog;
 import io.pawl.app.kek.KekSource;
 import io.pawl.domain.Command;
 import io.pawl.domain.Command.Write;

@@ -2,9 +2,9 @@
 package io.pawl.app.cli.offline;
 
 import com.google.common.base.Suppliers;
-import io.pawl.adapters.ratis.sealed.LogVisitor;
-import io.pawl.adapters.ratis.sealed.StoredEntry;
-import io.pawl.adapters.ratis.sealed.StoredLog;
+import io.pawl.adapters.ratis.stored.LogVisitor;
+import io.pawl.adapters.ratis.stored.StoredEntry;
+import io.pawl.adapters.ratis.stored.StoredLog;
 import io.pawl.app.replica.SnapshotFile;
 import io.pawl.domain.OrderedBytes;
 import io.pawl.domain.Proposal;

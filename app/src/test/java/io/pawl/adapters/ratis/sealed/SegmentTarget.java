@@ -3,6 +3,9 @@ package io.pawl.adapters.ratis.sealed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.adapters.ratis.stored.LogVisitor;
+import io.pawl.adapters.ratis.stored.StoredEntry;
+import io.pawl.adapters.ratis.stored.StoredLog;
 import io.pawl.app.fuzz.Errors;
 import io.pawl.app.fuzz.FuzzTarget;
 import io.pawl.app.fuzz.Samples;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.adapters.ratis.sealed;
+package io.pawl.adapters.ratis.stored;
 
 /** Receives the entries of a {@link StoredLog} in log order. */
 public interface LogVisitor {

@@ -1,15 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.sealed;
 
-import static java.util.Objects.requireNonNull;
+import static com.google.common.base.Preconditions.checkState;
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toSet;
 
-import io.pawl.adapters.ratis.patched.Interceptor;
-import io.pawl.adapters.ratis.patched.Interceptor.Handler;
-import io.pawl.adapters.ratis.patched.Interceptor.Invocation;
+import com.google.common.collect.Sets;
+import com.google.common.reflect.Reflection;
 import java.io.IOException;
-import java.util.Map;
+import java.lang.reflect.Method;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.statemachine.TransactionContext;
@@ -56,34 +58,55 @@ final class AppendHook extends BaseStateMachine {
           "TransactionContext applyTransactionSerial(TransactionContext)",
           "CompletableFuture applyTransaction(TransactionContext)");
 
+  private static final String REMEDY = "Use the Ratis version that Pawl was built with.";
+
   private final StateMachine application;
-  private final Interceptor<TransactionContext> sealing;
+  private final UnaryOperator<LogEntryProto> seal;
 
   AppendHook(StateMachine application, UnaryOperator<LogEntryProto> seal) {
-    Interceptor.requireMethods(TransactionContext.class, method -> true, TRANSACTION_METHODS);
-    Interceptor.requireMethods(
-        StateMachine.class,
-        method -> method.toGenericString().contains(TransactionContext.class.getName()),
-        STATE_MACHINE_METHODS);
-    Handler initLogEntry =
-        invocation -> seal.apply((LogEntryProto) requireNonNull(invocation.proceed()));
+    requireMethods(TransactionContext.class, TRANSACTION_METHODS);
+    requireMethods(StateMachine.class, STATE_MACHINE_METHODS);
     this.application = application;
-    this.sealing =
-        new Interceptor<>(
-            TransactionContext.class, Map.of("initLogEntry", initLogEntry), AppendHook::reject);
+    this.seal = seal;
   }
 
-  private static Object reject(Invocation invocation) {
-    throw new UnsupportedOperationException(
-        "Ratis called %s during an append, which could expose plaintext."
-                .formatted(invocation.method().getName())
-            + " Use the Ratis version that Pawl was built with.");
+  /** Checks all methods of a type that belong to, take or return a transaction. */
+  private static void requireMethods(Class<?> type, Set<String> expected) {
+    Set<String> found =
+        Stream.of(type.getMethods())
+            .filter(method -> method.toGenericString().contains(TransactionContext.class.getName()))
+            .map(AppendHook::signature)
+            .collect(toSet());
+    checkState(
+        found.equals(expected),
+        "%s has changed. Missing methods: %s. Unknown methods: %s. %s",
+        type.getName(),
+        Sets.difference(expected, found),
+        Sets.difference(found, expected),
+        REMEDY);
+  }
+
+  private static String signature(Method method) {
+    String parameters =
+        Stream.of(method.getParameterTypes()).map(Class::getSimpleName).collect(joining(", "));
+    return "%s %s(%s)"
+        .formatted(method.getReturnType().getSimpleName(), method.getName(), parameters);
   }
 
   @Override
   public TransactionContext preAppendTransaction(TransactionContext transaction)
       throws IOException {
-    return sealing.wrap(application.preAppendTransaction(transaction));
+    TransactionContext plaintext = application.preAppendTransaction(transaction);
+    return Reflection.newProxy(
+        TransactionContext.class,
+        (proxy, method, arguments) -> {
+          checkState(
+              method.getName().equals("initLogEntry"),
+              "Ratis called %s during an append, which could expose plaintext. %s",
+              method.getName(),
+              REMEDY);
+          return seal.apply(plaintext.initLogEntry((long) arguments[0], (long) arguments[1]));
+        });
   }
 
   @Override

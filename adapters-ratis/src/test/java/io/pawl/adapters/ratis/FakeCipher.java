@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.adapters.ratis.sealed;
+package io.pawl.adapters.ratis;
 
 import com.google.common.hash.Hashing;
 import com.google.common.primitives.Bytes;
@@ -20,15 +20,15 @@ import java.util.function.BinaryOperator;
  * masks the plaintext, which is enough to hide it from a substring search. It treats every
  * registration as a prerequisite.
  */
-public final class FakeCipher implements LogCipher {
+final class FakeCipher implements LogCipher {
   private static final byte[] HEADER = {2, 0, 0, 0, 0, 7};
 
-  public volatile boolean canSeal = true;
+  volatile boolean canSeal = true;
 
   /** While this is false, {@link #open} fails as it would with the wrong KEK. */
-  public volatile boolean hasKey = true;
+  volatile boolean hasKey = true;
 
-  public final AtomicInteger failedOpens = new AtomicInteger();
+  final AtomicInteger failedOpens = new AtomicInteger();
 
   @Override
   public boolean isPrerequisite(Proposal proposal) {

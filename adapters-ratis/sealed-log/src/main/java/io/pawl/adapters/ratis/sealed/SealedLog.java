@@ -3,12 +3,11 @@ package io.pawl.adapters.ratis.sealed;
 
 import com.google.common.base.Suppliers;
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.pawl.domain.fault.ExitClass;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.EnvelopeCipher;
 import java.time.Duration;
-import java.util.EnumSet;
-import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -39,25 +38,17 @@ import org.slf4j.LoggerFactory;
  * ciphertext. The group, term, index, client ID and call ID are authenticated as associated data,
  * so a modified, moved or copied entry fails to decrypt.
  *
- * <p><b>Rejected writes.</b> A rejected write is never appended.
+ * <p><b>Rejected writes.</b> A write that cannot be encrypted is never appended. The client
+ * receives a {@code StateMachineException} with {@code LOG_ENTRY_TOO_LARGE} or {@code
+ * LOG_ENTRY_UNSUPPORTED}.
  *
- * <ul>
- *   <li>{@code LOG_NOT_READY}: the leader has no writer session yet. The client receives Ratis'
- *       {@code LeaderNotReadyException} and retries. After five seconds of this the leader steps
- *       down, because another member may have a session.
- *   <li>{@code LOG_ENTRY_TOO_LARGE}, {@code LOG_ENTRY_UNSUPPORTED}: the client receives a {@code
- *       StateMachineException} and does not retry.
- * </ul>
+ * <p><b>Halting.</b> If an entry is not authentic, {@link #opened} throws {@code LOG_ENTRY_ALTERED}
+ * or {@code LOG_ENTRY_PLAIN}. Ratis then closes the group on this member without applying the
+ * entry. The process keeps running, so monitor {@code division.getInfo().isAlive()}. If the KEK is
+ * unavailable or cannot unwrap the entry's key, the member logs the reason and waits instead.
  *
- * <p><b>Halting.</b> If an entry cannot be decrypted, {@link #opened} throws {@code
- * LOG_ENTRY_ALTERED}, {@code LOG_ENTRY_PLAIN} or {@code KEY_UNKNOWN}. Ratis then closes the group
- * on this member without applying the entry. The process keeps running, so monitor {@code
- * division.getInfo().isAlive()}. If the Pawl cluster is unavailable, or the KEK cannot unwrap the
- * key, the member logs the reason and waits before the entry instead.
- *
- * <p><b>Limitations.</b> Snapshots are not encrypted. {@code startTransaction(LogEntryProto,
- * RaftPeerRole)} and {@code applyTransactionSerial} see ciphertext. Close the server before the
- * cipher.
+ * <p><b>Limitations.</b> Snapshots need {@link SealedSnapshots}. {@code
+ * startTransaction(LogEntryProto, RaftPeerRole)} and {@code applyTransactionSerial} see ciphertext.
  *
  * <p>This class is thread-safe. Each state machine needs its own instance.
  */
@@ -69,31 +60,25 @@ public final class SealedLog {
    */
   public enum Mode {
     /**
-     * Decrypts encrypted entries, but appends plaintext. All members must reach this mode before
-     * any of them encrypts, because a member without the overrides would apply ciphertext as data.
+     * Reads ciphertext, but still writes plaintext. All members must reach this mode before any of
+     * them encrypts, because a member without the overrides would apply ciphertext as data.
      */
     OPENING,
 
-    /** Encrypts new entries, and still applies plaintext ones. */
+    /** Writes ciphertext, and still reads plaintext. */
     SEALING,
 
     /**
-     * Like {@link #SEALING}, but halts at any plaintext entry. Use it once all members encrypt and
-     * their logs have no plaintext entries left.
+     * Writes ciphertext, and rejects plaintext. Use it once all members encrypt and have no
+     * plaintext entries or snapshots left.
      */
     REQUIRING
   }
 
   private static final Logger LOG = LoggerFactory.getLogger(SealedLog.class);
 
-  /** Errors that say nothing about the entry. The member keeps voting while it waits. */
-  private static final Set<Sentinel> TRANSIENT_ERRORS =
-      EnumSet.of(
-          Sentinel.NO_LEADER,
-          Sentinel.OVERLOADED,
-          Sentinel.OUTCOME_UNKNOWN,
-          Sentinel.KEK_UNAVAILABLE,
-          Sentinel.KEK_MISMATCH);
+  /** The most that the marker, and the fields that Ratis sets later, add to an entry. */
+  private static final int MAX_FRAMING_BYTES = 64;
 
   private static final Duration RETRY_DELAY = Duration.ofMillis(100);
   private static final int ATTEMPTS_PER_WARNING = 100;
@@ -109,14 +94,14 @@ public final class SealedLog {
     this.cipher = cipher;
     this.mode = mode;
     this.member = Suppliers.memoize(() -> LogMember.of(application));
-    this.appendHook = new AppendHook(application, entry -> seal(entry, cipher::seal));
+    this.appendHook = hookFor(cipher::seal);
   }
 
   /**
    * Creates the encryption layer for a state machine.
    *
    * @param application the state machine that contains the two overrides
-   * @param cipher encrypts and decrypts the entries; may be shared between logs
+   * @param cipher encrypts and decrypts the entries: a {@link KekCipher}, except in Pawl itself
    * @throws IllegalStateException if this version of Ratis has a different transaction API, through
    *     which plaintext could reach the log
    */
@@ -136,7 +121,7 @@ public final class SealedLog {
     if (SealedEntry.hasExternalData(entry)) {
       return transaction.setException(new Fault(Sentinel.LOG_ENTRY_UNSUPPORTED, ""));
     }
-    int length = entry.getSerializedSize() + SealedEntry.MAX_OVERHEAD;
+    int length = entry.getSerializedSize() + cipher.overhead() + MAX_FRAMING_BYTES;
     if (length > member.get().maxEntrySize()) {
       return transaction.setException(
           new Fault(
@@ -144,23 +129,24 @@ public final class SealedLog {
               "The encrypted entry needs up to %d bytes, but the limit is %d."
                   .formatted(length, member.get().maxEntrySize())));
     }
-    if (!cipher.canSeal()) {
-      member.get().replyNotReady(transaction.getClientRequest());
-      return transaction.setException(new Fault(Sentinel.LOG_NOT_READY, ""));
-    }
     return withHook(transaction, appendHook);
   }
 
   /**
-   * Returns a transaction whose entry is authenticated but not encrypted, which needs no writer
-   * session. Only a log that contains its own writer registry has a use for this.
+   * Returns a transaction whose entry is protected by the given function instead of the cipher, in
+   * any mode. This is for entries that the cipher itself depends on.
    *
-   * @param mac takes the entry's data and its context, and returns what to store. The cipher must
+   * @param seal takes the entry's data and its context, and returns what to store. The cipher must
    *     be able to open that
    */
-  public TransactionContext authenticating(
-      TransactionContext transaction, BinaryOperator<byte[]> mac) {
-    return withHook(transaction, new AppendHook(application, entry -> seal(entry, mac)));
+  public TransactionContext sealingWith(
+      TransactionContext transaction, BinaryOperator<byte[]> seal) {
+    return withHook(transaction, hookFor(seal));
+  }
+
+  private AppendHook hookFor(BinaryOperator<byte[]> seal) {
+    return new AppendHook(
+        application, entry -> SealedEntry.seal(entry, application.getGroupId(), seal));
   }
 
   private static TransactionContext withHook(TransactionContext transaction, AppendHook hook) {
@@ -180,12 +166,10 @@ public final class SealedLog {
   public TransactionContext opened(TransactionContext transaction) {
     LogEntryProto entry = transaction.getLogEntry();
     if (SealedEntry.isSealed(entry)) {
-      LogEntryProto opened = open(entry);
-      SealedEntry.key(entry).ifPresent(key -> member.get().meters().opened(key.value()));
       return TransactionContext.newBuilder()
           .setServerRole(transaction.getServerRole())
           .setStateMachine(application)
-          .setLogEntry(opened)
+          .setLogEntry(open(entry))
           .build()
           .setStateMachineContext(transaction.getStateMachineContext());
     }
@@ -195,26 +179,21 @@ public final class SealedLog {
       if (mode == Mode.REQUIRING) {
         throw haltFault(Sentinel.LOG_ENTRY_PLAIN, entry);
       }
-      member.get().meters().plain();
+      member.get().countPlaintextEntry();
     }
     return transaction;
-  }
-
-  private LogEntryProto seal(LogEntryProto plaintext, BinaryOperator<byte[]> seal) {
-    LogEntryProto sealed = SealedEntry.seal(plaintext, member.get().group(), seal);
-    SealedEntry.key(sealed).ifPresent(key -> member.get().meters().sealed(key.value()));
-    return sealed;
   }
 
   private LogEntryProto open(LogEntryProto entry) {
     for (long attempt = 0; ; attempt++) {
       try {
-        return SealedEntry.open(entry, member.get().group(), cipher);
+        return SealedEntry.open(entry, application.getGroupId(), cipher);
       } catch (Fault fault) {
         if (SealedEntry.isAltered(fault)) {
           throw haltFault(Sentinel.LOG_ENTRY_ALTERED, entry);
         }
-        if (!TRANSIENT_ERRORS.contains(fault.sentinel()) || member.get().isClosing()) {
+        // A failure of the KEK says nothing about the entry. The member keeps voting meanwhile.
+        if (fault.sentinel().exitClass() != ExitClass.KEK || member.get().isClosing()) {
           throw fault;
         }
         if (attempt % ATTEMPTS_PER_WARNING == 0) {

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.adapters.ratis.sealed;
+package io.pawl.adapters.ratis.stored;
 
+import io.pawl.adapters.ratis.sealed.SealedEntry;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
+import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.domain.wire.Decoded;
 import io.pawl.ports.EnvelopeCipher;
 import java.util.Optional;
 import java.util.UUID;
@@ -12,6 +15,7 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /** An entry of a {@link StoredLog}. Nothing about it is authentic until it has been opened. */
 public final class StoredEntry {
@@ -45,7 +49,12 @@ public final class StoredEntry {
 
   /** The key that encrypted the entry, or empty if it is not encrypted. */
   public Optional<DekId> key() {
-    return SealedEntry.key(entry);
+    ByteString data = body.getLogData();
+    byte[] header = data.substring(0, Math.min(data.size(), Envelope.OVERHEAD)).toByteArray();
+    return SealedEntry.isSealed(entry)
+            && Envelope.key(Bytes.wrap(header)) instanceof Decoded.Value<DekId> key
+        ? Optional.of(key.value())
+        : Optional.empty();
   }
 
   /**
@@ -67,10 +76,7 @@ public final class StoredEntry {
       LogEntryProto opened = SealedEntry.open(entry, RaftGroupId.valueOf(group), cipher);
       return Optional.of(new StoredEntry(opened).data());
     } catch (Fault fault) {
-      // The cipher knows all keys of a stored log, so an unknown key is as suspect as a bad tag.
-      throw SealedEntry.isAltered(fault) || fault.sentinel() == Sentinel.KEY_UNKNOWN
-          ? altered(fault.detail())
-          : fault;
+      throw SealedEntry.isAltered(fault) ? altered(fault.detail()) : fault;
     }
   }
 

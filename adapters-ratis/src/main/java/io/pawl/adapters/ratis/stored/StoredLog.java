@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.adapters.ratis.sealed;
+package io.pawl.adapters.ratis.stored;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.pawl.adapters.ratis.sealed.SegmentReader.End;
-import io.pawl.adapters.ratis.sealed.SegmentReader.State;
+import io.pawl.adapters.ratis.stored.SegmentReader.End;
+import io.pawl.adapters.ratis.stored.SegmentReader.State;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;

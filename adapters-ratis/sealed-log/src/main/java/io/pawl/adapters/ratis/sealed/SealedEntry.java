@@ -3,14 +3,9 @@ package io.pawl.adapters.ratis.sealed;
 
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.key.DekId;
-import io.pawl.domain.seal.Envelope;
-import io.pawl.domain.wire.Bytes;
-import io.pawl.domain.wire.Decoded;
 import io.pawl.ports.EnvelopeCipher;
 import java.nio.ByteBuffer;
 import java.util.EnumSet;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -28,10 +23,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
  * <p>The associated data is {@code group 16 | term u64 | index u64 | call_id u64 | type u8 |
  * client_id}, so decryption fails if the entry is moved or one of these fields is modified.
  */
-final class SealedEntry {
-  /** The maximum number of bytes that encryption adds to an entry. */
-  static final int MAX_OVERHEAD = Envelope.OVERHEAD + 64;
-
+public final class SealedEntry {
   /** Well above Ratis' own field numbers. It is part of the on-disk format, so never change it. */
   private static final int MARKER_FIELD = 20_545;
 
@@ -43,33 +35,25 @@ final class SealedEntry {
   private static final Set<Sentinel> INTEGRITY_ERRORS =
       EnumSet.of(
           Sentinel.INTEGRITY,
+          Sentinel.KEY_UNKNOWN,
           Sentinel.ENVELOPE_SHORT,
           Sentinel.ENVELOPE_VERSION_UNKNOWN,
           Sentinel.ENVELOPE_FLAG_UNKNOWN);
 
   private SealedEntry() {}
 
-  static boolean isSealed(LogEntryProto entry) {
+  public static boolean isSealed(LogEntryProto entry) {
     return entry.getStateMachineLogEntry().getUnknownFields().hasField(MARKER_FIELD);
   }
 
   /** Whether any of the entry's data is stored outside the Raft log. */
-  static boolean hasExternalData(StateMachineLogEntryProto entry) {
+  public static boolean hasExternalData(StateMachineLogEntryProto entry) {
     return entry.hasStateMachineEntry()
         || entry.getType() == StateMachineLogEntryProto.Type.DATASTREAM;
   }
 
-  /** Returns the key that encrypted an entry, or empty if it is not encrypted. */
-  static Optional<DekId> key(LogEntryProto entry) {
-    ByteString data = entry.getStateMachineLogEntry().getLogData();
-    byte[] header = data.substring(0, Math.min(data.size(), Envelope.OVERHEAD)).toByteArray();
-    return isSealed(entry) && Envelope.key(Bytes.wrap(header)) instanceof Decoded.Value<DekId> key
-        ? Optional.of(key.value())
-        : Optional.empty();
-  }
-
   /** Whether a failure to {@link #open} an entry means that it was modified. */
-  static boolean isAltered(Fault failure) {
+  public static boolean isAltered(Fault failure) {
     return INTEGRITY_ERRORS.contains(failure.sentinel());
   }
 
@@ -83,7 +67,7 @@ final class SealedEntry {
   }
 
   /** Returns the entry as the application proposed it. */
-  static LogEntryProto open(LogEntryProto sealed, RaftGroupId group, EnvelopeCipher cipher) {
+  public static LogEntryProto open(LogEntryProto sealed, RaftGroupId group, EnvelopeCipher cipher) {
     byte[] data = sealed.getStateMachineLogEntry().getLogData().toByteArray();
     return withData(
         cipher.open(data, context(sealed, group)), UnknownFieldSet.getDefaultInstance(), sealed);

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.io.Resources;
+import io.pawl.ports.contract.InMemoryKek;
 import java.io.IOException;
 import java.util.function.UnaryOperator;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -55,7 +56,8 @@ final class AppendHookTest {
   public static final class Startup implements Runnable {
     @Override
     public void run() {
-      var unused = SealedLog.of(new BaseStateMachine(), new FakeCipher(), SealedLog.Mode.SEALING);
+      KekCipher cipher = new KekCipher(new InMemoryKek(1));
+      var unused = SealedLog.of(new BaseStateMachine(), cipher, SealedLog.Mode.SEALING);
     }
   }
 
