@@ -200,11 +200,6 @@ public final class Call {
     lease.reserve(Json.footprint(text));
   }
 
-  /** Charges the request for memory, or throws {@code OVERLOADED}. */
-  public void reserve(long bytes) {
-    lease.reserve(bytes);
-  }
-
   Lease lease() {
     return lease;
   }

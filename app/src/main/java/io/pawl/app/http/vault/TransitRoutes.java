@@ -8,7 +8,6 @@ import io.pawl.app.http.Response;
 import io.pawl.app.http.Routes;
 import io.pawl.app.pipeline.Operation;
 import io.pawl.app.pipeline.Outcome;
-import io.pawl.app.pipeline.Pipeline;
 import io.pawl.app.service.transit.Ciphertext;
 import io.pawl.app.service.transit.KeyPath;
 import io.pawl.app.service.transit.TransitService;
@@ -20,46 +19,54 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Encryption and decryption in a transit mount. No error quotes what the client sent. */
 record TransitRoutes(TransitService transit) {
   private static final String PREFIX = "vault:v";
+  private static final int MAX_BATCH_SIZE = 1000;
 
-  /** The copies of a request's content on its way to the response. */
-  private static final int BYTES_PER_BODY_BYTE = 6;
-
-  /** An item of a batch, or why it is malformed. */
-  private record Input<T>(Outcome<Item<T>> item, String reference) {}
-
-  /** How an endpoint reads its items, processes them, and renders each result. */
+  /**
+   * How an endpoint reads its items, processes them, and renders each result.
+   *
+   * @param reportsFailures whether a failed item changes the status of its batch
+   */
   private record Endpoint<I, R>(
       Function<Fields, I> content,
-      BiFunction<KeyPath, List<Item<I>>, Operation<List<Outcome<R>>>> operation,
+      BiFunction<KeyPath, List<Supplier<Item<I>>>, Operation<List<Outcome<R>>>> operation,
       Function<R, Map<String, Object>> fields,
-      int statusOfFailedItems) {}
+      boolean reportsFailures) {}
 
   void addTo(Routes routes) {
-    var encrypt =
-        new Endpoint<>(TransitRoutes::plaintext, transit::encrypt, TransitRoutes::encrypted, 400);
-    var decrypt =
-        new Endpoint<>(TransitRoutes::ciphertext, transit::decrypt, TransitRoutes::decrypted, 400);
-    var rewrap =
-        new Endpoint<>(TransitRoutes::ciphertext, transit::rewrap, TransitRoutes::encrypted, 200);
-    routes.post("{transit}/encrypt/+", call -> serve(encrypt, call));
-    routes.post("{transit}/decrypt/+", call -> serve(decrypt, call));
-    routes.post("{transit}/rewrap/+", call -> serve(rewrap, call));
+    routes.post("{transit}/encrypt/+", call -> serve(encrypt(), call));
+    routes.post("{transit}/decrypt/+", call -> serve(decrypt(), call));
+    routes.post("{transit}/rewrap/+", call -> serve(rewrap(), call));
     routes.post("{transit}/datakey/plaintext/+", call -> dataKey(call, true));
     routes.post("{transit}/datakey/wrapped/+", call -> dataKey(call, false));
     routes.get("{transit}/*", TransitRoutes::unsupported);
     routes.post("{transit}/*", TransitRoutes::unsupported);
+  }
+
+  private Endpoint<Bytes, Ciphertext> encrypt() {
+    return new Endpoint<>(
+        TransitRoutes::plaintext, transit::encrypt, TransitRoutes::encrypted, true);
+  }
+
+  private Endpoint<Ciphertext, Bytes> decrypt() {
+    return new Endpoint<>(
+        TransitRoutes::ciphertext, transit::decrypt, TransitRoutes::decrypted, true);
+  }
+
+  private Endpoint<Ciphertext, Ciphertext> rewrap() {
+    return new Endpoint<>(
+        TransitRoutes::ciphertext, transit::rewrap, TransitRoutes::encrypted, false);
   }
 
   private static Operation<Response> unsupported(Call call) {
@@ -72,102 +79,89 @@ record TransitRoutes(TransitService transit) {
 
   private static <I, R> Operation<Response> serve(Endpoint<I, R> endpoint, Call call) {
     KeyPath path = TransitKeyRoutes.path(call);
-    call.reserve((long) BYTES_PER_BODY_BYTE * call.body().length());
     return Fields.read(
         call,
         fields -> {
           TransitKeyRoutes.requireKeyType(fields);
-          Optional<Long> partialFailure = fields.number("partial_failure_response_code");
-          return fields
-              .raw("batch_input")
-              .map(batch -> batch(endpoint, path, inputs(endpoint, batch), partialFailure))
-              .orElseGet(() -> single(endpoint, path, fields));
+          Optional<Integer> partialFailure = partialFailureStatus(fields);
+          Optional<Object> batch = fields.raw("batch_input");
+          if (batch.isEmpty()) {
+            return single(endpoint, path, item(endpoint.content().apply(fields), fields));
+          }
+          // Some clients cannot omit these.
+          fields.ignore("plaintext", "ciphertext");
+          return batch(endpoint, path, batch.get(), partialFailure);
         });
   }
 
+  private static Optional<Integer> partialFailureStatus(Fields fields) {
+    Optional<Long> status = fields.number("partial_failure_response_code");
+    checkArgument(
+        status.stream().allMatch(it -> it >= 200 && it <= 599 && it != 204 && it != 304),
+        "partial_failure_response_code must be an HTTP status that allows a body.");
+    return status.map(Long::intValue);
+  }
+
   private static <I, R> Operation<Response> single(
-      Endpoint<I, R> endpoint, KeyPath path, Fields fields) {
+      Endpoint<I, R> endpoint, KeyPath path, Item<I> item) {
     return endpoint
         .operation()
-        .apply(path, List.of(item(endpoint.content().apply(fields), fields)))
+        .apply(path, List.of(() -> item))
         .map(outcomes -> VaultResponse.data(endpoint.fields().apply(outcomes.get(0).orThrow())));
   }
 
-  private static <I> List<Input<I>> inputs(Endpoint<I, ?> endpoint, Object batch) {
-    checkArgument(
-        batch instanceof List<?> list
-            && !list.isEmpty()
-            && list.size() <= TransitService.MAX_BATCH_SIZE,
-        "batch_input must be a list of 1 to %s objects.",
-        TransitService.MAX_BATCH_SIZE);
-    return ((List<?>) batch).stream().map(json -> input(endpoint, json)).toList();
-  }
-
-  private static <I> Input<I> input(Endpoint<I, ?> endpoint, @Nullable Object json) {
-    String reference =
-        json instanceof Map<?, ?> object && object.get("reference") instanceof String text
-            ? text
-            : "";
-    try {
-      Item<I> item =
-          Fields.read(
-              "An item",
-              json,
-              fields -> {
-                fields.ignore("reference");
-                return item(endpoint.content().apply(fields), fields);
-              });
-      return new Input<>(new Outcome.Success<>(item), reference);
-    } catch (IllegalArgumentException e) {
-      return new Input<>(new Outcome.Failure<>(Pipeline.faultOf(e), Optional.empty()), reference);
-    }
-  }
-
   private static <I, R> Operation<Response> batch(
-      Endpoint<I, R> endpoint, KeyPath path, List<Input<I>> inputs, Optional<Long> partialFailure) {
+      Endpoint<I, R> endpoint, KeyPath path, Object batch, Optional<Integer> partialFailure) {
+    List<?> inputs = batch instanceof List<?> list ? list : List.of();
     checkArgument(
-        partialFailure
-            .map(status -> status >= 200 && status <= 599 && status != 204 && status != 304)
-            .orElse(true),
-        "partial_failure_response_code must be an HTTP status that allows a body.");
-    List<Item<I>> wellFormed =
-        inputs.stream()
-            .map(Input::item)
-            .filter(Outcome.Success.class::isInstance)
-            .map(Outcome::orThrow)
-            .toList();
+        !inputs.isEmpty() && inputs.size() <= MAX_BATCH_SIZE,
+        "batch_input must be a list of 1 to %s objects.",
+        MAX_BATCH_SIZE);
     return endpoint
         .operation()
-        .apply(path, wellFormed)
-        .map(outcomes -> respond(endpoint, inputs, outcomes.iterator(), partialFailure));
+        .apply(path, inputs.stream().map(input -> parser(endpoint, input)).toList())
+        .map(outcomes -> respond(endpoint, inputs, outcomes, partialFailure));
   }
 
-  private static <I, R> Response respond(
-      Endpoint<I, R> endpoint,
-      List<Input<I>> inputs,
-      Iterator<Outcome<R>> outcomes,
-      Optional<Long> partialFailure) {
+  private static <I> Supplier<Item<I>> parser(Endpoint<I, ?> endpoint, @Nullable Object input) {
+    return () ->
+        Fields.read(
+            "An item",
+            input,
+            fields -> {
+              fields.ignore("reference");
+              return item(endpoint.content().apply(fields), fields);
+            });
+  }
+
+  private static <R> Response respond(
+      Endpoint<?, R> endpoint,
+      List<?> inputs,
+      List<Outcome<R>> outcomes,
+      Optional<Integer> partialFailure) {
     List<Map<String, Object>> results = new ArrayList<>();
     int failures = 0;
-    for (Input<I> input : inputs) {
-      Map<String, Object> result = new TreeMap<>(Map.of("reference", input.reference()));
-      Outcome<R> outcome =
-          input.item() instanceof Outcome.Failure<?> malformed
-              ? new Outcome.Failure<>(malformed.fault(), Optional.empty())
-              : outcomes.next();
-      if (outcome instanceof Outcome.Failure<R> failure) {
+    for (int i = 0; i < inputs.size(); i++) {
+      Map<String, Object> result = new TreeMap<>(Map.of("reference", reference(inputs.get(i))));
+      if (outcomes.get(i) instanceof Outcome.Failure<R> failure) {
         result.put("error", failure.fault().detail());
         failures++;
       } else {
-        result.putAll(endpoint.fields().apply(outcome.orThrow()));
+        result.putAll(endpoint.fields().apply(outcomes.get(i).orThrow()));
       }
       results.add(result);
     }
-    int status = failures == 0 ? 200 : endpoint.statusOfFailedItems();
-    if (failures > 0 && failures < inputs.size()) {
-      status = partialFailure.map(Long::intValue).orElse(status);
+    int status = 200;
+    if (failures > 0 && endpoint.reportsFailures()) {
+      status = failures < inputs.size() ? partialFailure.orElse(400) : 400;
     }
     return VaultResponse.of(status, Map.of("batch_results", results), null);
+  }
+
+  private static String reference(@Nullable Object input) {
+    return input instanceof Map<?, ?> object && object.get("reference") instanceof String text
+        ? text
+        : "";
   }
 
   private Operation<Response> dataKey(Call call, boolean revealsPlaintext) {

@@ -2,11 +2,13 @@
 package io.pawl.app.service.transit;
 
 import static com.google.common.base.Preconditions.checkArgument;
+import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.app.pipeline.Context;
+import io.pawl.app.service.transit.TransitCipher.Unlocked;
+import io.pawl.app.service.transit.TransitService.Item;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.domain.seal.Opener;
 import io.pawl.domain.seal.Sealer;
@@ -16,82 +18,84 @@ import io.pawl.domain.wire.Bytes;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
-/** A transit key as one request uses it. Closing it zeroes the versions that were unlocked. */
-final class KeyInUse implements AutoCloseable {
+/** A transit key as one request uses it. Each version is unlocked at most once. */
+final class KeyInUse {
+  /** Half the limit for a request, so that every ciphertext fits into a request to decrypt it. */
+  private static final int MAX_MESSAGE_BYTES = 1 << 20;
+
   private final TransitCipher cipher;
   private final TransitKey key;
   private final Context context;
-  private final Keystore keystore;
+  private final Map<Long, CompletableFuture<Unlocked>> unlocked = new HashMap<>();
   private final Map<Long, CompletableFuture<Sealer>> sealers = new HashMap<>();
 
   KeyInUse(TransitCipher cipher, TransitKey key, Context context) {
     this.cipher = cipher;
     this.key = key;
     this.context = context;
-    this.keystore = cipher.newKeystore();
   }
 
-  /**
-   * Encrypts a plaintext.
-   *
-   * @param requested the version to use, or 0 for the latest
-   */
-  CompletableFuture<Ciphertext> encrypt(Bytes plaintext, Bytes associatedData, long requested) {
-    long number = requested == 0 ? key.latestVersion() : requested;
-    return sealers
-        .computeIfAbsent(number, this::sealer)
-        .thenApply(sealer -> sealer.seal(plaintext.toArray(), associatedData.toArray()))
-        .thenApply(envelope -> new Ciphertext(number, Bytes.wrap(envelope)));
+  /** Runs the request's work, and then zeroes the versions that it unlocked. */
+  <T> CompletableFuture<T> use(Function<KeyInUse, CompletableFuture<T>> work) {
+    return completedFuture(this).thenCompose(work).whenComplete((value, failure) -> zero());
   }
 
-  private CompletableFuture<Sealer> sealer(long number) {
+  CompletableFuture<Ciphertext> encrypt(Item<Bytes> item) {
+    checkArgument(
+        item.content().length() + item.associatedData().length() <= MAX_MESSAGE_BYTES,
+        "plaintext and associated_data must not exceed 1 MiB together. Encrypt larger data under a data key.");
+    long number = item.keyVersion() == 0 ? key.latestVersion() : item.keyVersion();
     long min = Math.max(key.minEncryptionVersion(), key.minDecryptionVersion());
     checkArgument(
         min <= number && number <= key.latestVersion(),
         "key_version must be between %s and %s.",
         min,
         key.latestVersion());
-    TransitVersion version = version(number);
+    return sealers
+        .computeIfAbsent(number, missing -> unlock(number).thenCompose(this::sealer))
+        .thenApply(sealer -> sealer.seal(item.content().toArray(), item.associatedData().toArray()))
+        .thenApply(envelope -> new Ciphertext(number, Bytes.wrap(envelope)));
+  }
+
+  private CompletableFuture<Sealer> sealer(Unlocked material) {
+    TransitVersion version = material.version();
     checkArgument(
         context.state().transit().acceptsWriters(version.id()),
         "Version %s was restored from a backup, so it only decrypts. Use the latest version.",
-        number);
-    return cipher.sealer(version, keystore, context);
+        version.number());
+    return cipher.sealer(material, context);
   }
 
-  CompletableFuture<Bytes> decrypt(Ciphertext ciphertext, Bytes associatedData) {
+  CompletableFuture<Bytes> decrypt(Item<Ciphertext> item) {
+    long number = item.content().version();
+    checkArgument(number <= key.latestVersion(), "invalid ciphertext: version is too new.");
     checkArgument(
-        ciphertext.version() <= key.latestVersion(), "invalid ciphertext: version is too new.");
-    checkArgument(
-        ciphertext.version() >= key.minDecryptionVersion(),
+        number >= key.minDecryptionVersion(),
         "ciphertext or signature version is disallowed by policy (too old). min_decryption_version is %s.",
         key.minDecryptionVersion());
-    TransitVersion version = version(ciphertext.version());
-    // The opener selects a key by the envelope's id, which must not override the version.
-    if (!Envelope.key(ciphertext.envelope())
-        .orElse(
-            malformed -> {
-              throw notAuthentic();
-            })
-        .equals(version.id())) {
-      throw notAuthentic();
-    }
-    return cipher
-        .unlock(version, keystore, context)
-        .thenApply(unlocked -> open(ciphertext.envelope(), associatedData));
+    return unlock(number).thenApply(material -> open(item, material.keystore()));
   }
 
-  private Bytes open(Bytes envelope, Bytes associatedData) {
+  /** Encrypts a ciphertext again, with the same associated data. */
+  CompletableFuture<Ciphertext> rewrap(Item<Ciphertext> item) {
+    return decrypt(item).thenApply(item::with).thenCompose(this::encrypt);
+  }
+
+  /** The keystore holds one version, so the id in the envelope cannot select another key. */
+  private static Bytes open(Item<Ciphertext> item, Keystore keystore) {
     try {
-      return Bytes.wrap(new Opener(keystore).open(envelope.toArray(), associatedData.toArray()));
-    } catch (Fault altered) {
-      throw notAuthentic();
+      return Bytes.wrap(
+          new Opener(keystore)
+              .open(item.content().envelope().toArray(), item.associatedData().toArray()));
+    } catch (Fault notAuthentic) {
+      throw new Fault(Sentinel.INTEGRITY, "cipher: message authentication failed.");
     }
   }
 
-  private static Fault notAuthentic() {
-    return new Fault(Sentinel.INTEGRITY, "cipher: message authentication failed.");
+  private CompletableFuture<Unlocked> unlock(long number) {
+    return unlocked.computeIfAbsent(number, missing -> cipher.unlock(version(number), context));
   }
 
   /** The version may have been trimmed or deleted since the key was read. */
@@ -103,8 +107,9 @@ final class KeyInUse implements AutoCloseable {
         .orElseThrow(TransitKeyService::unknownKey);
   }
 
-  @Override
-  public void close() {
-    keystore.close();
+  private void zero() {
+    for (CompletableFuture<Unlocked> version : unlocked.values()) {
+      var unused = version.thenAccept(material -> material.keystore().close());
+    }
   }
 }

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.service.transit;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
-
 import com.google.common.cache.CacheBuilder;
 import io.pawl.app.pipeline.Context;
 import io.pawl.app.service.keys.KeyGenerator;
@@ -36,7 +34,7 @@ public final class TransitCipher {
   private final ValueCipher storage;
   private final Entropy entropy;
 
-  /** By the revision of the version. */
+  /** By the revision of the version, because its number and its id can be used again. */
   private final ConcurrentMap<Long, CompletableFuture<NonceSequence>> epochs =
       CacheBuilder.newBuilder()
           .maximumSize(MAX_EPOCHS)
@@ -71,35 +69,34 @@ public final class TransitCipher {
     }
   }
 
-  Keystore newKeystore() {
-    return new Keystore(storage.keys().keystore().cluster());
-  }
+  /** A version with its decrypted material, in a keystore that holds nothing else. */
+  record Unlocked(TransitVersion version, Keystore keystore) {}
 
-  /** Adds a version to a request's keystore, unless it is there. */
-  CompletableFuture<Void> unlock(TransitVersion version, Keystore keystore, Context context) {
-    if (keystore.contains(version.id())) {
-      return completedFuture(null);
-    }
+  /** Decrypts the material of a version. The caller must close the keystore. */
+  CompletableFuture<Unlocked> unlock(TransitVersion version, Context context) {
     return storage
         .load(version.material().storageKey(), context)
-        .thenRun(() -> add(version, keystore));
+        .thenApply(loaded -> unlock(version, storage.keys().keystore()));
   }
 
-  private void add(TransitVersion version, Keystore keystore) {
+  private static Unlocked unlock(TransitVersion version, Keystore storageKeys) {
     byte[] material =
-        new Opener(storage.keys().keystore())
+        new Opener(storageKeys)
             .open(
                 version.material().envelope().toArray(),
                 KeyMaterial.context(version.name(), version.id()));
     try (SecretBytes secret = SecretBytes.copyOf(material, SecretAccess.granted())) {
+      Keystore keystore = new Keystore(storageKeys.cluster());
       keystore.add(KeyBinding.ofTransitKey(version.id()), secret);
+      return new Unlocked(version, keystore);
     } finally {
       Arrays.fill(material, (byte) 0);
     }
   }
 
   /** Returns a sealer for one request. Only the first one for a version writes to the log. */
-  CompletableFuture<Sealer> sealer(TransitVersion version, Keystore keystore, Context context) {
+  CompletableFuture<Sealer> sealer(Unlocked unlocked, Context context) {
+    TransitVersion version = unlocked.version();
     CompletableFuture<NonceSequence> epoch =
         epochs.compute(
             version.revision(),
@@ -107,8 +104,8 @@ public final class TransitCipher {
                 last == null || last.isCompletedExceptionally()
                     ? storage.sessions().registerEpoch(version.id())
                     : last);
-    return unlock(version, keystore, context)
-        .thenCompose(unlocked -> context.resume(epoch))
-        .thenApply(nonces -> new Sealer(keystore, nonces, entropy));
+    return context
+        .resume(epoch)
+        .thenApply(nonces -> new Sealer(unlocked.keystore(), nonces, entropy));
   }
 }

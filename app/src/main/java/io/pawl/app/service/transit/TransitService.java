@@ -25,17 +25,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Encrypts and decrypts for clients. These are reads: each passes a barrier, and none writes to the
  * log unless the key needs a new version first.
  *
- * <p>The operations take batches. A bad item fails on its own, and anything else fails the batch.
+ * <p>The operations take batches. An item that is malformed or not authentic fails on its own, even
+ * if its supplier throws. Any other failure fails the batch.
  */
 public record TransitService(TransitCipher cipher, Entropy entropy) {
-  public static final int MAX_BATCH_SIZE = 1000;
-
   private static final Set<Sentinel> ITEM_FAULTS =
       Set.of(Sentinel.INPUT_MALFORMED, Sentinel.INTEGRITY);
 
@@ -44,71 +44,49 @@ public record TransitService(TransitCipher cipher, Entropy entropy) {
    *
    * @param keyVersion the version to encrypt under, or 0 for the latest
    */
-  public record Item<T>(T content, Bytes associatedData, long keyVersion) {}
-
-  /** A new key for a client's own use, and its ciphertext. */
-  public record DataKey(Optional<Bytes> plaintext, Ciphertext ciphertext) {
-    @Override
-    public String toString() {
-      return "data key";
+  public record Item<T>(T content, Bytes associatedData, long keyVersion) {
+    <R> Item<R> with(R other) {
+      return new Item<>(other, associatedData, keyVersion);
     }
   }
 
+  /** A new key for a client's own use, and its ciphertext. */
+  public record DataKey(Optional<Bytes> plaintext, Ciphertext ciphertext) {}
+
   /** Creates the key if it is missing. That needs {@code create} instead of {@code update}. */
-  public Operation<List<Outcome<Ciphertext>>> encrypt(KeyPath path, List<Item<Bytes>> items) {
-    return Operation.read(
+  public Operation<List<Outcome<Ciphertext>>> encrypt(
+      KeyPath path, List<Supplier<Item<Bytes>>> items) {
+    return withKey(
             "transit.encrypt",
+            path,
             path.permission("encrypt/%s", Capability.CREATE, Capability.UPDATE),
             context ->
                 createIfMissing(path, context)
-                    .thenCompose(exists -> forEncryption(path, context))
-                    .thenCompose(
-                        key ->
-                            using(
-                                key,
-                                context,
-                                inUse ->
-                                    each(
-                                        items,
-                                        item ->
-                                            inUse.encrypt(
-                                                item.content(),
-                                                item.associatedData(),
-                                                item.keyVersion())))))
-        .mayWrite()
-        .withResources(path.toString());
+                    .thenCompose(key -> forEncryption(path, key, context)),
+            key -> each(items, key::encrypt))
+        .mayWrite();
   }
 
-  public Operation<List<Outcome<Bytes>>> decrypt(KeyPath path, List<Item<Ciphertext>> items) {
-    return Operation.read(
-            "transit.decrypt",
-            path.permission("decrypt/%s", Capability.UPDATE),
-            context ->
-                using(
-                    path.existing(context),
-                    context,
-                    inUse ->
-                        each(items, item -> inUse.decrypt(item.content(), item.associatedData()))))
-        .withResources(path.toString());
+  public Operation<List<Outcome<Bytes>>> decrypt(
+      KeyPath path, List<Supplier<Item<Ciphertext>>> items) {
+    return withKey(
+        "transit.decrypt",
+        path,
+        path.permission("decrypt/%s", Capability.UPDATE),
+        context -> completedFuture(path.existing(context)),
+        key -> each(items, key::decrypt));
   }
 
   /** Encrypts ciphertexts again, without revealing their plaintexts. */
-  public Operation<List<Outcome<Ciphertext>>> rewrap(KeyPath path, List<Item<Ciphertext>> items) {
-    return Operation.read(
+  public Operation<List<Outcome<Ciphertext>>> rewrap(
+      KeyPath path, List<Supplier<Item<Ciphertext>>> items) {
+    return withKey(
             "transit.rewrap",
+            path,
             path.permission("rewrap/%s", Capability.UPDATE),
-            context ->
-                forEncryption(path, context)
-                    .thenCompose(
-                        key ->
-                            using(key, context, inUse -> each(items, item -> rewrap(item, inUse)))))
-        .mayWrite()
-        .withResources(path.toString());
-  }
-
-  private static CompletableFuture<Ciphertext> rewrap(Item<Ciphertext> item, KeyInUse key) {
-    return key.decrypt(item.content(), item.associatedData())
-        .thenCompose(plaintext -> key.encrypt(plaintext, item.associatedData(), item.keyVersion()));
+            context -> forEncryption(path, path.existing(context), context),
+            key -> each(items, key::rewrap))
+        .mayWrite();
   }
 
   /**
@@ -119,52 +97,60 @@ public record TransitService(TransitCipher cipher, Entropy entropy) {
   public Operation<DataKey> dataKey(KeyPath path, boolean revealsPlaintext, Item<Long> bits) {
     checkArgument(
         Set.of(128L, 256L, 512L).contains(bits.content()), "bits must be 128, 256 or 512.");
-    Bytes secret = Bytes.wrap(entropy.nextBytes(bits.content().intValue() / Byte.SIZE).array());
-    return Operation.read(
+    String endpoint = revealsPlaintext ? "datakey/plaintext/%s" : "datakey/wrapped/%s";
+    return withKey(
             "transit.datakey",
-            path.permission(
-                revealsPlaintext ? "datakey/plaintext/%s" : "datakey/wrapped/%s",
-                Capability.UPDATE),
-            context ->
-                forEncryption(path, context)
-                    .thenCompose(
-                        key ->
-                            using(
-                                key,
-                                context,
-                                inUse ->
-                                    inUse.encrypt(
-                                        secret, bits.associatedData(), bits.keyVersion()))))
-        .map(
-            ciphertext ->
-                new DataKey(Optional.of(secret).filter(it -> revealsPlaintext), ciphertext))
-        .mayWrite()
-        .withResources(path.toString());
+            path,
+            path.permission(endpoint, Capability.UPDATE),
+            context -> forEncryption(path, path.existing(context), context),
+            key -> {
+              Bytes secret =
+                  Bytes.wrap(entropy.nextBytes(bits.content().intValue() / Byte.SIZE).array());
+              Optional<Bytes> revealed = revealsPlaintext ? Optional.of(secret) : Optional.empty();
+              return key.encrypt(bits.with(secret))
+                  .thenApply(wrapped -> new DataKey(revealed, wrapped));
+            })
+        .mayWrite();
   }
 
-  private CompletableFuture<Void> createIfMissing(KeyPath path, Context context) {
+  /** A read that looks up a key, works with it, and zeroes its material. */
+  private <T> Operation<T> withKey(
+      String name,
+      KeyPath path,
+      Permission permission,
+      Operation.Body<TransitKey> lookup,
+      Function<KeyInUse, CompletableFuture<T>> work) {
+    Operation.Body<T> body =
+        context ->
+            lookup.run(context).thenCompose(key -> new KeyInUse(cipher, key, context).use(work));
+    return Operation.read(name, permission, body).withResources(path.toString());
+  }
+
+  private CompletableFuture<TransitKey> createIfMissing(KeyPath path, Context context) {
     Permission update = path.permission("encrypt/%s", Capability.UPDATE);
-    if (context.state().transit().key(path.name()).isPresent()) {
+    Optional<TransitKey> existing = context.state().transit().key(path.name());
+    if (existing.isPresent()) {
       context.require(update);
-      return completedFuture(null);
+      return completedFuture(existing.get());
     }
     context.require(path.permission("encrypt/%s", Capability.CREATE));
     return cipher
         .generate(path.name(), context)
         .thenCompose(
             material -> commit(new TransitChange.Create(path.name(), 0, material), context))
-        .thenAccept(
+        .thenApply(
             done -> {
               if (done.version() == 0) {
                 // Another request created the key first.
                 context.require(update);
               }
+              return path.existing(context);
             });
   }
 
   /** The key, with a new version if its latest one was restored from a backup. */
-  private CompletableFuture<TransitKey> forEncryption(KeyPath path, Context context) {
-    TransitKey key = path.existing(context);
+  private CompletableFuture<TransitKey> forEncryption(
+      KeyPath path, TransitKey key, Context context) {
     Optional<DekId> restored = context.state().transit().latestIfRestored(key);
     if (restored.isEmpty()) {
       return completedFuture(key);
@@ -180,22 +166,17 @@ public record TransitService(TransitCipher cipher, Entropy entropy) {
     return context.commitPrerequisite(new Command.ChangeTransit(change));
   }
 
-  private <T> CompletableFuture<T> using(
-      TransitKey key, Context context, Function<KeyInUse, CompletableFuture<T>> work) {
-    KeyInUse inUse = new KeyInUse(cipher, key, context);
-    return completedFuture(inUse).thenCompose(work).whenComplete((value, failure) -> inUse.close());
-  }
-
   /** Processes one item after another, because a context is not thread-safe. */
   private static <I, R> CompletableFuture<List<Outcome<R>>> each(
-      List<I> items, Function<I, CompletableFuture<R>> work) {
+      List<Supplier<I>> items, Function<I, CompletableFuture<R>> work) {
     List<Outcome<R>> outcomes = new ArrayList<>();
     CompletableFuture<Void> previous = completedFuture(null);
-    for (I item : items) {
+    for (Supplier<I> item : items) {
       previous =
           previous.thenCompose(
               done ->
                   completedFuture(item)
+                      .thenApply(Supplier::get)
                       .thenCompose(work)
                       .handle(TransitService::outcome)
                       .thenAccept(outcomes::add));
