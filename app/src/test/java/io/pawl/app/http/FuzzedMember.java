@@ -11,6 +11,7 @@ import io.pawl.app.http.v1.NativeApi;
 import io.pawl.app.http.vault.VaultApi;
 import io.pawl.app.pipeline.Caller;
 import io.pawl.app.pipeline.MountLookups;
+import io.pawl.app.pipeline.Operation;
 import io.pawl.app.pipeline.Request;
 import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.service.AccessFixtures;
@@ -18,6 +19,7 @@ import io.pawl.app.service.InMemoryMember;
 import io.pawl.app.service.Services;
 import io.pawl.app.service.cluster.BackupService;
 import io.pawl.app.service.cluster.InitService;
+import io.pawl.app.service.transit.KeyPath;
 import io.pawl.app.service.values.Edit;
 import io.pawl.domain.Command;
 import io.pawl.domain.Proposal;
@@ -26,6 +28,7 @@ import io.pawl.domain.State;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.mount.Level;
+import io.pawl.domain.mount.Mount;
 import io.pawl.domain.value.ValueChange.Condition;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.JwtVerifier;
@@ -40,7 +43,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 
-/** A new one-member cluster in memory, with both APIs, two tokens and two values. */
+/** A new one-member cluster in memory, with both APIs, two tokens, two values and a transit key. */
 final class FuzzedMember {
   static final String APPLICATION_TOKEN = "app-token";
   static final String OPERATOR_TOKEN = "ops-token";
@@ -70,6 +73,10 @@ final class FuzzedMember {
     commit(AccessFixtures.allow("app", Level.WRITE, "app/"));
     put("app/a", "{\"a\":{\"b\":1}}");
     put("ops/a", SECRET);
+    commit(
+        new Command.AddMount(new Mount("transit/", 0, Mount.Type.TRANSIT, Mount.Settings.UNSET)));
+    Mount transit = new State(applier.readableState()).mounts().get("transit/").orElseThrow();
+    run(member.transitKeys.create(new KeyPath(transit, "k"), 0));
     log.setObserver((proposal, result) -> proposals.add(proposal));
 
     Services services =
@@ -100,10 +107,14 @@ final class FuzzedMember {
   private void put(String name, String plaintext) {
     Edit.Store edit =
         new Edit.Store(path(name), Condition.NONE, "text/plain", Bytes.utf8(plaintext));
+    run(member.writes.put(edit));
+  }
+
+  private <T> void run(Operation<T> operation) {
     Caller caller = InMemoryMember.OPERATOR;
     Request request =
         new Request(caller, "PUT /", Optional.empty(), 0, Runnable::run, member.lease(caller));
-    InMemoryMember.resultOf(time.await(member.serve(request, () -> member.writes.put(edit))));
+    InMemoryMember.resultOf(time.await(member.serve(request, () -> operation)));
   }
 
   /** A port that needs a data directory or a network, and so fails every call. */

@@ -203,6 +203,15 @@ public final class InMemoryApi {
     results.forEach(result -> time.await(result).orThrow());
   }
 
+  /** Keeps the followers from applying the log for a while. They still serve requests. */
+  public void pauseFollowers(Duration duration) {
+    for (int i = 0; i < nodes.size(); i++) {
+      InMemoryLog log = nodes.get(i).log();
+      log.setPaused(!log.leader().orElseThrow().equals(MEMBERS.get(i)));
+      var unused = time.after(duration).thenRun(() -> log.setPaused(false));
+    }
+  }
+
   public void advance(Duration duration) {
     time.await(time.after(duration));
   }

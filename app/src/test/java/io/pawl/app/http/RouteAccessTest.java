@@ -65,17 +65,20 @@ final class RouteAccessTest {
   private static final Map<Sender, String> TOKENS = new HashMap<>();
   private static final Map<String, TestHttpClient> CONNECTIONS = new HashMap<>();
 
-  /** A kind of caller: the principal it is audited as, and whether it presents a certificate. */
+  /**
+   * A kind of caller: the principal it is audited as, and whether it presents a certificate. Few
+   * share a principal, because the audit log only counts a principal's denials beyond an allowance.
+   */
   private enum Sender {
     ANONYMOUS("", false),
     INVALID_TOKEN("", false),
     REVOKED_TOKEN("", false),
     DENIED_OPERATOR("oscar", true),
-    DENIED_TOKEN("oscar", false),
+    DENIED_TOKEN("olga", false),
     UNPRIVILEGED("eve", true),
-    UNPRIVILEGED_TOKEN("eve", false),
+    UNPRIVILEGED_TOKEN("trudy", false),
     OWNER("app", true),
-    OWNER_TOKEN("app", false),
+    OWNER_TOKEN("job", false),
     // A member certificate must not inherit the permissions of a client of the same name.
     MEMBER("app", true),
     OPERATOR("ops", true),
@@ -137,21 +140,29 @@ final class RouteAccessTest {
         operator.access().createToken("ops", true, Optional.empty());
     revokedToken = revoked.token();
     operator.access().revokeToken(revoked.id());
-    operator.access().deny("oscar");
-    Map<String, String> writer =
-        Map.of("policy", Rule.of("sys/writers/app", Capability.READ, Capability.UPDATE).toString());
-    assertThat(
-            connection(0, Sender.OPERATOR)
-                .send("PUT", "/v1/sys/policy/principal:app", Json.write(writer))
-                .statusCode())
-        .isEqualTo(204);
-    operator.access().allow("app", Level.WRITE, "app/");
+    operator.access().deny(Sender.DENIED_OPERATOR.principal);
+    operator.access().deny(Sender.DENIED_TOKEN.principal);
+    makeOwner(Sender.OWNER.principal);
+    makeOwner(Sender.OWNER_TOKEN.principal);
     mount("mounts/kv1", "kv");
+    mount("mounts/transit", "transit");
+    connection(0, Sender.OPERATOR).send("POST", "/v1/transit/keys/k", "");
     mount("auth/taken", "jwt");
     mount("auth/approle", "approle");
     connection(0, Sender.OPERATOR).send("POST", "/v1/auth/approle/role/web", "");
     mount("auth/jwt", "jwt");
     mount("auth/kubernetes", "kubernetes");
+  }
+
+  private static void makeOwner(String principal) {
+    Map<String, String> writer =
+        Map.of("policy", Rule.of("sys/writers/app", Capability.READ, Capability.UPDATE).toString());
+    assertThat(
+            connection(0, Sender.OPERATOR)
+                .send("PUT", "/v1/sys/policy/principal:" + principal, Json.write(writer))
+                .statusCode())
+        .isEqualTo(204);
+    operator.access().allow(principal, Level.WRITE, "app/");
   }
 
   private static void mount(String path, String type) {
