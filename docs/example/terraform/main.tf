@@ -25,6 +25,18 @@ resource "vault_kv_secret_v2" "db" {
   }
 }
 
+resource "vault_mount" "transit" {
+  path = "shop-transit"
+  type = "transit"
+}
+
+resource "vault_transit_secret_backend_key" "orders" {
+  backend            = vault_mount.transit.path
+  name               = "orders"
+  auto_rotate_period = 30 * 24 * 3600
+  deletion_allowed   = true
+}
+
 resource "vault_policy" "shop" {
   name   = "shop"
   policy = <<-END

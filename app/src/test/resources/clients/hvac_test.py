@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Calls hvac against the server in $VAULT_ADDR. It passes against Vault as well."""
 
+import base64
 import os
 import unittest
 
@@ -48,6 +49,30 @@ class HvacTest(unittest.TestCase):
         self.assertTrue(kv.read_secret_metadata("db", **at)["data"]["cas_required"])
         self.assertEqual(kv.list_secrets("", **at)["data"]["keys"], ["db"])
         root.sys.disable_secrets_engine("hvac-v2")
+
+    def test_transit(self):
+        root.sys.enable_secrets_engine("transit", path="hvac-transit")
+        transit, at = root.secrets.transit, {"mount_point": "hvac-transit"}
+        plaintext = base64.b64encode(b"s3cret").decode()
+        transit.create_key("app", **at)
+        old = transit.encrypt_data("app", plaintext, **at)["data"]["ciphertext"]
+        transit.rotate_key("app", **at)
+        new = transit.rewrap_data("app", old, **at)["data"]["ciphertext"]
+        transit.update_key_configuration(
+            "app", min_decryption_version=2, min_encryption_version=2, deletion_allowed=True, **at
+        )
+        transit.trim_key("app", 2, **at)
+        self.assertRaises(InvalidRequest, transit.decrypt_data, "app", old, **at)
+        self.assertEqual(list(transit.read_key("app", **at)["data"]["keys"]), ["2"])
+
+        key = transit.generate_data_key("app", "plaintext", **at)["data"]
+        batch = [{"ciphertext": new}, {"ciphertext": key["ciphertext"]}]
+        results = transit.decrypt_data("app", "", batch_input=batch, **at)["data"]["batch_results"]
+        self.assertEqual([each["plaintext"] for each in results], [plaintext, key["plaintext"]])
+        self.assertEqual(transit.list_keys(**at)["data"]["keys"], ["app"])
+        transit.delete_key("app", **at)
+        self.assertRaises(InvalidPath, transit.read_key, "app", **at)
+        root.sys.disable_secrets_engine("hvac-transit")
 
     def test_approle_login_with_a_policy(self):
         policy = {"path": {"secret/data/hvac/*": {"capabilities": ["create"]}}}

@@ -106,6 +106,25 @@ final class VaultCliTest {
   }
 
   @Test
+  void transit() {
+    assertSameOutput(
+        """
+        vault secrets enable -path=cli/transit transit
+        vault secrets list | awk '$1 == "cli/transit/" { print $2 }'
+        vault write -f cli/transit/keys/app | grep -vE '^(keys|supports_derivation) '
+        vault list cli/transit/keys
+        old=$(vault write -field=ciphertext cli/transit/encrypt/app plaintext=$(echo s3cret | base64))
+        vault write -f -field=latest_version cli/transit/keys/app/rotate
+        new=$(vault write -field=ciphertext cli/transit/rewrap/app ciphertext=$old)
+        vault write cli/transit/keys/app/config min_decryption_version=2 | grep -vE '^(keys|supports_derivation) '
+        vault write cli/transit/decrypt/app ciphertext=$new
+        vault write cli/transit/decrypt/app ciphertext=$old 2>&1 | grep -oE 'Code: 400|too old'
+        vault read cli/transit/keys/none
+        vault secrets disable cli/transit
+        """);
+  }
+
+  @Test
   void policies_tokens_and_approle() {
     assertSameOutput(
         """

@@ -181,6 +181,17 @@ final class VaultImportTest {
   }
 
   @Test
+  void a_transit_mount_is_neither_a_source_nor_a_target() {
+    vault.run("vault secrets enable -path=source transit && vault secrets enable -path=target kv");
+    pawl.run("vault secrets enable -path=target transit");
+
+    assertThat(importWith("--mount source --no-policies", 11))
+        .contains("failed source/ Vault has no KV engine at this path.");
+    assertThat(importWith("--mount target --no-policies --overwrite", 11))
+        .contains("failed target/ In Pawl, it is not KV version 1.");
+  }
+
+  @Test
   void a_vault_with_an_untrusted_certificate_stops_the_import() {
     source = new Servers.Server(source.url(), servers.pawl().ca(), source.token());
 
