@@ -3,8 +3,8 @@ package io.pawl.domain.transit;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A transit key, without its {@linkplain TransitVersion versions}.
@@ -21,7 +21,7 @@ public record TransitKey(
     long minEncryptionVersion,
     boolean deletionAllowed,
     long autoRotatePeriod) {
-  public static final Duration MIN_ROTATE_PERIOD = Duration.ofHours(1);
+  public static final long MIN_ROTATE_PERIOD = TimeUnit.HOURS.toMillis(1);
 
   /** A change to a key's settings. An empty field leaves its setting unchanged. */
   public record Update(
@@ -51,7 +51,7 @@ public record TransitKey(
 
   static void checkRotatePeriod(long millis) {
     checkArgument(
-        millis == 0 || millis >= MIN_ROTATE_PERIOD.toMillis(),
+        millis == 0 || millis >= MIN_ROTATE_PERIOD,
         "auto_rotate_period must be 0 or at least an hour.");
   }
 

@@ -7,8 +7,8 @@ import static io.pawl.app.service.auth.RoleService.path;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.app.pipeline.Context;
+import io.pawl.app.pipeline.Listings;
 import io.pawl.app.pipeline.Operation;
-import io.pawl.app.service.Listings;
 import io.pawl.app.service.auth.LoginService.Verified;
 import io.pawl.app.service.auth.TokenService.Issued;
 import io.pawl.domain.Command;

@@ -6,8 +6,8 @@ import static com.google.common.base.Preconditions.checkState;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.app.pipeline.Context;
+import io.pawl.app.pipeline.Listings;
 import io.pawl.app.pipeline.Operation;
-import io.pawl.app.service.Listings;
 import io.pawl.domain.Command;
 import io.pawl.domain.Result;
 import io.pawl.domain.TransitTable;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.service;
+package io.pawl.app.pipeline;
 
-import io.pawl.app.pipeline.Context;
 import io.pawl.domain.Page;
 import java.util.ArrayList;
 import java.util.List;
