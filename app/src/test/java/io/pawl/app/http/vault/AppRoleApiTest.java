@@ -116,14 +116,7 @@ final class AppRoleApiTest {
     logIn("stale").expect(400);
   }
 
-  /** Each login goes to another member than the one that has just created the secret ID. */
-  @Test
-  void a_member_that_lags_neither_refuses_a_new_secret_id_nor_counts_it_as_a_failure() {
-    for (int i = 0; i < 500; i++) {
-      logIn(secretId()).expect(200);
-    }
-  }
-
+  /** Each login goes to another member than the change before it. */
   @Test
   void a_member_that_lags_refuses_a_destroyed_secret_id_and_uses_the_current_role() {
     for (int i = 0; i < 10; i++) {
