@@ -31,12 +31,6 @@
       <groupId>io.pawl</groupId>
       <artifactId>pawl-ports</artifactId>
     </dependency>
-    <dependency>
-      <groupId>io.pawl</groupId>
-      <artifactId>pawl-ports</artifactId>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>

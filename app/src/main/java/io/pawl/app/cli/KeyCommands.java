@@ -8,7 +8,6 @@ import io.pawl.app.client.PawlClient;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyState;
 import io.pawl.domain.key.Purpose;
-import io.pawl.domain.wire.Bytes;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -31,7 +30,6 @@ final class KeyCommands {
         long id,
         Purpose purpose,
         KeyState state,
-        Bytes wrapped,
         @Nullable Long createdAtMs,
         long revision,
         long values,
@@ -43,7 +41,6 @@ final class KeyCommands {
             key.id(),
             key.purpose(),
             key.state(),
-            key.wrapped(),
             key.created().map(Instant::toEpochMilli).orElse(null),
             key.revision(),
             key.versions(),
@@ -219,7 +216,10 @@ final class KeyCommands {
               : List.of(parseArgument(() -> new DekId(keyId)));
       return Stream.of(
           new WriterList(
-              keys.stream().flatMap(key -> pawl.writers(key).stream()).map(Writer::of).toList()));
+              keys.stream()
+                  .flatMap(key -> pawl.cluster().writers(key).stream())
+                  .map(Writer::of)
+                  .toList()));
     }
   }
 }

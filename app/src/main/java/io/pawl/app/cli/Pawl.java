@@ -69,8 +69,6 @@ public final class Pawl extends PawlCommand {
           .put("rotate", KeyCommands.Rotate.class)
           .put("rewrite", KeyCommands.Rewrite.class)
           .put("writers", KeyCommands.Writers.class)
-          .put("seal", SealCommands.Seal.class)
-          .put("open", SealCommands.Open.class)
           .put("demo", NodeCommands.RunDemo.class)
           .put("dev", NodeCommands.Dev.class)
           .put("serve", NodeCommands.Serve.class)

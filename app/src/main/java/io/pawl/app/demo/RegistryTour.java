@@ -8,6 +8,7 @@ import io.pawl.app.client.PawlClient;
 import io.pawl.domain.Result;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.Purpose;
 import io.pawl.domain.writer.Incarnation;
 import io.pawl.domain.writer.LocalEpoch;
 import io.pawl.domain.writer.NodeId;
@@ -31,7 +32,7 @@ final class RegistryTour {
   RegistryTour(PawlClient client, Transcript transcript) {
     this.client = client;
     this.transcript = transcript;
-    this.key = client.keys().ring().orElseThrow().activeStorage();
+    this.key = client.keys().active(Purpose.STORAGE);
   }
 
   void play() {
@@ -60,10 +61,12 @@ final class RegistryTour {
     transcript.add(
         "POST /v1/writers/%s (slot %s, epoch %s, incarnation %s)"
             .formatted(writer.value(), node.slot(), epoch, incarnation));
-    return client.registerWriter(
-        writer,
-        new Registration(
-            key, node, new LocalEpoch(epoch), new Incarnation.Present(0, incarnation)));
+    return client
+        .cluster()
+        .registerWriter(
+            writer,
+            new Registration(
+                key, node, new LocalEpoch(epoch), new Incarnation.Present(0, incarnation)));
   }
 
   private void expect(Result result, Class<? extends Accepted> expected) {

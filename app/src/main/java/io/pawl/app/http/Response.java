@@ -69,7 +69,6 @@ public record Response(
       case NOT_PERMITTED, LOGIN_DENIED, ORIGIN_REFUSED -> 403;
       case VALUE_UNKNOWN,
           VERSION_UNKNOWN,
-          WRITER_UNKNOWN,
           MEMBER_UNKNOWN,
           RULE_UNKNOWN,
           POLICY_UNKNOWN,

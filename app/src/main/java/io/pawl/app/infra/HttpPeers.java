@@ -8,6 +8,8 @@ import io.pawl.app.client.Failures;
 import io.pawl.app.client.KeyApi;
 import io.pawl.app.json.Json;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.key.KeyRingCodec;
 import io.pawl.ports.Member;
 import io.pawl.ports.MemberStatus;
 import io.pawl.ports.Peers;
@@ -95,8 +97,9 @@ public final class HttpPeers implements Peers {
     return send(to(address, "/v1/members", CLUSTER_TIMEOUT), ClusterApi.MemberList.class);
   }
 
-  public CompletableFuture<KeyApi.KeyList> keys(String address) {
-    return send(to(address, "/v1/keys", CLUSTER_TIMEOUT), KeyApi.KeyList.class);
+  public CompletableFuture<Optional<KeyRing>> keyRing(String address) {
+    return send(to(address, "/v1/keys/ring", CLUSTER_TIMEOUT), KeyApi.Ring.class)
+        .thenApply(response -> response.ring().map(it -> KeyRingCodec.decode(it).orElseThrow()));
   }
 
   public CompletableFuture<ClusterApi.JoinResponse> join(

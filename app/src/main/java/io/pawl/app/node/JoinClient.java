@@ -71,7 +71,7 @@ record JoinClient(NodeResources node) {
   /** Returns false if the peer does not respond. */
   private boolean verifyKek(MemberStatus peer) {
     try (Keys keys = new Keys(node.kek(), new Keystore(peer.cluster()))) {
-      node.peers().keys(peer.member().http()).join().ring().ifPresent(keys::load);
+      node.peers().keyRing(peer.member().http()).join().ifPresent(keys::load);
       return true;
     } catch (CompletionException unreachable) {
       return false;

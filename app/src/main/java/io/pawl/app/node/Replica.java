@@ -44,6 +44,7 @@ import io.pawl.app.service.keys.Keys;
 import io.pawl.app.service.keys.MemberRegistry;
 import io.pawl.app.service.keys.RaftCipher;
 import io.pawl.app.service.keys.WriterService;
+import io.pawl.app.service.keys.WriterSessions;
 import io.pawl.app.service.mounts.MountService;
 import io.pawl.app.service.transit.TransitCipher;
 import io.pawl.app.service.transit.TransitKeyService;
@@ -53,7 +54,6 @@ import io.pawl.app.service.values.Reencryption;
 import io.pawl.app.service.values.ValueCipher;
 import io.pawl.app.service.values.ValueReads;
 import io.pawl.app.service.values.ValueWrites;
-import io.pawl.app.vault.WriterSessions;
 import io.pawl.domain.State;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
@@ -231,7 +231,7 @@ final class Replica implements AutoCloseable {
         new TransitService(transit, environment.entropy()),
         new TransitKeyService(transit),
         new KeyService(node.keyGenerator(keys), cluster),
-        new WriterService(log),
+        new WriterService(),
         tokens,
         new AccessService(),
         new PolicyService(),

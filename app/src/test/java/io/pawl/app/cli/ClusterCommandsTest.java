@@ -306,34 +306,8 @@ These rules also match, but do not count:
     assertThat(pawl("rotate", "--purpose", "storage").out()).startsWith("rotated: new key ");
     assertThat(pawl("rewrite").out()).matches("rewritten: [1-9]\\d*, left: 0\n");
     assertThat(pawl("keys").out()).hasLineCount(4);
-    assertThat(pawl("get", "app/old").out()).isEqualTo("text");
-  }
-
-  @Test
-  void an_encrypted_file_decrypts_only_with_the_same_context() throws IOException {
-    Path plaintext = Files.writeString(directory.resolve("text"), "report");
-    String kek = cluster.kek().toString();
-    String sealed = directory.resolve("sealed").toString();
-
-    assertThat(
-            pawl(
-                    "seal",
-                    "--kek-file",
-                    kek,
-                    "--node",
-                    "w",
-                    "--context",
-                    "c",
-                    "--in",
-                    plaintext.toString(),
-                    "--out",
-                    sealed)
-                .out())
-        .startsWith("encrypted: 52 bytes, writer w, key ");
     assertThat(pawl("writers", "--json").out()).contains("\"last_seen\":0");
-    assertThat(pawl("open", "--kek-file", kek, "--context", "c", "--in", sealed).out())
-        .isEqualTo("report");
-    assertThat(pawl("open", "--kek-file", kek, "--in", sealed).err()).startsWith("INTEGRITY: ");
+    assertThat(pawl("get", "app/old").out()).isEqualTo("text");
   }
 
   @Test

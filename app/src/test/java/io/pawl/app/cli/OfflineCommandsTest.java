@@ -11,6 +11,7 @@ import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.replica.TestStates;
 import io.pawl.app.serve.TestDirectories;
 import io.pawl.app.serve.TestNode;
+import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Kek;
 import io.pawl.ports.contract.InMemoryStore;
@@ -20,7 +21,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +36,7 @@ final class OfflineCommandsTest {
   @TempDir private static Path home;
   private static Path data;
   private static Path kek;
+  private static ClusterId cluster;
   private static Output whileRunning;
 
   @TempDir private Path directory;
@@ -50,6 +51,7 @@ final class OfflineCommandsTest {
         PawlClient pawl = PawlClient.connect(node.http().url())) {
       data = node.data;
       kek = node.kek;
+      cluster = node.clusterId();
       pawl.put("app/a", SECRET).orThrow();
       pawl.put("app/a", SECRET + 2).orThrow();
       pawl.put("app/b", SECRET).orThrow();
@@ -75,9 +77,7 @@ final class OfflineCommandsTest {
   @Test
   void the_nonce_check_detects_a_reused_nonce() throws IOException {
     Path copy = directory.resolve("copy");
-    byte[] tampered = HexFormat.of().parseHex(envelope());
-    tampered[tampered.length - 1] ^= 1;
-    Files.write(directory.resolve("envelope"), tampered);
+    writeSnapshotWithAnotherCiphertext(directory.resolve("backup"));
     TestDirectories.copy(snapshot().resolveSibling(""), copy);
 
     Output repeated = withKek("check-nonces", directory.toString());
@@ -121,20 +121,12 @@ final class OfflineCommandsTest {
             "!revision",
             "!value",
             "!writers");
+    assertThat(Output.of("inspect", "no-file").code()).isEqualTo(2);
     assertThat(log.out()).contains("entry ", "Bootstrap", "name=app/a");
     for (Output each : List.of(snapshot, log)) {
       assertThat(each.code()).isZero();
       assertThat(each.out()).doesNotContain(SECRET).doesNotContain(": Bytes[");
     }
-  }
-
-  @Test
-  void inspect_decodes_a_standalone_envelope() throws IOException {
-    Path sealed = directory.resolve("sealed");
-    Files.write(sealed, HexFormat.of().parseHex(envelope()));
-
-    assertThat(Output.of("inspect", sealed.toString()).out()).startsWith("file: ").contains("dek=");
-    assertThat(Output.of("inspect", "no-file").code()).isEqualTo(2);
   }
 
   /** The row is added by hand, because a node writes it only once it evicts results. */
@@ -233,13 +225,20 @@ final class OfflineCommandsTest {
         ObjectArrays.concat(arguments, new String[] {"--kek-file", kek.toString()}, String.class));
   }
 
-  /** Returns the first envelope in the snapshot, in hex. */
-  private static String envelope() throws IOException {
-    TreeMap<Bytes, Bytes> rows = new TreeMap<>();
+  /** Copies the node's snapshot, with a different tag in its first envelope. */
+  private static void writeSnapshotWithAnotherCiphertext(Path file) throws IOException {
     try (Kek opened = new KekSource.InFile(kek).open()) {
-      SnapshotFile.verify(snapshot(), opened::unwrap).forEachRow(rows::put);
+      TreeMap<Bytes, Optional<Bytes>> rows = new TreeMap<>();
+      SnapshotFile.verify(snapshot(), opened::unwrap)
+          .forEachRow((key, row) -> rows.put(key, Optional.of(row)));
+      var first = rows.ceilingEntry(Bytes.utf8("!envelope|"));
+      byte[] envelope = first.getValue().orElseThrow().toArray();
+      envelope[envelope.length - 1] ^= 1;
+      rows.put(first.getKey(), Optional.of(Bytes.wrap(envelope)));
+      InMemoryStore store = new InMemoryStore();
+      store.commit(rows);
+      new StoreApplier(cluster, store, opened::unwrap).writeSnapshot(file);
     }
-    return rows.ceilingEntry(Bytes.utf8("!envelope|")).getValue().toHex();
   }
 
   private static Path snapshot() throws IOException {

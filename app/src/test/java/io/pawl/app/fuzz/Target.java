@@ -8,7 +8,6 @@ import io.pawl.app.cli.AuditTarget;
 import io.pawl.app.http.HttpTarget;
 import io.pawl.app.http.vault.PolicyTarget;
 import io.pawl.app.node.IdentityTarget;
-import io.pawl.app.vault.KeyCacheTarget;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -23,7 +22,6 @@ enum Target {
   RELAY(scratch -> new RelayTarget()),
   SEGMENT(SegmentTarget::new),
   SNAPSHOT(SnapshotTarget::new),
-  KEY_CACHE(KeyCacheTarget::new),
   IDENTITY(IdentityTarget::new),
   PEM(PemTarget::new),
   AUDIT(AuditTarget::new);

@@ -23,8 +23,6 @@ import io.pawl.app.service.cluster.InitService;
 import io.pawl.app.service.cluster.StandbyService;
 import io.pawl.app.tls.Credentials;
 import io.pawl.app.tls.TestCa;
-import io.pawl.domain.access.Capability;
-import io.pawl.domain.access.Rule;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.mount.Level;
@@ -142,8 +140,8 @@ final class RouteAccessTest {
     operator.access().revokeToken(revoked.id());
     operator.access().deny(Sender.DENIED_OPERATOR.principal);
     operator.access().deny(Sender.DENIED_TOKEN.principal);
-    makeOwner(Sender.OWNER.principal);
-    makeOwner(Sender.OWNER_TOKEN.principal);
+    operator.access().allow(Sender.OWNER.principal, Level.WRITE, "app/");
+    operator.access().allow(Sender.OWNER_TOKEN.principal, Level.WRITE, "app/");
     mount("mounts/kv1", "kv");
     mount("mounts/transit", "transit");
     connection(0, Sender.OPERATOR).send("POST", "/v1/transit/keys/k", "");
@@ -152,17 +150,6 @@ final class RouteAccessTest {
     connection(0, Sender.OPERATOR).send("POST", "/v1/auth/approle/role/web", "");
     mount("auth/jwt", "jwt");
     mount("auth/kubernetes", "kubernetes");
-  }
-
-  private static void makeOwner(String principal) {
-    Map<String, String> writer =
-        Map.of("policy", Rule.of("sys/writers/app", Capability.READ, Capability.UPDATE).toString());
-    assertThat(
-            connection(0, Sender.OPERATOR)
-                .send("PUT", "/v1/sys/policy/principal:" + principal, Json.write(writer))
-                .statusCode())
-        .isEqualTo(204);
-    operator.access().allow(principal, Level.WRITE, "app/");
   }
 
   private static void mount(String path, String type) {

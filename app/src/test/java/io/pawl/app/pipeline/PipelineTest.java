@@ -16,28 +16,19 @@ import io.pawl.app.service.InMemoryMember;
 import io.pawl.app.service.ScriptedFollower;
 import io.pawl.app.service.auth.TokenRef;
 import io.pawl.app.service.cluster.MembershipService;
-import io.pawl.app.service.keys.WriterService;
 import io.pawl.app.service.values.Edit;
 import io.pawl.app.service.values.ValuePath;
 import io.pawl.app.service.values.ValueWrites;
 import io.pawl.domain.Result;
-import io.pawl.domain.Result.Done;
-import io.pawl.domain.State;
-import io.pawl.domain.access.Capability;
 import io.pawl.domain.access.Identity;
 import io.pawl.domain.access.Permission;
-import io.pawl.domain.access.Rule;
 import io.pawl.domain.access.TokenSpec;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.mount.Level;
 import io.pawl.domain.value.ValueChange.Condition;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.domain.writer.Incarnation;
-import io.pawl.domain.writer.LocalEpoch;
-import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.AuditRecord;
 import java.util.List;
 import java.util.Optional;
@@ -280,23 +271,6 @@ final class PipelineTest {
     }
 
     assertThat(follower.succeed(member.tokens.list(Bytes.EMPTY)).tokens()).isEmpty();
-  }
-
-  @Test
-  void a_client_with_the_name_of_a_member_cannot_exhaust_its_epochs() {
-    DekId key = new State(follower.leaderStore).keys().activeStorageKey().orElseThrow();
-    Operation<Done> last =
-        new WriterService(follower)
-            .register(
-                new NodeName("n1"),
-                key,
-                new LocalEpoch(LocalEpoch.MAX),
-                new Incarnation.Present(1, 1));
-
-    follower.commitElsewhere(
-        AccessFixtures.ownPolicy("n1", List.of(Rule.of("sys/writers/n1", Capability.UPDATE))));
-
-    assertFails(follower.run(certificate("n1"), last), Sentinel.NAME_IN_USE);
   }
 
   @Test

@@ -32,7 +32,8 @@ final class PaginationTest {
     try (TestNode node = new TestNode(directory).start();
         PawlClient pawl = PawlClient.connect(node.http().url())) {
       DekId key = new DekId(pawl.rotateKey(Purpose.STORAGE).key());
-      Set<String> slots = new HashSet<>(Lists.transform(pawl.writers(key), KeyApi.Writer::slot));
+      Set<String> slots =
+          new HashSet<>(Lists.transform(pawl.cluster().writers(key), KeyApi.Writer::slot));
       for (int i = 0; i < PRINCIPALS; i++) {
         NodeName name = new NodeName("app-" + i);
         NodeId id = NodeId.of(name);
@@ -40,14 +41,15 @@ final class PaginationTest {
         pawl.access().allow(name.value(), Level.READ, "shared/");
         if (slots.add(id.slot().toString())) {
           Incarnation incarnation = new Incarnation.Present(1, 1);
-          pawl.registerWriter(name, new Registration(key, id, new LocalEpoch(0), incarnation))
+          pawl.cluster()
+              .registerWriter(name, new Registration(key, id, new LocalEpoch(0), incarnation))
               .orThrow();
         }
       }
 
       assertThat(pawl.access().tokens()).hasSize(PRINCIPALS).doesNotHaveDuplicates();
       assertThat(pawl.access().rules()).hasSize(PRINCIPALS).doesNotHaveDuplicates();
-      assertThat(pawl.writers(key))
+      assertThat(pawl.cluster().writers(key))
           .map(KeyApi.Writer::slot)
           .isEqualTo(slots.stream().sorted().toList());
       for (String first : Set.of("/v1/tokens", "/v1/access", "/v1/writers?key=" + key)) {

@@ -31,6 +31,7 @@ import io.pawl.app.service.keys.KeyService;
 import io.pawl.app.service.keys.Keys;
 import io.pawl.app.service.keys.MemberRegistry;
 import io.pawl.app.service.keys.WriterService;
+import io.pawl.app.service.keys.WriterSessions;
 import io.pawl.app.service.mounts.MountService;
 import io.pawl.app.service.transit.TransitCipher;
 import io.pawl.app.service.transit.TransitKeyService;
@@ -42,7 +43,6 @@ import io.pawl.app.service.values.ValuePath;
 import io.pawl.app.service.values.ValuePrefix;
 import io.pawl.app.service.values.ValueReads;
 import io.pawl.app.service.values.ValueWrites;
-import io.pawl.app.vault.WriterSessions;
 import io.pawl.domain.Result;
 import io.pawl.domain.State;
 import io.pawl.domain.access.Token;
@@ -165,7 +165,7 @@ public final class InMemoryMember {
         transit,
         transitKeys,
         keys,
-        new WriterService(log),
+        new WriterService(),
         tokens,
         access,
         policies,

@@ -391,10 +391,7 @@ public enum Sentinel {
       ExitClass.REFUSED,
       "The key was rotated while the request was in flight. The request had no effect.",
       "Retry the request."),
-  VALUE_TOO_LARGE(
-      ExitClass.REFUSED,
-      "The value is too large.",
-      "Keep values within 1 MiB. `pawl seal` encrypts files of up to 64 MiB."),
+  VALUE_TOO_LARGE(ExitClass.REFUSED, "The value is too large.", "Keep values within 1 MiB."),
   DIRECTORY_TOO_LARGE(
       ExitClass.REFUSED,
       "The directory is too large to list in one response.",
@@ -418,10 +415,6 @@ public enum Sentinel {
       "This points to a bug, faulty memory or tampering rather than a bad disk. Keep the data"
           + " directory and report it. If other members are healthy, replace this one."),
 
-  WRITER_UNKNOWN(
-      ExitClass.REFUSED,
-      "No writer has registered in this slot.",
-      "List the writers with `pawl writers`."),
   KEY_UNKNOWN(
       ExitClass.REGISTRATION_REFUSED,
       "The cluster has no key with this id.",
@@ -525,8 +518,8 @@ public enum Sentinel {
           + " modified or corrupted."),
   INPUT_TOO_LARGE(
       ExitClass.INTEGRITY,
-      "The input is too large to encrypt.",
-      "Split it into parts of at most 64 MiB, and encrypt each with a different context.");
+      "The input is too large.",
+      "Split the changes into several transactions.");
 
   private static final ImmutableMap<String, Sentinel> BY_NAME =
       Maps.uniqueIndex(Arrays.asList(values()), Sentinel::name);

@@ -6,8 +6,6 @@ import static com.google.common.base.Preconditions.checkArgument;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.Optional;
-import java.util.stream.IntStream;
 
 /**
  * The name that an operator gives to a node. It must be well-formed Unicode, because UTF-8 encodes
@@ -25,25 +23,6 @@ public record NodeName(String value) {
   }
 
   /**
-   * Validates a writer name that a user has chosen.
-   *
-   * @throws IllegalArgumentException if it could be a fallback name of another writer
-   */
-  public NodeName forWriter() {
-    checkArgument(
-        !isFallbackName(), "Names that end with # and a number are reserved as fallback names.");
-    return this;
-  }
-
-  private boolean isFallbackName() {
-    int mark = value.lastIndexOf('#');
-    String number = value.substring(mark + 1);
-    return mark > 0
-        && !number.isEmpty()
-        && number.chars().allMatch(digit -> digit >= '0' && digit <= '9');
-  }
-
-  /**
    * The name to use after the given number of slot collisions: {@code alpha}, then {@code alpha#1},
    * {@code alpha#2}, {@code alpha#4} and so on.
    *
@@ -57,19 +36,6 @@ public record NodeName(String value) {
         MAX_NAMES,
         collisions);
     return collisions == 0 ? this : new NodeName(value + "#" + (1 << (collisions - 1)));
-  }
-
-  /** Whether the id belongs to this name or one of its fallback names. */
-  public boolean owns(NodeId node) {
-    return nameOf(node).isPresent();
-  }
-
-  /** Finds the name or fallback name that has this id. */
-  public Optional<NodeName> nameOf(NodeId node) {
-    return IntStream.range(0, MAX_NAMES)
-        .mapToObj(this::afterCollisions)
-        .filter(name -> NodeId.of(name).equals(node))
-        .findFirst();
   }
 
   ByteBuffer utf8() {

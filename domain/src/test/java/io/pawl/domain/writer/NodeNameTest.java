@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -45,26 +43,5 @@ class NodeNameTest {
         .containsExactly("alpha", "alpha#1", "alpha#2", "alpha#4", "alpha#1073741824");
     assertThatIllegalArgumentException().isThrownBy(() -> alpha.afterCollisions(-1));
     assertThatIllegalArgumentException().isThrownBy(() -> alpha.afterCollisions(32));
-    assertThat(Stream.of("alpha", "alpha#1", "alpha#1073741824").map(NodeNameTest::id))
-        .allMatch(alpha::owns);
-    assertThat(
-            Stream.of("beta", "beta#1", "alpha#0", "alpha#3", "alpha#01", "alpha#1#1")
-                .map(NodeNameTest::id))
-        .noneMatch(alpha::owns);
-    assertThat(alpha.nameOf(id("alpha#2"))).contains(new NodeName("alpha#2"));
-  }
-
-  @Test
-  void a_name_that_looks_like_a_fallback_name_is_reserved() {
-    for (String allowed : List.of("alpha", "#1", "alpha#", "alpha#b", "alpha#1b", "alpha-1")) {
-      assertThat(new NodeName(allowed).forWriter().value()).isEqualTo(allowed);
-    }
-    for (String reserved : List.of("alpha#1", "alpha#0", "alpha#9", "alpha#1#1", "\n#5")) {
-      assertThatIllegalArgumentException().isThrownBy(() -> new NodeName(reserved).forWriter());
-    }
-  }
-
-  private static NodeId id(String name) {
-    return NodeId.of(new NodeName(name));
   }
 }

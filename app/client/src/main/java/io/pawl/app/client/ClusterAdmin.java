@@ -3,16 +3,23 @@ package io.pawl.app.client;
 
 import com.google.errorprone.annotations.CheckReturnValue;
 import io.pawl.app.client.HttpTransport.Call;
+import io.pawl.app.json.Json;
 import io.pawl.domain.LogPosition;
+import io.pawl.domain.Result;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.writer.NodeName;
+import io.pawl.domain.writer.Registration;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Manages the cluster itself: its members, initialization, recovery, snapshots and backups. */
+/** Manages the cluster itself: its members, writers, initialization, recovery and backups. */
 @CheckReturnValue
 public final class ClusterAdmin {
+  private static final String WRITERS = "/v1/writers";
+
   private final PawlClient pawl;
   private final HttpTransport transport;
 
@@ -63,6 +70,32 @@ public final class ClusterAdmin {
                 () -> new Fault(Sentinel.MEMBER_UNKNOWN, "No member is named %s.".formatted(name)));
     var unused =
         pawl.read(Api.WriteResponse.class, Call.of("DELETE", "/v1/members/" + removed.id()));
+  }
+
+  /** Returns the writers that are registered under a key, sorted by slot. */
+  public List<KeyApi.Writer> writers(DekId key) {
+    return PawlClient.paginate(
+            after ->
+                pawl.read(
+                    KeyApi.WriterList.class, Call.get(WRITERS + "?key=" + key + "&after=" + after)),
+            KeyApi.WriterList::next)
+        .flatMap(page -> page.writers().stream())
+        .toList();
+  }
+
+  /**
+   * Registers an epoch for a writer. The registration's node id must be derived from the name. If
+   * it is accepted, {@link Result.Done#registration} holds the outcome.
+   */
+  public Result registerWriter(NodeName name, Registration registration) {
+    KeyApi.RegisterRequest epoch =
+        new KeyApi.RegisterRequest(
+            registration.dek().value(),
+            registration.epoch().value(),
+            registration.incarnation().toString());
+    return pawl.write(
+        Call.of("POST", Call.path(WRITERS, name.value()), epoch),
+        done -> Json.readResponse(done.body(), KeyApi.RegisterResponse.class).toResult());
   }
 
   /** Initializes a new cluster, with the node at the first address as its only member. */

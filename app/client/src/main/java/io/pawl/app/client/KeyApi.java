@@ -4,14 +4,9 @@ package io.pawl.app.client;
 import io.pawl.domain.Result;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
-import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.KeyState;
 import io.pawl.domain.key.Purpose;
-import io.pawl.domain.key.RingKey;
-import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.Incarnation;
 import io.pawl.domain.writer.LocalEpoch;
@@ -33,22 +28,8 @@ public final class KeyApi {
   /** The data encryption keys of a cluster. */
   public record KeyList(String cluster, List<Key> keys) {
 
-    public ClusterId clusterId() {
-      return ClusterId.parse(cluster);
-    }
-
-    /** Returns the cluster's key ring, or empty if it has no keys yet. */
-    public Optional<KeyRing> ring() {
-      return keys.isEmpty()
-          ? Optional.empty()
-          : Optional.of(
-              new KeyRing(
-                  active(Purpose.STORAGE),
-                  active(Purpose.RAFT),
-                  keys.stream().map(Key::toRingKey).toList()));
-    }
-
-    private DekId active(Purpose purpose) {
+    /** Returns the id of the key that encrypts new data for this purpose. */
+    public DekId active(Purpose purpose) {
       return keys.stream()
           .filter(key -> key.purpose() == purpose && key.state() == KeyState.ACTIVE)
           .map(key -> new DekId(key.id()))
@@ -58,10 +39,9 @@ public final class KeyApi {
   }
 
   /**
-   * A wrapped data encryption key and its usage.
+   * A data encryption key and its usage.
    *
    * @param revision the revision that added the key
-   * @param wrapped the key material, encrypted with the KEK
    * @param versions the number of ciphertexts under this key, including those of older versions
    * @param writers the number of writers registered under this key
    * @param epochsLeft the fewest epochs that any writer has left
@@ -73,24 +53,13 @@ public final class KeyApi {
       KeyState state,
       Optional<Instant> created,
       long revision,
-      Bytes wrapped,
       long versions,
       int writers,
       int epochsLeft,
-      Optional<String> origin) {
+      Optional<String> origin) {}
 
-    private RingKey toRingKey() {
-      return new RingKey(
-          new DekId(id),
-          purpose,
-          new WrappedDek(wrapped),
-          created
-              .<CreatedAt>map(time -> new CreatedAt.Recorded(time.toEpochMilli()))
-              .orElse(CreatedAt.UNRECORDED),
-          revision,
-          origin.map(ClusterId::parse));
-    }
-  }
+  /** The encoded key ring with its wrapped keys, or empty if the cluster has no keys yet. */
+  public record Ring(Optional<Bytes> ring) {}
 
   /** A request to rotate the key for a purpose. */
   public record RotateRequest(Purpose purpose) {}

@@ -9,13 +9,9 @@ import io.pawl.app.json.Json;
 import io.pawl.domain.Result;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.value.ValueChange.Condition;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.domain.writer.NodeName;
-import io.pawl.domain.writer.Registration;
-import io.pawl.domain.writer.WriterRow;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -50,7 +46,6 @@ import java.util.stream.Stream;
 public final class PawlClient implements AutoCloseable {
   private static final String VALUES = "/v1/values";
   private static final String KEYS = "/v1/keys";
-  private static final String WRITERS = "/v1/writers";
   private static final String ETAG = "ETag";
   private static final String VERSION = "Pawl-Version";
 
@@ -236,7 +231,7 @@ public final class PawlClient implements AutoCloseable {
             });
   }
 
-  /** Returns the cluster's data encryption keys, wrapped with the KEK. */
+  /** Returns the cluster's data encryption keys and their usage, without key material. */
   public KeyApi.KeyList keys() {
     return read(KeyApi.KeyList.class, Call.get(KEYS));
   }
@@ -266,47 +261,12 @@ public final class PawlClient implements AutoCloseable {
         KeyApi.ReencryptResponse::next);
   }
 
-  /** Returns the writers that are registered under a key, sorted by slot. */
-  public List<KeyApi.Writer> writers(DekId key) {
-    return paginate(
-            after ->
-                read(
-                    KeyApi.WriterList.class, Call.get(WRITERS + "?key=" + key + "&after=" + after)),
-            KeyApi.WriterList::next)
-        .flatMap(page -> page.writers().stream())
-        .toList();
-  }
-
-  /** Returns the registry row for a writer's slot, which may be owned by a different writer. */
-  public Optional<WriterRow> writer(NodeName name, DekId key) {
-    HttpResponse<byte[]> response =
-        transport.send(Call.get(Call.path(WRITERS, name.value()) + "?key=" + key));
-    return exists(response)
-        ? Optional.of(Json.readResponse(response.body(), KeyApi.Writer.class).toRow())
-        : Optional.empty();
-  }
-
-  /**
-   * Registers an epoch for a writer. The registration's node id must be derived from the name. If
-   * it is accepted, {@link Result.Done#registration} holds the outcome.
-   */
-  public Result registerWriter(NodeName name, Registration registration) {
-    KeyApi.RegisterRequest epoch =
-        new KeyApi.RegisterRequest(
-            registration.dek().value(),
-            registration.epoch().value(),
-            registration.incarnation().toString());
-    return write(
-        Call.of("POST", Call.path(WRITERS, name.value()), epoch),
-        done -> Json.readResponse(done.body(), KeyApi.RegisterResponse.class).toResult());
-  }
-
   /** Returns the client for tokens and permissions. */
   public AccessControl access() {
     return new AccessControl(this);
   }
 
-  /** Returns the client for members, recovery and backups. */
+  /** Returns the client for members, writers, recovery and backups. */
   public ClusterAdmin cluster() {
     return new ClusterAdmin(this, transport);
   }
@@ -339,7 +299,7 @@ public final class PawlClient implements AutoCloseable {
     }
     Fault problem = Failures.fromResponse(response);
     return switch (problem.sentinel()) {
-      case VALUE_UNKNOWN, VERSION_UNKNOWN, WRITER_UNKNOWN -> false;
+      case VALUE_UNKNOWN, VERSION_UNKNOWN -> false;
       default -> throw problem;
     };
   }
@@ -355,7 +315,7 @@ public final class PawlClient implements AutoCloseable {
     return Json.readResponse(response.body(), type);
   }
 
-  private Result write(Call call, Function<HttpResponse<byte[]>, Result.Done> done) {
+  Result write(Call call, Function<HttpResponse<byte[]>, Result.Done> done) {
     HttpResponse<byte[]> response;
     try {
       response = transport.send(call);

@@ -18,9 +18,8 @@ import picocli.CommandLine.Parameters;
     name = "check-nonces",
     description = {
       "Scan stored ciphertexts for nonce reuse. Exits with code 14 if any is found.",
-      "Reads the data directories of stopped nodes, snapshots, backups and files"
-          + " written by `pawl seal`. A file that cannot be decrypted is an error, and so is finding"
-          + " no ciphertexts."
+      "Reads the data directories of stopped nodes, snapshots and backups."
+          + " A file that cannot be decrypted is an error, and so is finding no ciphertexts."
     },
     footer = "pawl check-nonces /var/lib/pawl/data /var/backups/pawl --kek-file kek")
 public final class CheckNoncesCommand extends PawlCommand {

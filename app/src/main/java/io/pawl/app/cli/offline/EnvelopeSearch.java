@@ -29,7 +29,7 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /**
- * Finds the envelopes in log segments, snapshots and standalone files.
+ * Finds the envelopes in log segments and snapshots.
  *
  * <p>Storage engine files are skipped. A node can rebuild its store from the latest snapshot and
  * the log that follows it, so those two contain every ciphertext in the store.

@@ -16,17 +16,17 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Prints the decoded contents of a snapshot, log segment or envelope. */
+/** Prints the decoded contents of a snapshot or log segment. */
 @Command(
     name = "inspect",
     description = {
-      "Decode a snapshot, log segment or encrypted file, without revealing secrets.",
+      "Decode a snapshot, backup or log segment, without revealing secrets.",
       "Never prints plaintext or key material. Members with the same state have identical"
           + " rows, so you can diff the output to compare members."
     },
     footer = "pawl inspect /var/lib/pawl/data/n1-*/log/*/sm/snapshot.1_42 --kek-file kek")
 public final class InspectCommand extends PawlCommand {
-  @Parameters(paramLabel = "FILE", description = "File written by a node or by `pawl seal`.")
+  @Parameters(paramLabel = "FILE", description = "File written by a node.")
   private Path file = Path.of("");
 
   @Mixin private final KekOptions options = new KekOptions();

@@ -45,8 +45,8 @@ final class StoredFile {
   record Part(String location, Object content) {}
 
   /**
-   * Passes each item in a file to {@code parts}: the proposals and envelopes of a log segment, the
-   * rows of a snapshot, or a standalone envelope.
+   * Passes each item in a file to {@code parts}: the proposals and envelopes of a log segment, or
+   * the rows of a snapshot.
    *
    * @return false if the file is of none of these types
    */
@@ -58,7 +58,10 @@ final class StoredFile {
     }
     Bytes prefix;
     try (InputStream in = Files.newInputStream(file)) {
-      prefix = Bytes.wrap(in.readNBytes(Envelope.OVERHEAD));
+      prefix =
+          Bytes.wrap(
+              in.readNBytes(
+                  Math.max(StoredLog.SEGMENT_HEADER.length(), SnapshotFile.MAGIC.length())));
     }
     if (prefix.startsWith(StoredLog.SEGMENT_HEADER)) {
       throw new Fault(
@@ -69,8 +72,6 @@ final class StoredFile {
         || String.valueOf(file.getFileName()).matches(SNAPSHOT_NAME)) {
       SnapshotFile.verify(file, keys.kekFor(file)::unwrap)
           .forEachRow((key, row) -> parts.accept(row(key, row)));
-    } else if (isEnvelope(prefix)) {
-      parts.accept(new Part("file", envelope(Bytes.wrap(Files.readAllBytes(file)))));
     } else {
       return false;
     }
@@ -81,17 +82,7 @@ final class StoredFile {
   static Fault unrecognized(Path file) {
     return new Fault(
         Sentinel.FILE_UNREADABLE,
-        "%s is not a snapshot, a backup, a log segment or an envelope.".formatted(file));
-  }
-
-  /**
-   * An unrelated file can happen to start like an envelope, but is very unlikely to also have a
-   * plausible write count.
-   */
-  private static boolean isEnvelope(Bytes prefix) {
-    return Envelope.decode(prefix) instanceof Decoded.Value<Envelope> header
-        && header.value().nonce().counter() > 0
-        && header.value().nonce().counter() < 1L << 48;
+        "%s is not a snapshot, a backup or a log segment.".formatted(file));
   }
 
   static Envelope envelope(Bytes bytes) {

@@ -17,6 +17,8 @@ import io.pawl.domain.Result.Done;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.key.KeyRingCodec;
 import io.pawl.domain.key.RingKey;
 import io.pawl.domain.writer.Incarnation;
 import io.pawl.domain.writer.LocalEpoch;
@@ -34,6 +36,7 @@ record KeyRoutes(KeyService keys, WriterService writers, Reencryption reencrypti
 
   void addTo(Routes routes) {
     routes.get("/v1/keys", call -> keys.list().map(KeyRoutes::keyList));
+    routes.get("/v1/keys/ring", call -> keys.ring().map(KeyRoutes::ring));
     routes.post(
         "/v1/keys",
         call ->
@@ -58,12 +61,6 @@ record KeyRoutes(KeyService keys, WriterService writers, Reencryption reencrypti
                             new KeyApi.ReencryptResponse(it.versions(), it.damaged(), it.next()))));
 
     routes.get("/v1/writers", this::listWriters);
-    routes.get(
-        "/v1/writers/*",
-        call ->
-            writers
-                .get(new NodeName(call.wildcard()), keyId(call))
-                .map(row -> Response.json(writer(row))));
     routes.post("/v1/writers/*", this::register);
   }
 
@@ -114,6 +111,10 @@ record KeyRoutes(KeyService keys, WriterService writers, Reencryption reencrypti
             listing.cluster().toString(), Lists.transform(listing.keys(), KeyRoutes::key)));
   }
 
+  private static Response ring(Optional<KeyRing> ring) {
+    return Response.json(new KeyApi.Ring(ring.map(KeyRingCodec::encode)));
+  }
+
   private static KeyApi.Key key(KeyService.KeyUsage usage) {
     RingKey key = usage.key();
     return new KeyApi.Key(
@@ -124,7 +125,6 @@ record KeyRoutes(KeyService keys, WriterService writers, Reencryption reencrypti
             ? Optional.of(Instant.ofEpochMilli(recorded.unixMillis()))
             : Optional.empty(),
         key.revision(),
-        key.wrapped().bytes(),
         usage.versions(),
         Math.toIntExact(usage.writers().writers()),
         usage.writers().epochsLeft(),

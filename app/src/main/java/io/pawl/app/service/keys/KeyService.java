@@ -65,6 +65,12 @@ public record KeyService(KeyGenerator generator, ClusterView cluster) {
     return new Listing(generator.keys().keystore().cluster(), keys);
   }
 
+  /** The wrapped keys, with which a node tests its KEK before it joins. */
+  public Operation<Optional<KeyRing>> ring() {
+    return Operation.read(
+        "key.ring", Permission.MEMBER, context -> completedFuture(context.state().keys().ring()));
+  }
+
   /** Generates a key and makes it the active one for its purpose. */
   public Operation<RingKey> rotate(Purpose purpose) {
     return Operation.write(

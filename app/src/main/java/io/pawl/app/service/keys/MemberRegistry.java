@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.service.keys;
 
-import io.pawl.app.vault.Registry;
 import io.pawl.domain.Command;
 import io.pawl.domain.OrderedBytes;
 import io.pawl.domain.Proposal;
@@ -18,11 +17,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** The writer registry as a member uses it for its own epochs: directly through the log. */
-public record MemberRegistry(ReplicatedLog log, OrderedBytes state, Entropy entropy)
-    implements Registry {
+public record MemberRegistry(ReplicatedLog log, OrderedBytes state, Entropy entropy) {
 
-  @Override
-  public CompletableFuture<Optional<WriterRow>> row(WriterKey key) {
+  /** Performs a linearizable read of a row. */
+  CompletableFuture<Optional<WriterRow>> row(WriterKey key) {
     return log.readBarrier()
         .thenApply(
             isCurrent -> {
@@ -37,8 +35,7 @@ public record MemberRegistry(ReplicatedLog log, OrderedBytes state, Entropy entr
    * Makes a single attempt. An unknown outcome is reported as {@code NO_LEADER}, because the write
    * that is waiting for this epoch has not been proposed. Its retry registers a later epoch.
    */
-  @Override
-  public CompletableFuture<Result> register(Registration registration) {
+  CompletableFuture<Result> register(Registration registration) {
     return propose(new Command.Register(registration))
         .thenApply(
             result -> {

@@ -3,7 +3,6 @@ package io.pawl.app.service.keys;
 
 import static com.google.common.base.Preconditions.checkState;
 
-import io.pawl.app.vault.WriterSessions;
 import io.pawl.domain.Command;
 import io.pawl.domain.Guard;
 import io.pawl.domain.Proposal;

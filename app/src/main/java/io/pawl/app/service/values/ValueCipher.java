@@ -5,7 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.app.pipeline.Context;
 import io.pawl.app.service.keys.Keys;
-import io.pawl.app.vault.WriterSessions;
+import io.pawl.app.service.keys.WriterSessions;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.http.vault;
 
-import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.http.InMemoryApi;
@@ -11,9 +10,6 @@ import io.pawl.app.json.Json;
 import io.pawl.domain.access.Capability;
 import io.pawl.domain.access.Policy;
 import io.pawl.domain.access.Rule;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -198,30 +194,5 @@ final class PolicyApiTest {
     operator.get("access/auth/token/" + query).expect(200, PROBE);
     api.advance(Duration.ofMinutes(1));
     operator.get("access/" + query).expect(404, "TOKEN_NOT_FOUND");
-  }
-
-  /** The grant that docs/key-lifecycle.md gives for client-side encryption. */
-  @Test
-  void registering_a_writer_requires_a_permission_on_its_name() throws IOException {
-    String page = Files.readString(Path.of("..", "docs", "key-lifecycle.md"));
-    String policy =
-        page.lines().filter(line -> line.startsWith("path \"sys/writers/")).collect(joining("\n"));
-    Client orders = api.withCertificate("orders");
-    long key =
-        api.states().stream()
-            .flatMap(state -> state.keys().activeStorageKey().stream())
-            .findAny()
-            .orElseThrow()
-            .value();
-    Object[] epoch = {"key", key, "epoch", 0, "incarnation", "0".repeat(31) + "1"};
-    orders.post("writers/orders", epoch).expect(403);
-
-    operator.post("sys/policy/principal:orders", "policy", policy).expect(204);
-
-    for (String writer : List.of("orders", "orders%231")) {
-      orders.post("writers/" + writer, epoch).expect(200);
-      orders.get("writers/%s?key=%s".formatted(writer, key)).expect(200);
-    }
-    orders.post("writers/orders2", epoch).expect(403);
   }
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.vault;
+package io.pawl.app.service.keys;
 
 import io.pawl.domain.Result;
 import io.pawl.domain.fault.Fault;
@@ -40,7 +40,7 @@ public final class WriterSessions {
 
   private final NodeName writer;
   private final Keystore keys;
-  private final Registry registry;
+  private final MemberRegistry registry;
   private final Receipts receipts;
   private final Entropy entropy;
   private final Map<DekId, CompletableFuture<Sealer>> sealers = new ConcurrentHashMap<>();
@@ -49,7 +49,7 @@ public final class WriterSessions {
    * @param writer the writer name of this process, which other processes may share
    * @param keys the unwrapped keys. A key must be loaded before its session is opened
    */
-  public WriterSessions(NodeName writer, Keystore keys, Registry registry, Entropy entropy) {
+  public WriterSessions(NodeName writer, Keystore keys, MemberRegistry registry, Entropy entropy) {
     this.entropy = entropy;
     this.writer = writer;
     this.keys = keys;
@@ -130,8 +130,6 @@ public final class WriterSessions {
         && races < MAX_RACES) {
       return open(registration.dek(), redeemer, collisions, races + 1);
     }
-    // An unknown outcome is not a confirmation, so it throws too. The next attempt rereads the row,
-    // and moves on to a later epoch if this one was registered after all.
     long revision = result.orThrow().revision();
     return CompletableFuture.completedFuture(redeemer.redeem(registration, revision));
   }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.vault;
+package io.pawl.app.service.keys;
 
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.seal.Envelope;
@@ -16,7 +16,7 @@ import java.util.Map;
  * salts are, and no two sessions may have the same salt. So each of the two protections must work
  * without the other.
  */
-public final class Auditor {
+final class Auditor {
   private final Map<Use, Bytes> seen = new HashMap<>();
 
   private final Map<Salt, Session> sessions = new HashMap<>();
@@ -29,7 +29,7 @@ public final class Auditor {
    * Returns the decoded envelope. Throws an {@link AssertionError} if its nonce or salt was used
    * before.
    */
-  public synchronized Envelope see(byte[] bytes) {
+  synchronized Envelope see(byte[] bytes) {
     Bytes whole = Bytes.copyOf(bytes);
     Envelope envelope =
         Envelope.decode(whole)
@@ -57,7 +57,7 @@ public final class Auditor {
     }
   }
 
-  public synchronized int count() {
+  synchronized int count() {
     return seen.size();
   }
 }
