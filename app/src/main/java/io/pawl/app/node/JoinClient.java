@@ -26,6 +26,7 @@ record JoinClient(NodeResources node) {
           Sentinel.OUTCOME_UNKNOWN,
           Sentinel.NOT_INITIALIZED,
           Sentinel.MEMBER_SUSPENDED,
+          Sentinel.KEK_UNAVAILABLE,
           Sentinel.STORE_CLOSED,
           Sentinel.STATE_MISMATCH);
 

@@ -26,6 +26,7 @@ final class Membership implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
   private static final Duration SETTLED_POLL_INTERVAL = Duration.ofSeconds(2);
+  private static final Duration KEK_RETRY_INTERVAL = Duration.ofSeconds(1);
 
   /** How many times to retry a name conflict. The other member may be shutting down. */
   private static final int MAX_NAME_ATTEMPTS = 25;
@@ -78,6 +79,9 @@ final class Membership implements AutoCloseable {
         boolean isSettled = false;
         if (replica.isPresent()) {
           isSettled = confirmMembership(replica.get());
+        } else if (supervisor.retryStart()) {
+          Thread.sleep(KEK_RETRY_INTERVAL.toMillis());
+          continue;
         } else if (!supervisor.hasGivenUp()) {
           findCluster();
         }
@@ -96,20 +100,29 @@ final class Membership implements AutoCloseable {
 
   private void findCluster() {
     Optional<SuspendedMember> suspended = supervisor.suspended();
-    supervisor.setJoinProgress(
-        suspended.isPresent()
-            ? ""
-            : node.settings().otherNodes().isEmpty()
-                ? "Started without --join. To initialize a new cluster, run `pawl init`."
-                : "None of the --join nodes is in a cluster with a leader. Check that --join"
-                    + " lists the --http addresses of members.");
     List<MemberStatus> peers = client.findPeers(suspended);
-    Optional<MemberStatus> peer = client.chooseCluster(peers, suspended);
+    Optional<MemberStatus> peer;
+    try {
+      peer = client.chooseCluster(peers, suspended);
+    } catch (Fault fault) {
+      if (fault.sentinel() != Sentinel.KEK_UNAVAILABLE) {
+        throw fault;
+      }
+      supervisor.setJoinProgress("Waiting for the KEK. " + fault.detail());
+      return;
+    }
     if (peer.isPresent()) {
       supervisor.join(peer.get(), suspended);
     } else if (suspended.isPresent()) {
+      supervisor.setJoinProgress("");
       Survey.earlierRecovery(suspended.get().status(), peers)
           .ifPresent(reason -> supervisor.updateReason(suspended.get(), reason));
+    } else {
+      supervisor.setJoinProgress(
+          node.settings().otherNodes().isEmpty()
+              ? "Started without --join. To initialize a new cluster, run `pawl init`."
+              : "None of the --join nodes is in a cluster with a leader. Check that --join"
+                  + " lists the --http addresses of members.");
     }
   }
 

@@ -29,6 +29,7 @@ import org.slf4j.LoggerFactory;
  * state      replica  suspended  left by
  * empty      no       no         a join, `pawl init`
  * running    yes      no         damage that the member's own files cannot repair
+ * waiting    no       either     the KEK becoming available
  * suspended  no       yes        a join, `pawl recover`
  * rejoining  yes      yes        the cluster accepting the replica, `pawl recover`
  * </pre>
@@ -67,6 +68,7 @@ final class Supervisor implements AutoCloseable {
   private volatile Router router;
   private volatile @Nullable Replica replica;
   private volatile @Nullable SuspendedMember suspended;
+  private volatile @Nullable Fault kekOutage;
   private volatile String joinProgress = "";
   private int localRepairs;
   private boolean closed;
@@ -119,6 +121,10 @@ final class Supervisor implements AutoCloseable {
 
   /** Returns why this node does not serve requests. */
   Fault refusal() {
+    Fault outage = kekOutage;
+    if (outage != null) {
+      return outage;
+    }
     SuspendedMember member = suspended;
     if (member == null) {
       return directory.identity().filter(MemberIdentity::accepted).isPresent()
@@ -146,6 +152,15 @@ final class Supervisor implements AutoCloseable {
     }
   }
 
+  /** Retries a start that failed for lack of the KEK. Returns false if there was none. */
+  synchronized boolean retryStart() {
+    boolean isWaiting = kekOutage != null && !closed;
+    if (isWaiting) {
+      start(directory.identity().orElseThrow());
+    }
+    return isWaiting;
+  }
+
   /** Starts the first member of a new cluster, in place of any other. */
   synchronized void bootstrap(MemberIdentity first) {
     directory.adopt(first);
@@ -159,7 +174,8 @@ final class Supervisor implements AutoCloseable {
    * @param predecessor the suspended member for which the cluster was chosen
    */
   synchronized void join(MemberStatus peer, Optional<SuspendedMember> predecessor) {
-    if (closed || hasGivenUp() || replica != null || !suspended().equals(predecessor)) {
+    boolean hasMember = replica != null || kekOutage != null;
+    if (closed || hasGivenUp() || hasMember || !suspended().equals(predecessor)) {
       return;
     }
     MemberIdentity next =
@@ -215,6 +231,11 @@ final class Supervisor implements AutoCloseable {
       }
       started = Replica.open(self, node, () -> joinProgress);
     } catch (Fault fault) {
+      if (fault.sentinel() == Sentinel.KEK_UNAVAILABLE) {
+        awaitKek(fault);
+        return;
+      }
+      kekOutage = null;
       if (!isDamage(fault)) {
         throw fault;
       }
@@ -222,6 +243,7 @@ final class Supervisor implements AutoCloseable {
       return;
     }
     replica = started;
+    kekOutage = null;
     if (suspended == null) {
       router = started.router(init);
     }
@@ -234,9 +256,17 @@ final class Supervisor implements AutoCloseable {
                 task -> new Thread(task, "pawl-supervisor").start());
   }
 
+  private void awaitKek(Fault outage) {
+    Fault reason = new Fault(outage.sentinel(), "Waiting for the KEK. " + outage.detail());
+    if (!reason.detail().equals(refusal().detail())) {
+      LOG.warn("{}", reason.getMessage());
+    }
+    kekOutage = reason;
+  }
+
   private void onFailure(Replica failed, Fault fault) {
     try {
-      if (isDamage(fault)) {
+      if (isDamage(fault) || fault.sentinel() == Sentinel.KEK_UNAVAILABLE) {
         stepAside(failed, fault);
       } else if (failed.equals(replica)) {
         onFatal.accept(fault);
@@ -246,21 +276,26 @@ final class Supervisor implements AutoCloseable {
     }
   }
 
-  private synchronized void stepAside(Replica failed, Fault damage) {
+  private synchronized void stepAside(Replica failed, Fault fault) {
     if (!failed.equals(replica)) {
       return;
     }
     try {
       stop();
     } catch (Fault e) {
-      LOG.warn("The damaged member did not stop cleanly.", e);
+      LOG.warn("The failed member did not stop cleanly.", e);
+    }
+    if (!isDamage(fault)) {
+      // For example, the leader has sent a snapshot under a key that this member has never seen.
+      awaitKek(fault);
+      return;
     }
     // The log was closed cleanly, so a flaw in it is not a torn write, and must not be truncated.
     MemberIdentity self = directory.identity().orElseThrow();
     boolean isStoreOrSnapshot =
-        damage.sentinel() == Sentinel.STORE_CORRUPTED
-            || damage.sentinel() == Sentinel.SNAPSHOT_MALFORMED;
-    repair(self, damage, isStoreOrSnapshot && directory.summarizeLog(self).isIntact());
+        fault.sentinel() == Sentinel.STORE_CORRUPTED
+            || fault.sentinel() == Sentinel.SNAPSHOT_MALFORMED;
+    repair(self, fault, isStoreOrSnapshot && directory.summarizeLog(self).isIntact());
   }
 
   /**
