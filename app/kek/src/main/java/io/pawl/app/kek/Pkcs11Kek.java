@@ -26,10 +26,12 @@ final class Pkcs11Kek implements Kek {
   private static final int TAG_BITS = 128;
 
   private final Pkcs11Token token;
+  private final String id;
   private volatile boolean closed;
 
   private Pkcs11Kek(Pkcs11Token token) {
     this.token = token;
+    this.id = computeId();
   }
 
   /** Exercises both ciphers once, to fail fast if the token does not support one of them. */
@@ -37,7 +39,6 @@ final class Pkcs11Kek implements Kek {
     Pkcs11Kek kek = new Pkcs11Kek(Pkcs11Token.open(source));
     byte[] probe = new byte[SecretBytes.LENGTH];
     kek.execute(() -> kek.gcm(Cipher.ENCRYPT_MODE, FileKek.newNonce(), Bytes.EMPTY).doFinal(probe));
-    kek.id();
     return kek;
   }
 
@@ -80,13 +81,18 @@ final class Pkcs11Kek implements Kek {
             });
     if (dek.isEmpty()) {
       // Tokens report a bad tag and their own failures alike. This throws if the token has failed.
-      id();
+      var unused = computeId();
     }
     return dek;
   }
 
   @Override
   public String id() {
+    requireOpen();
+    return id;
+  }
+
+  private String computeId() {
     return execute(
         () -> KeyWrap.id(Cipher.getInstance("AES/ECB/NoPadding", token.provider()), token.key()));
   }

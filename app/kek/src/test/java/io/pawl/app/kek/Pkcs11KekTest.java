@@ -144,11 +144,13 @@ final class Pkcs11KekTest implements KekContract {
     try (Kek kek = open();
         SecretBytes dek = SecretBytes.copyOf(new byte[32], SecretAccess.granted())) {
       WrappedDek wrapped = kek.wrap(BINDING, dek);
+      String id = kek.id();
       TOKEN.logOut();
 
+      assertThat(kek.id()).as("a member's status needs it").isEqualTo(id);
       for (ThrowingCallable call :
           List.<ThrowingCallable>of(
-              () -> kek.wrap(BINDING, dek), () -> kek.unwrap(BINDING, wrapped), kek::id)) {
+              () -> kek.wrap(BINDING, dek), () -> kek.unwrap(BINDING, wrapped))) {
         Fault fault = catchThrowableOfType(Fault.class, call);
 
         assertThat(fault.sentinel()).isEqualTo(Sentinel.KEK_UNAVAILABLE);

@@ -79,8 +79,8 @@ record EnvelopeSearch(
     } catch (IOException | UncheckedIOException e) {
       problems.add(new Problem(Sentinel.FILE_UNREADABLE.name(), "%s: %s.".formatted(path, e)));
     } catch (Fault e) {
-      if (e.sentinel() == Sentinel.KEK_REQUIRED) {
-        // A mistake on the command line, which every other encrypted file would repeat.
+      if (e.sentinel() == Sentinel.KEK_REQUIRED || e.sentinel() == Sentinel.KEK_UNAVAILABLE) {
+        // This says nothing about the file, and every other encrypted file would repeat it.
         throw e;
       }
       problems.add(new Problem(e.sentinel().name(), e.detail()));

@@ -108,7 +108,15 @@ final class OfflineKeys implements AutoCloseable {
               });
       return rings.stream().findFirst();
     } catch (Fault unreadable) {
+      rethrowIfOutage(unreadable);
       return Optional.empty();
+    }
+  }
+
+  /** Entries would otherwise look forged, for lack of a key that was skipped. */
+  private static void rethrowIfOutage(Fault fault) {
+    if (fault.sentinel() == Sentinel.KEK_UNAVAILABLE) {
+      throw fault;
     }
   }
 
@@ -131,7 +139,8 @@ final class OfflineKeys implements AutoCloseable {
           var unused = entry.open(group, cipher);
         }
       } catch (Fault unreadable) {
-        // Reported when its own segment is read.
+        // Anything else is reported when its own segment is read.
+        rethrowIfOutage(unreadable);
       }
     }
 

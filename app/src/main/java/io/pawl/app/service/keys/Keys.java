@@ -71,12 +71,15 @@ public final class Keys implements AutoCloseable {
   }
 
   /**
-   * Unwraps every key of the ring.
+   * Unwraps every key of the ring. After a failure, only {@link #refresh} tries again, so that
+   * requests do not queue up behind a KEK that does not respond.
    *
    * @throws Fault if the KEK is unavailable, or is not the one that wrapped them
    */
   public void load(KeyRing ring) {
-    refresh(ring);
+    if (problem.isEmpty()) {
+      refresh(ring);
+    }
     Optional<Fault> failure = problem;
     if (failure.isPresent()) {
       throw failure.get();
