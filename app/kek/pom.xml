@@ -19,6 +19,11 @@
       <groupId>com.google.guava</groupId>
       <artifactId>guava</artifactId>
     </dependency>
+    <!-- For JSON and TLS. -->
+    <dependency>
+      <groupId>io.pawl</groupId>
+      <artifactId>pawl-client</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.pawl</groupId>
       <artifactId>pawl-domain</artifactId>

@@ -12,12 +12,12 @@ import java.util.Optional;
  * without exposing its own key material. Thread-safe.
  *
  * <p>Operations that use the key throw a {@link io.pawl.domain.fault.Fault} with {@code
- * KEK_UNAVAILABLE} if the file or PKCS#11 token that holds it cannot be accessed, and {@link
+ * KEK_UNAVAILABLE} if the device or service that holds it is down or denies access, and {@link
  * IllegalStateException} after {@link #close()}.
  */
 public interface Kek extends AutoCloseable {
 
-  /** Returns the provider type, such as {@code file} or {@code pkcs11}. */
+  /** Returns the provider type, such as {@code file}, {@code pkcs11} or {@code transit}. */
   String kind();
 
   /** Wraps a DEK under a fresh nonce. It can only be unwrapped with the same binding. */
@@ -25,7 +25,8 @@ public interface Kek extends AutoCloseable {
 
   /**
    * Unwraps a DEK, which the caller must close. Returns empty if the key was wrapped with a
-   * different KEK or binding, or is corrupted; these cases are indistinguishable.
+   * different KEK or binding, or is corrupted; these cases are indistinguishable. An outage is
+   * never among them, because a member discards data that it takes for corrupted.
    */
   Optional<SecretBytes> unwrap(KeyBinding binding, WrappedDek wrapped);
 
@@ -38,7 +39,7 @@ public interface Kek extends AutoCloseable {
 
   /**
    * Returns a fingerprint of eight hex digits that identifies this KEK without revealing it. The
-   * same key has the same id in a file and in a PKCS#11 token.
+   * same key has the same id in a file and in a PKCS#11 token. Works during an outage.
    */
   String id();
 

@@ -36,7 +36,7 @@ final class BackupCommand extends ClusterCommand {
   private record Written(String file, long length) {
     @Override
     public String toString() {
-      return "Wrote %s bytes to %s. Verify it with `pawl backup check %s --kek-file KEK`."
+      return "Wrote %s bytes to %s. Verify it with `pawl backup check %s --kek KEK`."
           .formatted(length, file, file);
     }
   }
@@ -55,7 +55,7 @@ final class BackupCommand extends ClusterCommand {
   @Command(
       name = "check",
       description = "Verify offline that a backup is authentic and that every value decrypts.",
-      footer = "pawl backup check pawl.backup --kek-file kek")
+      footer = "pawl backup check pawl.backup --kek kek")
   static final class Check extends PawlCommand {
     @Parameters(paramLabel = "FILE", description = "Backup file to verify.")
     private Path file = Path.of("");

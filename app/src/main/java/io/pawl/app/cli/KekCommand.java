@@ -7,7 +7,9 @@ import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.client.KeyApi;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.kek.KekSource;
+import io.pawl.app.service.keys.KeyGenerator;
 import io.pawl.ports.Kek;
+import io.pawl.ports.support.SystemEntropy;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -56,7 +58,7 @@ final class KekCommand extends PawlCommand {
   @Command(
       name = "check",
       description = "Check that a KEK is usable. Exits with code 12 if it is not.",
-      footer = "pawl kek check --kek-file /etc/pawl/kek")
+      footer = "pawl kek check --kek /etc/pawl/kek")
   static final class Check extends PawlCommand {
     @Mixin private final KekOptions options = new KekOptions();
 
@@ -71,6 +73,7 @@ final class KekCommand extends PawlCommand {
     protected Stream<Checked> run(Console console) {
       KekSource source = parseArgument(options::source);
       try (Kek kek = source.open()) {
+        kek.all().forEach(each -> KeyGenerator.check(each, new SystemEntropy()));
         return Stream.of(new Checked(kek.kind(), source.toString(), kek.id()));
       }
     }
@@ -80,8 +83,8 @@ final class KekCommand extends PawlCommand {
       name = "replace",
       description = {
         "Rewrap all data encryption keys with a new KEK.",
-        "First restart every node with both the new KEK and the old one (--old-kek-file or"
-            + " --old-pkcs11-key). The data encryption keys themselves do not change. Every member"
+        "First restart every node with both the new KEK and the old one (--old-kek)."
+            + " The data encryption keys themselves do not change. Every member"
             + " then takes a snapshot and compacts its log. Keep the old KEK until this command"
             + " succeeds. It is idempotent."
       },

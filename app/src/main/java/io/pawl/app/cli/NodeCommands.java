@@ -68,7 +68,7 @@ final class NodeCommands {
       },
       footer =
           "pawl serve --node n4 --data n4 --listen 7004 --http 8004 --join 127.0.0.1:8001"
-              + " --kek-file kek")
+              + " --kek kek")
   static final class Serve extends PawlCommand {
     @Option(
         names = "--node",

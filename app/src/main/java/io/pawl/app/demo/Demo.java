@@ -200,7 +200,7 @@ public final class Demo {
     transcript.endStep("No file on any node contains a plaintext.");
 
     List<String> command =
-        List.of("check-nonces", cluster.home().toString(), "--kek-file", cluster.kek().toString());
+        List.of("check-nonces", cluster.home().toString(), "--kek", cluster.kek().toString());
     String report = shell.run("", command);
     transcript.add("$ pawl " + String.join(" ", command));
     report.lines().forEach(transcript::add);

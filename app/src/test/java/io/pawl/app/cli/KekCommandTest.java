@@ -19,7 +19,7 @@ final class KekCommandTest {
     String kek = directory.resolve("kek").toString();
 
     assertThat(Output.of("kek", "generate", kek).out()).startsWith("Wrote a new KEK to " + kek);
-    assertThat(Output.of("kek", "check", "--kek-file", kek).out())
+    assertThat(Output.of("kek", "check", "--kek", kek).out())
         .startsWith(kek + ": usable file KEK, ID ");
 
     Output again = Output.of("kek", "generate", kek);
@@ -53,8 +53,7 @@ final class KekCommandTest {
 
       node.oldKek = null;
       String kek = node.kek.toString();
-      assertThat(Output.of("check-nonces", node.data.toString(), "--kek-file", kek).code())
-          .isZero();
+      assertThat(Output.of("check-nonces", node.data.toString(), "--kek", kek).code()).isZero();
       assertThat(node.start().http().get("/v1/values/a").body()).isEqualTo("content");
     }
   }

@@ -155,7 +155,7 @@ final class OfflineCommandsTest {
 
     for (String command : List.of("check-nonces", "inspect", "backup check")) {
       Output without = Output.of((command + " " + snapshot).split(" "));
-      Output wrong = Output.of((command + " " + snapshot + " --kek-file " + other).split(" "));
+      Output wrong = Output.of((command + " " + snapshot + " --kek " + other).split(" "));
 
       assertThat(List.of(without.code(), wrong.code())).as(command).containsOnly(12);
       assertThat(without.out() + without.err()).contains("KEK_REQUIRED: ");
@@ -190,7 +190,7 @@ final class OfflineCommandsTest {
 
     for (String command : List.of("check-nonces", "inspect")) {
       assertFails(Output.of(command, segment), "KEK_REQUIRED: ");
-      assertFails(Output.of(command, segment, "--kek-file", other), "KEK_MISMATCH: ");
+      assertFails(Output.of(command, segment, "--kek", other), "KEK_MISMATCH: ");
       assertFails(withKek(command, moved), "FILE_UNREADABLE: ");
     }
   }
@@ -222,7 +222,7 @@ final class OfflineCommandsTest {
 
   private static Output withKek(String... arguments) {
     return Output.of(
-        ObjectArrays.concat(arguments, new String[] {"--kek-file", kek.toString()}, String.class));
+        ObjectArrays.concat(arguments, new String[] {"--kek", kek.toString()}, String.class));
   }
 
   /** Copies the node's snapshot, with a different tag in its first envelope. */

@@ -69,7 +69,7 @@ final class RestoreTest {
     Path modified = Files.copy(backup, directory.resolve("modified"));
     TestDirectories.corrupt(modified);
 
-    Output check = Output.of("backup", "check", modified.toString(), "--kek-file", kek.toString());
+    Output check = Output.of("backup", "check", modified.toString(), "--kek", kek.toString());
     Output rejected = Output.of("init", "--from", modified.toString(), "--addr", node.http().url());
     Output restored = Output.of("init", "--from", backup.toString(), "--addr", node.http().url());
 

@@ -104,7 +104,7 @@ final class KekReplacementDrillTest {
     TestDirectories.delete(cluster.node(1).memberDirectory().resolve("store-mvstore"));
     for (int i = 0; i < cluster.size(); i++) {
       TestNode node = cluster.node(i);
-      run("check-nonces", node.data.toString(), "--kek-file", node.kek.toString());
+      run("check-nonces", node.data.toString(), "--kek", node.kek.toString());
       node.oldKek = null;
       cluster.start(i);
     }
@@ -117,8 +117,7 @@ final class KekReplacementDrillTest {
 
   private void restoreOnThreeNewNodes(Path backup, int values, Path oldKek, Path newKek)
       throws IOException {
-    assertThat(
-            Output.of("backup", "check", backup.toString(), "--kek-file", newKek.toString()).err())
+    assertThat(Output.of("backup", "check", backup.toString(), "--kek", newKek.toString()).err())
         .startsWith("KEK_MISMATCH: ");
     List<TestNode> nodes = new ArrayList<>();
     try {

@@ -7,9 +7,11 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.app.cli.Output;
 import io.pawl.app.client.ClientSettings;
 import io.pawl.app.client.ClusterApi;
 import io.pawl.app.client.PawlClient;
+import io.pawl.app.kek.KekSource;
 import io.pawl.app.node.NodeSettings.Security;
 import io.pawl.app.tls.Credentials;
 import io.pawl.app.tls.TestCa;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -167,6 +170,23 @@ public final class TestCluster implements AutoCloseable {
 
   void kill(int i) {
     nodes.get(i).kill();
+  }
+
+  /** Moves the cluster from one KEK to another, as docs/kek.md describes. */
+  public void replaceKek(KekSource old, IntFunction<KekSource> next) {
+    restartWith(i -> new KekSource.Replacing(next.apply(i), old));
+    Output replaced = Output.of("kek", "replace", "--addr", member(0).url(), "--timeout", "60");
+    assertThat(replaced.out()).as(replaced.err()).startsWith("rewrapped: ");
+    restartWith(next);
+  }
+
+  private void restartWith(IntFunction<KekSource> kek) {
+    stopAll();
+    for (int i = 0; i < size(); i++) {
+      node(i).kekSource = kek.apply(i);
+      start(i);
+    }
+    awaitReady();
   }
 
   void awaitReady() {

@@ -46,6 +46,9 @@ public final class TestNode implements AutoCloseable {
   /** The previous KEK during a replacement. Supported only in this JVM. */
   public @Nullable Path oldKek;
 
+  /** Takes the place of {@link #kek} and {@link #oldKek}. Supported only in this JVM. */
+  public @Nullable KekSource kekSource;
+
   public String engine = "rocksdb";
   public Security security = Security.LOCAL;
   public Limits limits = Limits.DEFAULT;
@@ -128,14 +131,18 @@ public final class TestNode implements AutoCloseable {
                 listen,
                 httpAddress,
                 join,
-                oldKek == null
-                    ? new KekSource.InFile(kek)
-                    : new KekSource.Replacing(
-                        new KekSource.InFile(kek), new KekSource.InFile(oldKek)),
+                kekSource == null ? kekFiles() : kekSource,
                 security,
                 limits,
                 auditLog),
             halts::add);
+  }
+
+  private KekSource kekFiles() {
+    KekSource current = new KekSource.InFile(kek);
+    return oldKek == null
+        ? current
+        : new KekSource.Replacing(current, new KekSource.InFile(oldKek));
   }
 
   private Process startProcess(List<String> options) {
@@ -153,7 +160,7 @@ public final class TestNode implements AutoCloseable {
       command.add("--join");
       command.add(join.stream().map(HostAndPort::toString).collect(joining(",")));
     }
-    command.addAll(List.of("--kek-file", kek.toString(), "--snapshot-every", "500"));
+    command.addAll(List.of("--kek", kek.toString(), "--snapshot-every", "500"));
     if (auditLog != null) {
       command.addAll(List.of("--audit-log", auditLog.toString()));
     }

@@ -466,12 +466,12 @@ public enum Sentinel {
   KEK_REQUIRED(
       ExitClass.KEK,
       "A key encryption key (KEK) is required.",
-      "Pass the cluster's KEK with --kek-file or the --pkcs11 options."),
+      "Pass the cluster's KEK with --kek."),
   KEK_INSECURE(
       ExitClass.KEK,
       "Other users could read or replace the KEK or its PIN.",
       "A KEK or PIN file must be a regular file that you own, with mode 0600 or stricter. A PKCS#11"
-          + " key must be sensitive and not extractable."),
+          + " key must be sensitive and not extractable. A key service must support associated data."),
   KEK_MALFORMED(
       ExitClass.KEK,
       "The KEK is not exactly 32 raw bytes.",
@@ -483,13 +483,13 @@ public enum Sentinel {
   KEK_MISMATCH(
       ExitClass.KEK,
       "The KEK cannot unwrap this cluster's keys.",
-      "Use the KEK that wrapped the keys. While replacing a KEK, pass both: --kek-file NEW"
-          + " --old-kek-file OLD."),
+      "Use the KEK that wrapped the keys. While replacing a KEK, pass both: --kek NEW"
+          + " --old-kek OLD."),
   KEK_UNAVAILABLE(
       ExitClass.KEK,
-      "The KEK file or PKCS#11 token is unavailable.",
-      "Check the file and its permissions, or the token and its PIN. A running node retries"
-          + " automatically; rerun any other command."),
+      "The KEK file, PKCS#11 token or key service is unavailable.",
+      "Check the KEK's file, device or service, and the PIN or token for it. Their files must have"
+          + " mode 0600. A running node retries automatically; rerun any other command."),
   WRITE_COUNT_EXHAUSTED(
       ExitClass.REGISTRATION_REFUSED,
       "The epoch has run out of nonces.",

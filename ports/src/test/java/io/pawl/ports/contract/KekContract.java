@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.seal.KeyBinding;
-import io.pawl.domain.seal.KeyWrap;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Kek;
@@ -58,12 +57,14 @@ public interface KekContract {
   default void unwrap_rejects_a_tampered_key() {
     byte[] wrapped = wrappedSample().bytes().toArray();
     try (Kek kek = open()) {
-      for (int bit = 0; bit < 8 * KeyWrap.LENGTH; bit++) {
+      for (int bit = 0; bit < 8 * wrapped.length; bit++) {
         byte[] tampered = wrapped.clone();
         tampered[bit / 8] ^= (byte) (1 << bit % 8);
         assertThat(canUnwrap(kek, tampered)).as("bit %s", bit).isFalse();
       }
-      for (int length : new int[] {0, 1, 11, 12, 28, 59, 61, 92, WrappedDek.MAX_LENGTH}) {
+      int actual = wrapped.length;
+      int[] lengths = {0, 1, 11, 12, 28, actual - 4, actual - 1, actual + 1, WrappedDek.MAX_LENGTH};
+      for (int length : lengths) {
         assertThat(canUnwrap(kek, Arrays.copyOf(wrapped, length)))
             .as("length %s", length)
             .isFalse();
@@ -78,20 +79,19 @@ public interface KekContract {
     }
   }
 
+  /** With the same key and binding, a repeated nonce would repeat the result. */
   @Test
   default void wrap_never_reuses_a_nonce() {
-    Set<Bytes> nonces = new HashSet<>();
+    Set<Bytes> results = new HashSet<>();
     for (int round = 0; round < 2; round++) {
       try (Kek kek = open();
           SecretBytes dek = KekFixtures.dek()) {
         for (int n = 0; n < 100; n++) {
-          Bytes wrapped = kek.wrap(KekFixtures.BINDING, dek).bytes();
-          assertThat(wrapped.length()).isEqualTo(60);
-          nonces.add(wrapped.prefix(KeyWrap.NONCE_LENGTH));
+          results.add(kek.wrap(KekFixtures.BINDING, dek).bytes());
         }
       }
     }
-    assertThat(nonces).hasSize(200);
+    assertThat(results).hasSize(200);
   }
 
   @Test

@@ -106,8 +106,8 @@ public record ClientSettings(
     return member;
   }
 
-  /** Does not resolve the name, because a later lookup could return a different address. */
-  private static boolean isLoopback(String host) {
+  /** Whether a host is local. It is not resolved, because a later lookup could differ. */
+  public static boolean isLoopback(String host) {
     return host.equals("localhost")
         || (InetAddresses.isUriInetAddress(host)
             && InetAddresses.forUriString(host).isLoopbackAddress());

@@ -4,17 +4,30 @@ package io.pawl.app.kek;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.base.CharMatcher;
+import io.pawl.app.client.ClientSettings;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.Kek;
 import io.pawl.ports.KekReplacement;
+import java.net.URI;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** The location of a KEK. Nothing is read until {@link #open} is called. */
 public sealed interface KekSource {
 
   /**
-   * Opens the KEK. The caller must close it.
+   * Parses the path of a file, a {@code pkcs11:} URI or the URL of a transit key, as described in
+   * {@code docs/kek.md}.
+   *
+   * @throws IllegalArgumentException if a URI is malformed or incomplete
+   */
+  static KekSource parse(String locator) {
+    return Locator.parse(locator);
+  }
+
+  /**
+   * Opens the KEK. The caller must close it. This succeeds even while a key service is down.
    *
    * @throws Fault if the KEK is missing, unavailable, malformed or insecure
    */
@@ -88,6 +101,36 @@ public sealed interface KekSource {
     @Override
     public String toString() {
       return "%s in slot %s of %s".formatted(label, slot, library);
+    }
+  }
+
+  /**
+   * A key in a service with Vault's transit API, such as Vault or another Pawl cluster.
+   *
+   * @param key the key's URL, such as {@code https://vault:8200/v1/transit/keys/pawl}
+   * @param tokenFile a private file, which is read for each request
+   * @param caFile the CAs to trust, in place of the JDK's
+   */
+  record InService(String key, Path tokenFile, Optional<Path> caFile) implements KekSource {
+    public InService {
+      checkArgument(
+          key.matches("https?://[^/@?#]+/v1(/[\\w.-]+)+/keys/[\\w.-]+")
+              && URI.create(key).getHost() != null,
+          "The URL of a transit key must have the form https://HOST:PORT/v1/MOUNT/keys/NAME.");
+      checkArgument(
+          key.startsWith("https:") || ClientSettings.isLoopback(URI.create(key).getHost()),
+          "%s is not on a loopback address, so it requires HTTPS.",
+          key);
+    }
+
+    @Override
+    public Kek open() {
+      return new TransitKek(this);
+    }
+
+    @Override
+    public String toString() {
+      return key;
     }
   }
 

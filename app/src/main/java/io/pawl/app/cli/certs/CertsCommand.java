@@ -168,7 +168,7 @@ public final class CertsCommand extends PawlCommand {
       lines.add(
           """
           %1$s serve --node %2$s --data %2$s --listen %3$s --http %4$s --join %5$s \\
-            --kek-file %6$skek --members-ca %6$smembers-ca.pem --tls-ca %6$sca.pem \\
+            --kek %6$skek --members-ca %6$smembers-ca.pem --tls-ca %6$sca.pem \\
             --tls-cert %6$s%2$s.pem --tls-key %6$s%2$s.key%7$s &\
           """
               .formatted(

@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
       "Reads the data directories of stopped nodes, snapshots and backups."
           + " A file that cannot be decrypted is an error, and so is finding no ciphertexts."
     },
-    footer = "pawl check-nonces /var/lib/pawl/data /var/backups/pawl --kek-file kek")
+    footer = "pawl check-nonces /var/lib/pawl/data /var/backups/pawl --kek kek")
 public final class CheckNoncesCommand extends PawlCommand {
   @Parameters(
       arity = "1..*",

@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
       "Never prints plaintext or key material. Members with the same state have identical"
           + " rows, so you can diff the output to compare members."
     },
-    footer = "pawl inspect /var/lib/pawl/data/n1-*/log/*/sm/snapshot.1_42 --kek-file kek")
+    footer = "pawl inspect /var/lib/pawl/data/n1-*/log/*/sm/snapshot.1_42 --kek kek")
 public final class InspectCommand extends PawlCommand {
   @Parameters(paramLabel = "FILE", description = "File written by a node.")
   private Path file = Path.of("");

@@ -7,6 +7,7 @@ import io.pawl.domain.Command.Rotate;
 import io.pawl.domain.State;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
@@ -61,14 +62,23 @@ public record KeyGenerator(NodeName self, Keys keys, Entropy entropy, Scheduler 
   private WrappedKey generate(Purpose purpose, State state) {
     DekId id = unusedId(state, entropy);
     KeyBinding binding = new KeyBinding(keys.keystore().cluster(), id, purpose);
+    return new WrappedKey(id, generate(keys.kek(), binding, entropy));
+  }
+
+  private static WrappedDek generate(Kek kek, KeyBinding binding, Entropy entropy) {
     try (SecretBytes dek = SecretBytes.filledBy(entropy::fill)) {
-      WrappedDek wrapped = keys.kek().wrap(binding, dek);
-      if (!keys.kek().canUnwrap(binding, wrapped)) {
+      WrappedDek wrapped = kek.wrap(binding, dek);
+      if (!kek.canUnwrap(binding, wrapped)) {
         throw new Fault(
             Sentinel.KEK_MISMATCH, "The KEK cannot unwrap a key that it has just wrapped.");
       }
-      return new WrappedKey(id, wrapped);
+      return wrapped;
     }
+  }
+
+  /** Throws a {@link Fault} unless a KEK can wrap and unwrap a throwaway key. */
+  public static void check(Kek kek, Entropy entropy) {
+    var unused = generate(kek, KeyBinding.ofMacKey(new ClusterId(0, 0)), entropy);
   }
 
   /** Random, so that envelopes from different clusters rarely name the same key. */

@@ -1,0 +1,155 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.kek;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import io.pawl.app.json.Json;
+import io.pawl.app.tls.Credentials;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLException;
+
+/**
+ * Sends requests to a key service, and keeps its token alive. Every failure is {@code
+ * KEK_UNAVAILABLE}, so that a member waits for it to pass. Thread-safe.
+ */
+final class KeyServiceClient implements AutoCloseable {
+  private static final System.Logger LOG = System.getLogger(KeyServiceClient.class.getName());
+  private static final long TIMEOUT_SECONDS = 3;
+  private static final int MAX_TOKEN_BYTES = 8192;
+
+  /** The only parts of a response that an error may quote, because the rest could echo a secret. */
+  private static final List<String> KNOWN_ERRORS =
+      List.of("invalid token", "permission denied", "key not found", "too old", "Vault is sealed");
+
+  private final KekSource.InService source;
+  private final HttpClient http;
+  private final ScheduledExecutorService renewer =
+      Executors.newSingleThreadScheduledExecutor(
+          new ThreadFactoryBuilder().setNameFormat("pawl-kek-token").setDaemon(true).build());
+
+  // Confined to the renewer's thread.
+  private String renewedToken = "";
+  private long renewalDue;
+  private String lastFailure = "";
+
+  private record Renewal(Lease auth) {}
+
+  private record Lease(long leaseDuration) {}
+
+  KeyServiceClient(KekSource.InService source) {
+    this.source = source;
+    HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
+    source.caFile().map(Credentials::trusting).ifPresent(builder::sslContext);
+    this.http = builder.build();
+    var unused = renewer.scheduleWithFixedDelay(this::renewIfDue, 0, 1, SECONDS);
+  }
+
+  /** Returns the response, whatever its status. Redirects are not followed. */
+  HttpResponse<String> post(URI uri, Map<String, ?> fields) {
+    HttpRequest request =
+        HttpRequest.newBuilder(uri)
+            .header("X-Vault-Token", readToken())
+            .header("X-Vault-Request", "true")
+            .POST(HttpRequest.BodyPublishers.ofString(Json.write(fields)))
+            .build();
+    // A request's own timeout would not cover the body of the response.
+    Future<HttpResponse<String>> response =
+        http.sendAsync(request, HttpResponse.BodyHandlers.ofString());
+    try {
+      return response.get(TIMEOUT_SECONDS, SECONDS);
+    } catch (TimeoutException e) {
+      throw unavailable(uri, "did not respond within %s seconds".formatted(TIMEOUT_SECONDS));
+    } catch (ExecutionException e) {
+      Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+      String reason =
+          cause instanceof SSLException ? cause.toString() : cause.getClass().getSimpleName();
+      throw unavailable(uri, "is unreachable (%s)".formatted(reason));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw unavailable(uri, "had not responded when the request was interrupted");
+    } finally {
+      response.cancel(true);
+    }
+  }
+
+  /** Returns the body of a successful response. */
+  static <T extends Record> T read(HttpResponse<String> response, Class<T> type) {
+    if (response.statusCode() != 200) {
+      String reason =
+          KNOWN_ERRORS.stream().filter(response.body()::contains).findFirst().orElse("");
+      throw unavailable(
+          response.uri(), "returned HTTP %s %s".formatted(response.statusCode(), reason).strip());
+    }
+    try {
+      return Json.readResponse(response.body().getBytes(UTF_8), type);
+    } catch (Fault malformed) {
+      throw unavailable(response.uri(), "sent an unexpected response");
+    }
+  }
+
+  static Fault unavailable(Object subject, String problem) {
+    return new Fault(Sentinel.KEK_UNAVAILABLE, "%s %s.".formatted(subject, problem));
+  }
+
+  /** Even an insecure file is a passing failure, because an agent may be about to replace it. */
+  private String readToken() {
+    String token;
+    try {
+      token =
+          new PrivateFile(source.tokenFile())
+              .read(MAX_TOKEN_BYTES, bytes -> new String(bytes, UTF_8).strip());
+    } catch (Fault e) {
+      throw new Fault(Sentinel.KEK_UNAVAILABLE, e.detail(), e);
+    }
+    if (!token.matches("[!-~]+")) {
+      throw unavailable(source.tokenFile(), "does not contain a token");
+    }
+    return token;
+  }
+
+  /** Renews each new token at once, and again whenever a third of its TTL has passed. */
+  private void renewIfDue() {
+    try {
+      String token = readToken();
+      if (!token.equals(renewedToken) || System.nanoTime() - renewalDue >= 0) {
+        renewalDue = System.nanoTime() + SECONDS.toNanos(renew()) / 3;
+        renewedToken = token;
+      }
+      lastFailure = "";
+    } catch (Fault e) {
+      if (!e.detail().equals(lastFailure) && !renewer.isShutdown()) {
+        LOG.log(System.Logger.Level.WARNING, "Cannot renew the KEK's token. " + e.detail());
+      }
+      lastFailure = e.detail();
+    }
+  }
+
+  /** Returns the new TTL in seconds, which is unlimited if the token cannot be renewed. */
+  private long renew() {
+    HttpResponse<String> response =
+        post(URI.create(source.key()).resolve("/v1/auth/token/renew-self"), Map.of());
+    return response.statusCode() == 400
+        ? Long.MAX_VALUE
+        : read(response, Renewal.class).auth().leaseDuration();
+  }
+
+  @Override
+  public void close() {
+    renewer.shutdownNow();
+  }
+}

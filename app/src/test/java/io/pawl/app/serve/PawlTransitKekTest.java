@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.serve;
+
+import io.pawl.ports.Kek;
+import io.pawl.ports.contract.KekContract;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the KEK contract against Pawl's own transit engine. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class PawlTransitKekTest implements KekContract {
+  private final PawlKeyService service;
+
+  PawlTransitKekTest(@TempDir Path directory) throws IOException {
+    service = new PawlKeyService(directory);
+    service.admit("test");
+  }
+
+  @AfterAll
+  void stop() {
+    service.close();
+  }
+
+  @Override
+  public Kek open() {
+    return service.key("pawl", "test").open();
+  }
+
+  @Override
+  public Kek openAnother() {
+    return service.key("another", "test").open();
+  }
+}
