@@ -64,8 +64,9 @@
 
     <pawl.app.forks>2</pawl.app.forks>
     <!-- Tests with these tags are slow, and run only in the profile of the same name. -->
-    <pawl.excluded.tags>clients,faults,fuzz</pawl.excluded.tags>
+    <pawl.excluded.tags>clients,faults,fuzz,throughput</pawl.excluded.tags>
     <pawl.included.tags/>
+    <pawl.jit.level>1</pawl.jit.level>
     <pawl.jqwik.tries>100</pawl.jqwik.tries>
   </properties>
 
@@ -411,7 +412,7 @@
             <include>**/*Properties.java</include>
           </includes>
           <!-- Most test JVMs exit before the optimizing JIT compiler would pay off. -->
-          <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
+          <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=${pawl.jit.level}</argLine>
           <excludedGroups>${pawl.excluded.tags}</excludedGroups>
           <groups>${pawl.included.tags}</groups>
           <failIfNoTests>false</failIfNoTests>
@@ -474,6 +475,15 @@
       </properties>
     </profile>
 
+    <!-- Runs only the throughput comparison. AES is accelerated only by the optimizing JIT compiler. -->
+    <profile>
+      <id>throughput</id>
+      <properties>
+        <pawl.excluded.tags/>
+        <pawl.included.tags>throughput</pawl.included.tags>
+        <pawl.jit.level>4</pawl.jit.level>
+      </properties>
+    </profile>
     <!-- Runs only Jazzer, which no other build needs. -->
     <profile>
       <id>fuzz</id>

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("throughput")
 final class ThroughputTest {
   private static final int PAIRS = Integer.getInteger("pawl.throughput.pairs", 7);
-  private static final int WRITES = Integer.getInteger("pawl.throughput.writes", 30_000);
+  private static final int WRITES = Integer.getInteger("pawl.throughput.writes", 15_000);
   private static final int WRITES_IN_FLIGHT = 100;
 
   @TempDir Path directory;
