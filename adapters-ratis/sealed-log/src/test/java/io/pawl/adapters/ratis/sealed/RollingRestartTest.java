@@ -20,11 +20,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Follows the procedures in docs/sealing-a-ratis-log.md, with Ratis' examples on three members. */
 @Tag("faults")
+@Execution(ExecutionMode.CONCURRENT)
 final class RollingRestartTest {
   private final Kek kek = new InMemoryKek(1);
   @TempDir Path directory;

@@ -63,6 +63,8 @@ final class TestGroup implements AutoCloseable {
     }
     group = RaftGroup.valueOf(RaftGroupId.randomId(), peers);
     GrpcConfigKeys.Server.setHost(properties, "127.0.0.1");
+    // By default, the leader backs off for seconds after a follower has been down.
+    RaftServerConfigKeys.Log.Appender.setRetryPolicy(properties, "50ms,10000");
     RaftServerConfigKeys.Log.setPurgeGap(properties, 1);
     RaftServerConfigKeys.Snapshot.setRetentionFileNum(properties, 1);
     TimeDuration delay = TimeDuration.valueOf(50, TimeUnit.MILLISECONDS);
