@@ -69,7 +69,7 @@ public final class TestStates {
   }
 
   /** Applies a command as the next entry, and requires that it is accepted. */
-  static void apply(StoreApplier applier, Command command) {
+  public static void apply(StoreApplier applier, Command command) {
     long index = applier.applied().index() + 1;
     Proposal proposal = new Proposal(new RequestId(0, 0, index), command);
     var unused = applier.apply(new LogPosition(1, index), List.of(proposal)).get(0).orThrow();

@@ -19,6 +19,11 @@ import io.pawl.domain.wire.Decoded;
 public record KeyMaterial(DekId id, long createdAt, Bytes envelope) {
   public static final int ENVELOPE_LENGTH = Envelope.lengthOf(SecretBytes.LENGTH);
 
+  /** A change that carries material, and therefore an envelope. */
+  public interface Holder {
+    KeyMaterial material();
+  }
+
   public KeyMaterial {
     checkArgument(createdAt >= 0, "Negative creation time.");
     checkArgument(

@@ -10,7 +10,7 @@ public sealed interface TransitChange {
 
   /** Creates a key with its first version. If the key exists, nothing changes. */
   record Create(TransitName name, long autoRotatePeriod, KeyMaterial material)
-      implements TransitChange {
+      implements TransitChange, KeyMaterial.Holder {
     public Create {
       TransitKey.checkRotatePeriod(autoRotatePeriod);
     }
@@ -23,7 +23,7 @@ public sealed interface TransitChange {
    *     members which notice the same need for a rotation cause only one
    */
   record Rotate(TransitName name, Optional<DekId> replacing, KeyMaterial material)
-      implements TransitChange {}
+      implements TransitChange, KeyMaterial.Holder {}
 
   /** Changes the settings, and destroys the versions below a raised minimum available version. */
   record Configure(TransitName name, TransitKey.Update update) implements TransitChange {}
@@ -32,5 +32,6 @@ public sealed interface TransitChange {
   record Delete(TransitName name) implements TransitChange {}
 
   /** Replaces the envelope of a version, provided that it still exists with the material's id. */
-  record Reencrypt(TransitName name, long number, KeyMaterial material) implements TransitChange {}
+  record Reencrypt(TransitName name, long number, KeyMaterial material)
+      implements TransitChange, KeyMaterial.Holder {}
 }

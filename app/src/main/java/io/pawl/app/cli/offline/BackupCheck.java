@@ -8,15 +8,18 @@ import io.pawl.domain.ValueTable;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.seal.Keystore;
+import io.pawl.domain.transit.TransitVersion;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Kek;
 import java.nio.file.Path;
+import java.util.Arrays;
 
 /**
  * A summary of a backup that is authentic, and whose every ciphertext decrypts.
  *
  * @param values the number of values, including deleted ones
- * @param ciphertexts the number of ciphertexts, across all retained versions
+ * @param ciphertexts the number of ciphertexts, across all retained versions of values and transit
+ *     keys
  */
 public record BackupCheck(
     String file, String cluster, long revision, long values, long ciphertexts, int keys) {
@@ -72,6 +75,9 @@ public record BackupCheck(
       } else if (content instanceof ValueTable.StoredEnvelope ciphertext) {
         ciphertexts++;
         var unused = ValueCipher.decrypt(keys.keystore(), ciphertext.name(), ciphertext.envelope());
+      } else if (content instanceof TransitVersion version) {
+        ciphertexts++;
+        Arrays.fill(version.decrypt(keys.keystore()), (byte) 0);
       } else if (StoredFile.isValue(key)) {
         values++;
       }

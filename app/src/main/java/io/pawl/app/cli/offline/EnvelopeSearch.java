@@ -11,6 +11,8 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.login.LoginChange;
 import io.pawl.domain.seal.Envelope;
+import io.pawl.domain.transit.KeyMaterial;
+import io.pawl.domain.transit.TransitVersion;
 import io.pawl.domain.value.ValueChange;
 import io.pawl.domain.value.ValueChange.Put;
 import io.pawl.domain.value.ValueChange.Reencrypt;
@@ -130,6 +132,15 @@ record EnvelopeSearch(
         && logins.change() instanceof LoginChange.Configure configure) {
       String location = "login secret, %s in %s".formatted(part.location(), file);
       configure.secret().ifPresent(envelope -> onEnvelope(envelope, location));
+    } else if (part.content() instanceof TransitVersion version) {
+      onEnvelope(
+          version.material().envelope(),
+          "transit key %s in %s".formatted(version.name().value(), file));
+    } else if (part.content() instanceof Proposal proposal
+        && proposal.command() instanceof Command.ChangeTransit transit
+        && transit.change() instanceof KeyMaterial.Holder change) {
+      onEnvelope(
+          change.material().envelope(), "transit key, %s in %s".formatted(part.location(), file));
     }
   }
 

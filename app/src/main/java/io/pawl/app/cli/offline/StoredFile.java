@@ -110,6 +110,8 @@ final class StoredFile {
           case "!result" -> StoredResult.decode(row).orElseThrow().toResult();
           case "!policy" -> tables.policies().list("", "").items();
           case "!token" -> tables.tokens().list(Bytes.EMPTY, 1).items();
+          case "!transit-key" -> tables.transit().allKeys(Optional.empty()).items();
+          case "!transit-version" -> tables.transit().allVersions(Optional.empty()).items().get(0);
           case "!revision" -> tables.revision();
           case "!envelope" -> ValueTable.decodeEnvelopeRow(key, row);
           case "!value" -> tables.values().listAll(Optional.empty(), 1).items();

@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.ObjectArrays;
+import io.pawl.app.client.PawlClient;
+import io.pawl.app.kek.KekSource;
+import io.pawl.app.replica.StoreApplier;
+import io.pawl.app.replica.TestStates;
+import io.pawl.app.serve.TestDirectories;
+import io.pawl.app.serve.TestNode;
+import io.pawl.domain.Command;
+import io.pawl.domain.arbitrary.UnencryptedEnvelope;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.seal.SecretBytes;
+import io.pawl.domain.transit.KeyMaterial;
+import io.pawl.domain.transit.TransitChange;
+import io.pawl.domain.transit.TransitName;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.Kek;
+import io.pawl.ports.contract.InMemoryStore;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the offline commands on the files of a node that stores only a transit key. */
+final class OfflineTransitTest {
+  @TempDir private static Path home;
+  private static Path backup;
+  private static Path segment;
+  private static Path kek;
+
+  /** Leaves two versions in a backup and in the log. */
+  @BeforeAll
+  static void createKey() throws IOException {
+    backup = home.resolve("backup");
+    try (TestNode node = new TestNode(home);
+        PawlClient pawl = PawlClient.connect(node.http().url())) {
+      node.engine = "mvstore";
+      kek = node.start().kek;
+      node.http().send("POST", "/v1/sys/mounts/transit", "{\"type\":\"transit\"}");
+      node.http().send("POST", "/v1/transit/keys/orders", "");
+      assertThat(node.http().send("POST", "/v1/transit/keys/orders/rotate", "").body())
+          .contains("\"latest_version\":2");
+      assertThat(pawl.cluster().backup(backup).length()).isPositive();
+    }
+    segment = TestDirectories.largestFile(home, "log_(inprogress_)?\\d.*");
+  }
+
+  private static String run(String... arguments) {
+    String[] withKek = {"--kek", kek.toString()};
+    Output output = Output.of(ObjectArrays.concat(arguments, withKek, String.class));
+    assertThat(output.code()).as(output.err()).isZero();
+    return output.out();
+  }
+
+  @Test
+  void the_nonce_check_finds_the_envelope_of_each_version_in_a_backup_and_in_the_log() {
+    String inBackup = run("check-nonces", backup.toString(), "--json");
+    String storageKey = inBackup.replaceFirst("(?s).*\"keys\":\\[(.*?)].*", "$1");
+
+    assertThat(storageKey).matches("\\{\"id\":\\d+,\"envelopes\":2}");
+    assertThat(run("check-nonces", segment.toString(), "--json")).contains(storageKey);
+  }
+
+  @Test
+  void the_backup_check_decrypts_each_version() {
+    assertThat(run("backup", "check", backup.toString())).contains("0 values, 2 ciphertexts");
+  }
+
+  @Test
+  void the_backup_check_fails_if_a_version_does_not_decrypt() {
+    Path damaged = home.resolve("damaged");
+    Bytes envelope = UnencryptedEnvelope.of(new DekId(1), Bytes.wrap(new byte[SecretBytes.LENGTH]));
+    TransitChange create =
+        new TransitChange.Create(
+            new TransitName(2, "k"), 0, new KeyMaterial(new DekId(3), 0, envelope));
+    try (Kek opened = new KekSource.InFile(kek).open()) {
+      StoreApplier applier = TestStates.bootstrap(new InMemoryStore(), opened);
+      TestStates.apply(applier, new Command.ChangeTransit(create));
+      applier.writeSnapshot(damaged);
+    }
+
+    assertThat(Output.of("backup", "check", damaged.toString(), "--kek", kek.toString()).err())
+        .startsWith("INTEGRITY: ");
+  }
+
+  @Test
+  void inspect_describes_keys_versions_and_commands() {
+    assertThat(run("inspect", backup.toString()))
+        .containsPattern("!transit-key: .*orders.*latestVersion=2")
+        .containsPattern("!transit-version: .*orders.*number=2");
+    assertThat(run("inspect", segment.toString()))
+        .containsPattern("Create.*orders")
+        .containsPattern("Rotate.*orders");
+  }
+}
