@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Joiner;
 import com.google.common.base.Splitter;
+import com.google.common.collect.Maps;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -24,6 +25,7 @@ import io.pawl.domain.Command;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.Result;
 import io.pawl.domain.State;
+import io.pawl.domain.StateMachine;
 import io.pawl.domain.access.Rule;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.AuditRecord;
@@ -64,6 +66,7 @@ public final class InMemoryApi {
 
   private record Node(
       InMemoryLog log,
+      InMemoryStore store,
       StoreApplier applier,
       InMemoryMember member,
       Router router,
@@ -151,7 +154,8 @@ public final class InMemoryApi {
   }
 
   private Node start(InMemoryCluster cluster, Member self) {
-    StoreApplier applier = InMemoryMember.applier(new InMemoryStore());
+    InMemoryStore store = new InMemoryStore();
+    StoreApplier applier = InMemoryMember.applier(store);
     InMemoryLog log = cluster.start(self, applier);
     Entropy entropy = new SystemEntropy();
     InMemoryMember member = new InMemoryMember(self, log, applier, time, entropy);
@@ -165,7 +169,12 @@ public final class InMemoryApi {
             new OriginCheck(Optional.empty()),
             response -> {});
     return new Node(
-        log, applier, member, router, new Sweeper(log, applier.readableState(), time, entropy));
+        log,
+        store,
+        applier,
+        member,
+        router,
+        new Sweeper(log, applier.readableState(), time, entropy));
   }
 
   /** A client without a credential. */
@@ -209,6 +218,21 @@ public final class InMemoryApi {
       InMemoryLog log = nodes.get(i).log();
       log.setPaused(!log.leader().orElseThrow().equals(MEMBERS.get(i)));
       var unused = time.after(duration).thenRun(() -> log.setPaused(false));
+    }
+  }
+
+  /**
+   * Changes the state as restoring a backup of it would. The log continues, and the members keep
+   * running with the epochs that they have registered.
+   */
+  public void restore() {
+    advance(Duration.ofSeconds(1));
+    Command.Bootstrap keys = nodes.get(0).member().firstKeys();
+    for (Node node : nodes) {
+      State state = new State(node.store());
+      StateMachine.restore(state, keys, InMemoryMember.CLUSTER, /* keepTokens= */ true);
+      node.store()
+          .commit(Maps.filterKeys(state.pendingWrites(), key -> !key.equals(State.APPLIED)));
     }
   }
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.app.client.KeyApi;
 import io.pawl.app.client.PawlClient;
+import io.pawl.app.json.Json;
 import io.pawl.app.serve.TestCluster.Kind;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 final class DisasterRecoveryTest {
   @TempDir Path directory;
   private TestCluster cluster;
+  private String ciphertext;
 
   @BeforeEach
   void start() throws IOException {
@@ -37,6 +39,23 @@ final class DisasterRecoveryTest {
     for (int version = 1; version <= 2; version++) {
       assertThat(cluster.member(0).put("a", SECRET + version).statusCode()).isEqualTo(204);
     }
+    TestHttpClient member = cluster.member(2);
+    assertThat(member.send("POST", "/v1/sys/mounts/transit", "{\"type\":\"transit\"}").statusCode())
+        .isEqualTo(204);
+    ciphertext = encrypt(member);
+  }
+
+  private static String encrypt(TestHttpClient member) {
+    return member
+        .send("POST", "/v1/transit/encrypt/k", "{\"plaintext\":\"aGk=\"}")
+        .body()
+        .replaceFirst("(?s).*(vault:v[^\"]+).*", "$1");
+  }
+
+  private void assertTransitKeyRestored(TestHttpClient member) {
+    String body = Json.write(Map.of("ciphertext", ciphertext));
+    assertThat(member.send("POST", "/v1/transit/decrypt/k", body).body()).contains("aGk=");
+    assertThat(encrypt(member)).startsWith("vault:v2:");
   }
 
   @AfterEach
@@ -72,6 +91,7 @@ final class DisasterRecoveryTest {
         assertThat(restored.cluster().init(backup, false).cluster())
             .isNotEqualTo(old.keys().cluster());
         assertFullyRestored(restored);
+        assertTransitKeyRestored(other.http());
         assertThat(restored.access().tokens()).isEmpty();
         assertThatThrownBy(restored.cluster()::init).hasMessageContaining("ALREADY_INITIALIZED");
       }
@@ -99,6 +119,7 @@ final class DisasterRecoveryTest {
       assertThatThrownBy(survivor.cluster()::recover).hasMessageContaining("RECOVERY_UNSAFE");
       assertThat(survivor.cluster().forceRecovery().cluster()).hasSize(32);
       assertFullyRestored(survivor);
+      assertTransitKeyRestored(cluster.member(2));
       assertThat(survivor.access().tokens()).hasSize(1);
       // The wiped node has been waiting for a cluster with a leader, and joins the new one.
       cluster.awaitMembers(0, 2);

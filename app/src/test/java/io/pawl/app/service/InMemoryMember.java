@@ -43,6 +43,7 @@ import io.pawl.app.service.values.ValuePath;
 import io.pawl.app.service.values.ValuePrefix;
 import io.pawl.app.service.values.ValueReads;
 import io.pawl.app.service.values.ValueWrites;
+import io.pawl.domain.Command;
 import io.pawl.domain.Result;
 import io.pawl.domain.State;
 import io.pawl.domain.access.Token;
@@ -215,7 +216,12 @@ public final class InMemoryMember {
 
   /** Proposes the cluster's first keys. */
   public CompletableFuture<Result> bootstrap() {
-    return registry.bootstrap(generator.bootstrap(new State(applier.readableState())));
+    return registry.bootstrap(firstKeys());
+  }
+
+  /** Generates the first keys of a new or restored cluster. */
+  public Command.Bootstrap firstKeys() {
+    return generator.bootstrap(new State(applier.readableState()));
   }
 
   /** Returns a lease on an unlimited budget. */
