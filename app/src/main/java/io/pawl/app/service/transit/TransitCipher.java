@@ -10,7 +10,6 @@ import io.pawl.domain.key.DekId;
 import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.domain.seal.NonceSequence;
-import io.pawl.domain.seal.Opener;
 import io.pawl.domain.seal.Sealer;
 import io.pawl.domain.seal.SecretAccess;
 import io.pawl.domain.seal.SecretBytes;
@@ -80,11 +79,7 @@ public final class TransitCipher {
   }
 
   private static Unlocked unlock(TransitVersion version, Keystore storageKeys) {
-    byte[] material =
-        new Opener(storageKeys)
-            .open(
-                version.material().envelope().toArray(),
-                KeyMaterial.context(version.name(), version.id()));
+    byte[] material = version.decrypt(storageKeys);
     try (SecretBytes secret = SecretBytes.copyOf(material, SecretAccess.granted())) {
       Keystore keystore = new Keystore(storageKeys.cluster());
       keystore.add(KeyBinding.ofTransitKey(version.id()), secret);
