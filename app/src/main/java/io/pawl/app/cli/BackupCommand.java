@@ -54,7 +54,7 @@ final class BackupCommand extends ClusterCommand {
 
   @Command(
       name = "check",
-      description = "Verify offline that a backup is authentic and that every value decrypts.",
+      description = "Verify offline that a backup is authentic and that every ciphertext decrypts.",
       footer = "pawl backup check pawl.backup --kek kek")
   static final class Check extends PawlCommand {
     @Parameters(paramLabel = "FILE", description = "Backup file to verify.")
