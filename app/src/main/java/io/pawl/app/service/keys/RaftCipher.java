@@ -125,7 +125,7 @@ public final class RaftCipher implements LogCipher {
   @Override
   public boolean isPrerequisite(Proposal proposal) {
     if (proposal.command() instanceof Command.Register register) {
-      // Clients register under raft keys too, for their own logs, but always with a guard.
+      // Only a member's own registration has no guard. An operator's is an ordinary write.
       return proposal.guard().equals(Guard.NONE)
           && inRing(register.registration().dek()).filter(RaftCipher::isRaftKey).isPresent();
     }
