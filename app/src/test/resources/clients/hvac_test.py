@@ -58,9 +58,8 @@ class HvacTest(unittest.TestCase):
         old = transit.encrypt_data("app", plaintext, **at)["data"]["ciphertext"]
         transit.rotate_key("app", **at)
         new = transit.rewrap_data("app", old, **at)["data"]["ciphertext"]
-        transit.update_key_configuration(
-            "app", min_decryption_version=2, min_encryption_version=2, deletion_allowed=True, **at
-        )
+        transit.update_key_configuration("app", min_encryption_version=2, **at)
+        transit.update_key_configuration("app", min_decryption_version=2, **at)
         transit.trim_key("app", 2, **at)
         self.assertRaises(InvalidRequest, transit.decrypt_data, "app", old, **at)
         self.assertEqual(list(transit.read_key("app", **at)["data"]["keys"]), ["2"])
@@ -70,6 +69,7 @@ class HvacTest(unittest.TestCase):
         results = transit.decrypt_data("app", "", batch_input=batch, **at)["data"]["batch_results"]
         self.assertEqual([each["plaintext"] for each in results], [plaintext, key["plaintext"]])
         self.assertEqual(transit.list_keys(**at)["data"]["keys"], ["app"])
+        transit.update_key_configuration("app", deletion_allowed=True, **at)
         transit.delete_key("app", **at)
         self.assertRaises(InvalidPath, transit.read_key, "app", **at)
         root.sys.disable_secrets_engine("hvac-transit")
