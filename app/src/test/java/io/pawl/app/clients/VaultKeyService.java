@@ -17,17 +17,6 @@ import java.util.Map;
 
 /** A real Vault with TLS and file storage, so that its keys and tokens survive a kill. */
 final class VaultKeyService implements AutoCloseable {
-  private static final String CONFIGURATION =
-      """
-      disable_mlock = true
-      storage "file" { path = "storage" }
-      listener "tcp" {
-        address = "%s"
-        tls_cert_file = "%s"
-        tls_key_file = "%s"
-      }
-      """;
-
   private final Path home;
   private final String url;
   private final Path ca;
@@ -44,7 +33,17 @@ final class VaultKeyService implements AutoCloseable {
     TestCa authority = new TestCa(home, "ca");
     TlsFiles tls = authority.issueForServer("vault");
     Files.writeString(
-        home.resolve("vault.hcl"), CONFIGURATION.formatted(address, tls.certificate(), tls.key()));
+        home.resolve("vault.hcl"),
+        """
+        disable_mlock = true
+        storage "file" { path = "storage" }
+        listener "tcp" {
+          address = "%s"
+          tls_cert_file = "%s"
+          tls_key_file = "%s"
+        }
+        """
+            .formatted(address, tls.certificate(), tls.key()));
     url = "https://" + address;
     ca = authority.file();
     process = launch(home);

@@ -18,6 +18,7 @@ import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.RingKey;
+import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.key.WrappedKey;
 import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.Keystore;
@@ -34,6 +35,7 @@ import io.pawl.ports.contract.InMemoryKek;
 import io.pawl.ports.support.SystemEntropy;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 final class RaftCipherTest {
@@ -144,6 +146,28 @@ final class RaftCipherTest {
 
     assertFault(() -> empty.open(mac(ring, bootstrap), CONTEXT), Sentinel.KEK_MISMATCH);
     assertThat(keys.problem()).map(Fault::sentinel).contains(Sentinel.KEK_MISMATCH);
+  }
+
+  @Test
+  void after_a_failure_only_a_refresh_calls_the_kek_again() {
+    AtomicInteger calls = new AtomicInteger();
+    Keys keys =
+        keys(
+            new InMemoryKek(1) {
+              @Override
+              public Optional<SecretBytes> unwrap(KeyBinding binding, WrappedDek wrapped) {
+                if (calls.incrementAndGet() == 1) {
+                  throw new Fault(Sentinel.KEK_UNAVAILABLE, "");
+                }
+                return super.unwrap(binding, wrapped);
+              }
+            });
+
+    assertFault(() -> keys.load(ring), Sentinel.KEK_UNAVAILABLE);
+    assertFault(() -> keys.load(ring), Sentinel.KEK_UNAVAILABLE);
+    assertThat(calls).hasValue(1);
+    keys.refresh(ring);
+    assertThat(keys.problem()).isEmpty();
   }
 
   /** The log keeps the key as the old KEK wrapped it, until the entry is purged. */

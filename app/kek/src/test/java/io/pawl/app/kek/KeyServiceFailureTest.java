@@ -16,6 +16,7 @@ import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Kek;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +31,8 @@ final class KeyServiceFailureTest {
   private static final KeyBinding BINDING = KeyBinding.ofMacKey(new ClusterId(1, 2));
   private static final WrappedDek WRAPPED = new WrappedDek(Bytes.utf8("vault:v1:AAAA"));
 
-  private final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+  private final HttpServer server =
+      HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
   private final Path token;
   private final Kek kek;
 
