@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.clients;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the examples in docs/clients.md. */
+/** Runs the examples in docs/clients.md and docs/transit.md. */
 @Tag("clients")
 @ExtendWith(Servers.Shared.class)
 final class ClientsPageTest {
@@ -59,6 +60,28 @@ final class ClientsPageTest {
   @Test
   void hvac() throws IOException {
     assertThat(run("Python", "python3 " + HVAC_TEST)).containsSubsequence("s3cret", "OK");
+  }
+
+  @Test
+  void sops_decrypts_also_after_a_key_rotation() throws IOException {
+    String more = "cat app.yaml; vault write -f sops/keys/config/rotate; sops --decrypt app.yaml";
+
+    assertThat(run("SOPS", more))
+        .containsSubsequence("password: s3cret", "password: ENC[", "vault:v1:", "password: s3cret");
+  }
+
+  @Test
+  void the_transit_guide() throws IOException {
+    String commands =
+        Pattern.compile("(?s)\n```(\\w*)\n(.*?\n)```")
+            .matcher(Files.readString(DOCS.resolve("transit.md")))
+            .results()
+            .filter(block -> block.group(1).isEmpty())
+            .map(block -> block.group(2))
+            .collect(joining());
+
+    assertThat(servers.pawl().shell(home).run("set -e -o pipefail\n" + commands))
+        .containsSubsequence("4111-1111", "aGk=", "batch_results", "Data deleted");
   }
 
   @Test
