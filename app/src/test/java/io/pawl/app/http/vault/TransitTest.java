@@ -8,7 +8,6 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Splitter;
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.app.http.InMemoryApi;
 import io.pawl.app.http.InMemoryApi.Client;
 import io.pawl.app.http.InMemoryApi.Reply;
@@ -47,7 +46,6 @@ final class TransitTest {
     operator.post("transit/keys/k").expect(200);
   }
 
-  @CanIgnoreReturnValue
   private String encrypt(String key) {
     Reply reply = operator.post("transit/encrypt/" + key, "plaintext", PLAINTEXT);
     return reply.expect(200).text("data.ciphertext");
