@@ -7,6 +7,7 @@ import io.pawl.domain.access.Policy;
 import io.pawl.domain.access.PolicyName;
 import io.pawl.domain.access.TokenChange;
 import io.pawl.domain.key.CreatedAt;
+import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.WrappedKey;
@@ -14,6 +15,7 @@ import io.pawl.domain.login.LoginChange;
 import io.pawl.domain.login.SecretIdChange;
 import io.pawl.domain.mount.Mount;
 import io.pawl.domain.transit.TransitChange;
+import io.pawl.domain.transit.TransitKey;
 import io.pawl.domain.value.ValueChange;
 import io.pawl.domain.value.ValueName;
 import io.pawl.domain.value.ValueSettings;
@@ -129,6 +131,44 @@ public sealed interface Command {
     @Override
     public StoredResult decide(State state, long revision) {
       return KeyRules.rewrap(state, this, revision);
+    }
+  }
+
+  /** A rotation that applies only while a key is active, so that racing leaders cause only one. */
+  record AutoRotate(DekId replacing, Rotate rotation) implements Command {
+    @Override
+    public StoredResult decide(State state, long revision) {
+      return KeyRules.autoRotate(state, this, revision);
+    }
+  }
+
+  /**
+   * Sets how old an active key may become before the leader replaces it.
+   *
+   * @param period in milliseconds; 0 turns the schedule off
+   */
+  record ScheduleRotation(long period) implements Command {
+    public ScheduleRotation {
+      checkArgument(
+          period == 0 || period >= TransitKey.MIN_ROTATE_PERIOD,
+          "The rotation period must be at least an hour.");
+    }
+
+    @Override
+    public StoredResult decide(State state, long revision) {
+      state.keys().putRotationPeriod(period);
+      return new Result.Done(revision, 0);
+    }
+  }
+
+  /**
+   * Removes a key from the ring for good, unless it is active or encrypts stored data. The proposer
+   * must have checked that no member's log needs it, which the replicated state does not show.
+   */
+  record Retire(DekId key) implements Command {
+    @Override
+    public StoredResult decide(State state, long revision) {
+      return KeyRules.retire(state, key, revision);
     }
   }
 

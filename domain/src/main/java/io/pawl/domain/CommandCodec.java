@@ -4,6 +4,7 @@ package io.pawl.domain;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import io.pawl.domain.Command.AddMount;
+import io.pawl.domain.Command.AutoRotate;
 import io.pawl.domain.Command.Bootstrap;
 import io.pawl.domain.Command.ChangeLogins;
 import io.pawl.domain.Command.ChangeSecretIds;
@@ -14,8 +15,10 @@ import io.pawl.domain.Command.Noop;
 import io.pawl.domain.Command.PutPolicy;
 import io.pawl.domain.Command.Register;
 import io.pawl.domain.Command.RemoveMount;
+import io.pawl.domain.Command.Retire;
 import io.pawl.domain.Command.Rewrap;
 import io.pawl.domain.Command.Rotate;
+import io.pawl.domain.Command.ScheduleRotation;
 import io.pawl.domain.Command.SweepMount;
 import io.pawl.domain.Command.TuneMount;
 import io.pawl.domain.Command.Write;
@@ -61,6 +64,9 @@ import java.util.stream.Stream;
  * 10 logins     version u8 = 2 | change, see {@link LoginCodec}
  * 11 secret IDs version u8 = 2 | change, see {@link SecretIdCodec}
  * 12 transit    version u8 = 2 | change, see {@link TransitCodec}
+ * 13 retire     version u8 = 2 | dek_id u32
+ * 14 schedule   version u8 = 2 | period_ms u64
+ * 15 automatic  version u8 = 2 | dek_id u32 of the key to replace | rotate, with its opcode
  * </pre>
  *
  * <p>Decoding is strict. A decoder that skipped unknown bytes would let members diverge. Encoding a
@@ -82,6 +88,9 @@ public final class CommandCodec {
   private static final int CHANGE_LOGINS = 0x10;
   private static final int CHANGE_SECRET_IDS = 0x11;
   private static final int CHANGE_TRANSIT = 0x12;
+  private static final int RETIRE = 0x13;
+  private static final int SCHEDULE_ROTATION = 0x14;
+  private static final int AUTO_ROTATE = 0x15;
   private static final int REWRAP = 2;
 
   private CommandCodec() {}
@@ -123,6 +132,12 @@ public final class CommandCodec {
       sweep.keys().forEach(key -> write(out, key));
     } else if (command instanceof Noop) {
       out.u8(NOOP).u8(2);
+    } else if (command instanceof Retire retire) {
+      out.u8(RETIRE).u8(2).u32(retire.key().value());
+    } else if (command instanceof ScheduleRotation schedule) {
+      out.u8(SCHEDULE_ROTATION).u8(2).u64(schedule.period());
+    } else if (command instanceof AutoRotate auto) {
+      out.u8(AUTO_ROTATE).u8(2).u32(auto.replacing().value()).bytes(encode(auto.rotation()));
     } else if (command instanceof Rewrap rewrap) {
       writeHeader(out, CHANGE_KEYS, rewrap.createdAt());
       out.u8(REWRAP).u32(rewrap.keys().size());
@@ -167,6 +182,9 @@ public final class CommandCodec {
         yield new Noop();
       }
       case CHANGE_KEYS -> readKeyChange(in);
+      case RETIRE -> new Retire(readDekId(requireVersion2(in)));
+      case SCHEDULE_ROTATION -> new ScheduleRotation(requireVersion2(in).u64("period_ms"));
+      case AUTO_ROTATE -> new AutoRotate(readDekId(requireVersion2(in)), readRotation(in));
       case CHANGE_TOKENS -> new ChangeTokens(TokenCodec.read(requireVersion2(in)));
       case CHANGE_LOGINS -> new ChangeLogins(LoginCodec.read(requireVersion2(in)));
       case CHANGE_SECRET_IDS -> new ChangeSecretIds(SecretIdCodec.read(requireVersion2(in)));
@@ -220,6 +238,13 @@ public final class CommandCodec {
 
   static Bytes readBytes(ByteReader in) {
     return in.bytes(in.u32("length"), "bytes");
+  }
+
+  private static Rotate readRotation(ByteReader in) {
+    if (in.u8("opcode") == CHANGE_KEYS && readKeyChange(in) instanceof Rotate rotation) {
+      return rotation;
+    }
+    throw in.malformed(Sentinel.ENTRY_MALFORMED, "Expected a rotation.");
   }
 
   private static Command readKeyChange(ByteReader in) {

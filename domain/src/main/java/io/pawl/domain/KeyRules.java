@@ -2,6 +2,7 @@
 package io.pawl.domain;
 
 import com.google.common.collect.Lists;
+import io.pawl.domain.Command.AutoRotate;
 import io.pawl.domain.Command.Bootstrap;
 import io.pawl.domain.Command.Rewrap;
 import io.pawl.domain.Command.Rotate;
@@ -83,6 +84,38 @@ final class KeyRules {
     }
     state.keys().put(existing.rotatedTo(added));
     return register(state, List.of(id), List.of(command.proposer()), revision);
+  }
+
+  static StoredResult autoRotate(State state, AutoRotate command, long revision) {
+    Optional<DekId> active =
+        state.keys().ring().map(ring -> ring.active(command.rotation().purpose()).id());
+    return active.equals(Optional.of(command.replacing()))
+        ? rotate(state, command.rotation(), revision)
+        : Refusal.of(RefusalCode.KEY_ALREADY_ROTATED, command.replacing().value());
+  }
+
+  /** Idempotent. The key's writers stay in the registry, as a record of the nonces it has used. */
+  static StoredResult retire(State state, DekId id, long revision) {
+    KeyTable keys = state.keys();
+    Optional<KeyRing> ring = keys.ring().filter(it -> it.find(id).isPresent());
+    if (ring.isEmpty()) {
+      return keys.isRetired(id)
+          ? new Done(revision, 0)
+          : Refusal.of(RefusalCode.KEY_NOT_IN_RING, id.value());
+    }
+    if (id.equals(ring.get().activeStorage())) {
+      return Refusal.of(RefusalCode.STORAGE_KEY_ACTIVE, id.value());
+    }
+    if (id.equals(ring.get().activeRaft())) {
+      return Refusal.of(RefusalCode.RAFT_KEY_ACTIVE, id.value());
+    }
+    long ciphertexts = keys.ciphertextsUnder(id);
+    if (ciphertexts > 0) {
+      return Refusal.of(RefusalCode.KEY_HAS_CIPHERTEXTS, id.value(), ciphertexts);
+    }
+    keys.put(ring.get().without(id));
+    keys.markRetired(id, revision);
+    return new Done(revision, 0);
   }
 
   static StoredResult rewrap(State state, Rewrap command, long revision) {

@@ -166,8 +166,16 @@ public final class ValueTable {
             .items());
   }
 
-  private void addToCount(DekId dek, int delta) {
-    rows.add(new ByteWriter().bytes(COUNTS).u32(dek.value()).toBytes(), delta);
+  long envelopesUnder(DekId key) {
+    return rows.counter(countKey(key));
+  }
+
+  private void addToCount(DekId key, int delta) {
+    rows.add(countKey(key), delta);
+  }
+
+  private static Bytes countKey(DekId key) {
+    return new ByteWriter().bytes(COUNTS).u32(key.value()).toBytes();
   }
 
   private static Bytes envelopeKey(ValueName name, ValueVersion version) {

@@ -10,6 +10,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pawl.domain.Command.Register;
 import io.pawl.domain.access.Policy;
 import io.pawl.domain.access.Token;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.Purpose;
 import io.pawl.domain.mount.Mount;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -51,6 +53,9 @@ class FormatsPageTest {
     TestState state = TestState.bootstrapped();
     state.execute(new Register(TestState.registration(TestState.STORAGE, 1)));
     state.write(TestState.put("a".repeat(512)), TestState.put("b".repeat(512)));
+    state.execute(TestState.rotation(Purpose.RAFT, new DekId(9)));
+    state.execute(new Command.Retire(TestState.RAFT));
+    state.execute(new Command.ScheduleRotation(0));
     state.execute(new Command.PutPolicy(Policy.DEFAULT));
     state.execute(new Command.AddMount(new Mount("a/", 0, Mount.Type.KV2, Mount.Settings.UNSET)));
     state.execute(new Command.RemoveMount(Mount.DEFAULT.path()));

@@ -157,6 +157,19 @@ class StoredResultTest {
               new Rewrap(TIME, List.of(key(STORAGE), key(RAFT))));
       case REWRAP_DUPLICATE ->
           bootstrapped("0030", new Rewrap(TIME, List.of(key(STORAGE), withStorageBytes(RAFT))));
+      case KEY_NOT_IN_RING -> bootstrapped("0082 0000000000000009", new Command.Retire(NEXT));
+      case STORAGE_KEY_ACTIVE -> bootstrapped("0083 0000000000000007", new Command.Retire(STORAGE));
+      case RAFT_KEY_ACTIVE -> bootstrapped("0084 0000000000000008", new Command.Retire(RAFT));
+      case KEY_HAS_CIPHERTEXTS ->
+          bootstrapped(
+              "0085 0000000000000007 0000000000000001",
+              put(0),
+              rotation(Purpose.STORAGE, NEXT),
+              new Command.Retire(STORAGE));
+      case KEY_ALREADY_ROTATED ->
+          bootstrapped(
+              "0086 0000000000000008",
+              new Command.AutoRotate(RAFT, (Rotate) rotation(Purpose.STORAGE, NEXT)));
       case TOKEN_INVALID -> empty("003c", new ChangeTokens(new TokenChange.Use(TOKEN.digest(), 0)));
       case TOKEN_EXISTS -> empty("003d", TestState.create(TOKEN), TestState.create(TOKEN));
       case TOKEN_NOT_RENEWABLE ->

@@ -38,7 +38,7 @@ public enum RefusalCode {
       0,
       2,
       Sentinel.KEY_UNKNOWN,
-      "Node %016x cannot register under key %d, which this cluster did not generate."),
+      "Node %016x cannot register under key %d, which is unknown, retired or from a backup."),
   WRITER_KEY_NOT_ADDED(
       21,
       0,
@@ -148,7 +148,15 @@ public enum RefusalCode {
       "min_available_version (%d), min_decryption_version (%d), min_encryption_version (%d) and"
           + " latest_version (%d) must be in ascending order. min_encryption_version may be 0 until the key is trimmed."),
   TRANSIT_KEYS_FULL(
-      124, 0, 1, Sentinel.TRANSIT_KEYS_FULL, "The mount's keys would exceed %d bytes.");
+      124, 0, 1, Sentinel.TRANSIT_KEYS_FULL, "The mount's keys would exceed %d bytes."),
+
+  KEY_NOT_IN_RING(130, 0, 1, Sentinel.KEY_UNKNOWN, "Key %d is not in the key ring."),
+  STORAGE_KEY_ACTIVE(
+      131, 0, 1, Sentinel.KEY_ACTIVE, "Key %d is active. Run `pawl rotate --purpose storage`."),
+  RAFT_KEY_ACTIVE(
+      132, 0, 1, Sentinel.KEY_ACTIVE, "Key %d is active. Run `pawl rotate --purpose raft`."),
+  KEY_HAS_CIPHERTEXTS(133, 0, 2, Sentinel.KEY_IN_USE, "Key %d still encrypts %d ciphertexts."),
+  KEY_ALREADY_ROTATED(134, 0, 1, Sentinel.KEY_REPLACED, "Key %d is no longer active.");
 
   private static final ImmutableMap<Integer, RefusalCode> BY_CODE =
       Maps.uniqueIndex(Arrays.asList(values()), RefusalCode::code);

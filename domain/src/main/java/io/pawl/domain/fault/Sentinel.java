@@ -34,7 +34,7 @@ public enum Sentinel {
   EPOCH_EXHAUSTED(
       ExitClass.REGISTRATION_REFUSED,
       "This node has used all of its epochs under this key.",
-      "Run `pawl rotate`. Epochs restart at 0 under the new key."),
+      "The leader rotates such a key. If it has not, its server log says why."),
   OVERLOADED(
       ExitClass.REFUSED, "The node is overloaded.", "The request had no effect. Retry shortly."),
   CLIENT_DISCONNECTED(
@@ -428,13 +428,24 @@ public enum Sentinel {
       ExitClass.REFUSED,
       "A key has the wrong size.",
       "Let the cluster generate its keys. A DEK is 32 bytes long, and a wrapped DEK 1 to 4096."),
+  KEY_ACTIVE(
+      ExitClass.REFUSED, "An active key cannot be retired.", "Retire it after the rotation."),
+  KEY_IN_USE(
+      ExitClass.REFUSED,
+      "Stored values or transit keys are still encrypted under the key.",
+      "Retry when `pawl keys` shows no ciphertexts under it. If the count stops falling, the"
+          + " leader's server log says why."),
+  KEY_IN_LOG(
+      ExitClass.REFUSED,
+      "A member's log may still need the key.",
+      "Start or remove any member that `pawl members` shows as down, run `pawl compact`, and retry."),
   KEY_RING_FULL(
       ExitClass.REFUSED,
       "The key ring has reached the maximum number of keys.",
-      "Move to a new cluster for further rotations. This one keeps working with its current keys."),
+      "Retire old keys with `pawl keys retire`."),
   KEY_RING_CHANGED(
       ExitClass.REFUSED,
-      "A key was added during the KEK replacement. The request had no effect.",
+      "A key was added or retired during the KEK replacement. The request had no effect.",
       "Run `pawl kek replace` again."),
   KEY_RING_MALFORMED(
       ExitClass.INTEGRITY,
@@ -460,8 +471,8 @@ public enum Sentinel {
       "Start all members with the new KEK, then retry."),
   COMPACTION_INCOMPLETE(
       ExitClass.REFUSED,
-      "Some members have not compacted their logs, so they may still need an old KEK.",
-      "Start or repair those members, then run the command again. Keep the old KEK until it"
+      "Some members have not compacted their logs, so they may still hold old keys.",
+      "Start or repair those members, then run the command again. Keep an old KEK until it"
           + " succeeds."),
   KEK_REQUIRED(
       ExitClass.KEK,

@@ -16,8 +16,8 @@ import java.util.Set;
 
 /**
  * A cluster's data encryption keys, all wrapped with the same KEK: one active key per purpose, and
- * those that it has replaced. Keys are never removed and keep their id and purpose. Only replacing
- * the KEK changes their wrapped bytes.
+ * those that it has replaced. A key keeps its id and purpose until it is retired. Only replacing
+ * the KEK changes its wrapped bytes.
  *
  * @param keys in id order
  */
@@ -85,6 +85,12 @@ public record KeyRing(DekId activeStorage, DekId activeRaft, List<RingKey> keys)
         forStorage ? added.id() : activeStorage,
         forStorage ? activeRaft : added.id(),
         sorted(extended));
+  }
+
+  /** Returns this ring without a key, which must not be active. */
+  public KeyRing without(DekId id) {
+    return new KeyRing(
+        activeStorage, activeRaft, keys.stream().filter(key -> !key.id().equals(id)).toList());
   }
 
   /**

@@ -9,6 +9,7 @@ import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /** Holds a cluster's unwrapped keys, in memory only. Thread-safe, and lookups take no lock. */
@@ -73,6 +74,15 @@ public final class Keystore implements AutoCloseable {
       }
     }
     keys.put(binding.id(), new Dek(binding, dek.copy()));
+  }
+
+  public Set<DekId> ids() {
+    return Set.copyOf(keys.keySet());
+  }
+
+  /** Zeroes and forgets a key, if it has been added. */
+  public synchronized void remove(DekId id) {
+    Optional.ofNullable(keys.remove(id)).ifPresent(key -> key.secret().close());
   }
 
   /** Zeroes all keys. Later attempts to encrypt or decrypt fail. */

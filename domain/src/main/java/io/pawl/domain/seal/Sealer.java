@@ -4,6 +4,7 @@ package io.pawl.domain.seal;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.DekId;
 import io.pawl.domain.seal.Keystore.Dek;
 import io.pawl.domain.writer.Incarnation;
 import io.pawl.domain.writer.LocalEpoch;
@@ -53,6 +54,10 @@ public final class Sealer {
     this.keys = keys;
     this.nonces = nonces;
     this.salts = salts;
+  }
+
+  public DekId key() {
+    return nonces.dek();
   }
 
   /**

@@ -132,6 +132,13 @@ public class DomainArbitraries extends DomainContextBase {
         Tuple.of(1, unsupportedRotations()),
         Tuple.of(
             1,
+            rotations(presentIncarnations(), recorded())
+                .map(rotation -> new Command.AutoRotate(new DekId(7), (Rotate) rotation))),
+        Tuple.of(1, wrappedKeys().map(key -> new Command.Retire(key.id()))),
+        Tuple.of(
+            1, Arbitraries.of(0L, 3_600_000L, Long.MAX_VALUE).map(Command.ScheduleRotation::new)),
+        Tuple.of(
+            1,
             wrappedKeys()
                 .list()
                 .ofMinSize(2)

@@ -30,6 +30,8 @@ final class Coverage {
   /** Cases that neither a type nor a refusal code identifies. */
   enum Scenario {
     REGISTRATION_UNDER_INHERITED_KEY,
+    REGISTRATION_UNDER_RETIRED_KEY,
+    ROTATION_TO_RETIRED_ID,
     VERSION_EVICTED,
     VERSION_EXPIRED,
     VALUE_SWEPT,

@@ -142,6 +142,56 @@ final class KeyCommands {
     };
   }
 
+  /** Usually replaces the active key, as a leader does unless it has lost a race. */
+  static Arbitrary<Template<Command>> automaticRotations() {
+    return combine(rotations(), frequency(Tuple.of(3, false), Tuple.of(1, true)))
+        .as(
+            (template, isLate) ->
+                model -> {
+                  Rotate rotation = (Rotate) template.resolve(model);
+                  DekId replacing =
+                      model
+                          .keys
+                          .activeKey(rotation.purpose())
+                          .filter(id -> !isLate)
+                          .map(DekId::new)
+                          .orElse(existingKey(model, 0).id());
+                  return new Command.AutoRotate(replacing, rotation);
+                });
+  }
+
+  static Arbitrary<Template<Command>> schedules() {
+    return Arbitraries.of(0L, 3_600_000L)
+        .map(period -> Template.constant(new Command.ScheduleRotation(period)));
+  }
+
+  static Arbitrary<Template<Command>> retirements() {
+    Arbitrary<Template<DekId>> any =
+        Arbitraries.integers().between(0, 9).map(index -> model -> existingKey(model, index).id());
+    return frequencyOf(Tuple.of(3, any), Tuple.of(1, keyIds()))
+        .map(key -> model -> new Command.Retire(key.resolve(model)));
+  }
+
+  /** Replaces and retires the raft key, and then tries to use its id again. */
+  static List<Template<Command>> retirement() {
+    Template<Command> rotation =
+        rotation(NOW, Purpose.RAFT, Defect.NONE, model -> firstWriter(newKey(model, 1)));
+    Template<Command> retirement =
+        model -> new Command.Retire(model.keys.oldRaftKey().orElse(newKey(model, 1).id()));
+    Template<Command> registration = model -> new Register(firstWriter(existingKey(model, 0)));
+    Template<Command> reuse =
+        model -> {
+          WrappedKey key = wrap(existingKey(model, 0).id(), model);
+          return new Rotate(NOW, Rotate.Kind.ROTATE, Purpose.RAFT, key, firstWriter(key));
+        };
+    return List.of(rotation, retirement, registration, reuse);
+  }
+
+  private static Registration firstWriter(WrappedKey key) {
+    return new Registration(
+        key.id(), new NodeId(1), new LocalEpoch(0), new Incarnation.Present(1, 1));
+  }
+
   static Arbitrary<Template<Command>> rewraps() {
     return combine(defects(), frequency(Tuple.of(5, false), Tuple.of(1, true)))
         .as(KeyCommands::rewrap);
@@ -208,15 +258,15 @@ final class KeyCommands {
         Tuple.of(1, new Incarnation.Present(2, 1)));
   }
 
-  /** A key from the ring, or an arbitrary key before the bootstrap. */
+  /** A key that is or was in the ring, or an arbitrary key before the bootstrap. */
   private static WrappedKey existingKey(Model model, int index) {
-    List<WrappedKey> ring = model.keys.ring();
-    return ring.isEmpty() ? newKey(model, 2) : ring.get(index % ring.size());
+    List<WrappedKey> keys = model.keys.history();
+    return keys.isEmpty() ? newKey(model, 2) : keys.get(index % keys.size());
   }
 
   /** The n-th unused key. An odd multiplier scatters the ids over 32 bits without repeating one. */
   private static WrappedKey newKey(Model model, int n) {
-    long ordinal = (long) model.keys.ring().size() + n;
+    long ordinal = (long) model.keys.history().size() + n;
     return wrap(new DekId((ordinal * 0x9e37_79b1L) & 0xffff_ffffL), model);
   }
 

@@ -3,9 +3,11 @@ package io.pawl.domain.model;
 
 import static io.pawl.domain.model.Rejection.require;
 import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Sets;
+import io.pawl.domain.Command;
 import io.pawl.domain.Command.Bootstrap;
 import io.pawl.domain.Command.Rewrap;
 import io.pawl.domain.Command.Rotate;
@@ -33,13 +35,16 @@ import io.pawl.domain.writer.RegistrationOutcome.Inserted;
 import io.pawl.domain.writer.RegistrationOutcome.Replayed;
 import io.pawl.domain.writer.StoredRow;
 import io.pawl.domain.writer.WriterRow;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Specifies the key ring and the writer registry. The limit on the ring's size is left out, because
@@ -58,6 +63,8 @@ final class KeysModel {
   private final SortedMap<Long, Key> keys = new TreeMap<>();
   private final Map<Purpose, Long> active = new EnumMap<>(Purpose.class);
   private final Map<Slot, WriterRow> writers = new HashMap<>();
+  private final List<WrappedKey> retired = new ArrayList<>();
+  private long rotationPeriod;
 
   /** The ids of transit versions, and whether each was inherited from a backup. */
   private final Map<Long, Boolean> transitIds = new HashMap<>();
@@ -67,6 +74,27 @@ final class KeysModel {
     return keys.entrySet().stream()
         .map(key -> new WrappedKey(new DekId(key.getKey()), key.getValue().wrapped()))
         .toList();
+  }
+
+  /** Every key that has ever been in the ring, starting with the retired ones. */
+  List<WrappedKey> history() {
+    return Stream.concat(retired.stream(), ring().stream()).toList();
+  }
+
+  Optional<Long> activeKey(Purpose purpose) {
+    return Optional.ofNullable(active.get(purpose));
+  }
+
+  Optional<DekId> oldRaftKey() {
+    return keys.entrySet().stream()
+        .filter(
+            key -> key.getValue().purpose() == Purpose.RAFT && !active.containsValue(key.getKey()))
+        .map(key -> new DekId(key.getKey()))
+        .findFirst();
+  }
+
+  private boolean isRetired(DekId id) {
+    return retired.stream().anyMatch(key -> key.id().equals(id));
   }
 
   Optional<Long> activeStorageKey() {
@@ -81,7 +109,7 @@ final class KeysModel {
   }
 
   boolean isTaken(DekId id) {
-    return keys.containsKey(id.value()) || transitIds.containsKey(id.value());
+    return isRetired(id) || keys.containsKey(id.value()) || transitIds.containsKey(id.value());
   }
 
   void addTransitId(DekId id) throws Rejection {
@@ -108,6 +136,9 @@ final class KeysModel {
     boolean inherited = key != null && key.origin().isPresent();
     if (inherited) {
       Coverage.record(Scenario.REGISTRATION_UNDER_INHERITED_KEY);
+    }
+    if (isRetired(registration.dek())) {
+      Coverage.record(Scenario.REGISTRATION_UNDER_RETIRED_KEY);
     }
     boolean isOwn = key != null ? !inherited : !transitIds.getOrDefault(id, true);
     require(isOwn, RefusalCode.WRITER_KEY_UNKNOWN, registration.node().bits(), id);
@@ -169,12 +200,41 @@ final class KeysModel {
     require(subtag == 1, RefusalCode.ROTATION_UNSUPPORTED, subtag, key.id().value());
     require(!keys.isEmpty(), RefusalCode.NOT_BOOTSTRAPPED);
     requireDistinct(key, ring());
+    if (isRetired(key.id())) {
+      Coverage.record(Scenario.ROTATION_TO_RETIRED_ID);
+    }
     if (transitIds.containsKey(key.id().value())) {
       Coverage.record(Scenario.RING_KEY_WITH_TRANSIT_ID);
     }
     require(!isTaken(key.id()), RefusalCode.KEY_ID_IN_USE, key.id().value());
     registerAll(List.of(command.proposer()), List.of(key.id()));
     activate(key, command.purpose(), command.createdAt(), revision);
+  }
+
+  void rotate(Command.AutoRotate command, long revision) throws Rejection {
+    long replacing = command.replacing().value();
+    require(
+        activeKey(command.rotation().purpose()).equals(Optional.of(replacing)),
+        RefusalCode.KEY_ALREADY_ROTATED,
+        replacing);
+    rotate(command.rotation(), revision);
+  }
+
+  void schedule(long period) {
+    rotationPeriod = period;
+  }
+
+  void retire(DekId key, long ciphertexts) throws Rejection {
+    if (isRetired(key)) {
+      return;
+    }
+    long id = key.value();
+    require(keys.containsKey(id), RefusalCode.KEY_NOT_IN_RING, id);
+    require(
+        !activeKey(Purpose.STORAGE).equals(Optional.of(id)), RefusalCode.STORAGE_KEY_ACTIVE, id);
+    require(!activeKey(Purpose.RAFT).equals(Optional.of(id)), RefusalCode.RAFT_KEY_ACTIVE, id);
+    require(ciphertexts == 0, RefusalCode.KEY_HAS_CIPHERTEXTS, id, ciphertexts);
+    retired.add(new WrappedKey(key, requireNonNull(keys.remove(id)).wrapped()));
   }
 
   void rewrap(Rewrap command) throws Rejection {
@@ -269,6 +329,8 @@ final class KeysModel {
     }
     assertThat(storedKeys).as("keys").isEqualTo(keys);
     assertThat(storedActive).as("active keys").isEqualTo(active);
+    assertThat(state.keys().rotationPeriod()).as("rotation period").isEqualTo(rotationPeriod);
+    assertThat(Tables.rows(rows, "!retired|")).as("retired keys").hasSameSizeAs(retired);
     verifyWriters(state.writers());
     assertThat(Tables.rows(rows, "!encryption|writers|")).as("writer rows").hasSameSizeAs(writers);
     assertThat(Tables.rows(rows, "!writers|").size())
@@ -278,7 +340,8 @@ final class KeysModel {
 
   private void verifyWriters(WriterTable table) {
     Map<Slot, WriterRow> storedWriters = new HashMap<>();
-    for (long id : Sets.union(keys.keySet(), transitIds.keySet())) {
+    Set<Long> ringIds = history().stream().map(key -> key.id().value()).collect(toSet());
+    for (long id : Sets.union(ringIds, transitIds.keySet())) {
       List<StoredRow> rows = table.list(new DekId(id), Optional.empty()).items();
       int highestEpoch = rows.stream().mapToInt(it -> it.row().lastEpoch().value()).max().orElse(0);
       assertThat(table.summary(new DekId(id)))

@@ -90,7 +90,11 @@ final class Model {
     } catch (Rejection rejection) {
       Coverage.record(rejection.code());
       // The member re-encrypts the value and retries with the same id, which must still be unused.
-      return Set.of(RefusalCode.KEY_REPLACED, RefusalCode.NO_ACTIVE_KEY).contains(rejection.code())
+      return Set.of(
+                  RefusalCode.KEY_REPLACED,
+                  RefusalCode.NO_ACTIVE_KEY,
+                  RefusalCode.KEY_ALREADY_ROTATED)
+              .contains(rejection.code())
           ? rejection.toResult()
           : remember(id, rejection.toResult());
     }
@@ -130,6 +134,14 @@ final class Model {
       keys.rotate(rotate, next);
     } else if (command instanceof Command.Rewrap rewrap) {
       keys.rewrap(rewrap);
+    } else if (command instanceof Command.AutoRotate rotate) {
+      keys.rotate(rotate, next);
+    } else if (command instanceof Command.ScheduleRotation schedule) {
+      keys.schedule(schedule.period());
+    } else if (command instanceof Command.Retire retire) {
+      keys.retire(
+          retire.key(),
+          values.ciphertextsUnder(retire.key()) + transit.ciphertextsUnder(retire.key()));
     } else if (command instanceof Command.ChangeTokens change) {
       tokens.change(change.change());
     } else if (command instanceof Command.ChangeLogins change) {

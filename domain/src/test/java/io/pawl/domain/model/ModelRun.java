@@ -60,6 +60,7 @@ public final class ModelRun<S extends SystemUnderTest> {
         .withAction(2, appending(Arbitraries.just(Proposals.transitRemoval())))
         .withAction(1, appending(Arbitraries.just(Proposals.tooManyGenerations())))
         .withAction(2, appending(Arbitraries.just(Proposals.mountRemoval())))
+        .withAction(2, appending(Arbitraries.just(Proposals.keyRetirement())))
         .withAction(4, Action.just(step("retry everything", ModelRun::retryEverything)))
         .withAction(1, Action.just(step("restore", run -> run.restoreFromBackup(false))))
         .withAction(1, Action.just(step("restore with tokens", run -> run.restoreFromBackup(true))))

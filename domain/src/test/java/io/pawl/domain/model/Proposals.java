@@ -52,6 +52,10 @@ final class Proposals {
     return TokenCommands.tooManyGenerations().stream().map(Proposals::unguarded).toList();
   }
 
+  static List<Template<Proposal>> keyRetirement() {
+    return KeyCommands.retirement().stream().map(Proposals::unguarded).toList();
+  }
+
   static List<Template<Proposal>> mountRemoval() {
     return MountCommands.removal().stream().map(Proposals::unguarded).toList();
   }
@@ -73,6 +77,9 @@ final class Proposals {
             Tuple.of(4, MountCommands.changes()),
             Tuple.of(3, KeyCommands.rotations()),
             Tuple.of(2, KeyCommands.rewraps()),
+            Tuple.of(1, KeyCommands.automaticRotations()),
+            Tuple.of(1, KeyCommands.schedules()),
+            Tuple.of(3, KeyCommands.retirements()),
             Tuple.of(1, KeyCommands.bootstraps()),
             Tuple.of(1, Arbitraries.just(Template.constant(new Command.Noop()))));
     // Most commands need keys, so bootstraps are frequent until one has succeeded.

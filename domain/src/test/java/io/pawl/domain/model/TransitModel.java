@@ -205,6 +205,10 @@ final class TransitModel {
         .forEach(this::remove);
   }
 
+  long ciphertextsUnder(DekId key) {
+    return versions.stream().filter(each -> storageKey(each) == key.value()).count();
+  }
+
   private static long storageKey(TransitVersion version) {
     return FakeEnvelope.key(version.material().envelope());
   }
@@ -223,7 +227,7 @@ final class TransitModel {
       DekId id = key.id();
       assertThat(stored.envelopesUnder(id))
           .as("transit versions under key %s", id)
-          .isEqualTo(versions.stream().filter(each -> storageKey(each) == id.value()).count());
+          .isEqualTo(ciphertextsUnder(id));
     }
     assertThat(Tables.rows(rows, "!transit-bytes|")).as("sizes").isEqualTo(expectedSizes(rows));
   }

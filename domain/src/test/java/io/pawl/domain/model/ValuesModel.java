@@ -27,6 +27,7 @@ import io.pawl.domain.value.ValueSettings;
 import io.pawl.domain.value.ValueVersion;
 import io.pawl.domain.wire.Bytes;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -349,17 +350,25 @@ final class ValuesModel {
     assertThat(storedValues(state)).as("values").isEqualTo(values);
     assertThat(storedEvents(state)).as("change events").isEqualTo(events);
 
-    List<DekId> keysInUse =
-        values.values().stream()
-            .flatMap(value -> value.versions().stream())
-            .filter(version -> version.ciphertext().isPresent())
-            .map(version -> new DekId(version.key()))
-            .toList();
+    List<DekId> keysInUse = keysInUse();
     assertThat(ciphertextRows).as("ciphertext rows").isEqualTo(keysInUse.size());
     assertThat(state.values().versionsByKey())
         .as("ciphertexts per key")
         .isEqualTo(
             keysInUse.stream().collect(Collectors.groupingBy(key -> key, Collectors.counting())));
+  }
+
+  long ciphertextsUnder(DekId key) {
+    return Collections.frequency(keysInUse(), key);
+  }
+
+  /** The key of each ciphertext. */
+  private List<DekId> keysInUse() {
+    return values.values().stream()
+        .flatMap(value -> value.versions().stream())
+        .filter(version -> version.ciphertext().isPresent())
+        .map(version -> new DekId(version.key()))
+        .toList();
   }
 
   private static Map<ValueName, Value> storedValues(State state) {

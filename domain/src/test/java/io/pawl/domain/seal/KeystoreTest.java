@@ -43,6 +43,17 @@ class KeystoreTest {
   }
 
   @Test
+  void a_removed_key_is_zeroed_and_unknown() {
+    keys.add(BINDING, secret(1));
+    SecretBytes stored = keys.get(DEK).secret();
+
+    keys.remove(DEK);
+
+    assertThat(stored).matches(secret(0)::isSameAs, "is zeroed");
+    assertThat(keys.ids()).isEmpty();
+  }
+
+  @Test
   void a_keystore_copies_its_keys_and_zeroes_them_on_close() {
     try (SecretBytes original = secret(1)) {
       keys.add(BINDING, original);
