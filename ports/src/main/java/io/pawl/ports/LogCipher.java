@@ -2,6 +2,7 @@
 package io.pawl.ports;
 
 import io.pawl.domain.Proposal;
+import io.pawl.domain.key.DekId;
 import io.pawl.domain.seal.Envelope;
 import java.util.List;
 import java.util.function.BinaryOperator;
@@ -43,11 +44,16 @@ public interface LogCipher extends EnvelopeCipher {
   BinaryOperator<byte[]> mac(List<Proposal> entry);
 
   /**
-   * Authenticates one of Raft's configuration entries, under a key that every member has.
+   * Authenticates one of Raft's configuration entries, under the newest key that this member has.
    *
    * @param context the entry
    * @return an envelope that {@link #open} accepts with this context only
    * @throws io.pawl.domain.fault.Fault if this member cannot unwrap the key
    */
   byte[] macConfiguration(byte[] context);
+
+  /**
+   * Whether {@link #open} accepts this key: an entry so far has added it, and none has retired it.
+   */
+  boolean accepts(DekId key);
 }

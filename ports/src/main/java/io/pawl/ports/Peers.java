@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports;
 
+import io.pawl.domain.key.DekId;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -17,4 +18,7 @@ public interface Peers {
 
   /** Makes a member {@linkplain ReplicatedLog#compact compact} its log, which can take minutes. */
   CompletableFuture<?> compact(Member member);
+
+  /** Asks whether a member's log needs a key, or may come to need it. This can take a minute. */
+  CompletableFuture<Boolean> needsKey(Member member, DekId key);
 }

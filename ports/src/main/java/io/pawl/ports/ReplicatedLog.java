@@ -5,6 +5,7 @@ import io.pawl.domain.LogPosition;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.Result;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.DekId;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -76,9 +77,16 @@ public interface ReplicatedLog extends AutoCloseable {
 
   /**
    * Replaces all of this member's entries and snapshots with one new snapshot, and makes its store
-   * durable. Blocks until the old files are gone. Requires a quorum.
+   * durable. Blocks until the old files are gone. Requires a quorum. On the leader, it also commits
+   * the configuration again, under the newest key.
    */
   void compact();
+
+  /**
+   * Whether this member needs a key to authenticate its stored entries or its configuration. Blocks
+   * while it reads them.
+   */
+  boolean needsKey(DekId key);
 
   /**
    * Stops replicating, without changing the membership. Pending proposals complete with {@link

@@ -223,4 +223,9 @@ final class LocalLeader implements Leader {
   public CompletableFuture<Void> remove(String id) {
     return CompletableFuture.runAsync(() -> changes.remove(id), Runnable::run);
   }
+
+  /** Blocks until the configuration has been committed again, or the attempt has failed. */
+  void renewConfiguration() {
+    var unused = changes.renew().join();
+  }
 }

@@ -45,29 +45,29 @@ final class LogAuthenticator implements LogVisitor {
     this.onEntry = onEntry;
   }
 
-  /**
-   * Leaves an unreadable tail to {@link StoredLog#truncateTornWrite}, which must follow.
-   *
-   * @param withConfigurationFile whether to authenticate {@link StoredLog#configurationFile} too
-   */
-  static AuthenticatedHistory check(
-      Path groupDirectory, LogCipher cipher, boolean withConfigurationFile) throws IOException {
+  /** Leaves an unreadable tail to {@link StoredLog#truncateTornWrite}, which must follow. */
+  static AuthenticatedHistory check(Path groupDirectory, LogCipher cipher) throws IOException {
     LogAuthenticator log =
         new LogAuthenticator(groupDirectory, cipher, true, (position, entry) -> {});
     if (Files.isDirectory(groupDirectory.resolve(StoredLog.SEGMENT_DIRECTORY))) {
       log.run();
     }
-    if (withConfigurationFile) {
-      log.checkConfigurationFile();
-    }
+    log.checkConfigurationFile();
     return log.history;
   }
 
+  /**
+   * Discards a configuration under a key that this member lacks. It arrives with the first chunk of
+   * a snapshot, and the key with the last, so the leader will send both again. A forger gains
+   * nothing by this, because the file can just as well be deleted.
+   */
   private void checkConfigurationFile() throws IOException {
     StoredLog log = new StoredLog(directory);
     try {
       Optional<StoredEntry> entry = log.readConfiguration();
-      if (entry.isPresent()) {
+      if (entry.flatMap(StoredEntry::requiredKey).filter(key -> !cipher.accepts(key)).isPresent()) {
+        Files.delete(log.configurationFile());
+      } else if (entry.isPresent()) {
         var unused = entry.get().open(group, cipher);
         history.addConfiguration(entry.get());
       }

@@ -48,6 +48,7 @@ final class MembershipChanges {
   private static final long QUORUM_TIMEOUT_MILLIS = 1_000;
 
   private static final long TRANSFER_TIMEOUT_MILLIS = 3_000;
+  private static final long RENEWAL_TIMEOUT_SECONDS = 10;
 
   private final RaftServer server;
   private final RaftServer.Division division;
@@ -73,7 +74,10 @@ final class MembershipChanges {
    */
   synchronized long join(Member node, boolean wasMember) {
     List<RaftPeer> current = stableMembers();
-    RaftPeer joining = RatisSettings.peer(node);
+    RaftPeer joining =
+        RaftPeer.newBuilder(RatisSettings.peer(node))
+            .setPriority(current.get(0).getPriority())
+            .build();
     for (RaftPeer existing : current) {
       if (existing.getId().equals(joining.getId())) {
         if (!hasSameAddresses(existing, joining)) {
@@ -135,6 +139,16 @@ final class MembershipChanges {
       throw transferLeadership(remaining);
     }
     throw startChange(current, remaining);
+  }
+
+  /**
+   * Commits the same members again. Every member keeps its configuration indefinitely, so only a
+   * new entry ends its dependence on the key of the old entry's MAC.
+   */
+  synchronized CompletableFuture<?> renew() {
+    List<RaftPeer> current = stableMembers();
+    submit(current, withAddresses(current, current.get(0)));
+    return pending.copy().completeOnTimeout(null, RENEWAL_TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
 
   /**
@@ -238,6 +252,11 @@ final class MembershipChanges {
         "Changing the membership from [{}] to [{}].",
         names(current, any -> true),
         names(next, any -> true));
+    submit(current, next);
+    return changeInProgress(current);
+  }
+
+  private void submit(List<RaftPeer> current, List<RaftPeer> next) {
     try {
       pending =
           server.setConfigurationAsync(
@@ -254,7 +273,6 @@ final class MembershipChanges {
     } catch (IOException e) {
       LOG.info("Could not start the membership change.", e);
     }
-    return changeInProgress(current);
   }
 
   /**

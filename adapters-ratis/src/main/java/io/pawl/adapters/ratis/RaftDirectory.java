@@ -123,13 +123,7 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
     syncAll(directory.resolve(StoredLog.SEGMENT_DIRECTORY));
     syncAll(new SnapshotDirectory(directory).path());
     readSnapshotIfAhead(applier);
-    boolean hasState = applier.applied().index() > 0;
-    AuthenticatedHistory history = LogAuthenticator.check(directory, cipher, hasState);
-    if (!hasState) {
-      // The file repeats an entry of the log, or came with a snapshot that never arrived in full.
-      // In that case, this member has no key to authenticate it with.
-      Files.deleteIfExists(new StoredLog(directory).configurationFile());
-    }
+    AuthenticatedHistory history = LogAuthenticator.check(directory, cipher);
     if (!isLogEmpty()) {
       repairTail(Math.max(firstIndex - 1, history.lastIndex()), applied);
     }

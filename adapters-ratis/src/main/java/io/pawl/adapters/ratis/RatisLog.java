@@ -6,12 +6,14 @@ import com.google.common.primitives.Ints;
 import io.pawl.adapters.ratis.patched.LogHook;
 import io.pawl.adapters.ratis.patched.PatchedRpc;
 import io.pawl.adapters.ratis.patched.ReadConfirmation;
+import io.pawl.adapters.ratis.stored.StoredLog;
 import io.pawl.domain.LogPosition;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.Result;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.key.DekId;
 import io.pawl.ports.Applier;
 import io.pawl.ports.LogCipher;
 import io.pawl.ports.Member;
@@ -321,7 +323,15 @@ public final class RatisLog implements ReplicatedLog {
 
   @Override
   public synchronized void compact() {
+    if (local.isReady()) {
+      local.renewConfiguration();
+    }
     new LogCompactor(this, division.getRaftLog(), groupDirectory).compact();
+  }
+
+  @Override
+  public boolean needsKey(DekId key) {
+    return RequiredKeys.of(new StoredLog(groupDirectory)).contains(key);
   }
 
   private CompletableFuture<?> purge() {

@@ -7,6 +7,7 @@ import io.pawl.domain.Command;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.DekId;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.ports.LogCipher;
 import java.nio.ByteBuffer;
@@ -43,6 +44,11 @@ final class FakeCipher implements LogCipher {
   @Override
   public byte[] macConfiguration(byte[] context) {
     return seal(new byte[0], context);
+  }
+
+  @Override
+  public boolean accepts(DekId key) {
+    return key.value() == 7;
   }
 
   @Override

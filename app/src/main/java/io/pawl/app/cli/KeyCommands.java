@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli;
 
+import static java.util.Objects.requireNonNull;
+
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.TextTable;
 import io.pawl.app.client.KeyApi;
@@ -8,6 +10,7 @@ import io.pawl.app.client.PawlClient;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyState;
 import io.pawl.domain.key.Purpose;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -15,6 +18,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** Commands that manage data encryption keys and list the writers registered under them. */
 final class KeyCommands {
@@ -22,8 +26,9 @@ final class KeyCommands {
 
   @Command(
       description =
-          "List the data encryption keys (DEKs), with their ciphertext and writer counts.",
-      footer = "pawl keys")
+          "List the data encryption keys (DEKs), the rotation schedule and re-encryption progress.",
+      footer = "pawl keys",
+      subcommands = KeyCommands.Retire.class)
   static final class Keys extends ClusterCommand {
 
     private record ListedKey(
@@ -51,13 +56,20 @@ final class KeyCommands {
 
     private record ActiveKeys(@Nullable Long storage, @Nullable Long raft) {}
 
-    private record KeyList(String clusterId, ActiveKeys active, List<ListedKey> keys) {
+    private record KeyList(
+        String clusterId,
+        ActiveKeys active,
+        List<ListedKey> keys,
+        long rotationPeriodSeconds,
+        long leftToReencrypt) {
       private static KeyList of(KeyApi.KeyList response) {
         List<ListedKey> keys = response.keys().stream().map(ListedKey::of).toList();
         return new KeyList(
             response.cluster(),
             new ActiveKeys(active(keys, Purpose.STORAGE), active(keys, Purpose.RAFT)),
-            keys);
+            keys,
+            response.schedule().periodSeconds(),
+            response.leftToReencrypt());
       }
 
       private static @Nullable Long active(List<ListedKey> keys, Purpose purpose) {
@@ -70,6 +82,11 @@ final class KeyCommands {
 
       @Override
       public String toString() {
+        return "%s\n%s\nleft to re-encrypt: %s"
+            .formatted(table(), new Schedule(rotationPeriodSeconds), leftToReencrypt);
+      }
+
+      private String table() {
         return TextTable.format(
             "KEY, PURPOSE, STATE, CREATED, CIPHERTEXTS, WRITERS, EPOCHS LEFT",
             keys,
@@ -91,20 +108,81 @@ final class KeyCommands {
     }
   }
 
+  private record Schedule(long rotationPeriodSeconds) {
+    @Override
+    public String toString() {
+      return rotationPeriodSeconds == 0
+          ? "scheduled rotation: off"
+          : "scheduled rotation: every "
+              + TimeArguments.format(Duration.ofSeconds(rotationPeriodSeconds));
+    }
+  }
+
+  @Command(
+      name = "retire",
+      description = {
+        "Destroy a key that nothing needs any more.",
+        "Every member then compacts its log, so that no snapshot contains the key. Earlier backups"
+            + " still do. This command is idempotent."
+      },
+      footer = "pawl keys retire 1926352102")
+  static final class Retire extends ClusterCommand {
+    @Parameters(paramLabel = "KEY_ID", description = "Key to retire, as shown by `pawl keys`.")
+    private long id;
+
+    private record Retired(long id, List<String> members) {
+      @Override
+      public String toString() {
+        return "retired: key %s, removed from %s".formatted(id, String.join(", ", members));
+      }
+    }
+
+    @Override
+    protected Stream<Retired> run(PawlClient pawl, Console console) {
+      pawl.retireKey(parseArgument(() -> new DekId(id)));
+      return Stream.of(new Retired(id, pawl.cluster().compact().members()));
+    }
+  }
+
   @Command(
       description = {
-        "Generate a new data encryption key and make it the active key.",
-        "Old keys are retained to decrypt existing data; see `pawl rewrite`. This command is not"
-            + " idempotent: every run generates another key."
+        "Replace every member's log entries and snapshots with one new snapshot.",
+        "Afterwards, no log needs a raft key that was replaced before."
+      },
+      footer = "pawl compact")
+  static final class Compact extends ClusterCommand {
+    private record Compacted(List<String> members) {
+      @Override
+      public String toString() {
+        return "compacted: " + String.join(", ", members);
+      }
+    }
+
+    @Override
+    protected Stream<Compacted> run(PawlClient pawl, Console console) {
+      return Stream.of(new Compacted(pawl.cluster().compact().members()));
+    }
+  }
+
+  @Command(
+      description = {
+        "Generate a new data encryption key and make it the active key, now or on a schedule.",
+        "The cluster then re-encrypts its data in the background; see `pawl keys`. With --purpose,"
+            + " every run generates another key."
       },
       footer = "pawl rotate --purpose storage")
   static final class Rotate extends ClusterCommand {
     @Option(
         names = "--purpose",
-        required = true,
         paramLabel = "storage|raft",
-        description = "Key to rotate: storage for values, raft for the log and snapshots.")
-    private Purpose purpose = Purpose.STORAGE;
+        description = "Key to rotate now: storage for values and transit keys, raft for the log.")
+    private @Nullable Purpose purpose;
+
+    @Option(
+        names = "--every",
+        paramLabel = "DURATION|off",
+        description = "Rotate both keys whenever they reach this age, such as 30d. At least 1h.")
+    private @Nullable String every;
 
     private record NewKey(long id, Purpose purpose) {}
 
@@ -116,44 +194,29 @@ final class KeyCommands {
     }
 
     @Override
-    protected Stream<Rotated> run(PawlClient pawl, Console console) {
-      KeyApi.RotateResponse rotated = pawl.rotateKey(purpose);
-      return Stream.of(
-          new Rotated("accepted", rotated.revision(), List.of(new NewKey(rotated.key(), purpose))));
-    }
-  }
-
-  @Command(
-      description = {
-        "Re-encrypt values that still use an old key with the active key.",
-        "It is safe to interrupt this command and run it again."
-      },
-      footer = "pawl rewrite")
-  static final class Rewrite extends ClusterCommand {
-    private record Rewritten(long rewritten, long left, List<String> damaged) {
-      @Override
-      public String toString() {
-        return "rewritten: %s, left: %s%s"
-            .formatted(
-                rewritten,
-                left,
-                damaged.isEmpty() ? "" : ", damaged: " + String.join(", ", damaged));
+    void checkUsage() {
+      if ((purpose == null) == (every == null)) {
+        throw usageError("Pass either --purpose or --every.");
       }
     }
 
     @Override
-    protected Stream<Rewritten> run(PawlClient pawl, Console console) {
-      List<KeyApi.ReencryptResponse> batches = pawl.reencryptValues().toList();
-      long left =
-          pawl.keys().keys().stream()
-              .filter(key -> key.state() == KeyState.OLD)
-              .mapToLong(KeyApi.Key::versions)
-              .sum();
+    protected Stream<? extends Record> run(PawlClient pawl, Console console) {
+      if (purpose == null) {
+        return Stream.of(schedule(pawl, requireNonNull(every)));
+      }
+      KeyApi.RotateResponse rotated = pawl.rotateKey(purpose);
       return Stream.of(
-          new Rewritten(
-              batches.stream().mapToLong(KeyApi.ReencryptResponse::reencrypted).sum(),
-              left,
-              batches.stream().flatMap(batch -> batch.damaged().stream()).distinct().toList()));
+          new Rotated("accepted", rotated.revision(), List.of(new NewKey(rotated.key(), purpose))));
+    }
+
+    private Schedule schedule(PawlClient pawl, String text) {
+      Duration period =
+          text.equals("off")
+              ? Duration.ZERO
+              : parseArgument(() -> TimeArguments.parseDuration(text));
+      pawl.scheduleRotation(period);
+      return new Schedule(period.toSeconds());
     }
   }
 

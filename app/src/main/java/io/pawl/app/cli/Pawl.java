@@ -67,7 +67,7 @@ public final class Pawl extends PawlCommand {
           .put("recover", MemberCommands.Recover.class)
           .put("keys", KeyCommands.Keys.class)
           .put("rotate", KeyCommands.Rotate.class)
-          .put("rewrite", KeyCommands.Rewrite.class)
+          .put("compact", KeyCommands.Compact.class)
           .put("writers", KeyCommands.Writers.class)
           .put("demo", NodeCommands.RunDemo.class)
           .put("dev", NodeCommands.Dev.class)

@@ -3,6 +3,7 @@ package io.pawl.app.cli;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import com.google.common.base.Ascii;
 import com.google.common.primitives.Doubles;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,6 +22,13 @@ final class TimeArguments {
         "Invalid duration '%s'. Examples: 15m, 12h, 30d.",
         text);
     return Duration.parse((text.endsWith("d") ? "P" : "PT") + text);
+  }
+
+  /** Formats a duration as whole days if possible, and otherwise like {@code 1h30m}. */
+  static String format(Duration duration) {
+    return duration.equals(Duration.ofDays(duration.toDays()))
+        ? duration.toDays() + "d"
+        : Ascii.toLowerCase(duration.toString().substring("PT".length()));
   }
 
   /**

@@ -129,7 +129,8 @@ public final class Demo {
 
   private void rotateKey() {
     run("", "rotated: ", "rotate", "--purpose", "storage");
-    run("", "left: 0", "rewrite");
+    cluster.awaitReencryption();
+    run("", "left to re-encrypt: 0", "keys");
     verifyValues();
     transcript.endStep("The storage key is rotated, and every value is re-encrypted.");
   }

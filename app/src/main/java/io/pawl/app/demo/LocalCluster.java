@@ -30,6 +30,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -106,13 +108,18 @@ public final class LocalCluster implements AutoCloseable {
 
   /** Waits until every node is a member and has applied the same entries. */
   void awaitConvergence() {
+    await(client -> client.cluster().members(), this::hasConverged);
+  }
+
+  void awaitReencryption() {
+    await(PawlClient::keys, keys -> keys.leftToReencrypt() == 0);
+  }
+
+  private <T> void await(Function<PawlClient, T> query, Predicate<T> isDone) {
     try (PawlClient client = connect()) {
       Stopwatch elapsed = Stopwatch.createStarted();
-      for (List<ClusterApi.Member> members = client.cluster().members();
-          !hasConverged(members);
-          members = client.cluster().members()) {
-        checkState(
-            elapsed.elapsed().compareTo(TIMEOUT) < 0, "The members did not converge: %s", members);
+      for (T status = query.apply(client); !isDone.test(status); status = query.apply(client)) {
+        checkState(elapsed.elapsed().compareTo(TIMEOUT) < 0, "Timed out at: %s", status);
         Uninterruptibles.sleepUninterruptibly(PAUSE);
       }
     }

@@ -8,6 +8,7 @@ import io.pawl.app.client.Failures;
 import io.pawl.app.client.KeyApi;
 import io.pawl.app.json.Json;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.KeyRingCodec;
 import io.pawl.ports.Member;
@@ -36,6 +37,7 @@ public final class HttpPeers implements Peers {
   /** For requests that make the other node contact further members. */
   private static final Duration CLUSTER_TIMEOUT = Duration.ofSeconds(5);
 
+  private static final Duration LOG_SCAN_TIMEOUT = Duration.ofMinutes(1);
   private static final Duration COMPACTION_TIMEOUT = Duration.ofMinutes(30);
 
   private final String scheme;
@@ -91,6 +93,14 @@ public final class HttpPeers implements Peers {
     return send(
         to(member.http(), target, COMPACTION_TIMEOUT).POST(BodyPublishers.noBody()),
         ClusterApi.Compacted.class);
+  }
+
+  @Override
+  public CompletableFuture<Boolean> needsKey(Member member, DekId key) {
+    String target =
+        "/v1/keys/needed?key=" + key + "&member=" + URLEncoder.encode(member.id(), UTF_8);
+    return send(to(member.http(), target, LOG_SCAN_TIMEOUT), KeyApi.Needed.class)
+        .thenApply(KeyApi.Needed::needed);
   }
 
   public CompletableFuture<ClusterApi.MemberList> members(String address) {

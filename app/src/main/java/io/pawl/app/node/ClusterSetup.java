@@ -10,6 +10,7 @@ import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.service.cluster.InitService;
 import io.pawl.app.service.keys.Keys;
 import io.pawl.app.service.keys.RaftCipher;
+import io.pawl.domain.KeyTable;
 import io.pawl.domain.State;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
@@ -204,7 +205,8 @@ record ClusterSetup(NodeResources node, Supervisor supervisor) implements InitSe
         replay.readSnapshot(directory.backup());
       }
       Files.deleteIfExists(directory.backup());
-      RaftCipher cipher = new RaftCipher(keys, () -> new State(replayed).keys().ring());
+      KeyTable table = new State(replayed).keys();
+      RaftCipher cipher = new RaftCipher(keys, table::ring, table::isRetired);
       try {
         RatisLog.replay(directory.log(member), member.clusterId(), replay, cipher);
       } catch (Fault fault) {

@@ -30,6 +30,12 @@ import io.pawl.app.service.auth.LoginService;
 import io.pawl.app.service.auth.PolicyService;
 import io.pawl.app.service.auth.RoleService;
 import io.pawl.app.service.auth.TokenService;
+import io.pawl.app.service.background.Job;
+import io.pawl.app.service.background.LeaderLoop;
+import io.pawl.app.service.background.Reencryption;
+import io.pawl.app.service.background.RingRotation;
+import io.pawl.app.service.background.Sweeper;
+import io.pawl.app.service.background.TransitRotation;
 import io.pawl.app.service.cluster.BackupService;
 import io.pawl.app.service.cluster.ClusterView;
 import io.pawl.app.service.cluster.CompactionService;
@@ -38,11 +44,11 @@ import io.pawl.app.service.cluster.InitService;
 import io.pawl.app.service.cluster.MembershipService;
 import io.pawl.app.service.cluster.SingleFlight;
 import io.pawl.app.service.cluster.StatusService;
-import io.pawl.app.service.cluster.Sweeper;
 import io.pawl.app.service.keys.KeyService;
 import io.pawl.app.service.keys.Keys;
 import io.pawl.app.service.keys.MemberRegistry;
 import io.pawl.app.service.keys.RaftCipher;
+import io.pawl.app.service.keys.RetirementService;
 import io.pawl.app.service.keys.WriterService;
 import io.pawl.app.service.keys.WriterSessions;
 import io.pawl.app.service.mounts.MountService;
@@ -50,13 +56,13 @@ import io.pawl.app.service.transit.TransitCipher;
 import io.pawl.app.service.transit.TransitKeyService;
 import io.pawl.app.service.transit.TransitService;
 import io.pawl.app.service.values.ChangeHub;
-import io.pawl.app.service.values.Reencryption;
 import io.pawl.app.service.values.ValueCipher;
 import io.pawl.app.service.values.ValueReads;
 import io.pawl.app.service.values.ValueWrites;
 import io.pawl.domain.State;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.ports.DiskSpace;
@@ -83,7 +89,8 @@ final class Replica implements AutoCloseable {
   private static final Duration KEY_CHECK_INTERVAL = Duration.ofMillis(100);
   private static final Duration DISK_CHECK_INTERVAL = Duration.ofMillis(100);
   private static final Duration DISK_SURVEY_INTERVAL = Duration.ofMillis(500);
-  private static final Duration SWEEP_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration JOB_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration TRANSIT_ROTATION_INTERVAL = Duration.ofMinutes(1);
   private static final Duration SPOOL_CHECK_INTERVAL = Duration.ofMinutes(1);
   private static final Duration ADDRESS_CHECK_INTERVAL = Duration.ofSeconds(1);
 
@@ -103,6 +110,8 @@ final class Replica implements AutoCloseable {
   private final ReplicatedLog log;
   private final MemberRegistry registry;
   private final WriterSessions sessions;
+  private final ValueCipher cipher;
+  private final TransitCipher transit;
   private final ClusterView cluster;
 
   /** The last failure of {@link #maintainKeys}, so that it is logged only once. */
@@ -144,7 +153,7 @@ final class Replica implements AutoCloseable {
     diskSpace = Suppliers.memoizeWithExpiration(node::diskSpace, DISK_CHECK_INTERVAL);
     disk = new DiskReserve(self.node(), diskSpace);
     applier = new StoreApplier(identity.clusterId(), store, keys::find, diskSpace.get().floor());
-    raftCipher = new RaftCipher(keys, this::ring);
+    raftCipher = new RaftCipher(keys, this::ring, this::isRetired);
     boolean bootstraps = mayBootstrap();
     if (bootstraps && ring().isEmpty()) {
       raftCipher.offer(node.keyGenerator(keys).bootstrap(new State(store)));
@@ -164,12 +173,20 @@ final class Replica implements AutoCloseable {
     registry = new MemberRegistry(log, applier.readableState(), node.environment().entropy());
     sessions =
         new WriterSessions(self.name(), keys.keystore(), registry, node.environment().entropy());
+    cipher = new ValueCipher(keys, sessions);
+    transit = new TransitCipher(cipher, node.environment().entropy());
     cluster = new ClusterView(log, node.peers(), this::status, applier::digestAt);
     closeables.add(node.scheduler().repeat(this::maintainKeys, KEY_CHECK_INTERVAL));
     closeables.add(node.scheduler().repeat(this::surveyDisks, DISK_SURVEY_INTERVAL));
-    Sweeper sweeper =
-        new Sweeper(log, applier.readableState(), node.scheduler(), node.environment().entropy());
-    closeables.add(node.scheduler().repeat(sweeper::start, SWEEP_INTERVAL));
+    schedule(new Sweeper(), JOB_INTERVAL);
+    schedule(new RingRotation(node.keyGenerator(keys)), JOB_INTERVAL);
+    schedule(new Reencryption(cipher), JOB_INTERVAL);
+    schedule(new TransitRotation(cipher, transit), TRANSIT_ROTATION_INTERVAL);
+  }
+
+  private void schedule(Job job, Duration interval) {
+    LeaderLoop loop = new LeaderLoop(job, node.environment().with(log, applier.readableState()));
+    closeables.add(node.scheduler().repeat(loop::start, interval));
   }
 
   /**
@@ -214,8 +231,7 @@ final class Replica implements AutoCloseable {
 
   private Services services() {
     Environment environment = node.environment();
-    ValueCipher cipher = new ValueCipher(keys, sessions);
-    TransitCipher transit = new TransitCipher(cipher, environment.entropy());
+
     ChangeHub changes =
         new ChangeHub(applier.readableState(), applier::nextCommit, log, environment.scheduler());
     ValueReads reads = new ValueReads(cipher, changes);
@@ -227,10 +243,10 @@ final class Replica implements AutoCloseable {
     return new Services(
         reads,
         new ValueWrites(cipher, reads),
-        new Reencryption(cipher),
         new TransitService(transit, environment.entropy()),
         new TransitKeyService(transit),
         new KeyService(node.keyGenerator(keys), cluster),
+        new RetirementService(cluster, raftCipher::sealsUnder),
         new WriterService(),
         tokens,
         new AccessService(),
@@ -306,6 +322,7 @@ final class Replica implements AutoCloseable {
       Optional<KeyRing> ring = ring();
       if (ring.isPresent()) {
         keys.refresh(ring.get());
+        destroyRetiredKeys(ring.get());
         raftCipher.sealUnder(ring.get().activeRaft(), sessions).join();
       }
     } catch (RuntimeException e) {
@@ -316,6 +333,21 @@ final class Replica implements AutoCloseable {
         LOG.warn("Cannot start using the cluster's latest keys. The node will retry.", e);
       }
     }
+  }
+
+  /** A key that is missing from the ring may also belong to an entry that has yet to be applied. */
+  private void destroyRetiredKeys(KeyRing ring) {
+    for (DekId id : keys.keystore().ids()) {
+      if (ring.find(id).isEmpty() && isRetired(id)) {
+        keys.keystore().remove(id);
+        sessions.forget(id);
+        LOG.info("Key {} has been retired, and is no longer in memory.", id);
+      }
+    }
+  }
+
+  private boolean isRetired(DekId id) {
+    return new State(store).keys().isRetired(id);
   }
 
   private Optional<KeyRing> ring() {

@@ -13,11 +13,11 @@ import io.pawl.app.service.cluster.CompactionService;
 import io.pawl.app.service.cluster.MembershipService;
 import io.pawl.app.service.cluster.StatusService;
 import io.pawl.app.service.keys.KeyService;
+import io.pawl.app.service.keys.RetirementService;
 import io.pawl.app.service.keys.WriterService;
 import io.pawl.app.service.mounts.MountService;
 import io.pawl.app.service.transit.TransitKeyService;
 import io.pawl.app.service.transit.TransitService;
-import io.pawl.app.service.values.Reencryption;
 import io.pawl.app.service.values.ValueReads;
 import io.pawl.app.service.values.ValueWrites;
 
@@ -25,10 +25,10 @@ import io.pawl.app.service.values.ValueWrites;
 public record Services(
     ValueReads reads,
     ValueWrites writes,
-    Reencryption reencryption,
     TransitService transit,
     TransitKeyService transitKeys,
     KeyService keys,
+    RetirementService retirement,
     WriterService writers,
     TokenService tokens,
     AccessService access,

@@ -300,14 +300,37 @@ These rules also match, but do not count:
   }
 
   @Test
-  void rewrite_moves_all_values_to_the_new_key_after_a_rotation() {
+  void a_replaced_key_can_be_retired_once_its_values_have_been_reencrypted() {
     put("app/old", "text");
+    String old =
+        pawl("keys")
+            .out()
+            .lines()
+            .filter(line -> line.contains("storage"))
+            .findFirst()
+            .orElseThrow()
+            .replaceFirst(" .*", "");
+    assertThat(pawl("keys", "retire", old).err())
+        .contains("KEY_ACTIVE", "`pawl rotate --purpose storage`");
 
     assertThat(pawl("rotate", "--purpose", "storage").out()).startsWith("rotated: new key ");
-    assertThat(pawl("rewrite").out()).matches("rewritten: [1-9]\\d*, left: 0\n");
-    assertThat(pawl("keys").out()).hasLineCount(4);
-    assertThat(pawl("writers", "--json").out()).contains("\"last_seen\":0");
+    TestHttpClient.await(
+        () -> pawl("keys").out(), () -> pawl("keys").out().contains("left to re-encrypt: 0\n"));
+    assertThat(pawl("keys", "retire", old).out()).startsWith("retired: key " + old);
+    assertThat(pawl("keys").out()).doesNotContain(old);
     assertThat(pawl("get", "app/old").out()).isEqualTo("text");
+  }
+
+  @Test
+  void the_rotation_schedule_can_be_set_shown_and_turned_off() {
+    assertThat(pawl("rotate", "--every", "30d").out()).isEqualTo("scheduled rotation: every 30d\n");
+    assertThat(pawl("keys").out()).contains("scheduled rotation: every 30d\n");
+    assertThat(pawl("rotate", "--every", "90m").out()).contains("every 1h30m\n");
+    assertThat(pawl("rotate", "--every", "59m").err()).contains("at least an hour");
+    assertThat(pawl("rotate").err()).contains("either --purpose or --every");
+
+    assertThat(pawl("rotate", "--every", "off").err()).isEmpty();
+    assertThat(pawl("keys").out()).contains("scheduled rotation: off\n");
   }
 
   @Test

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.base.Joiner;
 import com.google.common.base.Splitter;
 import com.google.common.collect.Maps;
+import com.google.common.reflect.Reflection;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -15,13 +16,16 @@ import io.pawl.app.http.vault.VaultApi;
 import io.pawl.app.infra.SynchronousProviders;
 import io.pawl.app.json.Json;
 import io.pawl.app.pipeline.Caller;
+import io.pawl.app.pipeline.Environment;
 import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.service.InMemoryMember;
 import io.pawl.app.service.Services;
+import io.pawl.app.service.background.Job;
+import io.pawl.app.service.background.LeaderLoop;
 import io.pawl.app.service.cluster.BackupService;
 import io.pawl.app.service.cluster.InitService;
-import io.pawl.app.service.cluster.Sweeper;
 import io.pawl.domain.Command;
+import io.pawl.domain.LogPosition;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.Result;
 import io.pawl.domain.State;
@@ -31,6 +35,7 @@ import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.AuditRecord;
 import io.pawl.ports.Entropy;
 import io.pawl.ports.Member;
+import io.pawl.ports.ReplicatedLog;
 import io.pawl.ports.contract.InMemoryCluster;
 import io.pawl.ports.contract.InMemoryLog;
 import io.pawl.ports.contract.InMemoryStore;
@@ -62,6 +67,7 @@ public final class InMemoryApi {
 
   private final VirtualTime time = new VirtualTime();
   private final List<Node> nodes = new ArrayList<>();
+  private final InMemoryCluster cluster = new InMemoryCluster(time, new Random(1), MEMBERS);
   private int requests;
 
   private record Node(
@@ -70,7 +76,7 @@ public final class InMemoryApi {
       StoreApplier applier,
       InMemoryMember member,
       Router router,
-      Sweeper sweeper) {}
+      List<LeaderLoop> loops) {}
 
   /** A response with a JSON body, or with none. */
   public record Reply(int status, String body) {
@@ -147,13 +153,12 @@ public final class InMemoryApi {
   }
 
   public InMemoryApi() {
-    InMemoryCluster cluster = new InMemoryCluster(time, new Random(1), MEMBERS);
-    MEMBERS.forEach(member -> nodes.add(start(cluster, member)));
+    MEMBERS.forEach(member -> nodes.add(start(member)));
     time.runUntil(() -> nodes.get(0).log().leader().isPresent());
     time.await(nodes.get(0).member().bootstrap()).orThrow();
   }
 
-  private Node start(InMemoryCluster cluster, Member self) {
+  private Node start(Member self) {
     InMemoryStore store = new InMemoryStore();
     StoreApplier applier = InMemoryMember.applier(store);
     InMemoryLog log = cluster.start(self, applier);
@@ -168,13 +173,11 @@ public final class InMemoryApi {
             List.of(VaultApi.ofMember(services, Member::http), NativeApi.ofMember(services, init)),
             new OriginCheck(Optional.empty()),
             response -> {});
-    return new Node(
-        log,
-        store,
-        applier,
-        member,
-        router,
-        new Sweeper(log, applier.readableState(), time, entropy));
+    return new Node(log, store, applier, member, router, loops(member.jobs, member.environment));
+  }
+
+  private static List<LeaderLoop> loops(List<Job> jobs, Environment environment) {
+    return jobs.stream().map(job -> new LeaderLoop(job, environment)).toList();
   }
 
   /** A client without a credential. */
@@ -240,11 +243,39 @@ public final class InMemoryApi {
     time.await(time.after(duration));
   }
 
-  /** Starts every member's sweeper, as its timer would, and lets the cluster settle. */
-  public void sweep() {
+  /** Starts every member's background jobs, as its timers would, and lets the cluster settle. */
+  public void runJobs() {
+    startJobs();
+    advance(Duration.ofSeconds(10));
+  }
+
+  /** Returns as soon as the jobs have been started. */
+  public void startJobs() {
     advance(Duration.ofSeconds(1));
-    nodes.forEach(node -> node.sweeper().start());
+    nodes.forEach(node -> node.loops().forEach(LeaderLoop::start));
+  }
+
+  /** Runs the jobs on all members at once, as if each believed that it is the leader. */
+  public void runJobsOnRivalLeaders() {
     advance(Duration.ofSeconds(1));
+    for (Node node : nodes) {
+      ReplicatedLog.Status leading =
+          new ReplicatedLog.Status("leader", 0, 0, 0, new LogPosition(0, 0));
+      ReplicatedLog log =
+          Reflection.newProxy(
+              ReplicatedLog.class,
+              (proxy, method, arguments) ->
+                  method.getName().equals("status")
+                      ? leading
+                      : method.invoke(node.log(), arguments));
+      Environment environment = node.member().environment.with(log, node.applier().readableState());
+      loops(node.member().jobs, environment).forEach(LeaderLoop::start);
+    }
+    advance(Duration.ofSeconds(10));
+  }
+
+  public void deposeLeader() {
+    cluster.deposeLeader();
   }
 
   /** What each member has applied. */

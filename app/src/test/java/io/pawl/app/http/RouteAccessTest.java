@@ -197,12 +197,27 @@ final class RouteAccessTest {
                 dynamicTest(
                     expected.route(),
                     () -> {
-                      for (int member = 0; member < cluster.size(); member++) {
-                        for (Sender sender : Sender.values()) {
-                          check(expected, member, sender);
-                        }
-                      }
+                      // A rotation starts work in the background, which must not be blamed on a
+                      // denial.
+                      checkAll(expected, false);
+                      checkAll(expected, true);
+                      TestHttpClient.await(
+                          () -> "re-encryption ends", () -> operator.keys().leftToReencrypt() == 0);
                     }));
+  }
+
+  private static void checkAll(Expectation expected, boolean authorized) throws IOException {
+    for (int member = 0; member < cluster.size(); member++) {
+      for (Sender sender : Sender.values()) {
+        if (isAuthorized(expected, sender) == authorized) {
+          check(expected, member, sender);
+        }
+      }
+    }
+  }
+
+  private static boolean isAuthorized(Expectation expected, Sender sender) {
+    return sender.name().matches(requireNonNull(AUDIENCES.get(expected.audience())));
   }
 
   private static Stream<Expectation> expectations() throws IOException {
@@ -212,8 +227,7 @@ final class RouteAccessTest {
   }
 
   private static void check(Expectation expected, int member, Sender sender) throws IOException {
-    boolean isAuthorized =
-        sender.name().matches(requireNonNull(AUDIENCES.get(expected.audience())));
+    boolean isAuthorized = isAuthorized(expected, sender);
     boolean ignoresTokens = expected.audience().endsWith("-cert");
     if (isAuthorized && expected.audience().equals("owner")) {
       operator.put("app/a", "1").orThrow();

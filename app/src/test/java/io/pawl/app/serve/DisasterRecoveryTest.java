@@ -71,8 +71,8 @@ final class DisasterRecoveryTest {
         .extracting(KeyApi.Key::purpose)
         .containsExactlyInAnyOrder(Purpose.STORAGE, Purpose.RAFT);
     assertThat(pawl.put("a", SECRET + 3).orThrow().version()).isEqualTo(3);
-    assertThat(pawl.reencryptValues().mapToLong(KeyApi.ReencryptResponse::reencrypted).sum())
-        .isEqualTo(2);
+    TestHttpClient.await(
+        () -> "no value is under a restored key", () -> pawl.keys().leftToReencrypt() == 0);
     assertThat(pawl.get("a", 1).orElseThrow().text()).isEqualTo(SECRET + 1);
   }
 

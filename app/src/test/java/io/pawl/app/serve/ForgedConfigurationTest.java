@@ -225,6 +225,7 @@ final class ForgedConfigurationTest {
     List<LogEntryProto> upToBootstrap = LogFiles.read(first.data).subList(0, 2);
     LogFiles.write(first.data, upToBootstrap.stream().map(LogEntryProto::toByteArray).toList(), 0);
     TestDirectories.delete(first.memberDirectory().resolve("store-mvstore"));
+    Files.delete(logOf(first).resolve("raft-meta.conf"));
     setTerm(first, FORGED_TERM);
   }
 

@@ -91,7 +91,6 @@ final class LinearizabilityTest {
       for (Step step : steps) {
         inject(cluster, kind, step);
         assertThat(reader.rotateKey(Purpose.STORAGE).key()).isPositive();
-        assertThat(reader.reencryptValues()).isNotEmpty();
       }
       stopped = true;
       clients.forEach(CompletableFuture::join);

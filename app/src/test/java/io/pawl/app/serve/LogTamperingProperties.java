@@ -198,7 +198,10 @@ final class LogTamperingProperties {
     private final InMemoryStore store = new InMemoryStore();
     private final StoreApplier applier = new StoreApplier(cluster, store, kek::unwrap);
     private final RaftCipher cipher =
-        new RaftCipher(new Keys(kek, new Keystore(cluster)), () -> new State(store).keys().ring());
+        new RaftCipher(
+            new Keys(kek, new Keystore(cluster)),
+            () -> new State(store).keys().ring(),
+            id -> false);
 
     StoreApplier replay(Path directory) {
       RatisLog.replay(directory, cluster, applier, cipher);

@@ -20,6 +20,11 @@ import io.pawl.app.service.auth.LoginService;
 import io.pawl.app.service.auth.PolicyService;
 import io.pawl.app.service.auth.RoleService;
 import io.pawl.app.service.auth.TokenService;
+import io.pawl.app.service.background.Job;
+import io.pawl.app.service.background.Reencryption;
+import io.pawl.app.service.background.RingRotation;
+import io.pawl.app.service.background.Sweeper;
+import io.pawl.app.service.background.TransitRotation;
 import io.pawl.app.service.cluster.BackupService;
 import io.pawl.app.service.cluster.ClusterView;
 import io.pawl.app.service.cluster.CompactionService;
@@ -30,6 +35,7 @@ import io.pawl.app.service.keys.KeyGenerator;
 import io.pawl.app.service.keys.KeyService;
 import io.pawl.app.service.keys.Keys;
 import io.pawl.app.service.keys.MemberRegistry;
+import io.pawl.app.service.keys.RetirementService;
 import io.pawl.app.service.keys.WriterService;
 import io.pawl.app.service.keys.WriterSessions;
 import io.pawl.app.service.mounts.MountService;
@@ -37,7 +43,6 @@ import io.pawl.app.service.transit.TransitCipher;
 import io.pawl.app.service.transit.TransitKeyService;
 import io.pawl.app.service.transit.TransitService;
 import io.pawl.app.service.values.ChangeHub;
-import io.pawl.app.service.values.Reencryption;
 import io.pawl.app.service.values.ValueCipher;
 import io.pawl.app.service.values.ValuePath;
 import io.pawl.app.service.values.ValuePrefix;
@@ -81,6 +86,9 @@ public final class InMemoryMember {
   public final ValueReads reads;
   public final ValueWrites writes;
   public final Reencryption reencryption;
+  public final TransitRotation transitRotation;
+  public final List<Job> jobs;
+  public final Environment environment;
   public final TransitService transit;
   public final TransitKeyService transitKeys;
   public final KeyService keys;
@@ -95,7 +103,7 @@ public final class InMemoryMember {
   public final AppRoleService appRoles;
   private final KeyGenerator generator;
   private final MemberRegistry registry;
-  private final ClusterView cluster;
+  final ClusterView cluster;
   private final StoreApplier applier;
 
   public InMemoryMember(
@@ -120,17 +128,18 @@ public final class InMemoryMember {
     this.applier = applier;
     cluster = new ClusterView(log, unreachablePeers(), () -> status(self, log), applier::digestAt);
     keys = new KeyService(generator, cluster);
-    pipeline =
-        new Pipeline(
-            new Environment(
-                Optional.of(log),
-                applier.readableState(),
-                new Authenticator(true, Set.of("ops")),
-                (record, executor) ->
-                    CompletableFuture.runAsync(() -> auditLog.add(record), executor),
-                new NoMetrics(),
-                scheduler,
-                entropy));
+    transitRotation = new TransitRotation(cipher, new TransitCipher(cipher, entropy));
+    jobs = List.of(new Sweeper(), new RingRotation(generator), reencryption, transitRotation);
+    environment =
+        new Environment(
+            Optional.of(log),
+            applier.readableState(),
+            new Authenticator(true, Set.of("ops")),
+            (record, executor) -> CompletableFuture.runAsync(() -> auditLog.add(record), executor),
+            new NoMetrics(),
+            scheduler,
+            entropy);
+    pipeline = new Pipeline(environment);
   }
 
   public static StoreApplier applier(WriterRegistryStore store) {
@@ -162,10 +171,10 @@ public final class InMemoryMember {
     return new Services(
         reads,
         writes,
-        reencryption,
         transit,
         transitKeys,
         keys,
+        new RetirementService(cluster, key -> true),
         new WriterService(),
         tokens,
         access,

@@ -33,8 +33,10 @@ import io.pawl.ports.Entropy;
 import io.pawl.ports.Kek;
 import io.pawl.ports.contract.InMemoryKek;
 import io.pawl.ports.support.SystemEntropy;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -53,10 +55,12 @@ final class RaftCipherTest {
           new RingKey(storage, Purpose.STORAGE, NOW, 1), new RingKey(raft, Purpose.RAFT, NOW, 1));
 
   @Test
-  void only_the_three_commands_that_sealing_depends_on_are_prerequisites() {
+  void only_the_commands_that_sealing_depends_on_are_prerequisites() {
     RaftCipher cipher = cipher(keys(kek), ring);
 
-    assertThat(List.of(bootstrap, register(raft), rotate(raft, Purpose.RAFT)))
+    Command automatic = new Command.AutoRotate(raft.id(), rotate(raft, Purpose.RAFT));
+
+    assertThat(List.of(bootstrap, register(raft), rotate(raft, Purpose.RAFT), automatic))
         .allMatch(command -> cipher.isPrerequisite(proposal(command)));
     assertThat(
             List.of(
@@ -78,7 +82,7 @@ final class RaftCipherTest {
     WrappedKey next = newKey(kek, 3, Purpose.RAFT);
     KeyRing rotated = ring.rotatedTo(new RingKey(next, Purpose.RAFT, NOW, 2));
     byte[] underNext = mac(rotated, register(next));
-    RaftCipher empty = new RaftCipher(keys(kek), Optional::empty);
+    RaftCipher empty = new RaftCipher(keys(kek), Optional::empty, id -> false);
 
     empty.open(mac(ring, bootstrap), CONTEXT);
     assertFault(() -> empty.open(underNext, CONTEXT), Sentinel.INTEGRITY);
@@ -89,10 +93,10 @@ final class RaftCipherTest {
 
   @Test
   void the_first_configuration_carries_the_bootstrap_which_a_restarted_member_then_keeps() {
-    RaftCipher first = new RaftCipher(keys(kek), Optional::empty);
+    RaftCipher first = new RaftCipher(keys(kek), Optional::empty, id -> false);
     first.offer(bootstrap);
     byte[] mac = first.macConfiguration(CONTEXT);
-    RaftCipher restarted = new RaftCipher(keys(kek), Optional::empty);
+    RaftCipher restarted = new RaftCipher(keys(kek), Optional::empty, id -> false);
     restarted.offer(new Command.Bootstrap(NOW, storage, newKey(kek, 3, Purpose.RAFT), List.of()));
     assertThat(restarted.canLead()).isFalse();
 
@@ -104,10 +108,42 @@ final class RaftCipherTest {
     assertThat(bootstrapped.open(restarted.macConfiguration(CONTEXT), CONTEXT)).isEmpty();
   }
 
+  @Test
+  void a_configuration_does_not_depend_on_a_replaced_key() {
+    WrappedKey next = newKey(kek, 3, Purpose.RAFT);
+    KeyRing rotated = ring.rotatedTo(new RingKey(next, Purpose.RAFT, NOW, 2));
+    Keys keys = keys(kek);
+    keys.load(rotated);
+
+    byte[] mac = cipher(keys, rotated).macConfiguration(CONTEXT);
+
+    assertThat(cipher(keys(kek), rotated.without(raft.id())).open(mac, CONTEXT)).isEmpty();
+  }
+
+  @Test
+  void a_retired_key_is_refused_even_after_the_entry_that_added_it() {
+    WrappedKey leaked = newKey(kek, 3, Purpose.RAFT);
+    byte[] forged =
+        mac(ring.rotatedTo(new RingKey(leaked, Purpose.RAFT, NOW, 2)), register(leaked));
+    Set<DekId> retired = new HashSet<>();
+    Keys keys = keys(kek);
+    RaftCipher cipher = new RaftCipher(keys, () -> Optional.of(ring), retired::contains);
+    byte[] rotation = mac(ring, rotate(leaked, Purpose.RAFT));
+    cipher.open(rotation, CONTEXT);
+    cipher.open(forged, CONTEXT);
+
+    retired.add(leaked.id());
+    keys.keystore().remove(leaked.id());
+    cipher.open(rotation, CONTEXT);
+
+    assertFault(() -> cipher.open(forged, CONTEXT), Sentinel.INTEGRITY);
+    assertThat(keys.keystore().contains(leaked.id())).isFalse();
+  }
+
   /** Wiping the first member makes it bootstrap the same cluster id again, with other keys. */
   @Test
   void a_configuration_from_another_bootstrap_is_not_authentic() {
-    RaftCipher wiped = new RaftCipher(keys(kek), Optional::empty);
+    RaftCipher wiped = new RaftCipher(keys(kek), Optional::empty, id -> false);
     wiped.offer(new Command.Bootstrap(NOW, storage, newKey(kek, 3, Purpose.RAFT), List.of()));
     byte[] mac = wiped.macConfiguration(CONTEXT);
 
@@ -142,7 +178,7 @@ final class RaftCipherTest {
   @Test
   void a_key_that_cannot_be_unwrapped_is_reported_instead_of_blamed_on_the_entry() {
     Keys keys = keys(new InMemoryKek(2));
-    RaftCipher empty = new RaftCipher(keys, Optional::empty);
+    RaftCipher empty = new RaftCipher(keys, Optional::empty, id -> false);
 
     assertFault(() -> empty.open(mac(ring, bootstrap), CONTEXT), Sentinel.KEK_MISMATCH);
     assertThat(keys.problem()).map(Fault::sentinel).contains(Sentinel.KEK_MISMATCH);
@@ -196,7 +232,7 @@ final class RaftCipherTest {
   }
 
   private static RaftCipher cipher(Keys keys, KeyRing applied) {
-    return new RaftCipher(keys, () -> Optional.of(applied));
+    return new RaftCipher(keys, () -> Optional.of(applied), id -> false);
   }
 
   private static Keys keys(Kek kek) {
@@ -219,7 +255,7 @@ final class RaftCipherTest {
     return new Command.Register(writer(key));
   }
 
-  private static Command rotate(WrappedKey key, Purpose purpose) {
+  private static Command.Rotate rotate(WrappedKey key, Purpose purpose) {
     return new Command.Rotate(NOW, Command.Rotate.Kind.ROTATE, purpose, key, writer(key));
   }
 

@@ -2,71 +2,115 @@
 package io.pawl.app.service;
 
 import static io.pawl.app.service.InMemoryMember.path;
+import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.app.service.background.Job;
 import io.pawl.app.service.values.Edit;
-import io.pawl.app.service.values.Reencryption.Progress;
 import io.pawl.domain.Command;
+import io.pawl.domain.Result.Done;
 import io.pawl.domain.State;
+import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.value.ValueChange.Condition;
 import io.pawl.domain.value.ValueChange.Delete;
 import io.pawl.domain.value.ValueChange.Put;
+import io.pawl.domain.value.ValueChange.Undo;
 import io.pawl.domain.value.ValueName;
 import io.pawl.domain.wire.Bytes;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class ReencryptionTest {
   private final ScriptedFollower follower = new ScriptedFollower();
   private final InMemoryMember member = follower.member;
 
-  @Test
-  void a_corrupt_value_is_reported_and_the_others_are_reencrypted() {
-    putCorrupt("corrupt", 9);
-    put("intact", 9);
-    rotate();
-
-    assertThat(step()).isEqualTo(new Progress(1, List.of("corrupt"), Optional.empty()));
-    assertThat(step()).isEqualTo(new Progress(0, List.of("corrupt"), Optional.empty()));
-  }
+  private final List<Command.Write> batches = new ArrayList<>();
 
   @Test
-  void corrupt_versions_do_not_block_the_reencryption_of_later_ones() {
+  void damaged_versions_are_skipped_and_not_tried_again_until_the_backlog_changes() {
     for (int i = 0; i < 2; i++) {
       putCorrupt("value", 1 << 20);
       put("value", 1 << 20);
     }
-    rotate();
+    DekId old = rotate();
 
-    assertThat(step()).isEqualTo(new Progress(1, List.of("value"), Optional.of("")));
-    assertThat(step()).isEqualTo(new Progress(1, List.of("value"), Optional.empty()));
+    plan().forEach(this::run);
+    assertThat(ciphertextsUnder(old)).isEqualTo(2);
+    assertThat(plan()).isEmpty();
+
+    DekId next = rotate();
+    plan().forEach(this::run);
+    assertThat(ciphertextsUnder(next)).isZero();
+    assertThat(plan()).isEmpty();
   }
 
   @Test
-  void a_retried_step_skips_no_value() {
-    put("a", 1 << 20);
-    put("b", 1 << 20);
-    rotate();
-    Optional<String> key = Optional.of("1-0123456789");
+  void a_batch_is_small_unless_a_single_version_is_large() {
+    for (int i = 0; i < 120; i++) {
+      for (int version = 0; version < 3; version++) {
+        put("small/" + i, 1);
+      }
+    }
+    put("large/1", 1 << 20);
+    put("large/2", 1 << 20);
+    DekId old = rotate();
 
-    assertThat(step(key)).isEqualTo(new Progress(1, List.of(), Optional.of("0:a")));
-    assertThat(step(key)).isEqualTo(new Progress(0, List.of(), Optional.of("")));
-    assertThat(step()).isEqualTo(new Progress(1, List.of(), Optional.empty()));
+    plan().forEach(this::run);
+
+    assertThat(ciphertextsUnder(old)).isZero();
+    assertThat(batches)
+        .filteredOn(batch -> batch.changes().size() > 1)
+        .isNotEmpty()
+        .allSatisfy(
+            batch ->
+                assertThat(batch.changes())
+                    .hasSizeLessThanOrEqualTo(256)
+                    .noneMatch(change -> change.name().value().startsWith("large/")));
   }
 
-  private Progress step() {
-    return step(Optional.empty());
+  /** An undo copies an envelope under the old key, and here leaves the count as it was. */
+  @Test
+  void a_version_that_appears_behind_the_scan_is_found_by_the_next_one() {
+    put("value", 9);
+    DekId old = rotate();
+    put("value", 9);
+    List<Job.Step> steps = plan();
+
+    follower.commitElsewhere(
+        new Command.Write(0, List.of(new Undo(new ValueName("value"), Condition.NONE))));
+    steps.forEach(this::run);
+    assertThat(ciphertextsUnder(old)).isOne();
+
+    plan().forEach(this::run);
+    assertThat(ciphertextsUnder(old)).isZero();
   }
 
-  private Progress step(Optional<String> key) {
-    return InMemoryMember.resultOf(
-        follower.run(InMemoryMember.OPERATOR, key, 0, () -> member.reencryption.step("")));
+  private List<Job.Step> plan() {
+    follower.catchUp();
+    return member.reencryption.plan(new State(follower.store), 0).toList();
   }
 
-  private void rotate() {
+  private void run(Job.Step step) {
+    follower.await(
+        step.run(
+            command -> {
+              batches.add((Command.Write) command);
+              follower.commitElsewhere(command);
+              return completedFuture(new Done(1, 0));
+            }));
+  }
+
+  private long ciphertextsUnder(DekId key) {
+    return new State(follower.leaderStore).keys().ciphertextsUnder(key);
+  }
+
+  /** Returns the key that was replaced. */
+  private DekId rotate() {
+    DekId old = new State(follower.leaderStore).keys().activeStorageKey().orElseThrow();
     follower.succeed(member.keys.rotate(Purpose.STORAGE));
+    return old;
   }
 
   private void put(String name, int length) {

@@ -17,6 +17,7 @@ import io.pawl.domain.Result;
 import io.pawl.domain.Result.Refused;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.DekId;
 import io.pawl.ports.Member;
 import io.pawl.ports.ReplicatedLog;
 import io.pawl.ports.contract.InMemoryStore;
@@ -142,7 +143,8 @@ public final class ScriptedFollower implements ReplicatedLog {
 
   @Override
   public Status status() {
-    throw new UnsupportedOperationException();
+    LogPosition applied = applier.applied();
+    return new Status("follower", 1, applied.index(), applied.index(), applied);
   }
 
   @Override
@@ -153,6 +155,11 @@ public final class ScriptedFollower implements ReplicatedLog {
   @Override
   public CompletableFuture<LogPosition> takeSnapshot() {
     throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public boolean needsKey(DekId key) {
+    return false;
   }
 
   @Override

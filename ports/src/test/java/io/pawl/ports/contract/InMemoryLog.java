@@ -7,6 +7,7 @@ import io.pawl.domain.LogPosition;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.Result;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.DekId;
 import io.pawl.ports.Applier;
 import io.pawl.ports.Member;
 import io.pawl.ports.ReplicatedLog;
@@ -203,6 +204,12 @@ public final class InMemoryLog implements ReplicatedLog {
 
   @Override
   public void compact() {}
+
+  /** Entries are not encrypted. */
+  @Override
+  public boolean needsKey(DekId key) {
+    return false;
+  }
 
   @Override
   public CompletableFuture<LogPosition> takeSnapshot() {

@@ -32,9 +32,13 @@ public final class ConfigurationMac {
 
   /** Throws the cipher's fault if the MAC is missing or wrong. */
   static void verify(LogEntryProto entry, RaftGroupId group, EnvelopeCipher cipher) {
-    ByteString mac =
-        ByteString.copyFrom(entry.getUnknownFields().getField(FIELD).getLengthDelimitedList());
-    var unused = cipher.open(mac.toByteArray(), context(entry, group));
+    var unused = cipher.open(of(entry), context(entry, group));
+  }
+
+  /** Returns an entry's MAC, which is empty if it has none. */
+  static byte[] of(LogEntryProto entry) {
+    return ByteString.copyFrom(entry.getUnknownFields().getField(FIELD).getLengthDelimitedList())
+        .toByteArray();
   }
 
   private static byte[] context(LogEntryProto entry, RaftGroupId group) {

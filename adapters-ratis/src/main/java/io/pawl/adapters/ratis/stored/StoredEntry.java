@@ -6,6 +6,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.seal.Envelope;
+import io.pawl.domain.seal.MacEnvelope;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 import io.pawl.ports.EnvelopeCipher;
@@ -55,6 +56,15 @@ public final class StoredEntry {
             && Envelope.key(Bytes.wrap(header)) instanceof Decoded.Value<DekId> key
         ? Optional.of(key.value())
         : Optional.empty();
+  }
+
+  /** The key that {@link #open} needs, whether the entry is encrypted or only has a MAC. */
+  public Optional<DekId> requiredKey() {
+    Bytes envelope =
+        entry.hasConfigurationEntry() ? Bytes.wrap(ConfigurationMac.of(entry)) : data();
+    return MacEnvelope.decode(envelope) instanceof Decoded.Value<MacEnvelope> mac
+        ? Optional.of(mac.value().dek())
+        : key();
   }
 
   /**

@@ -26,7 +26,15 @@ public final class KeyApi {
   private KeyApi() {}
 
   /** The data encryption keys of a cluster. */
-  public record KeyList(String cluster, List<Key> keys) {
+  public record KeyList(String cluster, List<Key> keys, Schedule schedule) {
+
+    /** The number of ciphertexts that are still under old keys. */
+    public long leftToReencrypt() {
+      return keys.stream()
+          .filter(key -> key.state() == KeyState.OLD)
+          .mapToLong(Key::versions)
+          .sum();
+    }
 
     /** Returns the id of the key that encrypts new data for this purpose. */
     public DekId active(Purpose purpose) {
@@ -70,14 +78,11 @@ public final class KeyApi {
   /** The number of keys that were rewrapped, and the revision that stored them. */
   public record RewrapResponse(long revision, int keys) {}
 
-  /**
-   * The result of re-encrypting one batch of values.
-   *
-   * @param reencrypted the number of versions that were re-encrypted
-   * @param damaged the names of the values that could not be decrypted
-   * @param next the name to continue after; empty after the last batch
-   */
-  public record ReencryptResponse(long reencrypted, List<String> damaged, Optional<String> next) {}
+  /** The age at which the active keys are rotated, or 0 if they are not. */
+  public record Schedule(long periodSeconds) {}
+
+  /** Whether a member's log needs a key. */
+  public record Needed(boolean needed) {}
 
   /** A {@linkplain Page page} of the writers registered under a key. */
   public record WriterList(List<Writer> writers, Optional<String> next) {}

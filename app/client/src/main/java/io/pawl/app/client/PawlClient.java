@@ -9,11 +9,13 @@ import io.pawl.app.json.Json;
 import io.pawl.domain.Result;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.value.ValueChange.Condition;
 import io.pawl.domain.wire.Bytes;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -251,14 +253,24 @@ public final class PawlClient implements AutoCloseable {
   }
 
   /**
-   * Re-encrypts the values that still use an old key, in batches. Each element reports one
-   * completed batch. Consume the whole stream to finish the job.
+   * Makes the cluster rotate both active keys whenever they reach this age. Zero turns that off.
    */
-  public Stream<KeyApi.ReencryptResponse> reencryptValues() {
-    return paginate(
-        after ->
-            read(KeyApi.ReencryptResponse.class, Call.of("POST", KEYS + "/reseal?after=" + after)),
-        KeyApi.ReencryptResponse::next);
+  public void scheduleRotation(Duration period) {
+    var unused =
+        read(
+            Api.WriteResponse.class,
+            Call.of("PUT", KEYS + "/schedule", new KeyApi.Schedule(period.toSeconds())));
+  }
+
+  /**
+   * Removes a key from the cluster for good. Members' snapshots contain it, wrapped, until {@link
+   * ClusterAdmin#compact} has succeeded.
+   *
+   * @throws Fault {@code KEY_ACTIVE}, {@code KEY_IN_USE} or {@code KEY_IN_LOG} if it is still
+   *     needed
+   */
+  public void retireKey(DekId key) {
+    var unused = read(Api.WriteResponse.class, Call.of("POST", KEYS + "/retire?key=" + key));
   }
 
   /** Returns the client for tokens and permissions. */

@@ -91,7 +91,7 @@ final class OfflineKeys implements AutoCloseable {
     Optional<KeyRing> ring =
         RatisLog.latestSnapshot(directory).flatMap(snapshot -> ringIn(snapshot, opened));
     Keys keys = closeables.add(new Keys(opened, new Keystore(cluster)));
-    Log log = new Log(group, new RaftCipher(keys, () -> ring));
+    Log log = new Log(group, new RaftCipher(keys, () -> ring, id -> false));
     new StoredLog(directory).read(log);
     return log;
   }

@@ -4,14 +4,15 @@ package io.pawl.app.http.v1;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.collect.Lists;
+import io.pawl.app.client.Api;
 import io.pawl.app.client.KeyApi;
 import io.pawl.app.http.Call;
 import io.pawl.app.http.Response;
 import io.pawl.app.http.Routes;
 import io.pawl.app.pipeline.Operation;
 import io.pawl.app.service.keys.KeyService;
+import io.pawl.app.service.keys.RetirementService;
 import io.pawl.app.service.keys.WriterService;
-import io.pawl.app.service.values.Reencryption;
 import io.pawl.domain.Page;
 import io.pawl.domain.Result.Done;
 import io.pawl.domain.key.ClusterId;
@@ -27,12 +28,13 @@ import io.pawl.domain.writer.NodeSlot;
 import io.pawl.domain.writer.StoredRow;
 import io.pawl.domain.writer.WriterKey;
 import io.pawl.domain.writer.WriterRow;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.Optional;
 
 /** {@code /v1/keys} and {@code /v1/writers}. */
-record KeyRoutes(KeyService keys, WriterService writers, Reencryption reencryption) {
+record KeyRoutes(KeyService keys, RetirementService retirement, WriterService writers) {
 
   void addTo(Routes routes) {
     routes.get("/v1/keys", call -> keys.list().map(KeyRoutes::keyList));
@@ -50,18 +52,26 @@ record KeyRoutes(KeyService keys, WriterService writers, Reencryption reencrypti
         call ->
             keys.rewrap()
                 .map(it -> Response.json(new KeyApi.RewrapResponse(it.revision(), it.keys()))));
-    routes.post(
-        "/v1/keys/reseal",
+    routes.put(
+        "/v1/keys/schedule",
         call ->
-            reencryption
-                .step(call.parameter("after").orElse(""))
-                .map(
-                    it ->
-                        Response.json(
-                            new KeyApi.ReencryptResponse(it.versions(), it.damaged(), it.next()))));
+            keys.scheduleRotation(
+                    Duration.ofSeconds(call.json(KeyApi.Schedule.class).periodSeconds()))
+                .map(KeyRoutes::revision));
+    routes.post("/v1/keys/retire", call -> retirement.retire(keyId(call)).map(KeyRoutes::revision));
+    routes.get(
+        "/v1/keys/needed",
+        call ->
+            retirement
+                .isNeededBy(call.parameter("member").orElse(""), keyId(call))
+                .map(needed -> Response.json(new KeyApi.Needed(needed))));
 
     routes.get("/v1/writers", this::listWriters);
     routes.post("/v1/writers/*", this::register);
+  }
+
+  private static Response revision(Done done) {
+    return Response.json(new Api.WriteResponse(done.revision()));
   }
 
   private Operation<Response> listWriters(Call call) {
@@ -108,7 +118,9 @@ record KeyRoutes(KeyService keys, WriterService writers, Reencryption reencrypti
   private static Response keyList(KeyService.Listing listing) {
     return Response.json(
         new KeyApi.KeyList(
-            listing.cluster().toString(), Lists.transform(listing.keys(), KeyRoutes::key)));
+            listing.cluster().toString(),
+            Lists.transform(listing.keys(), KeyRoutes::key),
+            new KeyApi.Schedule(listing.rotationPeriod().toSeconds())));
   }
 
   private static Response ring(Optional<KeyRing> ring) {

@@ -20,7 +20,7 @@ public final class NativeApi {
   public static Routes ofMember(Services services, InitService init) {
     Routes routes = new Routes(call -> true, (call, fault) -> Response.problem(fault));
     new ValueRoutes(services.reads(), services.writes()).addTo(routes);
-    new KeyRoutes(services.keys(), services.writers(), services.reencryption()).addTo(routes);
+    new KeyRoutes(services.keys(), services.retirement(), services.writers()).addTo(routes);
     new AccessRoutes(services.tokens(), services.access()).addTo(routes);
     new ClusterRoutes(
             services.status(), services.membership(), services.compaction(), services.backups())

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.service.cluster;
 
+import static com.google.common.base.Preconditions.checkArgument;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import com.google.common.base.Throwables;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.Member;
@@ -52,6 +54,53 @@ public record ClusterView(
   }
 
   /**
+   * Sends a request to every member in parallel, and returns their names.
+   *
+   * @param request completes with a sentence that describes the member's objection, if it has one
+   * @param sentinel of the fault that names the members that object, fail or are unreachable
+   */
+  public CompletableFuture<List<String>> requireOfAll(
+      Sentinel sentinel, Function<Member, CompletableFuture<Optional<String>>> request) {
+    return memberStatuses()
+        .thenCompose(
+            members ->
+                all(members, report -> objection(report, request))
+                    .thenApply(
+                        outcomes -> {
+                          List<String> objections =
+                              outcomes.stream().flatMap(Optional::stream).toList();
+                          if (!objections.isEmpty()) {
+                            throw new Fault(sentinel, String.join(" ", objections));
+                          }
+                          return members.stream().map(report -> report.member().node()).toList();
+                        }));
+  }
+
+  private static CompletableFuture<Optional<String>> objection(
+      Report report, Function<Member, CompletableFuture<Optional<String>>> request) {
+    String node = report.member().node();
+    Optional<String> unreachable = Optional.of(node + " is unreachable.");
+    if (report.status().isEmpty()) {
+      return completedFuture(unreachable);
+    }
+    return request
+        .apply(report.member())
+        .exceptionally(
+            failure ->
+                Throwables.getRootCause(failure) instanceof Fault fault
+                    ? Optional.of(
+                        "%s failed with %s: %s".formatted(node, fault.sentinel(), fault.detail()))
+                    : unreachable);
+  }
+
+  /** Returns this member, if it is the one that a request is meant for. Addresses get reused. */
+  public Member requireSelf(String id) {
+    Member member = self.get().member();
+    checkArgument(member.id().equals(id), "The request is meant for a different member.");
+    return member;
+  }
+
+  /**
    * Compares the members' digests after a log entry. They can only differ through a fault, such as
    * a flipped bit in memory.
    *
@@ -83,7 +132,7 @@ public record ClusterView(
   }
 
   /** Queries the members in parallel, and returns the responses in the same order. */
-  static <M, T> CompletableFuture<List<T>> all(
+  private static <M, T> CompletableFuture<List<T>> all(
       List<M> members, Function<M, CompletableFuture<T>> query) {
     CompletableFuture<List<T>> all = completedFuture(new ArrayList<>());
     for (M member : members) {

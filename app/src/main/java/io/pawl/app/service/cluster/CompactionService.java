@@ -1,18 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.service.cluster;
 
-import static com.google.common.base.Preconditions.checkArgument;
-import static java.util.concurrent.CompletableFuture.completedFuture;
-
-import com.google.common.base.Throwables;
 import io.pawl.app.pipeline.Operation;
 import io.pawl.domain.access.Permission;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.Member;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * Makes every member drop its old log entries and snapshots, so that none of its files depends on a
@@ -25,38 +19,12 @@ public record CompactionService(ClusterView cluster) {
     return Operation.readThenWrite(
         "compaction",
         Permission.OPERATOR,
-        context -> context.resume(cluster.memberStatuses().thenCompose(this::compact)));
-  }
-
-  private CompletableFuture<List<String>> compact(List<ClusterView.Report> members) {
-    return ClusterView.all(members, this::compact)
-        .thenApply(
-            outcomes -> {
-              List<String> failures = outcomes.stream().flatMap(Optional::stream).toList();
-              if (!failures.isEmpty()) {
-                throw new Fault(Sentinel.COMPACTION_INCOMPLETE, String.join(" ", failures));
-              }
-              return members.stream().map(report -> report.member().node()).toList();
-            });
-  }
-
-  /** Completes with a sentence that describes the failure, if there is one. */
-  private CompletableFuture<Optional<String>> compact(ClusterView.Report report) {
-    String node = report.member().node();
-    Optional<String> unreachable = Optional.of(node + " is unreachable.");
-    if (report.status().isEmpty()) {
-      return completedFuture(unreachable);
-    }
-    return cluster
-        .peers()
-        .compact(report.member())
-        .thenApply(done -> Optional.<String>empty())
-        .exceptionally(
-            failure ->
-                Throwables.getRootCause(failure) instanceof Fault fault
-                    ? Optional.of(
-                        "%s failed with %s: %s".formatted(node, fault.sentinel(), fault.detail()))
-                    : unreachable);
+        context ->
+            context.resume(
+                cluster.requireOfAll(
+                    Sentinel.COMPACTION_INCOMPLETE,
+                    member ->
+                        cluster.peers().compact(member).thenApply(done -> Optional.empty()))));
   }
 
   /**
@@ -69,8 +37,7 @@ public record CompactionService(ClusterView cluster) {
             "compaction.local",
             Permission.MEMBER,
             context -> {
-              Member self = cluster.self().get().member();
-              checkArgument(self.id().equals(id), "The request is meant for a different member.");
+              Member self = cluster.requireSelf(id);
               return context.blocking(
                   () -> {
                     cluster.log().compact();

@@ -13,7 +13,7 @@ public final class SingleFlight<T> {
   private @Nullable CompletableFuture<T> latest;
 
   /** Joins the query in flight, or starts this one if there is none. */
-  synchronized CompletableFuture<T> run(Supplier<CompletableFuture<T>> query) {
+  public synchronized CompletableFuture<T> run(Supplier<CompletableFuture<T>> query) {
     if (latest == null || latest.isDone()) {
       latest = query.get();
     }

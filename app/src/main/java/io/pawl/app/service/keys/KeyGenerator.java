@@ -36,7 +36,7 @@ public record KeyGenerator(NodeName self, Keys keys, Entropy entropy, Scheduler 
         now(), generate(Purpose.STORAGE, state), generate(Purpose.RAFT, state), List.of());
   }
 
-  Rotate rotate(Purpose purpose, State state) {
+  public Rotate rotate(Purpose purpose, State state) {
     WrappedKey key = generate(purpose, state);
     // This epoch is never used: the member registers the next one when it first encrypts.
     Registration proposer =

@@ -8,6 +8,7 @@ import io.pawl.app.pipeline.Context;
 import io.pawl.app.pipeline.Operation;
 import io.pawl.app.service.cluster.ClusterView;
 import io.pawl.domain.Command;
+import io.pawl.domain.Result;
 import io.pawl.domain.Result.Done;
 import io.pawl.domain.State;
 import io.pawl.domain.WriterTable;
@@ -15,28 +16,28 @@ import io.pawl.domain.access.Permission;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.KeyState;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.RingKey;
 import io.pawl.ports.MemberStatus;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /** Lists, rotates and rewraps the cluster's keys. */
 public record KeyService(KeyGenerator generator, ClusterView cluster) {
 
-  /** The keys of a cluster. */
-  public record Listing(ClusterId cluster, List<KeyUsage> keys) {}
+  /** The keys of a cluster, and their rotation period, which is zero without a schedule. */
+  public record Listing(ClusterId cluster, List<KeyUsage> keys, Duration rotationPeriod) {}
 
   /**
    * A key, and what depends on it.
    *
-   * @param versions how many versions of values are encrypted under it
+   * @param versions how many versions of values and of transit keys are encrypted under it
    */
   public record KeyUsage(RingKey key, KeyState state, long versions, WriterTable.Summary writers) {}
 
@@ -51,7 +52,7 @@ public record KeyService(KeyGenerator generator, ClusterView cluster) {
   }
 
   private Listing list(State state) {
-    Map<DekId, Long> versions = state.values().versionsByKey();
+
     List<KeyUsage> keys = new ArrayList<>();
     Optional<KeyRing> ring = state.keys().ring();
     for (RingKey key : ring.map(KeyRing::keys).orElse(List.of())) {
@@ -59,10 +60,13 @@ public record KeyService(KeyGenerator generator, ClusterView cluster) {
           new KeyUsage(
               key,
               ring.orElseThrow().stateOf(key),
-              versions.getOrDefault(key.id(), 0L),
+              state.keys().ciphertextsUnder(key.id()),
               state.writers().summary(key.id())));
     }
-    return new Listing(generator.keys().keystore().cluster(), keys);
+    return new Listing(
+        generator.keys().keystore().cluster(),
+        keys,
+        Duration.ofMillis(state.keys().rotationPeriod()));
   }
 
   /** The wrapped keys, with which a node tests its KEK before it joins. */
@@ -93,7 +97,20 @@ public record KeyService(KeyGenerator generator, ClusterView cluster) {
                 context.state().keys().ring().orElseThrow().keys().stream()
                     .filter(key -> key.revision() == rotation.revision())
                     .findFirst()
-                    .orElseThrow());
+                    .orElseThrow(
+                        () ->
+                            new Fault(
+                                Sentinel.KEY_UNKNOWN, "The new key has since been retired.")));
+  }
+
+  /** Sets the age at which the leader rotates the active keys. Zero turns that off. */
+  public Operation<Done> scheduleRotation(Duration period) {
+    Command command = new Command.ScheduleRotation(TimeUnit.MILLISECONDS.convert(period));
+    return Operation.write(
+            "key.schedule",
+            Permission.OPERATOR,
+            context -> context.propose(command).thenApply(Result::orThrow))
+        .withResources(period.toString());
   }
 
   /** Wraps every key with this member's KEK, provided that all members have that KEK. */

@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,7 @@ import org.jspecify.annotations.Nullable;
 public final class RaftCipher implements LogCipher {
   private final Keys keys;
   private final Supplier<Optional<KeyRing>> ring;
+  private final Predicate<DekId> isRetired;
   private final Opener opener;
 
   /** The keys in authenticated entries. They reach the ring only when the entries are applied. */
@@ -52,8 +54,10 @@ public final class RaftCipher implements LogCipher {
 
   /**
    * @param ring supplies the key ring of the applied state, or empty before the bootstrap
+   * @param isRetired whether the applied state has retired a key
    */
-  public RaftCipher(Keys keys, Supplier<Optional<KeyRing>> ring) {
+  public RaftCipher(Keys keys, Supplier<Optional<KeyRing>> ring, Predicate<DekId> isRetired) {
+    this.isRetired = isRetired;
     this.keys = keys;
     this.ring = ring;
     this.opener = new Opener(keys.keystore());
@@ -68,6 +72,12 @@ public final class RaftCipher implements LogCipher {
     return sessions.sealer(key).thenAccept(session -> sealer = session);
   }
 
+  /** Once this is true of a key, this process never protects an entry with an older one. */
+  public boolean sealsUnder(DekId key) {
+    Sealer current = sealer;
+    return current != null && current.key().equals(key);
+  }
+
   /** Supplies the keys for a new cluster. They are used only if the log turns out to be empty. */
   public void offer(Command.Bootstrap keys) {
     offered = Optional.of(keys);
@@ -80,12 +90,12 @@ public final class RaftCipher implements LogCipher {
 
   /** Whether this member has the key for {@link #macConfiguration}, which a leader needs. */
   public boolean canLead() {
-    return firstKey().isPresent();
+    return newestKey().isPresent();
   }
 
   @Override
   public byte[] macConfiguration(byte[] context) {
-    Optional<RingKey> key = firstKey();
+    Optional<RingKey> key = newestKey();
     if (key.isPresent()) {
       return macUnder(load(key.get())).apply(new byte[0], context);
     }
@@ -96,17 +106,12 @@ public final class RaftCipher implements LogCipher {
     return envelope;
   }
 
-  /**
-   * The cluster's first raft key. A later one will not do: a follower stores the configuration that
-   * comes with a snapshot before it has the snapshot's keys.
-   */
-  private Optional<RingKey> firstKey() {
-    return ring.get()
-        .flatMap(
-            current ->
-                current.keys().stream()
-                    .filter(RaftCipher::isRaftKey)
-                    .min(Comparator.comparingLong(RingKey::revision)))
+  /** Not necessarily the active key: if this member cannot unwrap it, a rotation is the remedy. */
+  private Optional<RingKey> newestKey() {
+    return ring.get().stream()
+        .flatMap(current -> current.keys().stream())
+        .filter(key -> isRaftKey(key) && keys.keystore().contains(key.id()))
+        .max(Comparator.comparingLong(RingKey::revision))
         .or(() -> bootstrap.flatMap(RaftCipher::raftKeyIn));
   }
 
@@ -134,25 +139,16 @@ public final class RaftCipher implements LogCipher {
 
   @Override
   public BinaryOperator<byte[]> mac(List<Proposal> entry) {
-    DekId key =
-        ring.get()
-            .map(this::newestUnwrapped)
-            .orElseGet(() -> bootstrapIn(entry).flatMap(RaftCipher::raftKeyIn).map(this::load))
-            .orElseThrow(() -> new Fault(Sentinel.NO_LEADER, "The leader has no raft key yet."));
-    return macUnder(key);
+    return newestKey()
+        .or(() -> bootstrapIn(entry).flatMap(RaftCipher::raftKeyIn))
+        .map(this::load)
+        .map(this::macUnder)
+        .orElseThrow(() -> new Fault(Sentinel.NO_LEADER, "The leader has no raft key yet."));
   }
 
   private BinaryOperator<byte[]> macUnder(DekId key) {
     return (content, context) ->
         MacEnvelope.of(keys.keystore(), key, Bytes.copyOf(content), context).bytes().toArray();
-  }
-
-  /** Not necessarily the active key: if this member cannot unwrap it, a rotation is the remedy. */
-  private Optional<DekId> newestUnwrapped(KeyRing current) {
-    return current.keys().stream()
-        .filter(key -> isRaftKey(key) && keys.keystore().contains(key.id()))
-        .max(Comparator.comparingLong(RingKey::revision))
-        .map(RingKey::id);
   }
 
   @Override
@@ -179,13 +175,25 @@ public final class RaftCipher implements LogCipher {
     return envelope.content().toArray();
   }
 
-  /** Refuses storage keys, because members seal whatever a client sends under those. */
+  @Override
+  public boolean accepts(DekId key) {
+    return raftKey(key).isPresent();
+  }
+
+  /**
+   * Excludes storage keys, because members seal whatever a client sends under those, and retired
+   * keys, because the entry that once added one could be put back into the log.
+   */
+  private Optional<RingKey> raftKey(DekId id) {
+    return inRing(id)
+        .or(() -> Optional.ofNullable(proposed.get(id)))
+        .filter(key -> isRaftKey(key) && !isRetired.test(id));
+  }
+
   private void load(DekId id) {
-    if (!loaded.contains(id)) {
+    if (!loaded.contains(id) || !keys.keystore().contains(id)) {
       var unused =
-          inRing(id)
-              .or(() -> Optional.ofNullable(proposed.get(id)))
-              .filter(RaftCipher::isRaftKey)
+          raftKey(id)
               .map(this::load)
               .orElseThrow(
                   () -> new Fault(Sentinel.INTEGRITY, "Key %s is not a raft key.".formatted(id)));
@@ -218,6 +226,9 @@ public final class RaftCipher implements LogCipher {
   private static Optional<RingKey> raftKeyIn(Command command) {
     if (command instanceof Command.Bootstrap bootstrap && !bootstrap.raft().wrapped().isEmpty()) {
       return Optional.of(new RingKey(bootstrap.raft(), Purpose.RAFT, bootstrap.createdAt(), 0));
+    }
+    if (command instanceof Command.AutoRotate automatic) {
+      return raftKeyIn(automatic.rotation());
     }
     if (command instanceof Command.Rotate rotate
         && rotate.kind() == Command.Rotate.Kind.ROTATE

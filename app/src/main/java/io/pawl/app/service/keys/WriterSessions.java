@@ -82,6 +82,11 @@ public final class WriterSessions {
     return open(key, new Receipts(keys.cluster()), 0, 0);
   }
 
+  /** Drops the session of a retired key, with the last key that it derived. */
+  public void forget(DekId key) {
+    var unused = sealers.remove(key);
+  }
+
   /**
    * Opens a session by registering the next epoch.
    *

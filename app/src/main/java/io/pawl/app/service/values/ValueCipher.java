@@ -6,9 +6,11 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import io.pawl.app.pipeline.Context;
 import io.pawl.app.service.keys.Keys;
 import io.pawl.app.service.keys.WriterSessions;
+import io.pawl.domain.State;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.domain.seal.Opener;
 import io.pawl.domain.seal.Sealer;
@@ -28,7 +30,7 @@ public record ValueCipher(Keys keys, WriterSessions sessions) {
   /** Encrypts the plaintexts of one command under one key. */
   record Encryptor(Sealer sealer) {
     Bytes encrypt(ValueName name, Bytes plaintext) {
-      return Bytes.wrap(sealer.seal(plaintext.toArray(), name.toBytes().toArray()));
+      return Bytes.wrap(sealer.seal(plaintext.toArray(), context(name)));
     }
   }
 
@@ -47,6 +49,18 @@ public record ValueCipher(Keys keys, WriterSessions sessions) {
     return load(key, context).thenCompose(loaded -> context.resume(sessions.sealer(key)));
   }
 
+  /** The same outside of a request. It first unwraps every key, so it may block on the KEK. */
+  public CompletableFuture<Sealer> sealer(State state) {
+    KeyRing ring = state.keys().ring().orElseThrow();
+    keys.load(ring);
+    return sessions.sealer(ring.activeStorage());
+  }
+
+  /** The associated data of a value's envelopes. */
+  public static byte[] context(ValueName name) {
+    return name.toBytes().toArray();
+  }
+
   public CompletableFuture<Bytes> encrypt(ValueName name, Bytes plaintext, Context context) {
     return encryptor(context).thenApply(encryptor -> encryptor.encrypt(name, plaintext));
   }
@@ -60,7 +74,7 @@ public record ValueCipher(Keys keys, WriterSessions sessions) {
 
   /** Decrypts an envelope whose key is in the keystore. */
   public static Bytes decrypt(Keystore keystore, ValueName name, Bytes envelope) {
-    return Bytes.wrap(new Opener(keystore).open(envelope.toArray(), name.toBytes().toArray()));
+    return Bytes.wrap(new Opener(keystore).open(envelope.toArray(), context(name)));
   }
 
   /** Unwraps a key that was added since the last refresh. */

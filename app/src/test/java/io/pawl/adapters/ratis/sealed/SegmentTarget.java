@@ -77,7 +77,8 @@ public final class SegmentTarget implements FuzzTarget {
   }
 
   private RaftCipher newCipher() {
-    return new RaftCipher(new Keys(kek, new Keystore(Samples.CLUSTER)), Optional::empty);
+    return new RaftCipher(
+        new Keys(kek, new Keystore(Samples.CLUSTER)), Optional::empty, id -> false);
   }
 
   @Override

@@ -189,7 +189,7 @@ final class AppRoleApiTest {
     String fresh = secretId();
 
     logIn(old).expect(400, INVALID);
-    api.sweep();
+    api.runJobs();
     logIn(fresh).expect(200);
   }
 
@@ -211,7 +211,7 @@ final class AppRoleApiTest {
     secretId("ttl", 1);
     String accessor = operator.post(SECRET_ID).text("data.secret_id_accessor");
 
-    api.sweep();
+    api.runJobs();
 
     assertThat(operator.send("LIST", SECRET_ID, "").field("data.keys"))
         .isEqualTo(List.of(accessor));

@@ -12,6 +12,7 @@ import io.pawl.app.http.InMemoryApi;
 import io.pawl.app.http.InMemoryApi.Client;
 import io.pawl.app.http.InMemoryApi.Reply;
 import io.pawl.app.infra.TestProvider;
+import io.pawl.domain.State;
 import io.pawl.domain.login.Endpoint;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -136,7 +137,10 @@ class KubernetesLoginTest {
     assertThat(operator.get("values").expect(200).body()).doesNotContain("reviewer");
 
     operator.post("keys", "purpose", "storage").expect(200);
-    operator.send("POST", "keys/reseal", "").expect(200);
+    api.runJobs();
+    State state = api.states().get(0);
+    assertThat(state.values().versionsByKey())
+        .containsOnlyKeys(state.keys().activeStorageKey().orElseThrow());
     assertThat(authorizationOfALogin()).isEqualTo("Bearer " + REVIEWER);
   }
 
@@ -156,7 +160,7 @@ class KubernetesLoginTest {
   @Test
   void disabling_the_method_removes_the_reviewer_token() {
     operator.send("DELETE", "sys/auth/prod", "").expect(204);
-    api.sweep();
+    api.runJobs();
 
     assertThat(storedSecrets()).isZero();
   }

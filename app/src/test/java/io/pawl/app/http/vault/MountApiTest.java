@@ -85,7 +85,7 @@ final class MountApiTest {
     operator.race("GET", "values/v0", "").forEach(reply -> reply.expect(404, "VALUE_UNKNOWN"));
     operator.get("changes?after=1").expect(410);
     operator.send("PUT", "values/v1", "new").expect(204);
-    api.sweep();
+    api.runJobs();
 
     operator.get("values/v1").expect(200, "new");
     for (State state : api.states()) {
@@ -193,23 +193,5 @@ final class MountApiTest {
         List.of(new Command.Write(1, List.of(new Put(target, Condition.NONE, "", envelope)))));
 
     assertThat(operator.get("values/a?mount=team").body()).contains("INTEGRITY");
-  }
-
-  @Test
-  void reencryption_covers_every_mount() {
-    operator.post("sys/mounts/team", "type", "kv").expect(204);
-    operator.send("PUT", "values/z", "x".repeat(1 << 20)).expect(204);
-    operator.send("PUT", "values/a?mount=team", "y").expect(204);
-    operator.post("keys", "purpose", "storage").expect(200);
-
-    String next = operator.post("keys/reseal").expect(200, "\"reencrypted\":1").text("next");
-    assertThat(
-            operator
-                .post("keys/reseal?after=" + next)
-                .expect(200, "\"reencrypted\":1")
-                .field("next"))
-        .isNull();
-
-    operator.get("values/a?mount=team").expect(200, "y");
   }
 }

@@ -338,7 +338,7 @@ final class TokenApiTest {
     }
     parent.post("auth/token/revoke-self").expect(204);
 
-    api.sweep();
+    api.runJobs();
 
     for (State state : api.states()) {
       assertThat(state.tokens().list(Bytes.EMPTY, Page.MAX_ITEMS).items())

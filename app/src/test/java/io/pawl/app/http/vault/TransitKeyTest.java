@@ -136,7 +136,7 @@ final class TransitKeyTest {
     decrypt(ofVersion1).expect(404, "no handler for route");
     operator.post("sys/mounts/transit", "type", "transit").expect(204);
     decrypt(ofVersion1).expect(400, "encryption key not found");
-    api.sweep();
+    api.runJobs();
     assertThat(api.states())
         .allMatch(state -> state.transit().allVersions(Optional.empty()).items().isEmpty());
   }

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis;
+
+import io.pawl.adapters.ratis.stored.LogVisitor;
+import io.pawl.adapters.ratis.stored.StoredEntry;
+import io.pawl.adapters.ratis.stored.StoredLog;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.DekId;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.Set;
+
+/** Finds the keys that a running member's {@link LogAuthenticator} would need at a restart. */
+final class RequiredKeys implements LogVisitor {
+  private final Set<DekId> keys = new HashSet<>();
+
+  private RequiredKeys() {}
+
+  static Set<DekId> of(StoredLog log) {
+    RequiredKeys required = new RequiredKeys();
+    try {
+      log.read(required);
+      log.readConfiguration().ifPresent(required::entry);
+      return required.keys;
+    } catch (IOException e) {
+      throw new Fault(Sentinel.LOG_FAILED, "Cannot read %s.".formatted(log.directory()), e);
+    }
+  }
+
+  @Override
+  public void entry(StoredEntry entry) {
+    entry.requiredKey().ifPresent(keys::add);
+  }
+
+  @Override
+  public void damaged(long offset, String reason) {
+    throw new Fault(Sentinel.LOG_DAMAGED, "At offset %s: %s".formatted(offset, reason));
+  }
+}

@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.service.background;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import com.google.common.base.Throwables;
+import io.pawl.app.pipeline.Environment;
+import io.pawl.app.service.cluster.SingleFlight;
+import io.pawl.domain.Command;
+import io.pawl.domain.Proposal;
+import io.pawl.domain.Result;
+import io.pawl.domain.State;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.ReplicatedLog;
+import java.time.Duration;
+import java.util.Iterator;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs a job while this member leads. Steps run one at a time, so a client's write never queues
+ * behind more than one of them.
+ */
+public final class LeaderLoop {
+  private static final Logger LOG = LoggerFactory.getLogger(LeaderLoop.class);
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(5);
+
+  /** Failures that any election or rotation can cause. */
+  private static final Set<Sentinel> ROUTINE =
+      Set.of(Sentinel.NO_LEADER, Sentinel.OUTCOME_UNKNOWN, Sentinel.KEY_REPLACED);
+
+  private final Job job;
+  private final Environment environment;
+  private final ReplicatedLog log;
+  private final SingleFlight<Void> running = new SingleFlight<>();
+
+  /** So that a persistent failure is logged only once. */
+  private volatile String lastFailure = "";
+
+  public LeaderLoop(Job job, Environment environment) {
+    this.job = job;
+    this.environment = environment;
+    this.log = environment.log().orElseThrow();
+  }
+
+  /** Plans the job and runs it to its end, unless it is still running. Call it periodically. */
+  public void start() {
+    if (isLeader()) {
+      var unused =
+          running.run(
+              () ->
+                  environment
+                      .scheduler()
+                      .blocking(this::plan)
+                      .thenCompose(this::run)
+                      .exceptionallyCompose(this::postpone));
+    }
+  }
+
+  private Iterator<Job.Step> plan() {
+    return job.plan(new State(environment.state()), environment.scheduler().millis()).iterator();
+  }
+
+  private CompletableFuture<Void> run(Iterator<Job.Step> steps) {
+    return environment.scheduler().blocking(() -> runNext(steps)).thenCompose(rest -> rest);
+  }
+
+  private CompletableFuture<Void> runNext(Iterator<Job.Step> steps) {
+    if (isLeader() && steps.hasNext()) {
+      return steps.next().run(this::propose).thenCompose(done -> run(steps));
+    }
+    lastFailure = "";
+    return completedFuture(null);
+  }
+
+  private boolean isLeader() {
+    return log.status().role().equals("leader");
+  }
+
+  private CompletableFuture<Result> propose(Command command) {
+    long revision = new State(environment.state()).revision();
+    return log.propose(new Proposal(environment.entropy().requestId(revision), command));
+  }
+
+  private CompletableFuture<Void> postpone(Throwable failure) {
+    Throwable cause = Throwables.getRootCause(failure);
+    boolean isRoutine = cause instanceof Fault fault && ROUTINE.contains(fault.sentinel());
+    // A fault's detail may vary between attempts.
+    String kind = cause instanceof Fault fault ? fault.sentinel().name() : cause.toString();
+    if (!isRoutine && !kind.equals(lastFailure)) {
+      lastFailure = kind;
+      LOG.warn("{} failed, and will be retried.", job.getClass().getSimpleName(), failure);
+    }
+    return environment.scheduler().after(RETRY_DELAY);
+  }
+}

@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.service.keys;
+
+import io.pawl.app.pipeline.Operation;
+import io.pawl.app.service.cluster.ClusterView;
+import io.pawl.domain.Command;
+import io.pawl.domain.Result;
+import io.pawl.domain.Result.Done;
+import io.pawl.domain.access.Permission;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.key.Purpose;
+import io.pawl.ports.Member;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+
+/**
+ * Retires keys. Apply checks that the replicated state does not need a key, and this service checks
+ * beforehand that no member's log does (ADR 0063).
+ *
+ * @param sealsUnder whether this member encrypts the entries that it appends under a key
+ */
+public record RetirementService(ClusterView cluster, Predicate<DekId> sealsUnder) {
+
+  public Operation<Done> retire(DekId key) {
+    Command command = new Command.Retire(key);
+    return Operation.readThenWrite(
+            "key.retire",
+            Permission.OPERATOR,
+            context -> {
+              // A trial run, so that the operator hears of the logs only when nothing else is left.
+              command.decide(context.state(), context.state().revision()).toResult().orThrow();
+              // The first round shows that no more entries will be written under the key. Only the
+              // second is sure to find one that was being replicated meanwhile.
+              return context
+                  .resume(requireUnneeded(key).thenCompose(first -> requireUnneeded(key)))
+                  .thenCompose(second -> context.propose(command))
+                  .thenApply(Result::orThrow);
+            })
+        .withResources(key.toString());
+  }
+
+  private CompletableFuture<?> requireUnneeded(DekId key) {
+    return cluster.requireOfAll(Sentinel.KEY_IN_LOG, member -> objection(member, key));
+  }
+
+  private CompletableFuture<Optional<String>> objection(Member member, DekId key) {
+    Optional<String> objection =
+        Optional.of("%s still needs key %s.".formatted(member.node(), key));
+    return cluster.peers().needsKey(member, key).thenApply(needs -> objection.filter(it -> needs));
+  }
+
+  /**
+   * Whether this member's log needs a key, or may come to need it.
+   *
+   * @param member the member that the caller means to reach
+   */
+  public Operation<Boolean> isNeededBy(String member, DekId key) {
+    return Operation.read(
+            "key.needed",
+            Permission.MEMBER,
+            context -> {
+              var unused = cluster.requireSelf(member);
+              return context.blocking(
+                  () -> isNeeded(key, context.state().keys().ring().orElseThrow()));
+            })
+        .auditOnlyIfDenied();
+  }
+
+  /** A log never needs a storage key, because applying an entry does not decrypt its values. */
+  private boolean isNeeded(DekId key, KeyRing ring) {
+    return ring.find(key).filter(it -> it.purpose() == Purpose.RAFT).isPresent()
+        && (!sealsUnder.test(ring.activeRaft()) || cluster.log().needsKey(key));
+  }
+}
