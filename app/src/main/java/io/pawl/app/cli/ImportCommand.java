@@ -23,8 +23,10 @@ import io.pawl.app.tls.Credentials;
 import io.pawl.domain.fault.ExitClass;
 import java.nio.file.Path;
 import java.security.NoSuchAlgorithmException;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
@@ -63,6 +65,9 @@ final class ImportCommand extends PawlCommand {
         names = "--overwrite",
         description = "Replace whatever differs in Pawl. A replaced secret loses its history.")
     private boolean overwrite;
+
+    /** The paths that have been reported as failed. Most fail in both passes. */
+    private final Set<String> failed = new HashSet<>();
 
     /** The number of findings of each kind in the final comparison. */
     private record Summary(Map<String, Integer> counts, boolean succeeded)
@@ -111,10 +116,7 @@ final class ImportCommand extends PawlCommand {
       Consumer<Finding> report =
           finding -> {
             found.add(finding.status());
-            // The comparison repeats the other findings of a pass that copies.
-            if (mode == Mode.COMPARE
-                ? finding.status() != Status.IDENTICAL
-                : finding.status() == Status.COPIED || finding.status() == Status.FAILED) {
+            if (shouldPrint(finding, mode)) {
               print(console, finding);
             }
             if (found.size() % PROGRESS_INTERVAL == 0) {
@@ -128,6 +130,16 @@ final class ImportCommand extends PawlCommand {
         new PolicyImport(pass).run();
       }
       return found;
+    }
+
+    /** The comparison repeats most of what a copying pass finds. */
+    private boolean shouldPrint(Finding finding, Mode mode) {
+      return switch (finding.status()) {
+        case IDENTICAL -> false;
+        case COPIED -> true;
+        case FAILED -> failed.add(finding.path());
+        case MISSING, DIFFERENT, EXTRA, SKIPPED -> mode == Mode.COMPARE;
+      };
     }
 
     private static ClientSettings vaultSettings() {

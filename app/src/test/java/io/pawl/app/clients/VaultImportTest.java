@@ -176,6 +176,7 @@ final class VaultImportTest {
 
     assertThat(importWith("--mount partial --no-policies", 11))
         .contains("copied partial/open\n")
+        .containsOnlyOnce("failed partial/closed")
         .containsPattern("failed partial/closed .* HTTP 403");
     assertThat(pawl.run("vault kv list partial")).doesNotContain("closed");
   }
