@@ -99,11 +99,14 @@ public record ClientSettings(
     checkArgument(
         List.of("http", "https").contains(String.valueOf(member.getScheme()))
             && member.getHost() != null
-            && member.getPort() > 0
+            && member.getPort() != 0
             && member.getRawPath().isEmpty(),
-        "Invalid member address '%s'. Use a URL with a port, such as http://127.0.0.1:8001.",
+        "Invalid address '%s'. Use a URL without a path, such as http://127.0.0.1:8001.",
         address);
-    return member;
+    int defaultPort = member.getScheme().equals("https") ? 443 : 80;
+    return member.getPort() > 0
+        ? member
+        : URI.create("%s://%s:%s".formatted(member.getScheme(), member.getHost(), defaultPort));
   }
 
   /** Whether a host is local. It is not resolved, because a later lookup could differ. */

@@ -20,6 +20,7 @@ import java.net.SocketException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
@@ -258,6 +259,17 @@ class PawlClientTest {
           .hasMessageContaining(Sentinel.TLS_REQUIRED.name());
       assertThat(ClientSettings.insecure(other).members()).hasSize(1);
     }
+  }
+
+  @Test
+  void an_address_without_a_port_has_the_default_port_of_its_scheme()
+      throws NoSuchAlgorithmException {
+    assertThat(ClientSettings.of("http://localhost/,http://[::1]").members())
+        .map(String::valueOf)
+        .containsExactly("http://localhost:80", "http://[::1]:80");
+    assertThat(ClientSettings.of("https://vault.example.com", SSLContext.getDefault()).members())
+        .map(String::valueOf)
+        .containsExactly("https://vault.example.com:443");
   }
 
   @Test
