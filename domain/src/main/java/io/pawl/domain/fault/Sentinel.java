@@ -123,6 +123,10 @@ public enum Sentinel {
       ExitClass.REFUSED,
       "The transit mount has reached its limit for keys.",
       "Trim old versions, delete unused keys, or use another mount."),
+  LOGIN_METHOD_UNKNOWN(
+      ExitClass.REFUSED,
+      "No login method is enabled at this path.",
+      "Check the path. An operator can list the methods with `vault auth list`, and add one with `vault auth enable`."),
   LOGIN_FAILED(
       ExitClass.REFUSED,
       "The login method did not accept the credential.",

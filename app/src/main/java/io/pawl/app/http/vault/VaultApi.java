@@ -102,8 +102,7 @@ public final class VaultApi {
     String path = call.path().substring(Math.min(ROOT.length(), call.path().length()));
     if (path.startsWith("auth/") && path.endsWith("/login")) {
       return Operation.refusedAfterBarrier(
-          Permission.PUBLIC,
-          new Fault(Sentinel.NOT_PERMITTED, "No login method is enabled at this path."));
+          Permission.PUBLIC, new Fault(Sentinel.LOGIN_METHOD_UNKNOWN, ""));
     }
     return Operation.refusedAfterBarrier(
         Permission.on(path, Capability.values()),
@@ -137,7 +136,8 @@ public final class VaultApi {
           case CONDITION_REQUIRED -> List.of("check-and-set parameter required for this call");
           case TOKEN_NOT_RENEWABLE -> List.of("lease is not renewable");
           case TOKEN_UNKNOWN -> List.of("permission denied: invalid token. " + message);
-          case NOT_AUTHENTICATED, NOT_PERMITTED -> List.of("permission denied. " + message);
+          case NOT_AUTHENTICATED, NOT_PERMITTED, LOGIN_METHOD_UNKNOWN ->
+              List.of("permission denied. " + message);
           case TOKEN_NOT_FOUND ->
               List.of("bad token, token not found or invalid accessor. " + message);
           case MOUNT_CONFLICT -> List.of("path is already in use. " + message);

@@ -141,6 +141,20 @@ final class MountApiTest {
   }
 
   @Test
+  void a_login_at_a_disabled_method_says_how_to_enable_it() {
+    operator.post("sys/auth/ci", "type", "approle").expect(204);
+    operator.send("DELETE", "sys/auth/ci", "").expect(204);
+
+    String error =
+        api.anonymous("192.0.2.1")
+            .post("auth/ci/login", "role_id", "r")
+            .expect(403, "permission denied", "`vault auth enable`")
+            .body();
+
+    assertThat(error).doesNotContain("pawl access explain");
+  }
+
+  @Test
   void only_callers_with_access_to_a_mount_can_look_it_up() {
     operator.post("sys/mounts/team", "type", "kv").expect(204);
     Client client = with(Rule.of("team/a/*", Capability.READ));
