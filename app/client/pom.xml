@@ -12,12 +12,16 @@
   <artifactId>pawl-client</artifactId>
 
   <name>Pawl :: client</name>
-  <description>The Java client. Its only third-party dependencies are Guava and jackson-core.</description>
+  <description>The Java client. Its only third-party dependencies are Guava, jackson-core and Tink.</description>
 
   <dependencies>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.google.crypto.tink</groupId>
+      <artifactId>tink</artifactId>
     </dependency>
     <dependency>
       <groupId>com.google.guava</groupId>

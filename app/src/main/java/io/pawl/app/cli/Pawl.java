@@ -54,6 +54,8 @@ public final class Pawl extends PawlCommand {
           .put("apply", ValueCommands.Apply.class)
           .put("watch", ValueCommands.Watch.class)
           .put("exec", ExecCommand.class)
+          .put("encrypt", FileCommand.Encrypt.class)
+          .put("decrypt", FileCommand.Decrypt.class)
           .put("token", AccessCommands.Tokens.class)
           .put("allow", AccessCommands.Allow.class)
           .put("deny", AccessCommands.Deny.class)

@@ -4,11 +4,14 @@ package io.pawl.app.cli;
 import io.pawl.app.cli.command.Console;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.support.DurableFile;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.CopyOption;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -31,20 +34,61 @@ final class ValueOutput {
     return file != null && !file.equals(STANDARD_OUTPUT);
   }
 
+  /** Writes the content of an output. */
+  interface Content {
+    void writeTo(OutputStream out) throws IOException;
+  }
+
+  /** Writes the bytes, replacing the file if it exists. */
   void write(Console console, byte[] bytes) {
-    if (file == null || !isFile()) {
-      console.write(bytes);
-      return;
-    }
+    write(console, out -> out.write(bytes), true);
+  }
+
+  /**
+   * Writes content of any length, but fails with {@code FILE_EXISTS} rather than replace a file.
+   */
+  void create(Console console, Content content) {
+    write(console, content, false);
+  }
+
+  private void write(Console console, Content content, boolean mayReplace) {
     try {
-      if (isStream(file)) {
-        Files.write(file, bytes, StandardOpenOption.APPEND);
+      if (file == null || !isFile()) {
+        content.writeTo(console.out());
+      } else if (isStream(file)) {
+        try (OutputStream out = Files.newOutputStream(file, StandardOpenOption.APPEND)) {
+          content.writeTo(out);
+        }
+      } else if (mayReplace) {
+        writeAtomically(
+            Files.exists(file) ? file.toRealPath() : file, content, StandardCopyOption.ATOMIC_MOVE);
+      } else if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+        throw new Fault(Sentinel.FILE_EXISTS, "%s already exists.".formatted(file));
       } else {
-        Path target = Files.exists(file) ? file.toRealPath() : file;
-        DurableFile.replacePrivately(target, Bytes.wrap(bytes));
+        writeAtomically(file, content);
       }
     } catch (IOException e) {
-      throw failure(e);
+      Path target = file == null ? STANDARD_OUTPUT : file;
+      throw new Fault(Sentinel.OUTPUT_FAILED, "%s: %s.".formatted(target, e), e);
+    }
+  }
+
+  /** The file appears only when it is complete and on disk. */
+  private static void writeAtomically(Path file, Content content, CopyOption... move)
+      throws IOException {
+    Path directory = file.toAbsolutePath().resolveSibling("");
+    // Only its owner can read a temporary file.
+    Path temp = Files.createTempFile(directory, ".", ".pawl-tmp");
+    // SIGINT and SIGTERM skip finally blocks.
+    temp.toFile().deleteOnExit();
+    try (OutputStream out =
+        Files.newOutputStream(temp, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
+      content.writeTo(out);
+      DurableFile.sync(temp);
+      Files.move(temp, file, move);
+      DurableFile.sync(directory);
+    } finally {
+      Files.deleteIfExists(temp);
     }
   }
 
@@ -58,9 +102,5 @@ final class ValueOutput {
         && (!Files.isRegularFile(file)
             || (Files.isSymbolicLink(file)
                 && (absolute.startsWith("/dev") || absolute.startsWith("/proc"))));
-  }
-
-  private Fault failure(IOException e) {
-    return new Fault(Sentinel.OUTPUT_FAILED, "%s: %s.".formatted(file, e), e);
   }
 }

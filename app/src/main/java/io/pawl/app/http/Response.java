@@ -58,7 +58,7 @@ public record Response(
     Api.Problem document =
         new Api.Problem(
             sentinel.description(), status, fault.detail(), sentinel.name(), sentinel.remedy());
-    Response problem = json(status, document).with("content-type", "application/problem+json");
+    Response problem = json(status, document).with("content-type", Api.PROBLEM_TYPE);
     return status == 503 ? problem.with("retry-after", 1) : problem;
   }
 

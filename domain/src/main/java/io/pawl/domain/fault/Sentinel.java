@@ -181,6 +181,10 @@ public enum Sentinel {
       ExitClass.USAGE,
       "A file or directory could not be read.",
       "Check the path, its permissions and the disk, then retry."),
+  FILE_EXISTS(
+      ExitClass.USAGE,
+      "The output file already exists.",
+      "Choose another name, or delete the file first."),
   IMPORT_INTERRUPTED(
       ExitClass.UNKNOWN_OUTCOME,
       "The import stopped, because Vault or Pawl could not serve a request.",
@@ -395,7 +399,10 @@ public enum Sentinel {
       ExitClass.REFUSED,
       "The key was rotated while the request was in flight. The request had no effect.",
       "Retry the request."),
-  VALUE_TOO_LARGE(ExitClass.REFUSED, "The value is too large.", "Keep values within 1 MiB."),
+  VALUE_TOO_LARGE(
+      ExitClass.REFUSED,
+      "The value is too large.",
+      "Keep values within 1 MiB. `pawl encrypt` encrypts files of any size."),
   DIRECTORY_TOO_LARGE(
       ExitClass.REFUSED,
       "The directory is too large to list in one response.",

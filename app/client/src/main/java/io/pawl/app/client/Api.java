@@ -7,6 +7,9 @@ package io.pawl.app.client;
  * in snake case, so {@code epochsLeft} becomes {@code epochs_left}.
  */
 public final class Api {
+  /** The media type of a {@link Problem}. */
+  public static final String PROBLEM_TYPE = "application/problem+json";
+
   private Api() {}
 
   /** An error response in the format of RFC 9457. */

@@ -155,7 +155,14 @@ final class HttpTransport implements AutoCloseable {
    *     may still have taken effect
    */
   HttpResponse<byte[]> send(Call call) {
-    return sendWithRetries(call.isRead() ? call : call.with(IDEMPOTENCY_KEY, newIdempotencyKey()));
+    return call.isRead()
+        ? sendQuery(call)
+        : sendWithRetries(call.with(IDEMPOTENCY_KEY, newIdempotencyKey()), false);
+  }
+
+  /** Like {@link #send}, for a request of any method that is harmless to repeat or abandon. */
+  HttpResponse<byte[]> sendQuery(Call call) {
+    return sendWithRetries(call, true);
   }
 
   /**
@@ -203,7 +210,7 @@ final class HttpTransport implements AutoCloseable {
 
   /** Returns the latest revision known to the member that responds. */
   long revision() {
-    HttpResponse<byte[]> status = sendWithRetries(Call.get("/v1/status"));
+    HttpResponse<byte[]> status = sendQuery(Call.get("/v1/status"));
     return revisionOf(status).orElseThrow(() -> Failures.fromResponse(status));
   }
 
@@ -211,7 +218,7 @@ final class HttpTransport implements AutoCloseable {
     return response.headers().firstValue(REVISION).map(Longs::tryParse);
   }
 
-  private HttpResponse<byte[]> sendWithRetries(Call call) {
+  private HttpResponse<byte[]> sendWithRetries(Call call, boolean isRead) {
     long deadline = System.nanoTime() + settings.timeout().toNanos();
     boolean mayHaveCommitted = false;
     int permanentFailures = 0;
@@ -242,9 +249,9 @@ final class HttpTransport implements AutoCloseable {
         failure =
             observed == null && Failures.serverRequiresTls(member, e)
                 ? new Fault(Sentinel.TLS_REQUIRED, "%s requires TLS.".formatted(member), e)
-                : Failures.of(member, e, call.isRead());
+                : Failures.of(member, e, isRead);
       }
-      mayHaveCommitted |= !call.isRead() && !NO_EFFECT.contains(failure.sentinel());
+      mayHaveCommitted |= !isRead && !NO_EFFECT.contains(failure.sentinel());
       permanentFailures = Failures.isPermanent(failure) ? permanentFailures + 1 : 0;
       if (permanentFailures == endpoints.count() || !backOff(attempt, deadline)) {
         throw mayHaveCommitted

@@ -273,6 +273,15 @@ public final class PawlClient implements AutoCloseable {
     var unused = read(Api.WriteResponse.class, Call.of("POST", KEYS + "/retire?key=" + key));
   }
 
+  /**
+   * Returns a cipher for files under a transit key.
+   *
+   * @param transitMount the path of the mount, usually {@code transit}
+   */
+  public FileCipher fileCipher(String transitMount, String key) {
+    return new FileCipher(transport, transitMount, key);
+  }
+
   /** Returns the client for tokens and permissions. */
   public AccessControl access() {
     return new AccessControl(this);

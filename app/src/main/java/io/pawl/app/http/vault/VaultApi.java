@@ -3,6 +3,7 @@ package io.pawl.app.http.vault;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import io.pawl.app.client.Api;
 import io.pawl.app.http.Call;
 import io.pawl.app.http.Response;
 import io.pawl.app.http.Routes;
@@ -16,6 +17,7 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.mount.Mount;
 import io.pawl.ports.Member;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Assembles the routes that Vault's clients use, and renders errors as they expect them. */
@@ -113,6 +115,10 @@ public final class VaultApi {
 
   /** Clients look for Vault's own phrases in some errors, so those come first. */
   private static Response error(Call call, Fault fault) {
+    if (call.header("Accept").equals(Optional.of(Api.PROBLEM_TYPE))) {
+      // Pawl's own client needs the sentinel.
+      return Response.problem(fault);
+    }
     Sentinel sentinel = fault.sentinel();
     if (sentinel == Sentinel.VALUE_UNKNOWN && call.method().equals("PATCH")) {
       // Vault sends no body here, and its CLI shows the difference.
