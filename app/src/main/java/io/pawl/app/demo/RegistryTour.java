@@ -5,20 +5,12 @@ import static com.google.common.base.Preconditions.checkState;
 
 import io.pawl.app.client.KeyApi;
 import io.pawl.app.client.PawlClient;
-import io.pawl.domain.Result;
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
-import io.pawl.domain.writer.Incarnation;
-import io.pawl.domain.writer.LocalEpoch;
 import io.pawl.domain.writer.NodeId;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.domain.writer.NodeSlot;
-import io.pawl.domain.writer.Registration;
-import io.pawl.domain.writer.RegistrationOutcome.Accepted;
-import io.pawl.domain.writer.RegistrationOutcome.Advanced;
-import io.pawl.domain.writer.RegistrationOutcome.Inserted;
-import io.pawl.domain.writer.RegistrationOutcome.Replayed;
 import java.util.stream.IntStream;
 
 /** The part of the demo that provokes each outcome of the registry dispatch through the API. */
@@ -36,52 +28,42 @@ final class RegistryTour {
   }
 
   void play() {
-    expect(register(ALPHA, 0, 1), Inserted.class);
+    expect(register(ALPHA, 0, 1), "inserted");
     transcript.endStep("Inserted: a new writer claims its slot.");
 
-    expect(register(ALPHA, 1, 2), Advanced.class);
+    expect(register(ALPHA, 1, 2), "advanced");
     transcript.endStep("Advanced: the writer restarts, and registers the next epoch.");
 
-    expect(register(ALPHA, 1, 2), Replayed.class);
+    expect(register(ALPHA, 1, 2), "replayed");
     transcript.endStep("Replayed: the same process retries after a lost response.");
 
-    expect(register(ALPHA, 1, 3), Sentinel.WRITER_CLONED);
+    expect(register(ALPHA, 1, 3), "WRITER_CLONED");
     transcript.endStep("Cloned: a copy of the machine requests the same epoch, and is rejected.");
 
-    expect(register(ALPHA, 0, 4), Sentinel.EPOCH_ROLLBACK);
+    expect(register(ALPHA, 0, 4), "EPOCH_ROLLBACK");
     transcript.endStep("EpochRollback: a restored disk requests an old epoch, and is rejected.");
 
-    expect(register(collidingWith(ALPHA), 2, 5), Sentinel.SLOT_TAKEN);
+    expect(register(collidingWith(ALPHA), 2, 5), "SLOT_TAKEN");
     transcript.endStep("SlotCollision: another writer hashes to the same slot, and is rejected.");
   }
 
   /** Real writers generate random incarnations. Small numbers are easier to follow. */
-  private Result register(NodeName writer, int epoch, int incarnation) {
-    NodeId node = NodeId.of(writer);
+  private String register(NodeName writer, int epoch, int incarnation) {
     transcript.add(
         "POST /v1/writers/%s (slot %s, epoch %s, incarnation %s)"
-            .formatted(writer.value(), node.slot(), epoch, incarnation));
-    return client
-        .cluster()
-        .registerWriter(
-            writer,
-            new Registration(
-                key, node, new LocalEpoch(epoch), new Incarnation.Present(0, incarnation)));
-  }
-
-  private void expect(Result result, Class<? extends Accepted> expected) {
-    Accepted outcome = result.orThrow().registration().orElseThrow();
-    checkState(expected.isInstance(outcome), "Expected %s, but got %s.", expected, outcome);
-    transcript.add(
-        "%s: the latest epoch is %s"
-            .formatted(KeyApi.RegisterResponse.nameOf(outcome), outcome.row().lastEpoch()));
-  }
-
-  private void expect(Result result, Sentinel expected) {
-    if (!(result instanceof Result.Refused refused && refused.sentinel() == expected)) {
-      throw new IllegalStateException("Expected %s, but got %s.".formatted(expected, result));
+            .formatted(writer.value(), NodeId.of(writer).slot(), epoch, incarnation));
+    var request = new KeyApi.RegisterRequest(key.value(), epoch, "%032x".formatted(incarnation));
+    try {
+      KeyApi.RegisterResponse accepted = client.cluster().registerWriter(writer.value(), request);
+      return "%s: the latest epoch is %s".formatted(accepted.outcome(), accepted.writer().last());
+    } catch (Fault refusal) {
+      return refusal.sentinel() + ": " + refusal.detail();
     }
-    transcript.add(refused.sentinel() + ": " + refused.detail());
+  }
+
+  private void expect(String result, String outcome) {
+    checkState(result.startsWith(outcome + ":"), "Expected %s, but got %s", outcome, result);
+    transcript.add(result);
   }
 
   /** A slot has only 16 bits, so a collision takes about 65,536 tries to find. */

@@ -10,11 +10,8 @@ import io.pawl.domain.Page;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.mount.Level;
-import io.pawl.domain.writer.Incarnation;
-import io.pawl.domain.writer.LocalEpoch;
 import io.pawl.domain.writer.NodeId;
 import io.pawl.domain.writer.NodeName;
-import io.pawl.domain.writer.Registration;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Optional;
@@ -40,10 +37,9 @@ final class PaginationTest {
         var unused = pawl.access().createToken(name.value(), false, Optional.empty());
         pawl.access().allow(name.value(), Level.READ, "shared/");
         if (slots.add(id.slot().toString())) {
-          Incarnation incarnation = new Incarnation.Present(1, 1);
-          pawl.cluster()
-              .registerWriter(name, new Registration(key, id, new LocalEpoch(0), incarnation))
-              .orThrow();
+          var epoch = new KeyApi.RegisterRequest(key.value(), 0, "1".repeat(32));
+          assertThat(pawl.cluster().registerWriter(name.value(), epoch).outcome())
+              .isEqualTo("inserted");
         }
       }
 

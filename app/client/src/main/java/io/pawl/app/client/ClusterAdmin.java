@@ -3,14 +3,10 @@ package io.pawl.app.client;
 
 import com.google.errorprone.annotations.CheckReturnValue;
 import io.pawl.app.client.HttpTransport.Call;
-import io.pawl.app.json.Json;
 import io.pawl.domain.LogPosition;
-import io.pawl.domain.Result;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
-import io.pawl.domain.writer.NodeName;
-import io.pawl.domain.writer.Registration;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -84,18 +80,14 @@ public final class ClusterAdmin {
   }
 
   /**
-   * Registers an epoch for a writer. The registration's node id must be derived from the name. If
-   * it is accepted, {@link Result.Done#registration} holds the outcome.
+   * Registers an epoch for a writer by hand. Members register their own.
+   *
+   * @throws Fault {@code SLOT_TAKEN}, {@code WRITER_CLONED} or {@code EPOCH_ROLLBACK} if the
+   *     registry refuses it
    */
-  public Result registerWriter(NodeName name, Registration registration) {
-    KeyApi.RegisterRequest epoch =
-        new KeyApi.RegisterRequest(
-            registration.dek().value(),
-            registration.epoch().value(),
-            registration.incarnation().toString());
-    return pawl.write(
-        Call.of("POST", Call.path(WRITERS, name.value()), epoch),
-        done -> Json.readResponse(done.body(), KeyApi.RegisterResponse.class).toResult());
+  public KeyApi.RegisterResponse registerWriter(String name, KeyApi.RegisterRequest epoch) {
+    return pawl.read(
+        KeyApi.RegisterResponse.class, Call.of("POST", Call.path(WRITERS, name), epoch));
   }
 
   /** Initializes a new cluster, with the node at the first address as its only member. */

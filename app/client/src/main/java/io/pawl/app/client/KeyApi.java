@@ -1,23 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.client;
 
-import io.pawl.domain.Result;
-import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyState;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.domain.writer.Incarnation;
-import io.pawl.domain.writer.LocalEpoch;
-import io.pawl.domain.writer.NodeId;
-import io.pawl.domain.writer.RegistrationOutcome.Accepted;
-import io.pawl.domain.writer.RegistrationOutcome.Advanced;
-import io.pawl.domain.writer.RegistrationOutcome.Inserted;
-import io.pawl.domain.writer.RegistrationOutcome.Replayed;
-import io.pawl.domain.writer.WriterRow;
 import java.time.Instant;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
@@ -92,16 +80,7 @@ public final class KeyApi {
    * epoch that it registered. {@code slot}, {@code node} and {@code incarnation} are hexadecimal.
    */
   public record Writer(
-      long key, String slot, String node, int first, int last, Optional<String> incarnation) {
-
-    public WriterRow toRow() {
-      return new WriterRow(
-          new NodeId(HexFormat.fromHexDigitsToLong(node)),
-          new LocalEpoch(first),
-          new LocalEpoch(last),
-          incarnation.<Incarnation>map(Incarnation.Present::parse).orElse(Incarnation.ABSENT));
-    }
-  }
+      long key, String slot, String node, int first, int last, Optional<String> incarnation) {}
 
   /** A request to register an epoch. */
   public record RegisterRequest(long key, int epoch, String incarnation) {}
@@ -112,30 +91,5 @@ public final class KeyApi {
    * @param outcome {@code inserted}, {@code advanced} or {@code replayed}
    * @param writer the slot's row after the registration
    */
-  public record RegisterResponse(long revision, String outcome, Writer writer) {
-
-    public static RegisterResponse of(Result.Done done, Writer writer) {
-      return new RegisterResponse(
-          done.revision(), nameOf(done.registration().orElseThrow()), writer);
-    }
-
-    public static String nameOf(Accepted outcome) {
-      return outcome instanceof Inserted
-          ? "inserted"
-          : outcome instanceof Advanced ? "advanced" : "replayed";
-    }
-
-    Result.Done toResult() {
-      return Result.Done.registered(
-          revision,
-          switch (outcome) {
-            case "inserted" -> new Inserted(writer.toRow());
-            case "advanced" -> new Advanced(writer.toRow());
-            case "replayed" -> new Replayed(writer.toRow());
-            default ->
-                throw new Fault(
-                    Sentinel.INPUT_MALFORMED, "Unknown outcome '%s'.".formatted(outcome));
-          });
-    }
-  }
+  public record RegisterResponse(long revision, String outcome, Writer writer) {}
 }

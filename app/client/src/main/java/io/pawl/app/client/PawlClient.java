@@ -336,7 +336,7 @@ public final class PawlClient implements AutoCloseable {
     return Json.readResponse(response.body(), type);
   }
 
-  Result write(Call call, Function<HttpResponse<byte[]>, Result.Done> done) {
+  private Result write(Call call, Function<HttpResponse<byte[]>, Result.Done> done) {
     HttpResponse<byte[]> response;
     try {
       response = transport.send(call);

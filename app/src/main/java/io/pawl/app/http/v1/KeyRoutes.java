@@ -25,6 +25,9 @@ import io.pawl.domain.writer.Incarnation;
 import io.pawl.domain.writer.LocalEpoch;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.domain.writer.NodeSlot;
+import io.pawl.domain.writer.RegistrationOutcome.Accepted;
+import io.pawl.domain.writer.RegistrationOutcome.Advanced;
+import io.pawl.domain.writer.RegistrationOutcome.Inserted;
 import io.pawl.domain.writer.StoredRow;
 import io.pawl.domain.writer.WriterKey;
 import io.pawl.domain.writer.WriterRow;
@@ -104,9 +107,14 @@ record KeyRoutes(KeyService keys, RetirementService retirement, WriterService wr
   }
 
   private static Response registered(DekId dek, Done done) {
-    WriterRow row = done.registration().orElseThrow().row();
-    StoredRow stored = new StoredRow(new WriterKey(dek, row.owner().slot()), row);
-    return Response.json(KeyApi.RegisterResponse.of(done, writer(stored)));
+    Accepted outcome = done.registration().orElseThrow();
+    String name =
+        outcome instanceof Inserted
+            ? "inserted"
+            : outcome instanceof Advanced ? "advanced" : "replayed";
+    StoredRow stored =
+        new StoredRow(new WriterKey(dek, outcome.row().owner().slot()), outcome.row());
+    return Response.json(new KeyApi.RegisterResponse(done.revision(), name, writer(stored)));
   }
 
   private static DekId keyId(Call call) {
