@@ -1,23 +1,28 @@
 // SPDX-License-Identifier: Apache-2.0
 package example;
 
+import io.pawl.app.client.FileCipher;
 import io.pawl.app.client.PawlClient;
-import io.pawl.app.kek.KekSource;
-import io.pawl.app.vault.Vault;
-import io.pawl.ports.Kek;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Encrypts a value client-side, and decrypts it. */
+/** Encrypts a stream to a file, and decrypts it. */
 public final class Example {
 
-  public static void main(String[] args) {
-    try (PawlClient pawl = PawlClient.connect("http://127.0.0.1:8101");
-        Kek kek = new KekSource.InFile(Path.of("kek")).open();
-        Vault vault = Vault.open(pawl, "orders", kek, Path.of("orders.keys"))) {
-      byte[] context = "order 7".getBytes();
-      byte[] envelope = vault.seal("two tickets".getBytes(), context);
-      byte[] plaintext = vault.open(envelope, context);
-      System.out.println(envelope.length + " bytes sealed: " + new String(plaintext));
+  public static void main(String[] args) throws IOException {
+    try (PawlClient pawl = PawlClient.connect("http://127.0.0.1:8101")) {
+      FileCipher cipher = pawl.fileCipher("transit", "orders");
+      Path file = Path.of("order.pawl");
+      try (OutputStream out = Files.newOutputStream(file)) {
+        cipher.encrypt(new ByteArrayInputStream("two tickets\n".getBytes()), out, "order 7");
+      }
+      try (InputStream in = Files.newInputStream(file)) {
+        cipher.decrypt(in, System.out, "order 7");
+      }
     }
   }
 }
