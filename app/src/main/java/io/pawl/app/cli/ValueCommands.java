@@ -115,7 +115,7 @@ final class ValueCommands {
 
     @Override
     Result change(PawlClient pawl, Condition condition, Console console) {
-      byte[] bytes = input.read(console, ValueChange.Put.MAX_LENGTH, Sentinel.VALUE_TOO_LARGE);
+      byte[] bytes = input.read(console, ValueChange.Put.MAX_LENGTH);
       return pawl.put(name, bytes, type, condition);
     }
   }
@@ -259,7 +259,7 @@ final class ValueCommands {
 
     @Override
     protected Stream<Applied> run(PawlClient pawl, Console console) {
-      byte[] json = ValueInput.read(file, console, MAX_INPUT_LENGTH, Sentinel.INPUT_TOO_LARGE);
+      byte[] json = ValueInput.read(file, console, MAX_INPUT_LENGTH);
       List<ValueApi.Change> changes = Json.read(json, ValueApi.Transaction.class).changes();
       return Stream.of(new Applied(pawl.apply(changes).orThrow().revision(), changes.size()));
     }

@@ -16,21 +16,18 @@ final class ValueInput {
   @Option(names = "--in", paramLabel = "FILE", description = "Input file. Default: standard input.")
   private @Nullable Path file;
 
-  /**
-   * Reads the entire input.
-   *
-   * @param tooLarge the sentinel to fail with if the input exceeds the limit
-   */
-  byte[] read(Console console, int maxLength, Sentinel tooLarge) {
-    return read(file, console, maxLength, tooLarge);
+  /** Reads the entire input. */
+  byte[] read(Console console, int maxLength) {
+    return read(file, console, maxLength);
   }
 
   /** Reads {@code file}, or standard input if it is null. */
-  static byte[] read(@Nullable Path file, Console console, int maxLength, Sentinel tooLarge) {
+  static byte[] read(@Nullable Path file, Console console, int maxLength) {
     try (InputStream source = file == null ? console.in() : new FileInputStream(file.toFile())) {
       byte[] bytes = source.readNBytes(maxLength);
       if (source.read() >= 0) {
-        throw new Fault(tooLarge, "The input exceeds %s bytes.".formatted(maxLength));
+        throw new Fault(
+            Sentinel.VALUE_TOO_LARGE, "The input exceeds %s bytes.".formatted(maxLength));
       }
       return bytes;
     } catch (IOException e) {

@@ -537,11 +537,7 @@ public enum Sentinel {
       ExitClass.INTEGRITY,
       "The ciphertext failed authentication.",
       "Use the context that it was encrypted with. If the context is correct, the ciphertext was"
-          + " modified or corrupted."),
-  INPUT_TOO_LARGE(
-      ExitClass.INTEGRITY,
-      "The input is too large.",
-      "Split the changes into several transactions.");
+          + " modified or corrupted.");
 
   private static final ImmutableMap<String, Sentinel> BY_NAME =
       Maps.uniqueIndex(Arrays.asList(values()), Sentinel::name);
