@@ -46,7 +46,6 @@ import io.pawl.app.service.cluster.SingleFlight;
 import io.pawl.app.service.cluster.StatusService;
 import io.pawl.app.service.keys.KeyService;
 import io.pawl.app.service.keys.Keys;
-import io.pawl.app.service.keys.MemberRegistry;
 import io.pawl.app.service.keys.RaftCipher;
 import io.pawl.app.service.keys.RetirementService;
 import io.pawl.app.service.keys.WriterService;
@@ -59,6 +58,8 @@ import io.pawl.app.service.values.ChangeHub;
 import io.pawl.app.service.values.ValueCipher;
 import io.pawl.app.service.values.ValueReads;
 import io.pawl.app.service.values.ValueWrites;
+import io.pawl.domain.Proposal;
+import io.pawl.domain.RequestId;
 import io.pawl.domain.State;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
@@ -108,7 +109,6 @@ final class Replica implements AutoCloseable {
   private final StoreApplier applier;
   private final RaftCipher raftCipher;
   private final ReplicatedLog log;
-  private final MemberRegistry registry;
   private final WriterSessions sessions;
   private final ValueCipher cipher;
   private final TransitCipher transit;
@@ -170,9 +170,13 @@ final class Replica implements AutoCloseable {
             proposal -> disk.admit(proposal, store));
     log = closeables.add(RatisLog.start(ratis, applier, raftCipher, failure::complete));
     node.directory().deleteOtherStores(identity, node.engine());
-    registry = new MemberRegistry(log, applier.readableState(), node.environment().entropy());
     sessions =
-        new WriterSessions(self.name(), keys.keystore(), registry, node.environment().entropy());
+        new WriterSessions(
+            self.name(),
+            keys.keystore(),
+            log,
+            applier.readableState(),
+            node.environment().entropy());
     cipher = new ValueCipher(keys, sessions);
     transit = new TransitCipher(cipher, node.environment().entropy());
     cluster = new ClusterView(log, node.peers(), this::status, applier::digestAt);
@@ -317,7 +321,8 @@ final class Replica implements AutoCloseable {
   private void maintainKeys() {
     try {
       if (ring().isEmpty() && log.status().role().equals("leader")) {
-        raftCipher.bootstrap().map(registry::bootstrap).ifPresent(CompletableFuture::join);
+        RequestId id = node.environment().entropy().requestId(applier.revision());
+        raftCipher.bootstrap().ifPresent(first -> log.propose(new Proposal(id, first)).join());
       }
       Optional<KeyRing> ring = ring();
       if (ring.isPresent()) {

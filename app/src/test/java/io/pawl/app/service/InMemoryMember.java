@@ -34,7 +34,6 @@ import io.pawl.app.service.cluster.StatusService;
 import io.pawl.app.service.keys.KeyGenerator;
 import io.pawl.app.service.keys.KeyService;
 import io.pawl.app.service.keys.Keys;
-import io.pawl.app.service.keys.MemberRegistry;
 import io.pawl.app.service.keys.RetirementService;
 import io.pawl.app.service.keys.WriterService;
 import io.pawl.app.service.keys.WriterSessions;
@@ -49,6 +48,7 @@ import io.pawl.app.service.values.ValuePrefix;
 import io.pawl.app.service.values.ValueReads;
 import io.pawl.app.service.values.ValueWrites;
 import io.pawl.domain.Command;
+import io.pawl.domain.Proposal;
 import io.pawl.domain.Result;
 import io.pawl.domain.State;
 import io.pawl.domain.access.Token;
@@ -102,7 +102,8 @@ public final class InMemoryMember {
   private final LoginService logins;
   public final AppRoleService appRoles;
   private final KeyGenerator generator;
-  private final MemberRegistry registry;
+  private final ReplicatedLog log;
+  private final Entropy entropy;
   final ClusterView cluster;
   private final StoreApplier applier;
 
@@ -110,9 +111,11 @@ public final class InMemoryMember {
       Member self, ReplicatedLog log, StoreApplier applier, Scheduler scheduler, Entropy entropy) {
     Keys unwrapped = new Keys(new InMemoryKek(1), new Keystore(CLUSTER));
     generator = new KeyGenerator(self.name(), unwrapped, entropy, scheduler);
-    registry = new MemberRegistry(log, applier.readableState(), entropy);
+    this.log = log;
+    this.entropy = entropy;
     WriterSessions sessions =
-        new WriterSessions(self.name(), unwrapped.keystore(), registry, entropy);
+        new WriterSessions(
+            self.name(), unwrapped.keystore(), log, applier.readableState(), entropy);
     ValueCipher cipher = new ValueCipher(unwrapped, sessions);
     reads =
         new ValueReads(
@@ -225,7 +228,7 @@ public final class InMemoryMember {
 
   /** Proposes the cluster's first keys. */
   public CompletableFuture<Result> bootstrap() {
-    return registry.bootstrap(firstKeys());
+    return log.propose(new Proposal(entropy.requestId(applier.revision()), firstKeys()));
   }
 
   /** Generates the first keys of a new or restored cluster. */

@@ -1,7 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.service.keys;
 
+import io.pawl.domain.Command;
+import io.pawl.domain.OrderedBytes;
+import io.pawl.domain.Proposal;
+import io.pawl.domain.RequestId;
 import io.pawl.domain.Result;
+import io.pawl.domain.State;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
@@ -16,6 +21,7 @@ import io.pawl.domain.writer.Registration;
 import io.pawl.domain.writer.WriterKey;
 import io.pawl.domain.writer.WriterRow;
 import io.pawl.ports.Entropy;
+import io.pawl.ports.ReplicatedLog;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -40,7 +46,8 @@ public final class WriterSessions {
 
   private final NodeName writer;
   private final Keystore keys;
-  private final MemberRegistry registry;
+  private final ReplicatedLog log;
+  private final OrderedBytes state;
   private final Receipts receipts;
   private final Entropy entropy;
   private final Map<DekId, CompletableFuture<Sealer>> sealers = new ConcurrentHashMap<>();
@@ -49,11 +56,13 @@ public final class WriterSessions {
    * @param writer the writer name of this process, which other processes may share
    * @param keys the unwrapped keys. A key must be loaded before its session is opened
    */
-  public WriterSessions(NodeName writer, Keystore keys, MemberRegistry registry, Entropy entropy) {
+  public WriterSessions(
+      NodeName writer, Keystore keys, ReplicatedLog log, OrderedBytes state, Entropy entropy) {
     this.entropy = entropy;
     this.writer = writer;
     this.keys = keys;
-    this.registry = registry;
+    this.log = log;
+    this.state = state;
     this.receipts = new Receipts(keys.cluster());
   }
 
@@ -95,10 +104,14 @@ public final class WriterSessions {
   private CompletableFuture<NonceSequence> open(
       DekId key, Receipts redeemer, int collisions, int races) {
     NodeId node = NodeId.of(writer.afterCollisions(collisions));
-    return registry
-        .row(new WriterKey(key, node.slot()))
+    return log.readBarrier()
         .thenCompose(
-            row -> {
+            isCurrent -> {
+              if (!isCurrent) {
+                throw unavailable();
+              }
+              State current = new State(state);
+              Optional<WriterRow> row = current.writers().get(new WriterKey(key, node.slot()));
               if (row.isPresent() && !row.get().owner().equals(node)) {
                 if (collisions + 1 == NodeName.MAX_NAMES) {
                   throw new Fault(
@@ -112,8 +125,8 @@ public final class WriterSessions {
               // its own.
               Registration next =
                   new Registration(key, node, nextEpoch(row), entropy.incarnation());
-              return registry
-                  .register(next)
+              RequestId id = entropy.requestId(current.revision());
+              return log.propose(new Proposal(id, new Command.Register(next)))
                   .thenCompose(result -> onRegistered(next, result, redeemer, collisions, races));
             });
   }
@@ -135,7 +148,16 @@ public final class WriterSessions {
         && races < MAX_RACES) {
       return open(registration.dek(), redeemer, collisions, races + 1);
     }
+    // The write that waits for this epoch has not been proposed, so its own outcome is certain. Its
+    // retry rereads the row, and moves on to a later epoch if this one was registered after all.
+    if (result instanceof Result.Unknown) {
+      throw unavailable();
+    }
     long revision = result.orThrow().revision();
     return CompletableFuture.completedFuture(redeemer.redeem(registration, revision));
+  }
+
+  private static Fault unavailable() {
+    return new Fault(Sentinel.NO_LEADER, "This member could not register an epoch.");
   }
 }

@@ -94,8 +94,6 @@ final class NoncesProperties {
     private final ScriptedFollower cluster = new ScriptedFollower();
     private final Entropy entropy = new SystemEntropy();
     private final Keys keys = new Keys(new InMemoryKek(1), new Keystore(InMemoryMember.CLUSTER));
-    private final MemberRegistry registry =
-        new MemberRegistry(cluster, cluster.leaderStore, entropy);
     private final Auditor auditor = new Auditor();
     private final Map<Integer, WriterSessions> running = new HashMap<>();
 
@@ -105,7 +103,9 @@ final class NoncesProperties {
       NodeName name = machine == 0 ? SAME_SLOT : CLONED;
       WriterSessions sessions =
           running.computeIfAbsent(
-              machine, started -> new WriterSessions(name, keys.keystore(), registry, entropy));
+              machine,
+              started ->
+                  new WriterSessions(name, keys.keystore(), cluster, cluster.leaderStore, entropy));
       try {
         Sealer sealer = sessions.sealer(ring.activeStorage()).join();
         auditor.see(sealer.seal(new byte[1], new byte[1]));
