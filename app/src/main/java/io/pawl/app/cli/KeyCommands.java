@@ -66,18 +66,12 @@ final class KeyCommands {
         List<ListedKey> keys = response.keys().stream().map(ListedKey::of).toList();
         return new KeyList(
             response.cluster(),
-            new ActiveKeys(active(keys, Purpose.STORAGE), active(keys, Purpose.RAFT)),
+            new ActiveKeys(
+                response.active(Purpose.STORAGE).orElse(null),
+                response.active(Purpose.RAFT).orElse(null)),
             keys,
             response.schedule().periodSeconds(),
             response.leftToReencrypt());
-      }
-
-      private static @Nullable Long active(List<ListedKey> keys, Purpose purpose) {
-        return keys.stream()
-            .filter(key -> key.purpose() == purpose && key.state() == KeyState.ACTIVE)
-            .map(ListedKey::id)
-            .findFirst()
-            .orElse(null);
       }
 
       @Override

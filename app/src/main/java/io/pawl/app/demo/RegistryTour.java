@@ -6,7 +6,6 @@ import static com.google.common.base.Preconditions.checkState;
 import io.pawl.app.client.KeyApi;
 import io.pawl.app.client.PawlClient;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.writer.NodeId;
 import io.pawl.domain.writer.NodeName;
@@ -19,12 +18,12 @@ final class RegistryTour {
 
   private final PawlClient client;
   private final Transcript transcript;
-  private final DekId key;
+  private final long key;
 
   RegistryTour(PawlClient client, Transcript transcript) {
     this.client = client;
     this.transcript = transcript;
-    this.key = client.keys().active(Purpose.STORAGE);
+    this.key = client.keys().active(Purpose.STORAGE).orElseThrow();
   }
 
   void play() {
@@ -52,7 +51,7 @@ final class RegistryTour {
     transcript.add(
         "POST /v1/writers/%s (slot %s, epoch %s, incarnation %s)"
             .formatted(writer.value(), NodeId.of(writer).slot(), epoch, incarnation));
-    var request = new KeyApi.RegisterRequest(key.value(), epoch, "%032x".formatted(incarnation));
+    var request = new KeyApi.RegisterRequest(key, epoch, "%032x".formatted(incarnation));
     try {
       KeyApi.RegisterResponse accepted = client.cluster().registerWriter(writer.value(), request);
       return "%s: the latest epoch is %s".formatted(accepted.outcome(), accepted.writer().last());

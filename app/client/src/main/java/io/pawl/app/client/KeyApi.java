@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.client;
 
-import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyState;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.wire.Bytes;
@@ -24,13 +23,12 @@ public final class KeyApi {
           .sum();
     }
 
-    /** Returns the id of the key that encrypts new data for this purpose. */
-    public DekId active(Purpose purpose) {
+    /** Returns the id of the key that encrypts new data for this purpose, once there is one. */
+    public Optional<Long> active(Purpose purpose) {
       return keys.stream()
           .filter(key -> key.purpose() == purpose && key.state() == KeyState.ACTIVE)
-          .map(key -> new DekId(key.id()))
-          .findFirst()
-          .orElseThrow(() -> new IllegalArgumentException("No active key for " + purpose + "."));
+          .map(Key::id)
+          .findFirst();
     }
   }
 
