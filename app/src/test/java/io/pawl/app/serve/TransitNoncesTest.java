@@ -183,9 +183,11 @@ final class TransitNoncesTest {
   private void restartWithNewEpoch(String phase, int member) {
     Session last = lastSession(member);
     cluster.start(member);
-    cluster.awaitMembers(0, 1, 2);
+    cluster.node(member).awaitReady();
     load.request(phase, TransitLoad.BATCH_SIZE);
     var unused = finish(phase);
+    // The member may have rejoined under a new id, and the next fault needs a full cluster.
+    cluster.awaitMembers(0, 1, 2);
 
     assertThat(lastSession(member).key()).isEqualTo(last.key());
     assertThat(lastSession(member).epoch().value()).isGreaterThan(last.epoch().value());
