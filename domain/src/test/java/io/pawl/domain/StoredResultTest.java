@@ -169,7 +169,7 @@ class StoredResultTest {
       case KEY_ALREADY_ROTATED ->
           bootstrapped(
               "0086 0000000000000008",
-              new Command.AutoRotate(RAFT, (Rotate) rotation(Purpose.STORAGE, NEXT)));
+              new Command.AutoRotate(RAFT, rotation(Purpose.STORAGE, NEXT)));
       case TOKEN_INVALID -> empty("003c", new ChangeTokens(new TokenChange.Use(TOKEN.digest(), 0)));
       case TOKEN_EXISTS -> empty("003d", TestState.create(TOKEN), TestState.create(TOKEN));
       case TOKEN_NOT_RENEWABLE ->

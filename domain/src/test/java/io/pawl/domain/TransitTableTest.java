@@ -119,7 +119,7 @@ class TransitTableTest {
 
   private static <T> void assertTwoPages(Function<Optional<T>, Page<T>> after) {
     Page<T> first = after.apply(Optional.empty());
-    Page<T> second = after.apply(Optional.of(Iterables.getLast(first.items())));
+    Page<T> second = after.apply(first.next(last -> last));
 
     assertThat(second.hasMore()).isFalse();
     assertThat(Iterables.concat(first.items(), second.items()))

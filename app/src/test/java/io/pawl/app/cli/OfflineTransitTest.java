@@ -11,13 +11,17 @@ import io.pawl.app.replica.TestStates;
 import io.pawl.app.serve.TestDirectories;
 import io.pawl.app.serve.TestNode;
 import io.pawl.domain.Command;
-import io.pawl.domain.arbitrary.UnencryptedEnvelope;
 import io.pawl.domain.key.DekId;
+import io.pawl.domain.seal.Envelope;
+import io.pawl.domain.seal.Nonce;
+import io.pawl.domain.seal.Salt;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.transit.KeyMaterial;
 import io.pawl.domain.transit.TransitChange;
 import io.pawl.domain.transit.TransitName;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.domain.writer.LocalEpoch;
+import io.pawl.domain.writer.NodeSlot;
 import io.pawl.ports.Kek;
 import io.pawl.ports.contract.InMemoryStore;
 import java.io.IOException;
@@ -74,7 +78,13 @@ final class OfflineTransitTest {
   @Test
   void the_backup_check_fails_if_a_version_does_not_decrypt() {
     Path damaged = home.resolve("damaged");
-    Bytes envelope = UnencryptedEnvelope.of(new DekId(1), Bytes.wrap(new byte[SecretBytes.LENGTH]));
+    Bytes envelope =
+        new Envelope(
+                new DekId(1),
+                new Salt(0, 0),
+                new Nonce(new NodeSlot(0), new LocalEpoch(0), 1),
+                Bytes.wrap(new byte[SecretBytes.LENGTH + 16]))
+            .bytes();
     TransitChange create =
         new TransitChange.Create(
             new TransitName(2, "k"), 0, new KeyMaterial(new DekId(3), 0, envelope));

@@ -45,9 +45,10 @@ final class LargeRequestTest {
             .POST(BodyPublishers.ofByteArray(new byte[length]))
             .build();
 
-    try (HttpServer unused =
+    HttpServer server =
         HttpServer.start(
-            new InetSocketAddress(InetAddress.getLoopbackAddress(), port), null, () -> router)) {
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), port), null, () -> router);
+    try (server) {
       assertThat(HttpClient.newHttpClient().send(request, BodyHandlers.discarding()).statusCode())
           .isEqualTo(204);
     }

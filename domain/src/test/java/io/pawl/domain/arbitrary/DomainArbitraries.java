@@ -133,7 +133,7 @@ public class DomainArbitraries extends DomainContextBase {
         Tuple.of(
             1,
             rotations(presentIncarnations(), recorded())
-                .map(rotation -> new Command.AutoRotate(new DekId(7), (Rotate) rotation))),
+                .map(rotation -> new Command.AutoRotate(new DekId(7), rotation))),
         Tuple.of(1, wrappedKeys().map(key -> new Command.Retire(key.id()))),
         Tuple.of(
             1, Arbitraries.of(0L, 3_600_000L, Long.MAX_VALUE).map(Command.ScheduleRotation::new)),

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.service.background;
 
-import com.google.common.collect.Iterables;
 import io.pawl.domain.Command;
 import io.pawl.domain.Page;
 import io.pawl.domain.Result;
@@ -32,6 +31,6 @@ public interface Job {
     return Stream.iterate(
         after.apply(Optional.empty()).items(),
         items -> !items.isEmpty(),
-        items -> after.apply(Optional.of(Iterables.getLast(items))).items());
+        items -> after.apply(Optional.of(items.get(items.size() - 1))).items());
   }
 }
