@@ -19,6 +19,8 @@
   <logger name="org.apache.ratis.server.RaftServer$Division" level="${pawl.log.level:-${PAWL_LOG:-OFF}}"/>
   <!-- Logs failures that the Ratis client also returns to its caller. -->
   <logger name="org.apache.ratis.client.impl.OrderedAsync" level="${pawl.log.level:-${PAWL_LOG:-OFF}}"/>
+  <!-- Key rotations and re-encryptions that nobody requested, so no audit log records them. -->
+  <logger name="io.pawl.app.service.background" level="${pawl.log.level:-${PAWL_LOG:-INFO}}"/>
 
   <root level="${pawl.log.level:-${PAWL_LOG:-WARN}}">
     <appender-ref ref="ERR"/>
