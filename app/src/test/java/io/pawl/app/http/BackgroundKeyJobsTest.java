@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.http;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Iterables;
@@ -76,7 +77,9 @@ final class BackgroundKeyJobsTest {
     String ciphertext = encrypt("hourly");
     advanceHours(1);
     register(
-        Iterables.getLast(state().transit().allVersions(Optional.empty()).items()).id(), 0xff00);
+        requireNonNull(Iterables.getLast(state().transit().allVersions(Optional.empty()).items()))
+            .id(),
+        0xff00);
 
     api.runJobsOnRivalLeaders();
     api.runJobs();

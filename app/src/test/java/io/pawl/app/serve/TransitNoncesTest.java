@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.serve;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -252,7 +253,8 @@ final class TransitNoncesTest {
   }
 
   private Session lastSession(int member) {
-    return Iterables.getLast(samples(sample -> sample.member() == member)).session();
+    return requireNonNull(Iterables.getLast(samples(sample -> sample.member() == member)))
+        .session();
   }
 
   private static Set<Long> versionsOf(List<Sample> samples) {

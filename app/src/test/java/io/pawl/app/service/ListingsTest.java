@@ -63,7 +63,7 @@ final class ListingsTest {
 
     assertThat(follower.succeed(member.keys.list()).keys())
         .anyMatch(key -> key.writers().writers() == 1);
-    assertThat(follower.store.scans).as("only the counts of versions").isOne();
+    assertThat(follower.store.scans).isZero();
   }
 
   @Test

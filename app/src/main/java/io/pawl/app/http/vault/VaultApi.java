@@ -104,7 +104,8 @@ public final class VaultApi {
     String path = call.path().substring(Math.min(ROOT.length(), call.path().length()));
     if (path.startsWith("auth/") && path.endsWith("/login")) {
       return Operation.refusedAfterBarrier(
-          Permission.PUBLIC, new Fault(Sentinel.LOGIN_METHOD_UNKNOWN, ""));
+          Permission.PUBLIC,
+          new Fault(Sentinel.LOGIN_METHOD_UNKNOWN, "No login method is enabled at this path."));
     }
     return Operation.refusedAfterBarrier(
         Permission.on(path, Capability.values()),

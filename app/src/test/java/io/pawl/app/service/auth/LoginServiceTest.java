@@ -103,7 +103,8 @@ final class LoginServiceTest {
                 context -> {
                   verified.incrementAndGet();
                   return failedFuture(new Fault(Sentinel.LOGIN_FAILED, "It is forged."));
-                });
+                })
+            .afterBarrier();
 
     assertThat(Stream.generate(() -> follower.run(ANONYMOUS, login)).limit(20).toList())
         .allMatch(Outcome.Failure.class::isInstance);
