@@ -141,7 +141,7 @@ final class KeyCommands {
   @Command(
       description = {
         "Replace every member's log entries and snapshots with one new snapshot.",
-        "Afterwards, no log needs a raft key that was replaced before."
+        "Run it after rotating the raft key, so that the old key can be retired."
       },
       footer = "pawl compact")
   static final class Compact extends ClusterCommand {
@@ -217,8 +217,8 @@ final class KeyCommands {
   @Command(
       description = {
         "List the writers registered under each key, with their nonce slots and epochs.",
-        "A writer is a member or an application that encrypts data. Its slot and epoch are part of"
-            + " every nonce it uses."
+        "A writer is a member that encrypts under the key. Its slot and epoch are part of every"
+            + " nonce it uses."
       },
       footer = "pawl writers --dek 1926352102")
   static final class Writers extends ClusterCommand {

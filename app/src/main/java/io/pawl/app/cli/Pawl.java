@@ -15,6 +15,7 @@ import io.pawl.app.node.Node;
 import io.pawl.domain.fault.ExitClass;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -160,7 +161,9 @@ public final class Pawl extends PawlCommand {
       }
       return fail(console, e, json);
     } catch (IOException e) {
-      return fail(console, new Fault(Sentinel.FILE_UNREADABLE, e + ".", e), json);
+      // The messages of other exceptions can be just a path.
+      String problem = e instanceof FileNotFoundException ? e.getMessage() : e.toString();
+      return fail(console, new Fault(Sentinel.FILE_UNREADABLE, problem + ".", e), json);
     } catch (RuntimeException | Error e) {
       e.printStackTrace(new PrintStream(console.err(), true, StandardCharsets.UTF_8));
       return fail(console, new Fault(Sentinel.INTERNAL_ERROR, e + ".", e), json);

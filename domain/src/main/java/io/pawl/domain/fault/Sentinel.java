@@ -14,8 +14,8 @@ public enum Sentinel {
   SLOT_TAKEN(
       ExitClass.REGISTRATION_REFUSED,
       "Another node owns this writer slot under this key.",
-      "Register under a fallback name, for example alpha#1 instead of alpha. Members and the Java"
-          + " library do this automatically."),
+      "Register under a fallback name, for example alpha#1 instead of alpha. Members do this"
+          + " automatically."),
   WRITER_CLONED(
       ExitClass.REGISTRATION_REFUSED,
       "Another process with the same node name has already registered this epoch.",

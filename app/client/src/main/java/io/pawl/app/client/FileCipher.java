@@ -97,12 +97,12 @@ public final class FileCipher {
   private String wrappedKey(String header) {
     Matcher fields = HEADER.matcher(header);
     if (!fields.matches()) {
-      throw new Fault(Sentinel.INPUT_MALFORMED, "The input lacks the header of `pawl encrypt`.");
+      throw new Fault(Sentinel.INPUT_MALFORMED, "Not a file from `pawl encrypt` (bad header).");
     }
     if (!fields.group(1).equals(key)) {
       throw new Fault(
           Sentinel.INPUT_MALFORMED,
-          "The file names the key '%s', not '%s'.".formatted(fields.group(1), key));
+          "The file's header specifies key '%s', not '%s'.".formatted(fields.group(1), key));
     }
     return fields.group(2);
   }
@@ -114,7 +114,7 @@ public final class FileCipher {
       throw unreadable.getCause();
     } catch (IOException notAuthentic) {
       // Not kept as the cause, because its message dumps the state of the stream.
-      throw new Fault(Sentinel.INTEGRITY, "The file is truncated or fails authentication.");
+      throw new Fault(Sentinel.INTEGRITY, "The file is truncated or failed authentication.");
     }
   }
 
@@ -131,7 +131,7 @@ public final class FileCipher {
         case REQUEST_MALFORMED ->
             new Fault(
                 Sentinel.MOUNT_UNKNOWN,
-                "%1$s is not a transit mount. `vault secrets enable -path=%1$s transit` creates it."
+                "%1$s is not a transit mount. If the path is unused, run `vault secrets enable -path=%1$s transit`."
                     .formatted(mount),
                 e);
         case TRANSIT_KEY_UNKNOWN ->

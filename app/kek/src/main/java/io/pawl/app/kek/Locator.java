@@ -25,6 +25,7 @@ record Locator(Map<String, String> attributes) {
           uri.file("pin-source").map(Pin::inFile).orElseGet(Locator::pinFromEnvironment));
     }
     if (locator.startsWith("https:") || locator.startsWith("http:")) {
+      checkArgument(locator.contains("?"), "The KEK's URI requires ?token-file=FILE.");
       Locator uri = of(locator, '?', List.of("token-file", "ca-file"));
       Path tokenFile = Path.of(uri.required("token-file"));
       return new KekSource.InService(
@@ -40,7 +41,7 @@ record Locator(Map<String, String> attributes) {
       List<String> pair = Splitter.on('=').limit(2).splitToList(attribute);
       checkArgument(
           pair.size() == 2 && names.contains(pair.get(0)) && !attributes.containsKey(pair.get(0)),
-          "The KEK's URI takes these attributes, once each, as NAME=VALUE: %s.",
+          "The KEK's URI has an unknown, repeated or malformed attribute. Supported: %s.",
           String.join(", ", names));
       attributes.put(pair.get(0), URLDecoder.decode(pair.get(1).replace("+", "%2B"), UTF_8));
     }
@@ -49,7 +50,8 @@ record Locator(Map<String, String> attributes) {
 
   private String required(String name) {
     return Optional.ofNullable(attributes.get(name))
-        .orElseThrow(() -> new IllegalArgumentException("The KEK's URI lacks %s.".formatted(name)));
+        .orElseThrow(
+            () -> new IllegalArgumentException("The KEK's URI requires %s.".formatted(name)));
   }
 
   private Optional<Path> file(String name) {
