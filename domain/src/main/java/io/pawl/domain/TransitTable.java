@@ -106,7 +106,7 @@ public final class TransitTable {
     rows.put(RESTORED, Rows.u64(revision));
   }
 
-  /** Notes a new writer of a version, because a rule could not find its row with a scan. */
+  /** Indexes a version's new writer, so that its row can be removed without a scan. */
   void addWriter(WriterKey writer) {
     Bytes key = withId(IDS, writer.dek());
     rows.get(key)
@@ -152,7 +152,7 @@ public final class TransitTable {
     }
   }
 
-  /** Its writers go with it: no nonce can repeat under a key that no longer exists. */
+  /** Also removes its writers: no nonce can repeat under a key that no longer exists. */
   private void remove(TransitVersion version) {
     Bytes idKey = withId(IDS, version.id());
     Bytes slots = rows.get(idKey).orElseThrow().suffix(Long.BYTES);

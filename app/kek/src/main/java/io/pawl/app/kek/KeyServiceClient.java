@@ -25,7 +25,7 @@ import javax.net.ssl.SSLException;
 
 /**
  * Sends requests to a key service, and keeps its token alive. Every failure is {@code
- * KEK_UNAVAILABLE}, so that a member waits for it to pass. Thread-safe.
+ * KEK_UNAVAILABLE}, so that a member waits and retries. Thread-safe.
  */
 final class KeyServiceClient implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(KeyServiceClient.class.getName());
@@ -106,7 +106,7 @@ final class KeyServiceClient implements AutoCloseable {
     return new Fault(Sentinel.KEK_UNAVAILABLE, "%s %s.".formatted(subject, problem));
   }
 
-  /** Even an insecure file is a passing failure, because an agent may be about to replace it. */
+  /** Even an insecure file is a transient failure, because an agent may be about to replace it. */
   private String readToken() {
     String token;
     try {

@@ -20,7 +20,7 @@ import java.util.TreeMap;
 record TransitKeyRoutes(TransitKeyService keys) {
   private static final String KEY_TYPE = "aes256-gcm96";
 
-  /** What Pawl's keys cannot do. Terraform reads every one of these fields. */
+  /** Unsupported features. Terraform reads every one of these fields. */
   private static final List<String> ALWAYS_FALSE =
       List.of(
           "allow_plaintext_backup",

@@ -26,7 +26,7 @@ public interface Job {
     CompletableFuture<?> run(Function<Command, CompletableFuture<Result>> propose);
   }
 
-  /** Reads a table lazily, given the page that follows an item. */
+  /** Reads a table lazily, given a function that returns the page after an item. */
   static <T> Stream<List<T>> pages(Function<Optional<T>, Page<T>> after) {
     return Stream.iterate(
         after.apply(Optional.empty()).items(),

@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a job while this member leads. Steps run one at a time, so a client's write never queues
- * behind more than one of them.
+ * Runs a job while this member is the leader. Steps run one at a time, so a client's write never
+ * queues behind more than one of them.
  */
 public final class LeaderLoop {
   private static final Logger LOG = LoggerFactory.getLogger(LeaderLoop.class);
@@ -46,7 +46,7 @@ public final class LeaderLoop {
     this.log = environment.log().orElseThrow();
   }
 
-  /** Plans the job and runs it to its end, unless it is still running. Call it periodically. */
+  /** Plans the job and runs it to completion, unless it is running. Call this periodically. */
   public void start() {
     if (isLeader()) {
       var unused =

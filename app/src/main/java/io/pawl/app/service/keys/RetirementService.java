@@ -30,19 +30,19 @@ public record RetirementService(ClusterView cluster, Predicate<DekId> sealsUnder
             "key.retire",
             Permission.OPERATOR,
             context -> {
-              // A trial run, so that the operator hears of the logs only when nothing else is left.
+              // A dry run, so that the state machine's refusals take precedence over KEY_IN_LOG.
               command.decide(context.state(), context.state().revision()).toResult().orThrow();
               // The first round shows that no more entries will be written under the key. Only the
               // second is sure to find one that was being replicated meanwhile.
               return context
-                  .resume(requireUnneeded(key).thenCompose(first -> requireUnneeded(key)))
+                  .resume(requireUnused(key).thenCompose(first -> requireUnused(key)))
                   .thenCompose(second -> context.propose(command))
                   .thenApply(Result::orThrow);
             })
         .withResources(key.toString());
   }
 
-  private CompletableFuture<?> requireUnneeded(DekId key) {
+  private CompletableFuture<?> requireUnused(DekId key) {
     return cluster.requireOfAll(Sentinel.KEY_IN_LOG, member -> objection(member, key));
   }
 
@@ -53,9 +53,9 @@ public record RetirementService(ClusterView cluster, Predicate<DekId> sealsUnder
   }
 
   /**
-   * Whether this member's log needs a key, or may come to need it.
+   * Whether this member's log needs a key, or may need it later.
    *
-   * @param member the member that the caller means to reach
+   * @param member the ID of the intended recipient
    */
   public Operation<Boolean> isNeededBy(String member, DekId key) {
     return Operation.read(

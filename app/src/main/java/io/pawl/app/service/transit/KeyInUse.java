@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** A transit key as one request uses it. Each version is unlocked at most once. */
+/** A transit key for the duration of one request. Each version is unlocked at most once. */
 final class KeyInUse {
   /** Half the limit for a request, so that every ciphertext fits into a request to decrypt it. */
   private static final int MAX_MESSAGE_BYTES = 1 << 20;

@@ -8,7 +8,7 @@ import io.pawl.domain.mount.Mount;
 import io.pawl.domain.transit.TransitKey;
 import io.pawl.domain.transit.TransitName;
 
-/** A transit key as a request names it. */
+/** The mount and the name of a transit key. */
 public record KeyPath(Mount mount, TransitName name) {
   public KeyPath(Mount mount, String name) {
     this(mount, new TransitName(mount.id(), name));

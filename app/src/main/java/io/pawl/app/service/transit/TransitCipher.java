@@ -33,7 +33,7 @@ public final class TransitCipher {
   private final ValueCipher storage;
   private final Entropy entropy;
 
-  /** By the revision of the version, because its number and its id can be used again. */
+  /** Keyed by the version's revision, because its number and its id can be reused. */
   private final ConcurrentMap<Long, CompletableFuture<NonceSequence>> epochs =
       CacheBuilder.newBuilder()
           .maximumSize(MAX_EPOCHS)

@@ -92,7 +92,7 @@ public record TransitService(TransitCipher cipher, Entropy entropy) {
   /**
    * Generates a data key.
    *
-   * @param bits its content is the length of the key
+   * @param bits an item whose content is the key length, in bits
    */
   public Operation<DataKey> dataKey(KeyPath path, boolean revealsPlaintext, Item<Long> bits) {
     checkArgument(
