@@ -119,10 +119,10 @@ public record TransitService(TransitCipher cipher, Entropy entropy) {
       KeyPath path,
       Permission permission,
       Operation.Body<TransitKey> lookup,
-      Function<KeyInUse, CompletableFuture<T>> work) {
+      Function<KeyHandle, CompletableFuture<T>> work) {
     Operation.Body<T> body =
         context ->
-            lookup.run(context).thenCompose(key -> new KeyInUse(cipher, key, context).use(work));
+            lookup.run(context).thenCompose(key -> new KeyHandle(cipher, key, context).use(work));
     return Operation.read(name, permission, body).withResources(path.toString());
   }
 

@@ -21,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /** A transit key for the duration of one request. Each version is unlocked at most once. */
-final class KeyInUse {
+final class KeyHandle {
   /** Half the limit for a request, so that every ciphertext fits into a request to decrypt it. */
   private static final int MAX_MESSAGE_BYTES = 1 << 20;
 
@@ -31,14 +31,14 @@ final class KeyInUse {
   private final Map<Long, CompletableFuture<Unlocked>> unlocked = new HashMap<>();
   private final Map<Long, CompletableFuture<Sealer>> sealers = new HashMap<>();
 
-  KeyInUse(TransitCipher cipher, TransitKey key, Context context) {
+  KeyHandle(TransitCipher cipher, TransitKey key, Context context) {
     this.cipher = cipher;
     this.key = key;
     this.context = context;
   }
 
   /** Runs the request's work, and then zeroes the versions that it unlocked. */
-  <T> CompletableFuture<T> use(Function<KeyInUse, CompletableFuture<T>> work) {
+  <T> CompletableFuture<T> use(Function<KeyHandle, CompletableFuture<T>> work) {
     return completedFuture(this).thenCompose(work).whenComplete((value, failure) -> zero());
   }
 
