@@ -37,7 +37,7 @@ final class KeyCommands {
         KeyState state,
         @Nullable Long createdAtMs,
         long revision,
-        long values,
+        long ciphertexts,
         int writers,
         int epochsLeft) {
 
@@ -48,7 +48,7 @@ final class KeyCommands {
             key.state(),
             key.created().map(Instant::toEpochMilli).orElse(null),
             key.revision(),
-            key.versions(),
+            key.ciphertexts(),
             key.writers(),
             key.epochsLeft());
       }
@@ -90,7 +90,7 @@ final class KeyCommands {
                     key.purpose(),
                     key.state(),
                     key.createdAtMs() == null ? null : Instant.ofEpochMilli(key.createdAtMs()),
-                    key.values(),
+                    key.ciphertexts(),
                     key.writers(),
                     key.epochsLeft()));
       }

@@ -19,7 +19,7 @@ public final class KeyApi {
     public long leftToReencrypt() {
       return keys.stream()
           .filter(key -> key.state() == KeyState.OLD)
-          .mapToLong(Key::versions)
+          .mapToLong(Key::ciphertexts)
           .sum();
     }
 
@@ -36,7 +36,7 @@ public final class KeyApi {
    * A data encryption key and its usage.
    *
    * @param revision the revision that added the key
-   * @param versions the number of ciphertexts under this key, including those of older versions
+   * @param ciphertexts the number of ciphertexts under this key, including those of older versions
    * @param writers the number of writers registered under this key
    * @param epochsLeft the fewest epochs that any writer has left
    * @param origin the cluster that generated the key, if the key came from a backup
@@ -47,7 +47,7 @@ public final class KeyApi {
       KeyState state,
       Optional<Instant> created,
       long revision,
-      long versions,
+      long ciphertexts,
       int writers,
       int epochsLeft,
       Optional<String> origin) {}

@@ -145,7 +145,7 @@ record KeyRoutes(KeyService keys, RetirementService retirement, WriterService wr
             ? Optional.of(Instant.ofEpochMilli(recorded.unixMillis()))
             : Optional.empty(),
         key.revision(),
-        usage.versions(),
+        usage.ciphertexts(),
         Math.toIntExact(usage.writers().writers()),
         usage.writers().epochsLeft(),
         key.origin().map(ClusterId::toString));

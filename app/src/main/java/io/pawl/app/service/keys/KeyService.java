@@ -37,9 +37,10 @@ public record KeyService(KeyGenerator generator, ClusterView cluster) {
   /**
    * A key, and what depends on it.
    *
-   * @param versions how many versions of values and of transit keys are encrypted under it
+   * @param ciphertexts how many versions of values and of transit keys are encrypted under it
    */
-  public record KeyUsage(RingKey key, KeyState state, long versions, WriterTable.Summary writers) {}
+  public record KeyUsage(
+      RingKey key, KeyState state, long ciphertexts, WriterTable.Summary writers) {}
 
   /** How many keys a rewrap has changed. */
   public record Rewrapped(long revision, int keys) {}
