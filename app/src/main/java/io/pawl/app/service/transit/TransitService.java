@@ -141,7 +141,7 @@ public record TransitService(TransitCipher cipher, Entropy entropy) {
         .thenApply(
             done -> {
               if (done.version() == 0) {
-                // Another request created the key first.
+                // No version was added, so another request created the key first.
                 context.require(update);
               }
               return path.existing(context);
