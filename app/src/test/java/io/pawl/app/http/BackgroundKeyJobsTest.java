@@ -103,7 +103,7 @@ final class BackgroundKeyJobsTest {
     operator.post("transit/keys/k/rotate").expect(200);
     DekId old = ring().activeStorage();
     operator.post("keys", "purpose", "storage").expect(200);
-    operator.get("keys").expect(200, "\"versions\":8");
+    operator.get("keys").expect(200, "\"ciphertexts\":8");
 
     api.startJobs();
     for (int i = 0; i < 1000 && state().keys().ciphertextsUnder(old) == 8; i++) {
