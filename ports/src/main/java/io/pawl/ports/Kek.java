@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports;
 
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.SecretBytes;
@@ -29,6 +31,24 @@ public interface Kek extends AutoCloseable {
    * never among them, because a member discards data that it takes for corrupted.
    */
   Optional<SecretBytes> unwrap(KeyBinding binding, WrappedDek wrapped);
+
+  /**
+   * Wraps a DEK that must not be lost, and checks that the result unwraps to it. A remote KEK can
+   * report success and still return something else.
+   *
+   * @throws Fault {@code KEK_MISMATCH} if it does not
+   */
+  default WrappedDek wrapAndVerify(KeyBinding binding, SecretBytes dek) {
+    WrappedDek wrapped = wrap(binding, dek);
+    Optional<SecretBytes> unwrapped = all().get(0).unwrap(binding, wrapped);
+    boolean isSame = unwrapped.filter(dek::isSameAs).isPresent();
+    unwrapped.ifPresent(SecretBytes::close);
+    if (!isSame) {
+      throw new Fault(
+          Sentinel.KEK_MISMATCH, "The KEK cannot unwrap a key that it has just wrapped.");
+    }
+    return wrapped;
+  }
 
   /** Returns whether {@link #unwrap} would succeed. */
   default boolean canUnwrap(KeyBinding binding, WrappedDek wrapped) {

@@ -80,7 +80,7 @@ public record AuthenticatedEngine(Engine engine, ClusterId cluster, Kek kek, Ent
    */
   private WriterRegistryStore rekey(WriterRegistryStore raw, OrderedBytes rows) {
     try (SecretBytes macKey = SecretBytes.filledBy(entropy::fill)) {
-      WrappedDek wrapped = kek.wrap(binding(), macKey);
+      WrappedDek wrapped = kek.wrapAndVerify(binding(), macKey);
       WriterRegistryStore store = new AuthenticatedStore(raw, macKey);
       raw.commit(Map.of(MAC_KEY, Optional.empty()));
       BatchWriter writer = new BatchWriter(store);

@@ -74,6 +74,15 @@ final class AuthenticatedEngineTest {
     assertThatThrownBy(() -> authenticate(disk, NEXT)).hasMessageStartingWith("STORE_CORRUPTED");
   }
 
+  @Test
+  void a_new_kek_that_cannot_unwrap_what_it_wraps_changes_nothing() {
+    Map<Bytes, Bytes> before = rows(disk);
+
+    assertThatThrownBy(() -> authenticate(disk, new KekReplacement(new LossyKek(), KEK)))
+        .hasMessageStartingWith("KEK_MISMATCH");
+    assertThat(rows(disk)).isEqualTo(before);
+  }
+
   /** The member then rebuilds the store, so an operator can abandon a replacement. */
   @Test
   void returning_to_the_old_kek_before_the_rewrap_counts_as_corruption() {

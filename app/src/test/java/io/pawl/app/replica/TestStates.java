@@ -28,7 +28,7 @@ import java.util.TreeMap;
 
 /** Builds replicated states whose keys a KEK can unwrap, without a log. */
 public final class TestStates {
-  static final ClusterId CLUSTER = new ClusterId(1, 2);
+  public static final ClusterId CLUSTER = new ClusterId(1, 2);
   static final Kek KEK = new InMemoryKek(1);
   static final Entropy ENTROPY = new SystemEntropy();
 

@@ -6,7 +6,6 @@ import io.pawl.domain.Command.Rewrap;
 import io.pawl.domain.Command.Rotate;
 import io.pawl.domain.State;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
@@ -55,7 +54,7 @@ public record KeyGenerator(NodeName self, Keys keys, Entropy entropy, Scheduler 
 
   private WrappedKey rewrap(RingKey key) {
     try (SecretBytes dek = keys.unwrap(key)) {
-      return new WrappedKey(key.id(), keys.kek().wrap(keys.binding(key), dek));
+      return new WrappedKey(key.id(), keys.kek().wrapAndVerify(keys.binding(key), dek));
     }
   }
 
@@ -67,12 +66,7 @@ public record KeyGenerator(NodeName self, Keys keys, Entropy entropy, Scheduler 
 
   private static WrappedDek generate(Kek kek, KeyBinding binding, Entropy entropy) {
     try (SecretBytes dek = SecretBytes.filledBy(entropy::fill)) {
-      WrappedDek wrapped = kek.wrap(binding, dek);
-      if (!kek.canUnwrap(binding, wrapped)) {
-        throw new Fault(
-            Sentinel.KEK_MISMATCH, "The KEK cannot unwrap a key that it has just wrapped.");
-      }
-      return wrapped;
+      return kek.wrapAndVerify(binding, dek);
     }
   }
 

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.service.keys;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.pawl.app.replica.LossyKek;
+import io.pawl.app.replica.TestStates;
+import io.pawl.domain.State;
+import io.pawl.domain.seal.Keystore;
+import io.pawl.domain.writer.NodeName;
+import io.pawl.ports.Kek;
+import io.pawl.ports.KekReplacement;
+import io.pawl.ports.contract.InMemoryKek;
+import io.pawl.ports.contract.InMemoryStore;
+import io.pawl.ports.contract.VirtualTime;
+import io.pawl.ports.support.SystemEntropy;
+import org.junit.jupiter.api.Test;
+
+final class KeyGeneratorTest {
+  /** Committing the result would lose every key, and with them all data. */
+  @Test
+  void no_key_is_rewrapped_with_a_kek_that_cannot_unwrap_it() {
+    Kek old = new InMemoryKek(1);
+    InMemoryStore store = new InMemoryStore();
+    var unused = TestStates.bootstrap(store, old);
+    Keys keys = new Keys(new KekReplacement(new LossyKek(), old), new Keystore(TestStates.CLUSTER));
+    KeyGenerator generator =
+        new KeyGenerator(new NodeName("n1"), keys, new SystemEntropy(), new VirtualTime());
+
+    assertThatThrownBy(() -> generator.rewrap(new State(store)))
+        .hasMessageContaining("just wrapped");
+  }
+}
