@@ -7,6 +7,7 @@ import io.pawl.domain.State;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.KeyRingCodec;
 import io.pawl.domain.wire.Bytes;
@@ -77,6 +78,11 @@ public final class SnapshotFile {
   /** The cluster that the snapshot belongs to. */
   public ClusterId cluster() {
     return header.cluster();
+  }
+
+  /** The raft key that the snapshot is encrypted under. */
+  DekId key() {
+    return header.key();
   }
 
   /**

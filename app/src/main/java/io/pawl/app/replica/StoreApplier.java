@@ -142,6 +142,12 @@ public final class StoreApplier implements Applier {
           Sentinel.SNAPSHOT_FOREIGN,
           "%s belongs to cluster %s, not %s.".formatted(file, snapshot.cluster(), cluster));
     }
+    // The header alone vouches for its key, and can be copied from an earlier snapshot.
+    if (new State(store).keys().isRetired(snapshot.key())) {
+      throw new Fault(
+          Sentinel.SNAPSHOT_MALFORMED,
+          "%s is encrypted under key %s, which has been retired.".formatted(file, snapshot.key()));
+    }
     return snapshot;
   }
 

@@ -9,16 +9,25 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.pawl.app.serve.TestDirectories;
+import io.pawl.domain.Command;
 import io.pawl.domain.Command.Write;
 import io.pawl.domain.LogPosition;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.RequestId;
 import io.pawl.domain.State;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.CreatedAt;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.key.WrappedKey;
 import io.pawl.domain.value.ValueChange.Condition;
 import io.pawl.domain.value.ValueChange.Delete;
 import io.pawl.domain.value.ValueName;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.domain.writer.Incarnation;
+import io.pawl.domain.writer.LocalEpoch;
+import io.pawl.domain.writer.NodeId;
+import io.pawl.domain.writer.Registration;
 import io.pawl.ports.WriterRegistryStore;
 import io.pawl.ports.contract.InMemoryStore;
 import java.io.IOException;
@@ -131,6 +140,27 @@ final class StoreApplierTest {
     assertThatThrownBy(() -> applier.readSnapshot(snapshot)).isInstanceOf(Fault.class);
 
     assertThat(rows(store)).isEqualTo(before);
+  }
+
+  /** Anyone who has learned the key can copy such a header, and forge the rows that follow it. */
+  @Test
+  void a_snapshot_under_a_retired_key_is_rejected() {
+    StoreApplier other = applier(source);
+    WrappedKey next = TestStates.newKey(KEK, 3, Purpose.RAFT);
+    Registration proposer =
+        new Registration(
+            next.id(), new NodeId(1), new LocalEpoch(0), new Incarnation.Present(1, 1));
+    TestStates.apply(
+        other,
+        new Command.Rotate(
+            new CreatedAt.Recorded(2), Command.Rotate.Kind.ROTATE, Purpose.RAFT, next, proposer));
+    other.verifySnapshot(snapshot);
+
+    TestStates.apply(other, new Command.Retire(new DekId(2)));
+
+    assertThatThrownBy(() -> other.readSnapshot(snapshot))
+        .hasMessageContainingAll("SNAPSHOT_MALFORMED", "retired");
+    assertThat(new State(source).keys().isRetired(new DekId(2))).isTrue();
   }
 
   @Test
