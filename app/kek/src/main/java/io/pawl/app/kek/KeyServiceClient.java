@@ -9,10 +9,13 @@ import io.pawl.app.json.Json;
 import io.pawl.app.tls.Credentials;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import java.io.ByteArrayOutputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodySubscriber;
+import java.net.http.HttpResponse.BodySubscribers;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,6 +34,10 @@ final class KeyServiceClient implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(KeyServiceClient.class.getName());
   private static final long TIMEOUT_SECONDS = 3;
   private static final int MAX_TOKEN_BYTES = 8192;
+  private static final int MAX_RESPONSE_BYTES = 64 << 10;
+
+  /** Assumed for a token that has never been renewable, in case the refusal was spurious. */
+  private static final long UNKNOWN_TTL_SECONDS = 180;
 
   /** The only parts of a response that an error may quote, because the rest could echo a secret. */
   private static final List<String> KNOWN_ERRORS =
@@ -44,6 +51,7 @@ final class KeyServiceClient implements AutoCloseable {
 
   // Confined to the renewer's thread.
   private String renewedToken = "";
+  private boolean wasRenewable;
   private long renewalDue;
   private String lastFailure = "";
 
@@ -68,8 +76,7 @@ final class KeyServiceClient implements AutoCloseable {
             .POST(HttpRequest.BodyPublishers.ofString(Json.write(fields)))
             .build();
     // A request's own timeout would not cover the body of the response.
-    Future<HttpResponse<String>> response =
-        http.sendAsync(request, HttpResponse.BodyHandlers.ofString());
+    Future<HttpResponse<String>> response = http.sendAsync(request, head -> truncatedBody());
     try {
       return response.get(TIMEOUT_SECONDS, SECONDS);
     } catch (TimeoutException e) {
@@ -85,6 +92,18 @@ final class KeyServiceClient implements AutoCloseable {
     } finally {
       response.cancel(true);
     }
+  }
+
+  /** Discards the excess, so that the service cannot exhaust this process's memory. */
+  private static BodySubscriber<String> truncatedBody() {
+    ByteArrayOutputStream body = new ByteArrayOutputStream();
+    return BodySubscribers.mapping(
+        BodySubscribers.ofByteArrayConsumer(
+            chunk ->
+                chunk
+                    .filter(bytes -> body.size() < MAX_RESPONSE_BYTES)
+                    .ifPresent(body::writeBytes)),
+        end -> body.toString(UTF_8));
   }
 
   /** Returns the body of a successful response. */
@@ -126,6 +145,7 @@ final class KeyServiceClient implements AutoCloseable {
   private void renewIfDue() {
     try {
       String token = readToken();
+      wasRenewable &= token.equals(renewedToken);
       if (!token.equals(renewedToken) || System.nanoTime() - renewalDue >= 0) {
         renewalDue = System.nanoTime() + SECONDS.toNanos(renew()) / 3;
         renewedToken = token;
@@ -139,13 +159,16 @@ final class KeyServiceClient implements AutoCloseable {
     }
   }
 
-  /** Returns the new TTL in seconds, which is unlimited if the token cannot be renewed. */
+  /** Returns the new TTL in seconds. Some tokens, such as a root token, cannot be renewed. */
   private long renew() {
     HttpResponse<String> response =
         post(URI.create(source.key()).resolve("/v1/auth/token/renew-self"), Map.of());
-    return response.statusCode() == 400
-        ? Long.MAX_VALUE
-        : read(response, Renewal.class).auth().leaseDuration();
+    if (response.statusCode() == 400 && !wasRenewable) {
+      return UNKNOWN_TTL_SECONDS;
+    }
+    long ttl = read(response, Renewal.class).auth().leaseDuration();
+    wasRenewable = true;
+    return ttl;
   }
 
   @Override

@@ -20,8 +20,10 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -104,6 +106,31 @@ final class KeyServiceFailureTest {
       assertThat(catchThrowableOfType(Fault.class, () -> kek.wrap(BINDING, dek)).sentinel())
           .isEqualTo(Sentinel.KEK_INSECURE);
     }
+  }
+
+  @Test
+  void an_oversized_response_is_not_read_into_memory() {
+    respondWith(200, " ".repeat(1 << 20) + "{\"data\": {\"plaintext\": \"AAAA\"}}");
+
+    assertUnavailable("sent an unexpected response");
+  }
+
+  @Test
+  @Timeout(60)
+  void a_refused_renewal_is_retried_once_the_token_has_proved_renewable()
+      throws InterruptedException {
+    CountDownLatch renewals = new CountDownLatch(3);
+    server.createContext(
+        "/v1/auth/token/renew-self",
+        exchange -> {
+          try (exchange) {
+            exchange.sendResponseHeaders(renewals.getCount() == 2 ? 400 : 200, 0);
+            exchange.getResponseBody().write("{\"auth\": {\"lease_duration\": 1}}".getBytes(UTF_8));
+            renewals.countDown();
+          }
+        });
+
+    renewals.await();
   }
 
   private void respondWith(int status, String body) {
