@@ -267,6 +267,7 @@ final class TransitTest {
     operator.post("transit/decrypt/k", "batch_input", List.of(bad, good), code, 207).expect(207);
     operator.post("transit/decrypt/k", "batch_input", List.of(bad), code, 207).expect(400);
     operator.post("transit/decrypt/k", "batch_input", List.of(good), code, 204).expect(400, code);
+    operator.post("transit/decrypt/k", "batch_input", List.of(good), code, 205).expect(400, code);
     operator
         .post("transit/rewrap/k", "batch_input", List.of(bad, good))
         .expect(200, NOT_AUTHENTIC, "vault:v1:");
