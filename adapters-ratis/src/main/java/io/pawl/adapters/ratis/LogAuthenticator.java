@@ -18,13 +18,17 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Authenticates every entry in a stopped member's log, without modifying it. That includes applied
+ * Authenticates every entry in a stopped member's log, without changing any. That includes applied
  * entries, which the member could send to others, and uncommitted ones, which it would commit if it
  * were elected. A forged entry would then halt every member.
  */
 final class LogAuthenticator implements LogVisitor {
+  private static final Logger LOG = LoggerFactory.getLogger(LogAuthenticator.class);
+
   private final Path directory;
   private final UUID group;
   private final LogCipher cipher;
@@ -66,6 +70,7 @@ final class LogAuthenticator implements LogVisitor {
     try {
       Optional<StoredEntry> entry = log.readConfiguration();
       if (entry.flatMap(StoredEntry::requiredKey).filter(key -> !cipher.accepts(key)).isPresent()) {
+        LOG.warn("Discarding {}, whose key this member does not have.", log.configurationFile());
         Files.delete(log.configurationFile());
       } else if (entry.isPresent()) {
         var unused = entry.get().open(group, cipher);
