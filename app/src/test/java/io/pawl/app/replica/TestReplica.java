@@ -13,6 +13,8 @@ import io.pawl.domain.Proposal;
 import io.pawl.domain.Result;
 import io.pawl.domain.State;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.model.SystemUnderTest;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
@@ -54,6 +56,7 @@ final class TestReplica implements SystemUnderTest {
   private long lastIndex;
   private int swaps;
   private Optional<Path> snapshot = Optional.empty();
+  private Optional<DekId> snapshotKey = Optional.empty();
   private LossyStore store;
   private StoreApplier applier;
 
@@ -105,6 +108,7 @@ final class TestReplica implements SystemUnderTest {
     Path file = directory.resolve("snapshot-%s-%s".formatted(cluster, lastIndex));
     assertThat(applier.writeSnapshot(file)).isEqualTo(new LogPosition(1, lastIndex));
     snapshot = Optional.of(file);
+    snapshotKey = new State(store).keys().ring().map(KeyRing::activeRaft);
     log.clear();
   }
 
@@ -120,6 +124,10 @@ final class TestReplica implements SystemUnderTest {
 
   /** Installs the snapshot over a store that has other rows, all of which it must replace. */
   void installSnapshot() {
+    // A member rejects a snapshot under a retired key, and replaces it from its store.
+    if (snapshotKey.filter(new State(store).keys()::isRetired).isPresent()) {
+      takeSnapshot();
+    }
     recoverFrom(() -> snapshot.ifPresent(applier::readSnapshot));
   }
 
