@@ -34,7 +34,7 @@ import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
  * Join        id, address, http strings | wasMember flag     acknowledged index u64
  * Remove      id string                                      none
  *
- * result      01 | revision u64 | version u64, or 02 | sentinel string | detail string, or 03
+ * result      01 | length u16 | stored result, or 02 | sentinel string | detail string, or 03
  * </pre>
  */
 final class RelayProtocol {
@@ -135,14 +135,18 @@ final class RelayProtocol {
   static Result readResult(ByteReader reader) {
     int kind = reader.u8("kind");
     return switch (kind) {
-      case DONE ->
-          StoredResult.decode(reader.bytes(reader.u16("length"), "result"))
-              .orElseThrow()
-              .toResult();
+      case DONE -> readDone(reader);
       case REFUSED -> new Result.Refused(readSentinel(reader), reader.string("detail"));
       case UNKNOWN -> new Result.Unknown();
       default -> throw reader.malformed(Sentinel.INPUT_MALFORMED, "Unknown result kind %s.", kind);
     };
+  }
+
+  private static Result readDone(ByteReader reader) {
+    StoredResult stored =
+        StoredResult.decode(reader.bytes(reader.u16("length"), "result")).orElseThrow();
+    reader.require(stored instanceof Result.Done, "A refusal is marked as done.");
+    return stored.toResult();
   }
 
   private static Sentinel readSentinel(ByteReader reader) {
