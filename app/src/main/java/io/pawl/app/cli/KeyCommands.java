@@ -115,7 +115,7 @@ final class KeyCommands {
   @Command(
       name = "retire",
       description = {
-        "Destroy a key that nothing needs any more.",
+        "Destroy a key that is no longer needed.",
         "Every member then compacts its log, so that no snapshot contains the key. Earlier backups"
             + " still do. This command is idempotent."
       },
