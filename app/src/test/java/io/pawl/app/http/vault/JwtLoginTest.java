@@ -12,6 +12,7 @@ import io.pawl.app.infra.TestProvider;
 import io.pawl.domain.login.Endpoint;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -82,6 +83,22 @@ class JwtLoginTest {
     assertThat(token.field("data.policies")).isEqualTo(List.of("default", "deploy"));
     assertThat(token.field("data.display_name")).isEqualTo("ci-root");
     assertThat(api.auditLog()).anyMatch(record -> record.principal().equals("auth/ci/deploy"));
+  }
+
+  /** Each login goes to another member than the change before it. */
+  @Test
+  void a_member_that_lags_verifies_nothing_under_an_outdated_configuration() {
+    TestIssuer other = TestIssuer.ec("2");
+    for (int i = 0; i < 6; i++) {
+      trust(ISSUER);
+      api.advance(Duration.ofSeconds(1));
+      trust(other);
+      login(ISSUER.sign(CLAIMS)).expect(400);
+      // A fourth request moves the next round on by one member.
+      operator.get("revision").expect(200);
+    }
+
+    assertThat(api.auditLog()).noneMatch(record -> record.principal().equals("auth/ci/deploy"));
   }
 
   @Test
