@@ -33,7 +33,7 @@ groups:
         labels: {severity: warning}
         annotations: {summary: "Many requests are denied: clients lack permissions, or someone is guessing tokens. Check the audit log."}
       - alert: PawlHighErrorRate
-        expr: sum(rate(pawl_request_seconds_count{outcome=~"NO_LEADER|OUTCOME_UNKNOWN|INTERNAL_ERROR|KEK_.*|STORE_.*|DISK_SPACE_LOW|TRAIL_FAILED"}[5m])) > 0.1
+        expr: sum(rate(pawl_request_seconds_count{outcome=~"NO_LEADER|OUTCOME_UNKNOWN|INTERNAL_ERROR|KEK_.*|STORE_.*|DISK_SPACE_LOW|AUDIT_FAILED"}[5m])) > 0.1
         for: 5m
         labels: {severity: critical}
         annotations: {summary: "Requests are failing. Check the nodes' logs and `pawl members`."}

@@ -13,7 +13,7 @@ public interface AuditLog {
 
   /**
    * Appends a record. The future completes once the record would survive a crash of this process,
-   * and fails with {@code TRAIL_FAILED} if it cannot be written.
+   * and fails with {@code AUDIT_FAILED} if it cannot be written.
    *
    * @param executor may be used to defer the write, so that tasks already queued on it can add
    *     their records to the same write

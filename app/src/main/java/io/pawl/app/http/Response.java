@@ -99,7 +99,7 @@ public record Response(
           PROVIDER_UNAVAILABLE,
           KEK_UNAVAILABLE,
           KEK_MISMATCH,
-          TRAIL_FAILED,
+          AUDIT_FAILED,
           STORE_CLOSED,
           STORE_CORRUPTED,
           STORED_VALUE_MALFORMED,

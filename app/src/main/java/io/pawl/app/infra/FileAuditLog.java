@@ -57,7 +57,7 @@ public final class FileAuditLog implements AuditLog, AutoCloseable {
   /**
    * Opens the file, creating it if necessary.
    *
-   * @throws Fault {@code TRAIL_FAILED}
+   * @throws Fault {@code AUDIT_FAILED}
    */
   public FileAuditLog(Path file) {
     this.file = file;
@@ -217,7 +217,7 @@ public final class FileAuditLog implements AuditLog, AutoCloseable {
   }
 
   private Fault failure(IOException cause) {
-    return new Fault(Sentinel.TRAIL_FAILED, "%s: %s.".formatted(file, cause.getMessage()), cause);
+    return new Fault(Sentinel.AUDIT_FAILED, "%s: %s.".formatted(file, cause.getMessage()), cause);
   }
 
   @Override

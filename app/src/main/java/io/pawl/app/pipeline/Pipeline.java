@@ -193,7 +193,7 @@ public final class Pipeline {
           context.attempts().mayHaveTakenEffect()
               ? retryLater(context, operation)
               : failedFuture(fault);
-      case MOUNT_CHANGED, TRAIL_FAILED, INTERNAL_ERROR, NOT_INITIALIZED, STORE_CORRUPTED ->
+      case MOUNT_CHANGED, AUDIT_FAILED, INTERNAL_ERROR, NOT_INITIALIZED, STORE_CORRUPTED ->
           failedFuture(fault);
       default ->
           context.attempts().isConfirmed()

@@ -189,7 +189,7 @@ final class AuditLogTest {
 
       HttpResponse<String> read = http.get("/v1/values/a");
       assertThat(read.statusCode()).isEqualTo(503);
-      assertThat(read.body()).contains("TRAIL_FAILED").doesNotContain(SECRET);
+      assertThat(read.body()).contains("AUDIT_FAILED").doesNotContain(SECRET);
       assertThat(http.put("a", "two").statusCode()).isEqualTo(503);
       assertThat(http.get("/readyz").body()).contains("The audit log cannot be written");
       assertThat(client.get("a").orElseThrow().text()).as("after failover").isEqualTo(SECRET);

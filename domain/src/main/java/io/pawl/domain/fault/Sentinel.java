@@ -163,7 +163,7 @@ public enum Sentinel {
       ExitClass.REFUSED,
       "A mount changed while the request was in flight. It had no effect.",
       "Retry the request."),
-  TRAIL_FAILED(
+  AUDIT_FAILED(
       ExitClass.REFUSED,
       "The audit log cannot be written.",
       "Use another member: this one only revokes access until it can write its audit log. Check the"

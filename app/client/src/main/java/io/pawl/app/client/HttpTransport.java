@@ -55,7 +55,7 @@ final class HttpTransport implements AutoCloseable {
           Sentinel.KEY_REPLACED,
           Sentinel.KEK_UNAVAILABLE,
           Sentinel.KEK_MISMATCH,
-          Sentinel.TRAIL_FAILED,
+          Sentinel.AUDIT_FAILED,
           Sentinel.NOT_AUTHENTICATED,
           Sentinel.TLS_REQUIRED);
 
