@@ -50,7 +50,7 @@
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <jazzer.version>0.30.0</jazzer.version>
-    <!-- Pinned: see docs/adr/0005-pin-jqwik-to-1-9-3.md. -->
+    <!-- Pinned: see docs/design/adr/0005-pin-jqwik-to-1-9-3.md. -->
     <jqwik.version>1.9.3</jqwik.version>
     <junit.version>5.14.4</junit.version>
     <pitest.version>1.30.2</pitest.version>
@@ -465,7 +465,7 @@
       </properties>
     </profile>
 
-    <!-- Runs only the tests with real clients. See docs/testing.md for the programs they need. -->
+    <!-- Runs only the tests with real clients. See docs/design/testing.md for the programs they need. -->
     <profile>
       <id>clients</id>
       <properties>

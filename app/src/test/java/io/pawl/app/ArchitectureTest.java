@@ -52,7 +52,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
-/** Enforces the dependency rules in docs/architecture.md. */
+/** Enforces the dependency rules in docs/design/architecture.md. */
 @AnalyzeClasses(
     packages = "io.pawl",
     importOptions = {ImportOption.DoNotIncludeTests.class, ArchitectureTest.WithoutTestJars.class})

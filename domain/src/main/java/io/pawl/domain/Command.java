@@ -77,8 +77,8 @@ public sealed interface Command {
 
     /**
      * Only {@link #ROTATE} takes effect. The other kinds are reserved by the golden vectors (see
-     * {@code docs/formats.md}): they would turn encryption on, which in Pawl is never off, so they
-     * are decoded but always refused.
+     * {@code docs/reference/formats.md}): they would turn encryption on, which in Pawl is never
+     * off, so they are decoded but always refused.
      */
     public enum Kind {
       ROTATE(1),

@@ -25,9 +25,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Checks docs/formats.md against the code. */
+/** Checks docs/reference/formats.md against the code. */
 class FormatsPageTest {
-  private static final Path DOCS = Path.of("..", "docs");
+  private static final Path REFERENCE = Path.of("..", "docs", "reference");
 
   @Test
   void the_documented_layouts_match_the_javadoc() throws IOException {
@@ -36,7 +36,7 @@ class FormatsPageTest {
 
     assertThat(sources).isNotEmpty();
     for (String source : sources) {
-      String code = Files.readString(DOCS.resolve(source));
+      String code = Files.readString(REFERENCE.resolve(source));
       for (String layout : findAll("(?s)<pre>\\n(.*?)\\n *\\* </pre>", code)) {
         String text =
             layout
@@ -91,7 +91,7 @@ class FormatsPageTest {
   }
 
   private static String page() throws IOException {
-    return Files.readString(DOCS.resolve("formats.md"));
+    return Files.readString(REFERENCE.resolve("formats.md"));
   }
 
   private static List<String> findAll(String pattern, String text) {

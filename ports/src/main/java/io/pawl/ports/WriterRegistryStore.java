@@ -42,7 +42,8 @@ import java.util.Optional;
  * STORE_UNAVAILABLE} if they cannot be read or written, and {@code STORE_CLOSED} after {@link
  * #close}.
  *
- * <p>{@code docs/adding-an-engine.md} shows a complete engine and the contract tests it must pass.
+ * <p>{@code docs/how-to/add-a-storage-engine.md} shows a complete engine and the contract tests it
+ * must pass.
  */
 public interface WriterRegistryStore extends OrderedBytes, AutoCloseable {
 

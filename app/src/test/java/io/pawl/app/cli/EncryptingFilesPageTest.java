@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the commands in docs/encrypting-files.md, and tests its claims, with real processes. */
+/** Runs the commands in docs/how-to/encrypt-files.md, and tests its claims, with real processes. */
 @Tag("faults")
 final class EncryptingFilesPageTest {
   private static final Pattern SCRIPT = Pattern.compile("(?s)```sh\n(.*?)```");
@@ -46,7 +46,7 @@ final class EncryptingFilesPageTest {
 
   @Test
   void the_documented_commands_work() throws IOException {
-    String page = Files.readString(Path.of("..", "docs", "encrypting-files.md"));
+    String page = Files.readString(Path.of("..", "docs", "how-to", "encrypt-files.md"));
 
     String output =
         shell.run(

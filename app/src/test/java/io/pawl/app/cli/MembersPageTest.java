@@ -9,14 +9,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the commands in docs/members.md, in order. */
+/** Runs the commands in docs/how-to/members.md, in order. */
 @Tag("faults")
 final class MembersPageTest {
   @TempDir Path home;
 
   @Test
   void the_documented_commands_work() throws IOException, InterruptedException {
-    String output = new Shell(home).runPage("members.md");
+    String output = new Shell(home).runPage("how-to/members.md");
 
     assertThat(output)
         .contains("MEMBER_REMOVED")

@@ -9,14 +9,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the commands in docs/moving-data.md, in order. */
+/** Runs the commands in docs/how-to/move-data.md, in order. */
 @Tag("faults")
 final class MovingDataPageTest {
   @TempDir Path home;
 
   @Test
   void the_documented_commands_lose_nothing() throws IOException, InterruptedException {
-    assertThat(new Shell(home).runPage("moving-data.md"))
+    assertThat(new Shell(home).runPage("how-to/move-data.md"))
         .containsSubsequence(
             "The cluster has no quorum. Newest log: n1.",
             "n1 is the first member of cluster ",

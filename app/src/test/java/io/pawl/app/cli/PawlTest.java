@@ -65,7 +65,7 @@ final class PawlTest {
   @Test
   void the_cli_reference_matches_the_help_of_every_command() throws IOException {
     Path page =
-        Stream.of("docs/cli.md", "../docs/cli.md")
+        Stream.of("docs/reference/cli.md", "../docs/reference/cli.md")
             .map(Path::of)
             .filter(Files::exists)
             .findFirst()

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the examples in docs/clients.md and docs/transit.md. */
+/** Runs the examples in docs/how-to/clients.md and docs/how-to/transit.md. */
 @Tag("clients")
 @ExtendWith(Servers.Shared.class)
 final class ClientsPageTest {
@@ -35,7 +35,7 @@ final class ClientsPageTest {
   private String run(String section, String more) throws IOException {
     Matcher block =
         Pattern.compile("(?s)\n## " + section + "(?=\n).*?\n```\n(.*?\n)```\n")
-            .matcher(Files.readString(DOCS.resolve("clients.md")));
+            .matcher(Files.readString(DOCS.resolve("how-to/clients.md")));
     assertThat(block.find()).isTrue();
     Files.createSymbolicLink(home.resolve("docs"), DOCS);
     String setUp = "set -e -o pipefail; trap 'kill $(jobs -p) 2>/dev/null || true' EXIT\n";
@@ -74,7 +74,7 @@ final class ClientsPageTest {
   void the_transit_guide() throws IOException {
     String commands =
         Pattern.compile("(?s)\n```(\\w*)\n(.*?\n)```")
-            .matcher(Files.readString(DOCS.resolve("transit.md")))
+            .matcher(Files.readString(DOCS.resolve("how-to/transit.md")))
             .results()
             .filter(block -> block.group(1).isEmpty())
             .map(block -> block.group(2))

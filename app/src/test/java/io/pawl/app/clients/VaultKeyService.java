@@ -26,7 +26,7 @@ final class VaultKeyService implements AutoCloseable {
 
   private record Initialized(List<String> unsealKeysHex, String rootToken) {}
 
-  /** Starts Vault, and sets it up with the commands in docs/kek.md. */
+  /** Starts Vault, and sets it up with the commands in docs/how-to/kek.md. */
   VaultKeyService(Path home) throws IOException {
     this.home = Files.createDirectories(home);
     String address = "127.0.0.1:" + TestHttpClient.freePort();
@@ -66,7 +66,7 @@ final class VaultKeyService implements AutoCloseable {
   }
 
   private static String documentedSetup() throws IOException {
-    String page = Files.readString(Path.of("..", "docs", "kek.md"));
+    String page = Files.readString(Path.of("..", "docs", "how-to", "kek.md"));
     int start = page.indexOf("vault secrets enable transit");
     return page.substring(start, page.indexOf("```", start));
   }

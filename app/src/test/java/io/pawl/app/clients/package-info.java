@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Runs Vault's real clients against one shared cluster. See {@code docs/testing.md}. */
+/** Runs Vault's real clients against one shared cluster. See {@code docs/design/testing.md}. */
 @NullMarked
 package io.pawl.app.clients;
 

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Authentication and access control with mutual TLS, as described in docs/api.md. */
+/** Authentication and access control with mutual TLS, as described in docs/reference/api.md. */
 final class MutualTlsTest {
   @TempDir static Path directory;
   private static TestCa clientCa;
@@ -120,7 +120,7 @@ final class MutualTlsTest {
   void the_prometheus_alert_rules_use_only_metrics_that_exist() throws IOException {
     List<String> referenced =
         Pattern.compile("(pawl|jvm)_[a-z_]+")
-            .matcher(Files.readString(Path.of("..", "docs", "alerts.yml")))
+            .matcher(Files.readString(Path.of("..", "docs", "how-to", "alerts.yml")))
             .results()
             .map(MatchResult::group)
             .toList();

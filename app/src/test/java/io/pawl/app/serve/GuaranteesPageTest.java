@@ -17,13 +17,15 @@ final class GuaranteesPageTest {
   private static final Pattern LINK = Pattern.compile("\\[`(\\w+)`]\\((\\S+\\.java)\\)");
 
   @ParameterizedTest
-  @ValueSource(strings = {"guarantees.md", "threat-model.md"})
+  @ValueSource(strings = {"design/guarantees.md", "design/threat-model.md"})
   void every_test_that_the_page_cites_exists(String page) throws IOException {
     List<MatchResult> tests = LINK.matcher(Files.readString(DOCS.resolve(page))).results().toList();
 
     assertThat(tests).isNotEmpty();
     for (MatchResult test : tests) {
-      assertThat(DOCS.resolve(test.group(2))).content().contains("class " + test.group(1) + " ");
+      assertThat(DOCS.resolve(page).resolveSibling(test.group(2)))
+          .content()
+          .contains("class " + test.group(1) + " ");
     }
   }
 }

@@ -18,7 +18,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Rehearses the procedures in docs/key-lifecycle.md and docs/members.md, under load. */
+/**
+ * Rehearses the procedures in docs/how-to/rotate-keys.md and docs/how-to/members.md, under load.
+ */
 @Tag("faults")
 final class KekReplacementDrillTest {
   private static final String PREFIX = "payroll-Zq7/";

@@ -172,7 +172,7 @@ public final class TestCluster implements AutoCloseable {
     nodes.get(i).kill();
   }
 
-  /** Moves the cluster from one KEK to another, as docs/kek.md describes. */
+  /** Moves the cluster from one KEK to another, as docs/how-to/kek.md describes. */
   public void replaceKek(KekSource old, IntFunction<KekSource> next) {
     restartWith(i -> new KekSource.Replacing(next.apply(i), old));
     Output replaced = Output.of("kek", "replace", "--addr", member(0).url(), "--timeout", "60");

@@ -22,7 +22,7 @@ import java.util.Map;
  */
 record Configuration(
     List<String> processes, Map<String, Integer> constants, List<String> properties) {
-  static final Path DIRECTORY = Path.of("..", "docs", "tla");
+  static final Path DIRECTORY = Path.of("..", "docs", "design", "tla");
 
   /** Two nodes that share a slot. */
   private static final List<NodeId> NODES =

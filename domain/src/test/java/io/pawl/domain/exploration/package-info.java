@@ -2,7 +2,7 @@
 
 /**
  * Model checks the registration protocol, both in Java against the production code and with TLC.
- * See {@code docs/tla/README.md}.
+ * See {@code docs/design/tla/README.md}.
  */
 @NullMarked
 package io.pawl.domain.exploration;

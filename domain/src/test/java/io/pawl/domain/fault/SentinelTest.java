@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class SentinelTest {
-  private static final Path PAGE = Path.of("..", "docs", "sentinels.md");
+  private static final Path PAGE = Path.of("..", "docs", "reference", "errors.md");
 
   /** Clients depend on the names and scripts on the exit codes, so changing either breaks them. */
   @Test

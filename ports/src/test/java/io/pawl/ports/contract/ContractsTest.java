@@ -83,8 +83,8 @@ final class ContractsTest {
   @ParameterizedTest
   @CsvSource({
     "io.pawl.ports.contract.StoreContract, io.pawl.ports.contract.BrokenStores,"
-        + " adding-an-engine.md",
-    "io.pawl.ports.contract.KekContract, io.pawl.ports.contract.BrokenKeks, contracts/kek.md"
+        + " how-to/add-a-storage-engine.md",
+    "io.pawl.ports.contract.KekContract, io.pawl.ports.contract.BrokenKeks, reference/kek-contract.md"
   })
   void every_rule_is_documented_and_has_a_broken_implementation(
       Class<?> contract, Class<?> broken, String page) throws IOException {

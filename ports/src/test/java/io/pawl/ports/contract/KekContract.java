@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * The contract tests for {@link Kek}. The test class of each KEK provider implements this
- * interface. {@code docs/contracts/kek.md} explains the rules.
+ * interface. {@code docs/reference/kek-contract.md} explains the rules.
  */
 public interface KekContract {
 

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * The contract tests for {@link WriterRegistryStore}. The test class of each engine extends this
- * class. {@code docs/adding-an-engine.md} explains the rules.
+ * class. {@code docs/how-to/add-a-storage-engine.md} explains the rules.
  */
 public abstract class StoreContract extends StoreFilesContract {
   @Test

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Contract tests and fakes for implementers of a port. {@code docs/adding-an-engine.md} shows how
- * to use them.
+ * Contract tests and fakes for implementers of a port. {@code docs/how-to/add-a-storage-engine.md}
+ * shows how to use them.
  */
 @NullMarked
 package io.pawl.ports.contract;

@@ -9,13 +9,15 @@ import java.nio.file.Path;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Keeps the code in {@code docs/adding-an-engine.md} identical to the tested sources. */
+/**
+ * Keeps the code in {@code docs/how-to/add-a-storage-engine.md} identical to the tested sources.
+ */
 final class AddingAnEnginePageTest {
 
   @ParameterizedTest
   @ValueSource(classes = {SortedFileEngine.class, SortedFileEngineTest.class})
   void the_page_contains_the_current_source(Class<?> shown) throws IOException {
-    String page = Files.readString(Path.of("..", "docs", "adding-an-engine.md"));
+    String page = Files.readString(Path.of("..", "docs", "how-to", "add-a-storage-engine.md"));
     String source =
         Files.readString(Path.of("src/test/java", shown.getName().replace('.', '/') + ".java"));
 

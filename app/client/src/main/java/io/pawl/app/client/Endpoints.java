@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * even after all of its original endpoints have been replaced, one at a time. Thread-safe.
  */
 final class Endpoints {
-  /** The header with the cluster id and the members' URLs. See {@code docs/api.md}. */
+  /** The header with the cluster id and the members' URLs. See {@code docs/reference/api.md}. */
   static final String HEADER = "Pawl-Cluster";
 
   private static final Splitter SEPARATOR = Splitter.onPattern("[ ,]");

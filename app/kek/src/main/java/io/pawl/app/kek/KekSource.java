@@ -18,7 +18,7 @@ public sealed interface KekSource {
 
   /**
    * Parses the path of a file, a {@code pkcs11:} URI or the URL of a transit key, as described in
-   * {@code docs/kek.md}.
+   * {@code docs/how-to/kek.md}.
    *
    * @throws IllegalArgumentException if a URI is malformed or incomplete
    */

@@ -14,7 +14,7 @@ final class GuideTest {
 
   @Test
   void the_guide_quotes_the_tested_example() throws IOException {
-    String guide = Files.readString(Path.of("../../docs/sealing-a-ratis-log.md"));
+    String guide = Files.readString(Path.of("../../docs/how-to/encrypt-a-ratis-log.md"));
     String example =
         Files.readString(
             Path.of("src/test/java/io/pawl/adapters/ratis/sealed/SealedCalculator.java"));

@@ -25,7 +25,10 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Follows the procedures in docs/sealing-a-ratis-log.md, with Ratis' examples on three members. */
+/**
+ * Follows the procedures in docs/how-to/encrypt-a-ratis-log.md, with Ratis' examples on three
+ * members.
+ */
 @Tag("faults")
 @Execution(ExecutionMode.CONCURRENT)
 final class RollingRestartTest {
