@@ -492,8 +492,9 @@ public enum Sentinel {
   KEK_INSECURE(
       ExitClass.KEK,
       "Other users could read or replace the KEK or its PIN.",
-      "A KEK or PIN file must be a regular file that you own, with mode 0600 or stricter. A PKCS#11"
-          + " key must be sensitive and not extractable. A key service must support associated data."),
+      "A KEK or PIN file must be a regular file with mode 0600 or stricter, or 0640 if root owns"
+          + " it. A PKCS#11 key must be sensitive and not extractable. A key service must support"
+          + " associated data."),
   KEK_MALFORMED(
       ExitClass.KEK,
       "The KEK is not exactly 32 raw bytes.",

@@ -20,18 +20,20 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Reads a secret from a regular file that only its owner may access. Symbolic links are rejected.
- * The file's attributes are compared before and after the read, to detect a file that was swapped
- * in between.
+ * Reads a secret from a regular file that {@linkplain #isPrivate other users cannot access}. A
+ * symbolic link is judged by its target. The target's attributes are compared before and after the
+ * read, to detect a file that was swapped in between.
  */
 final class PrivateFile {
   /** Includes ctime, which changes even if a file is renamed and then renamed back. */
-  private static final String ATTRIBUTES = "unix:mode,dev,ino,ctime";
+  private static final String ATTRIBUTES = "unix:mode,uid,dev,ino,ctime";
 
   private static final int FILE_TYPE_MASK = 0170000;
   private static final int REGULAR_FILE = 0100000;
   private static final int PERMISSION_MASK = 07777;
   private static final int GROUP_AND_OTHER_MASK = 077;
+  private static final int GROUP_READ = 040;
+  private static final int ROOT = 0;
 
   private final Path path;
   private final ChannelOpener opener;
@@ -61,10 +63,11 @@ final class PrivateFile {
   <T> T read(int maxBytes, Function<byte[], T> reader) {
     byte[] bytes = new byte[0];
     try {
-      Map<String, Object> attributes = attributes();
-      requirePrivate((Integer) requireNonNull(attributes.get("mode")));
-      bytes = readPrefix(maxBytes);
-      if (!attributes().equals(attributes)) {
+      Path target = path.toRealPath();
+      Map<String, Object> attributes = attributes(target);
+      requirePrivate(attributes);
+      bytes = readPrefix(target, maxBytes);
+      if (!attributes(target).equals(attributes)) {
         throw insecure("changed while it was being read");
       }
       return reader.apply(bytes);
@@ -76,17 +79,30 @@ final class PrivateFile {
     }
   }
 
-  private Map<String, Object> attributes() throws IOException {
-    return Files.readAttributes(path, ATTRIBUTES, LinkOption.NOFOLLOW_LINKS);
+  private static Map<String, Object> attributes(Path file) throws IOException {
+    return Files.readAttributes(file, ATTRIBUTES, LinkOption.NOFOLLOW_LINKS);
   }
 
-  private void requirePrivate(int mode) {
+  private void requirePrivate(Map<String, Object> attributes) {
+    int mode = (Integer) requireNonNull(attributes.get("mode"));
+    int owner = (Integer) requireNonNull(attributes.get("uid"));
     if ((mode & FILE_TYPE_MASK) != REGULAR_FILE) {
-      throw insecure(Files.isSymbolicLink(path) ? "is a symbolic link" : "is not a regular file");
+      throw insecure("is not a regular file");
     }
-    if ((mode & GROUP_AND_OTHER_MASK) != 0) {
-      throw insecure("has mode %04o".formatted(mode & PERMISSION_MASK));
+    if (!isPrivate(mode, owner)) {
+      throw insecure(
+          "has mode %04o and belongs to user %d".formatted(mode & PERMISSION_MASK, owner));
     }
+  }
+
+  /**
+   * Only root may share a file with a group, and only for reading, which is how Kubernetes and
+   * systemd pass secrets to a service. An unprivileged process therefore never uses a file that
+   * belongs to another unprivileged user.
+   */
+  static boolean isPrivate(int mode, int owner) {
+    int allowed = owner == ROOT ? GROUP_READ : 0;
+    return (mode & GROUP_AND_OTHER_MASK & ~allowed) == 0;
   }
 
   private Fault insecure(String problem) {
@@ -94,9 +110,9 @@ final class PrivateFile {
   }
 
   /** Uses a direct buffer, because the JDK would leave a copy of a heap buffer in its own cache. */
-  private byte[] readPrefix(int maxBytes) throws IOException {
+  private byte[] readPrefix(Path file, int maxBytes) throws IOException {
     ByteBuffer buffer = ByteBuffer.allocateDirect(maxBytes);
-    try (FileChannel channel = opener.open(path)) {
+    try (FileChannel channel = opener.open(file)) {
       int read = 0;
       while (read >= 0 && buffer.hasRemaining()) {
         read = channel.read(buffer);

@@ -46,14 +46,13 @@ final class KekFileValidationTest {
   @ParameterizedTest
   @CsvSource({
     "rw-r--r--, 0644",
-    "rw-r-----, 0640",
     "rw----r--, 0604",
     "rw--w----, 0620",
     "rw-----w-, 0602",
     "rw---x---, 0610",
     "rw------x, 0601"
   })
-  void a_file_with_any_group_or_other_permission_is_insecure(String mode, String expected)
+  void a_file_that_other_users_can_access_is_insecure(String mode, String expected)
       throws IOException {
     Path file = TestFiles.withMode(files.file("kek", 32), mode);
 
@@ -86,14 +85,27 @@ final class KekFileValidationTest {
   }
 
   @Test
-  void a_symbolic_link_is_insecure_whatever_its_target() throws IOException {
-    Path file = files.file("kek", 32);
+  void a_key_in_a_kubernetes_secret_volume_is_accepted() throws IOException {
+    Path version = Files.createDirectory(directory.resolve("..2026_01_01"));
+    TestFiles.withMode(new TestFiles(version).file("kek", 32), "r--------");
+    Files.createSymbolicLink(directory.resolve("..data"), version.getFileName());
+    Path link = Files.createSymbolicLink(directory.resolve("kek"), Path.of("..data/kek"));
+    Files.setAttribute(directory, "unix:mode", 03777);
+
+    try (Kek kek = new KekSource.InFile(link).open()) {
+      assertThat(kek.id()).hasSize(8);
+    }
+  }
+
+  @Test
+  void a_symbolic_link_is_judged_by_its_target() throws IOException {
+    Path file = TestFiles.withMode(files.file("kek", 32), "rw-r--r--");
     Path link = Files.createSymbolicLink(directory.resolve("link"), file);
     Path dangling =
         Files.createSymbolicLink(directory.resolve("dangling"), directory.resolve("no"));
 
-    assertRejected(link, Sentinel.KEK_INSECURE, "is a symbolic link");
-    assertRejected(dangling, Sentinel.KEK_INSECURE, "is a symbolic link");
+    assertRejected(link, Sentinel.KEK_INSECURE, "has mode 0644");
+    assertRejected(dangling, Sentinel.KEK_UNAVAILABLE, "no such file");
   }
 
   @Test

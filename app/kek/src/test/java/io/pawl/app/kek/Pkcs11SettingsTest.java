@@ -62,7 +62,7 @@ final class Pkcs11SettingsTest {
     assertPinRejected(files.file("long", 1000), Sentinel.KEK_UNAVAILABLE);
     assertPinRejected(directory.resolve("missing"), Sentinel.KEK_UNAVAILABLE);
     assertPinRejected(
-        TestFiles.withMode(files.file("open", 4), "rw-r-----"), Sentinel.KEK_INSECURE);
+        TestFiles.withMode(files.file("open", 4), "rw-r--r--"), Sentinel.KEK_INSECURE);
     assertPinRejected(files.pipe("pipe"), Sentinel.KEK_INSECURE);
   }
 

@@ -18,6 +18,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A process with write access to the directory cannot substitute its own file for the secret. */
 final class PrivateFileTest {
@@ -36,6 +38,23 @@ final class PrivateFileTest {
   private static Fault readFailure(Path file, PrivateFile.ChannelOpener opener) {
     return catchThrowableOfType(
         Fault.class, () -> new PrivateFile(file, opener).read(33, bytes -> bytes.length));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0600, 1000, true",
+    "0640, 1000, false",
+    "0440, 1000, false",
+    "0600, 0, true",
+    "0640, 0, true",
+    "0440, 0, true",
+    "0660, 0, false",
+    "0650, 0, false",
+    "0644, 0, false",
+    "0642, 0, false"
+  })
+  void only_root_may_let_a_group_read_the_file(String mode, int owner, boolean isPrivate) {
+    assertThat(PrivateFile.isPrivate(Integer.parseInt(mode, 8), owner)).isEqualTo(isPrivate);
   }
 
   @Test
