@@ -511,8 +511,8 @@ public enum Sentinel {
   KEK_UNAVAILABLE(
       ExitClass.KEK,
       "The KEK file, PKCS#11 token or key service is unavailable.",
-      "Check the KEK's file, device or service, and the PIN or token for it. Their files must have"
-          + " mode 0600. A running node retries automatically; rerun any other command."),
+      "Check the KEK's file, device or service, and the PIN or token for it. A running node"
+          + " retries automatically; rerun any other command."),
   WRITE_COUNT_EXHAUSTED(
       ExitClass.REGISTRATION_REFUSED,
       "The epoch has run out of nonces.",
