@@ -1,45 +1,32 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli;
 
-import static com.google.common.base.Preconditions.checkArgument;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.common.base.Ascii;
 import io.pawl.app.cli.command.Console;
-import io.pawl.app.cli.command.KekOptions;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.demo.Demo;
 import io.pawl.app.demo.LocalCluster;
-import io.pawl.app.node.Node;
-import io.pawl.app.node.NodeSettings;
-import io.pawl.app.node.NodeSettings.Limits;
-import io.pawl.app.node.NodeSettings.Security;
-import io.pawl.app.tls.TlsFiles;
 import io.pawl.domain.fault.ExitClass;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.support.ResourceStack;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Commands that run nodes in this process. */
+/** Commands that run temporary clusters, and the process lifecycle that {@code serve} shares. */
 final class NodeCommands {
   private NodeCommands() {}
 
   /** Blocks until the process is terminated, then closes the node. */
-  private static void runUntilStopped(AutoCloseable node, Runnable startup) {
+  static void runUntilStopped(AutoCloseable node, Runnable startup) {
     ResourceStack resources = new ResourceStack();
     resources.add(node);
     Runtime.getRuntime().addShutdownHook(new Thread(resources::close, "pawl-stop"));
@@ -54,158 +41,9 @@ final class NodeCommands {
   }
 
   /** Exits without running shutdown hooks, because a halted node cannot shut down cleanly. */
-  private static void halt(Console console, Fault reason) {
+  static void halt(Console console, Fault reason) {
     console.warn(String.valueOf(reason.getMessage()));
     Runtime.getRuntime().halt(ExitClass.HALTED.code());
-  }
-
-  @Command(
-      sortOptions = false,
-      description = {
-        "Run a node in the foreground until it receives SIGTERM.",
-        "A node with an empty data directory joins the cluster given by --join, or waits for"
-            + " `pawl init`. On a fatal error, it prints the reason and exits with a nonzero code."
-      },
-      footer =
-          "pawl serve --node n4 --data n4 --listen 7004 --http 8004 --join 127.0.0.1:8001"
-              + " --kek kek")
-  static final class Serve extends PawlCommand {
-    @Option(
-        names = "--node",
-        required = true,
-        paramLabel = "NAME",
-        description = "Name of this node, unique within the cluster.")
-    private String node = "";
-
-    @Option(
-        names = "--data",
-        required = true,
-        paramLabel = "DIRECTORY",
-        description = "Data directory.")
-    private Path data = Path.of("");
-
-    @Option(
-        names = "--listen",
-        required = true,
-        paramLabel = "[HOST:]PORT",
-        description = "Address for traffic between members. HOST defaults to 127.0.0.1.")
-    private String listen = "";
-
-    @Option(
-        names = "--http",
-        required = true,
-        paramLabel = "[HOST:]PORT",
-        description = "Address of the client API. HOST defaults to 127.0.0.1.")
-    private String http = "";
-
-    @Option(
-        names = "--join",
-        split = ",",
-        hideParamSyntax = true,
-        paramLabel = "HOST:PORT,...",
-        description =
-            "Client API addresses (--http) of one or more members. May include this node."
-                + " Default: $PAWL_JOIN.")
-    private List<String> join = List.of();
-
-    @Option(
-        names = "--store",
-        paramLabel = "ENGINE",
-        description = "Storage engine: rocksdb or mvstore. Default: rocksdb.")
-    private String store = "rocksdb";
-
-    @Mixin private final KekOptions kek = new KekOptions();
-    @Mixin private final TlsOptions tls = new TlsOptions();
-
-    @Option(
-        names = "--members-ca",
-        paramLabel = "FILE",
-        description =
-            "CA certificate for authenticating other members (PEM). This CA must not issue client"
-                + " certificates. Default: $PAWL_MEMBERS_CA.")
-    private @Nullable Path membersCa;
-
-    @Option(
-        names = "--operators",
-        split = ",",
-        hideParamSyntax = true,
-        paramLabel = "PRINCIPAL,...",
-        description = "Principals whose certificates grant full administrative access.")
-    private Set<String> operators = Set.of();
-
-    @Option(
-        names = "--audit-log",
-        paramLabel = "FILE",
-        description = "Audit log to append to. It records the requests that this member serves.")
-    private @Nullable Path auditLog;
-
-    @Option(
-        names = "--insecure",
-        description =
-            "Allow non-loopback addresses without TLS. Anyone who can connect has full access.")
-    private boolean insecure;
-
-    @Option(
-        names = "--snapshot-every",
-        paramLabel = "ENTRIES",
-        description = "Number of log entries between snapshots. Default: 200000.")
-    private long snapshotEvery = Limits.DEFAULT_SNAPSHOT_EVERY;
-
-    @Option(
-        names = "--reserve",
-        paramLabel = "SIZE",
-        description =
-            "Accept only purges and revocations when free disk space falls below SIZE, such as 2g."
-                + " Default: 5%% of the disk, but at least 512m and at most 4g.")
-    private @Nullable String reserve;
-
-    private record Listening(String node, String address, String http) {
-      @Override
-      public String toString() {
-        return "%s is listening on %s for clients and on %s for members"
-            .formatted(node, http, address);
-      }
-    }
-
-    @Override
-    protected Stream<Listening> run(Console console) {
-      NodeSettings settings = parseArgument(this::settings);
-      runUntilStopped(
-          Node.start(settings, fault -> halt(console, fault)),
-          () ->
-              print(
-                  console,
-                  new Listening(node, settings.listen().toString(), settings.http().toString())));
-      return Stream.empty();
-    }
-
-    private NodeSettings settings() {
-      TlsFiles files = tls.files();
-      checkArgument(
-          files != null || operators.isEmpty(),
-          "--operators requires TLS. Add --tls-cert, --tls-key and --tls-ca.");
-      checkArgument(
-          files == null || !insecure, "--insecure cannot be combined with TLS. Remove --insecure.");
-      return new NodeSettings(
-          new NodeName(node),
-          data,
-          store,
-          address(listen),
-          address(http),
-          join.stream().map(PawlCommand::address).toList(),
-          kek.source(),
-          new Security(files, membersCa, operators, insecure),
-          new Limits(
-              snapshotEvery, reserve == null ? Limits.DEFAULT.reserve() : parseSize(reserve)),
-          auditLog);
-    }
-
-    private static long parseSize(String size) {
-      checkArgument(
-          size.matches("\\d{1,15}[kmgtKMGT]?"), "Invalid size '%s'. Examples: 500m, 2g.", size);
-      int unit = 1 + "kmgt".indexOf(Ascii.toLowerCase(size.charAt(size.length() - 1)));
-      return Long.parseLong(unit == 0 ? size : size.substring(0, size.length() - 1)) << (10 * unit);
-    }
   }
 
   @Command(

@@ -74,7 +74,7 @@ public final class Pawl extends PawlCommand {
           .put("writers", KeyCommands.Writers.class)
           .put("demo", NodeCommands.RunDemo.class)
           .put("dev", NodeCommands.Dev.class)
-          .put("serve", NodeCommands.Serve.class)
+          .put("serve", ServeCommand.class)
           .put("certs", CertsCommand.class)
           .put("kek", KekCommand.class)
           .put("check-nonces", CheckNoncesCommand.class)
