@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The configuration of one member's {@link RatisLog}.
  *
+ * @param bind the local address to listen on. Other members connect to the address in {@code self}
  * @param bootstrap whether this member bootstraps the cluster, as opposed to joining it
  * @param directory holds this member's log, vote and snapshots. It must never be copied to another
  *     member
@@ -45,6 +46,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record RatisSettings(
     Member self,
+    HostAndPort bind,
     boolean bootstrap,
     Path directory,
     ClusterId cluster,
@@ -112,9 +114,8 @@ public record RatisSettings(
   RaftProperties properties() {
     RaftProperties properties = new RaftProperties();
     RaftServerConfigKeys.setStorageDir(properties, List.of(directory.toFile()));
-    HostAndPort address = HostAndPort.fromString(self.address());
-    GrpcConfigKeys.Server.setHost(properties, address.getHost());
-    GrpcConfigKeys.Server.setPort(properties, address.getPort());
+    GrpcConfigKeys.Server.setHost(properties, bind.getHost());
+    GrpcConfigKeys.Server.setPort(properties, bind.getPort());
     RaftConfigKeys.Rpc.setType(properties, new PatchedRpc());
     // An append carries up to 4 MiB of entries, and Ratis requires another 1 MiB of headroom.
     GrpcConfigKeys.setMessageSizeMax(properties, SizeInBytes.valueOf(MAX_MESSAGE_BYTES));

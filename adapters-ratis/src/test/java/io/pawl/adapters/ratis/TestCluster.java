@@ -151,6 +151,7 @@ final class TestCluster implements AutoCloseable {
   RatisSettings settings(String name, @Nullable SSLContext tls) {
     return new RatisSettings(
         member(name),
+        HostAndPort.fromString(member(name).address()),
         name.equals("n1") && !isBootstrapped,
         directory(name),
         CLUSTER,

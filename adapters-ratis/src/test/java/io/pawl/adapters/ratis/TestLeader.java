@@ -2,6 +2,7 @@
 package io.pawl.adapters.ratis;
 
 import com.google.common.base.Stopwatch;
+import com.google.common.net.HostAndPort;
 import io.pawl.adapters.ratis.patched.PatchedRpc;
 import io.pawl.adapters.ratis.patched.ReadConfirmation;
 import io.pawl.ports.Member;
@@ -65,6 +66,7 @@ final class TestLeader implements AutoCloseable {
     RatisSettings settings =
         new RatisSettings(
             leader,
+            HostAndPort.fromString(leader.address()),
             true,
             directory,
             TestCluster.CLUSTER,

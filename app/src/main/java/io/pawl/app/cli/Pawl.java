@@ -5,6 +5,7 @@ import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Strings;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.net.HostAndPort;
 import io.pawl.adapters.ratis.RatisLog;
 import io.pawl.app.cli.certs.CertsCommand;
 import io.pawl.app.cli.command.Console;
@@ -21,15 +22,18 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 import org.slf4j.helpers.NOP_FallbackServiceProvider;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.TypeConversionException;
 
 /** The entry point of {@code pawl}: runs a subcommand and prints its results or its error. */
 @Command(
@@ -183,8 +187,20 @@ public final class Pawl extends PawlCommand {
     } else {
       commandLine.addSubcommand(args[0], selected);
     }
+    commandLine.registerConverter(HostAndPort.class, converter(PawlCommand::address));
     commandLine.setDefaultValueProvider(Pawl::environmentDefault);
     return commandLine.setCaseInsensitiveEnumValuesAllowed(true);
+  }
+
+  /** Reports only the parser's message. picocli would add the value, which may hold a secret. */
+  private static <T> ITypeConverter<T> converter(Function<String, T> parser) {
+    return text -> {
+      try {
+        return parser.apply(text);
+      } catch (IllegalArgumentException e) {
+        throw new TypeConversionException(String.valueOf(e.getMessage()));
+      }
+    };
   }
 
   private static @Nullable String environmentDefault(ArgSpec argument) {

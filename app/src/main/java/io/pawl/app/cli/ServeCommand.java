@@ -2,11 +2,14 @@
 package io.pawl.app.cli;
 
 import static com.google.common.base.Preconditions.checkArgument;
+import static java.util.Objects.requireNonNullElse;
 
 import com.google.common.base.Ascii;
+import com.google.common.net.HostAndPort;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.KekOptions;
 import io.pawl.app.cli.command.PawlCommand;
+import io.pawl.app.node.Address;
 import io.pawl.app.node.Node;
 import io.pawl.app.node.NodeSettings;
 import io.pawl.app.node.NodeSettings.Limits;
@@ -52,15 +55,29 @@ final class ServeCommand extends PawlCommand {
       names = "--listen",
       required = true,
       paramLabel = "[HOST:]PORT",
-      description = "Address for traffic between members. HOST defaults to 127.0.0.1.")
-  private String listen = "";
+      description = "Address to listen on for other members. HOST defaults to 127.0.0.1.")
+  private HostAndPort listen = address("0");
 
   @Option(
       names = "--http",
       required = true,
       paramLabel = "[HOST:]PORT",
-      description = "Address of the client API. HOST defaults to 127.0.0.1.")
-  private String http = "";
+      description = "Address to listen on for the client API. HOST defaults to 127.0.0.1.")
+  private HostAndPort http = address("0");
+
+  @Option(
+      names = "--advertise-listen",
+      paramLabel = "HOST:PORT",
+      description = "Address at which other members reach --listen. Default: --listen.")
+  private @Nullable HostAndPort advertiseListen;
+
+  @Option(
+      names = "--advertise-http",
+      paramLabel = "HOST:PORT",
+      description =
+          "Address at which clients and members reach --http. Default: --http, with the host of"
+              + " --advertise-listen in place of a wildcard.")
+  private @Nullable HostAndPort advertiseHttp;
 
   @Option(
       names = "--join",
@@ -68,9 +85,9 @@ final class ServeCommand extends PawlCommand {
       hideParamSyntax = true,
       paramLabel = "HOST:PORT,...",
       description =
-          "Client API addresses (--http) of one or more members. May include this node."
+          "Advertised client API addresses of one or more members. May include this node."
               + " Default: $PAWL_JOIN.")
-  private List<String> join = List.of();
+  private List<HostAndPort> join = List.of();
 
   @Option(
       names = "--store",
@@ -150,13 +167,14 @@ final class ServeCommand extends PawlCommand {
         "--operators requires TLS. Add --tls-cert, --tls-key and --tls-ca.");
     checkArgument(
         files == null || !insecure, "--insecure cannot be combined with TLS. Remove --insecure.");
+    Address members = new Address(listen, requireNonNullElse(advertiseListen, listen));
     return new NodeSettings(
         new NodeName(node),
         data,
         store,
-        address(listen),
-        address(http),
-        join.stream().map(PawlCommand::address).toList(),
+        members,
+        advertiseHttp == null ? members.sibling(http) : new Address(http, advertiseHttp),
+        join,
         kek.source(),
         new Security(files, membersCa, operators, insecure),
         new Limits(snapshotEvery, reserve == null ? Limits.DEFAULT.reserve() : parseSize(reserve)),

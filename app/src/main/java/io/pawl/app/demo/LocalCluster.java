@@ -11,6 +11,7 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.app.client.ClusterApi;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.kek.KekSource;
+import io.pawl.app.node.Address;
 import io.pawl.app.node.Node;
 import io.pawl.app.node.NodeSettings;
 import io.pawl.app.node.NodeSettings.Limits;
@@ -73,8 +74,8 @@ public final class LocalCluster implements AutoCloseable {
                     new NodeName(name),
                     home.resolve(name),
                     engine,
-                    addresses.remove(0),
-                    nodes.isEmpty() ? first : addresses.remove(0),
+                    Address.of(addresses.remove(0)),
+                    Address.of(nodes.isEmpty() ? first : addresses.remove(0)),
                     List.of(first),
                     new KekSource.InFile(kek()),
                     Security.LOCAL,
@@ -169,7 +170,7 @@ public final class LocalCluster implements AutoCloseable {
   /** The URLs of all nodes, for {@code PAWL_ADDR}. */
   public String addresses() {
     return nodes.values().stream()
-        .map(node -> "http://" + node.http())
+        .map(node -> "http://" + node.http().advertised())
         .collect(Collectors.joining(","));
   }
 
@@ -179,7 +180,7 @@ public final class LocalCluster implements AutoCloseable {
 
   /** Connects to one node only. */
   PawlClient connect(String name) {
-    return PawlClient.connect("http://" + settings(name).http());
+    return PawlClient.connect("http://" + settings(name).http().advertised());
   }
 
   /** The directory that contains the KEK and every node's data. */

@@ -11,7 +11,7 @@ import java.util.Optional;
  * Keeps web pages from using a node through the browser of someone who can reach it. A browser adds
  * the user's network position and client certificate to any page's requests.
  *
- * @param localName the configured host of a node on loopback without TLS, which must defend itself
+ * @param localName the advertised host of a node on loopback without TLS, which must defend itself
  *     against DNS rebinding; otherwise empty
  */
 public record OriginCheck(Optional<String> localName) {

@@ -145,16 +145,16 @@ final class DataDirectory implements AutoCloseable {
   }
 
   /**
-   * Returns whether this directory may be a copy of the member's original one. A changed {@code
-   * --listen} address also counts, because the other members know only the old one. The sole member
-   * of a cluster may change its address.
+   * Returns whether this directory may be a copy of the member's original one. A changed advertised
+   * Raft address also counts, because the other members know only the old one. The sole member of a
+   * cluster may change its address.
    */
   boolean isCopy() {
     return identity
         .filter(
             stored ->
                 !stored.fingerprint().equals(fingerprint())
-                    || (!stored.listen().equals(settings.listen().toString())
+                    || (!stored.listen().equals(settings.listen().advertised().toString())
                         && summarizeLog(stored).members().size() > 1))
         .isPresent();
   }
@@ -190,7 +190,7 @@ final class DataDirectory implements AutoCloseable {
         cluster.toString(),
         isFirstMember,
         false,
-        settings.listen().toString(),
+        settings.listen().advertised().toString(),
         fingerprint(),
         Optional.empty(),
         Optional.empty());
@@ -219,9 +219,9 @@ final class DataDirectory implements AutoCloseable {
 
   /** Records that the cluster has accepted this member, and deletes its predecessors' data. */
   void markAccepted(MemberIdentity member) {
-    if (!member.accepted() || !member.listen().equals(settings.listen().toString())) {
+    if (!member.accepted() || !member.listen().equals(settings.listen().advertised().toString())) {
       deleteOtherMembers(member);
-      adopt(member.acceptedAt(settings.listen().toString()));
+      adopt(member.acceptedAt(settings.listen().advertised().toString()));
     }
   }
 

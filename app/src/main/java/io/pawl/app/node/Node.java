@@ -95,7 +95,7 @@ public final class Node implements AutoCloseable {
       TlsFiles serverFiles = files.withAuthorities(files.authorities().get(0), ca);
       tls = new HttpServer.Tls(Credentials.of(serverFiles).context(), memberCredentials);
     }
-    closeables.add(HttpServer.start(settings.httpAddress(), tls, membership::router));
+    closeables.add(HttpServer.start(settings.http().socket(), tls, membership::router));
     membership.start();
   }
 

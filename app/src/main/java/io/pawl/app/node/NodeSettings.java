@@ -9,7 +9,6 @@ import io.pawl.app.kek.KekSource;
 import io.pawl.app.tls.TlsFiles;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.Member;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -30,8 +29,8 @@ public record NodeSettings(
     NodeName name,
     Path data,
     String engine,
-    HostAndPort listen,
-    HostAndPort http,
+    Address listen,
+    Address http,
     List<HostAndPort> join,
     KekSource kek,
     Security security,
@@ -75,42 +74,19 @@ public record NodeSettings(
 
   public NodeSettings {
     join = List.copyOf(join);
-    checkArgument(
-        !address(listen).getAddress().isAnyLocalAddress(),
-        "--listen must not be the wildcard address %s. Use one that other members can connect to.",
-        listen.getHost());
   }
 
-  /**
-   * Returns this node as a member. A wildcard {@code --http} host is advertised as the {@code
-   * --listen} host.
-   */
+  /** Returns this node as the other members know it. */
   Member self(String id) {
-    boolean isWildcard = address(http).getAddress().isAnyLocalAddress();
-    return new Member(
-        id,
-        listen.toString(),
-        HostAndPort.fromParts(isWildcard ? listen.getHost() : http.getHost(), http.getPort())
-            .toString());
+    return new Member(id, listen.advertised().toString(), http.advertised().toString());
   }
 
   /** Returns the {@code --join} addresses, except this node's own. */
   List<String> otherNodes() {
     return join.stream()
-        .filter(address -> !address.equals(http))
+        .filter(address -> !address.equals(http.advertised()) && !address.equals(http.bind()))
         .map(HostAndPort::toString)
         .toList();
-  }
-
-  InetSocketAddress httpAddress() {
-    return address(http);
-  }
-
-  private static InetSocketAddress address(HostAndPort hostAndPort) {
-    InetSocketAddress resolved =
-        new InetSocketAddress(hostAndPort.getHost(), hostAndPort.getPort());
-    checkArgument(!resolved.isUnresolved(), "Cannot resolve host '%s'.", hostAndPort.getHost());
-    return resolved;
   }
 
   /**
@@ -118,14 +94,13 @@ public record NodeSettings(
    * already binds the node to its hostnames.
    */
   OriginCheck originCheck() {
-    boolean isPlainLoopback =
-        security.tls() == null && address(http).getAddress().isLoopbackAddress();
-    return new OriginCheck(isPlainLoopback ? Optional.of(http.getHost()) : Optional.empty());
+    boolean isPlainLoopback = security.tls() == null && http.bindsLoopback();
+    return new OriginCheck(
+        isPlainLoopback ? Optional.of(http.advertised().getHost()) : Optional.empty());
   }
 
   /** Returns whether the node listens on loopback addresses only. */
   boolean isLoopbackOnly() {
-    return address(http).getAddress().isLoopbackAddress()
-        && address(listen).getAddress().isLoopbackAddress();
+    return http.bindsLoopback() && listen.bindsLoopback();
   }
 }

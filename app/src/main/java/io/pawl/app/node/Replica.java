@@ -161,6 +161,7 @@ final class Replica implements AutoCloseable {
     RatisSettings ratis =
         new RatisSettings(
             self,
+            settings.listen().bind(),
             bootstraps,
             node.directory().log(identity),
             identity.clusterId(),

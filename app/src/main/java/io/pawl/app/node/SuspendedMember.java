@@ -34,7 +34,7 @@ record SuspendedMember(
         identity,
         log,
         log.isIntact() ? MemberStatus.COPIED : MemberStatus.DAMAGED,
-        "The data directory was copied, or --listen has changed."
+        "The data directory was copied, or the advertised Raft address has changed."
             + (log.members().size() == 1 ? " To resume, run `pawl recover`." : REJOINS));
   }
 

@@ -4,6 +4,7 @@ package io.pawl.app.serve;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import com.google.common.net.HostAndPort;
 import io.pawl.adapters.ratis.RatisLog;
 import io.pawl.adapters.ratis.RatisSettings;
 import io.pawl.app.client.PawlClient;
@@ -217,6 +218,7 @@ final class LogTamperingProperties {
       RatisSettings settings =
           new RatisSettings(
               self,
+              HostAndPort.fromString(self.address()),
               false,
               directory,
               cluster,

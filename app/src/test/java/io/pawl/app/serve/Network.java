@@ -37,7 +37,10 @@ final class Network implements AutoCloseable {
 
   /** Starts the proxies, and gives each node its hosts file. */
   Network(Path directory, List<TestNode> nodes) throws IOException {
-    nodes.forEach(node -> node.setHost(node.name));
+    for (TestNode node : nodes) {
+      node.setHost(node.name);
+      node.bindHost = "127.0.0.1";
+    }
     nodes.forEach(
         node ->
             node.join =

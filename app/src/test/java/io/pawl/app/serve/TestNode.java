@@ -8,6 +8,7 @@ import com.google.common.collect.Streams;
 import com.google.common.net.HostAndPort;
 import io.pawl.app.cli.Pawl;
 import io.pawl.app.kek.KekSource;
+import io.pawl.app.node.Address;
 import io.pawl.app.node.Node;
 import io.pawl.app.node.NodeSettings;
 import io.pawl.app.node.NodeSettings.Limits;
@@ -56,6 +57,9 @@ public final class TestNode implements AutoCloseable {
 
   public String name = "n1";
   public HostAndPort listen = HostAndPort.fromParts("127.0.0.1", TestHttpClient.freePort());
+
+  /** The host to bind both ports on; null for the advertised host. */
+  public @Nullable String bindHost;
 
   /** The value of {@code --join}; empty if this node bootstraps the cluster. */
   public List<HostAndPort> join = List.of();
@@ -128,14 +132,18 @@ public final class TestNode implements AutoCloseable {
                 new NodeName(name),
                 data,
                 engine,
-                listen,
-                httpAddress,
+                new Address(bound(listen), listen),
+                new Address(bound(httpAddress), httpAddress),
                 join,
                 kekSource == null ? kekFiles() : kekSource,
                 security,
                 limits,
                 auditLog),
             halts::add);
+  }
+
+  private HostAndPort bound(HostAndPort advertised) {
+    return bindHost == null ? advertised : HostAndPort.fromParts(bindHost, advertised.getPort());
   }
 
   private KekSource kekFiles() {
@@ -153,9 +161,11 @@ public final class TestNode implements AutoCloseable {
     command.add("-Dlogback.configurationFile=pawl-logback.xml");
     command.addAll(options);
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), Pawl.class.getName()));
-    command.addAll(List.of("serve", "--node", name, "--listen", listen.toString()));
+    command.addAll(List.of("serve", "--node", name, "--listen", bound(listen).toString()));
+    command.addAll(List.of("--advertise-listen", listen.toString()));
     command.addAll(List.of("--data", data.toString(), "--store", engine));
-    command.addAll(List.of("--http", httpAddress.toString()));
+    command.addAll(List.of("--http", bound(httpAddress).toString()));
+    command.addAll(List.of("--advertise-http", httpAddress.toString()));
     if (!join.isEmpty()) {
       command.add("--join");
       command.add(join.stream().map(HostAndPort::toString).collect(joining(",")));

@@ -66,10 +66,13 @@ public abstract class PawlCommand {
    *
    * @throws IllegalArgumentException if the address is malformed
    */
-  protected static HostAndPort address(String text) {
+  public static HostAndPort address(String text) {
     boolean isPort = CharMatcher.inRange('0', '9').matchesAllOf(text);
     HostAndPort address = HostAndPort.fromString(isPort ? "127.0.0.1:" + text : text);
-    checkArgument(address.hasPort(), "Invalid address '%s'. Expected HOST:PORT or PORT.", text);
+    checkArgument(
+        address.hasPort() && !address.getHost().isEmpty(),
+        "Invalid address '%s'. Expected HOST:PORT or PORT.",
+        text);
     return address;
   }
 
