@@ -12,6 +12,7 @@ import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.cli.offline.CheckNoncesCommand;
 import io.pawl.app.cli.offline.InspectCommand;
+import io.pawl.app.kek.KekSource;
 import io.pawl.app.node.Node;
 import io.pawl.domain.fault.ExitClass;
 import io.pawl.domain.fault.Fault;
@@ -188,6 +189,7 @@ public final class Pawl extends PawlCommand {
       commandLine.addSubcommand(args[0], selected);
     }
     commandLine.registerConverter(HostAndPort.class, converter(PawlCommand::address));
+    commandLine.registerConverter(KekSource.class, converter(KekSource::parse));
     commandLine.setDefaultValueProvider(Pawl::environmentDefault);
     return commandLine.setCaseInsensitiveEnumValuesAllowed(true);
   }

@@ -22,8 +22,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
 
 /** {@code pawl serve}: turns options into {@link NodeSettings}, and runs the node. */
 @Command(
@@ -37,6 +39,10 @@ import picocli.CommandLine.Option;
         "pawl serve --node n4 --data n4 --listen 7004 --http 8004 --join 127.0.0.1:8001"
             + " --kek kek")
 final class ServeCommand extends PawlCommand {
+  private static final String COMMA = "\\s*,\\s*";
+
+  @Mixin final ConfigFile config = new ConfigFile();
+
   @Option(
       names = "--node",
       required = true,
@@ -81,7 +87,7 @@ final class ServeCommand extends PawlCommand {
 
   @Option(
       names = "--join",
-      split = ",",
+      split = COMMA,
       hideParamSyntax = true,
       paramLabel = "HOST:PORT,...",
       description =
@@ -108,7 +114,7 @@ final class ServeCommand extends PawlCommand {
 
   @Option(
       names = "--operators",
-      split = ",",
+      split = COMMA,
       hideParamSyntax = true,
       paramLabel = "PRINCIPAL,...",
       description = "Principals whose certificates grant full administrative access.")
@@ -122,23 +128,26 @@ final class ServeCommand extends PawlCommand {
 
   @Option(
       names = "--insecure",
+      fallbackValue = "true", // Otherwise, the flag would negate a true value in the file.
       description =
           "Allow non-loopback addresses without TLS. Anyone who can connect has full access.")
   private boolean insecure;
 
   @Option(
       names = "--snapshot-every",
+      converter = Positive.class,
       paramLabel = "ENTRIES",
       description = "Number of log entries between snapshots. Default: 200000.")
   private long snapshotEvery = Limits.DEFAULT_SNAPSHOT_EVERY;
 
   @Option(
       names = "--reserve",
+      converter = Size.class,
       paramLabel = "SIZE",
       description =
           "Accept only purges and revocations when free disk space falls below SIZE, such as 2g."
               + " Default: 5%% of the disk, but at least 512m and at most 4g.")
-  private @Nullable String reserve;
+  private long reserve = Limits.DEFAULT.reserve();
 
   private record Listening(String node, String address, String http) {
     @Override
@@ -160,7 +169,7 @@ final class ServeCommand extends PawlCommand {
     return Stream.empty();
   }
 
-  private NodeSettings settings() {
+  NodeSettings settings() {
     TlsFiles files = tls.files();
     checkArgument(
         files != null || operators.isEmpty(),
@@ -177,14 +186,31 @@ final class ServeCommand extends PawlCommand {
         join,
         kek.source(),
         new Security(files, membersCa, operators, insecure),
-        new Limits(snapshotEvery, reserve == null ? Limits.DEFAULT.reserve() : parseSize(reserve)),
+        new Limits(snapshotEvery, reserve),
         auditLog);
   }
 
-  private static long parseSize(String size) {
-    checkArgument(
-        size.matches("\\d{1,15}[kmgtKMGT]?"), "Invalid size '%s'. Examples: 500m, 2g.", size);
-    int unit = 1 + "kmgt".indexOf(Ascii.toLowerCase(size.charAt(size.length() - 1)));
-    return Long.parseLong(unit == 0 ? size : size.substring(0, size.length() - 1)) << (10 * unit);
+  /** Parses a number of bytes with an optional binary unit, such as {@code 2g}. */
+  static final class Size implements ITypeConverter<Long> {
+    @Override
+    public Long convert(String size) {
+      if (!size.matches("\\d{1,15}[kmgtKMGT]?")) {
+        throw new TypeConversionException(
+            "'%s' is not a size. Examples: 500m, 2g.".formatted(size));
+      }
+      int unit = 1 + "kmgt".indexOf(Ascii.toLowerCase(size.charAt(size.length() - 1)));
+      return Long.parseLong(unit == 0 ? size : size.substring(0, size.length() - 1)) << (10 * unit);
+    }
+  }
+
+  /** Parses a positive integer. */
+  static final class Positive implements ITypeConverter<Long> {
+    @Override
+    public Long convert(String number) {
+      if (!number.matches("[1-9]\\d{0,17}")) {
+        throw new TypeConversionException("'%s' is not a positive integer.".formatted(number));
+      }
+      return Long.valueOf(number);
+    }
   }
 }

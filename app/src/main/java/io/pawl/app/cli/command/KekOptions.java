@@ -17,25 +17,24 @@ public final class KekOptions {
         "https://HOST/v1/MOUNT/keys/NAME?token-file=FILE&ca-file=FILE",
         "pkcs11:slot-id=N;object=LABEL?module-path=FILE&pin-source=FILE"
       })
-  private @Nullable String current;
+  private @Nullable KekSource current;
 
   @Option(
       names = "--old-kek",
       paramLabel = "KEK",
       description = "Previous KEK, needed until `pawl kek replace` has run.")
-  private @Nullable String old;
+  private @Nullable KekSource old;
 
   /**
    * Returns the configured KEK source, without opening it.
    *
-   * @throws IllegalArgumentException if the options are incomplete or malformed
+   * @throws IllegalArgumentException if the options are incomplete
    */
   public KekSource source() {
     if (current == null) {
       checkArgument(old == null, "An old KEK was given without a new one. Add --kek.");
       return new KekSource.Unconfigured();
     }
-    KekSource source = KekSource.parse(current);
-    return old == null ? source : new KekSource.Replacing(source, KekSource.parse(old));
+    return old == null ? current : new KekSource.Replacing(current, old);
   }
 }

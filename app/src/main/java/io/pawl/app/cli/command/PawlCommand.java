@@ -20,7 +20,10 @@ import picocli.CommandLine.Spec;
 public abstract class PawlCommand {
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  @Option(names = "--json", description = "Print results and errors as JSON.")
+  @Option(
+      names = "--json",
+      fallbackValue = "true",
+      description = "Print results and errors as JSON.")
   private boolean json;
 
   @Option(

@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.cli;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import java.io.IOException;
+import java.io.Reader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Properties;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.IDefaultValueProvider;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/**
+ * The {@code --config} option: a properties file that supplies the options which neither the
+ * command line nor the environment sets.
+ */
+final class ConfigFile {
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec command = CommandSpec.create();
+
+  /** picocli asks for defaults after it has parsed the arguments, so this runs in time. */
+  @Option(
+      names = "--config",
+      paramLabel = "FILE",
+      description =
+          "Properties file with options, such as `tls-cert = FILE`. The command line and the"
+              + " environment take precedence.")
+  void load(Path file) {
+    Map<OptionSpec, String> values = new LinkedHashMap<>();
+    try (Reader reader = Files.newBufferedReader(file)) {
+      new Properties() {
+        @Override
+        public synchronized @Nullable Object put(Object key, Object value) {
+          // Properties would keep trailing spaces, and let the last of two equal keys win.
+          String text = value.toString().strip();
+          OptionSpec option = option(key.toString());
+          checkArgument(values.put(option, text) == null, "'%s' is set twice. Keep one.", key);
+          validate(key.toString(), text);
+          return null;
+        }
+      }.load(reader);
+    } catch (IOException e) {
+      throw new ParameterException(
+          command.commandLine(), "Cannot read %s as UTF-8 text: %s".formatted(file, e), e);
+    } catch (IllegalArgumentException e) {
+      throw new ParameterException(command.commandLine(), file + ": " + e.getMessage(), e);
+    }
+    IDefaultValueProvider environment = command.defaultValueProvider();
+    command.interpolateVariables(false);
+    command.defaultValueProvider(
+        option -> {
+          String variable = environment.defaultValue(option);
+          return variable != null ? variable : values.get(option);
+        });
+  }
+
+  private OptionSpec option(String key) {
+    // The wrong file could be a key or a token, which must not be quoted.
+    checkArgument(
+        key.matches("[\\p{Alpha}_.-]{1,24}"),
+        "Not a configuration file. Expected KEY = VALUE lines.");
+    OptionSpec option = command.optionsMap().get("--" + key);
+    checkArgument(
+        option != null && !option.usageHelp() && !key.equals("config"),
+        "Unknown key '%s'. Keys are option names without the leading dashes.",
+        key);
+    return option;
+  }
+
+  /** Parses the value on its own, because picocli would not say where a bad default came from. */
+  private void validate(String key, String value) {
+    checkArgument(!value.isEmpty(), "'%s' has no value. Set one or remove the key.", key);
+    String[] arguments = {command.name(), "--" + key + "=" + value, "--help"};
+    try {
+      Pawl.commandLine(arguments).setDefaultValueProvider(option -> null).parseArgs(arguments);
+    } catch (ParameterException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
+  }
+}
