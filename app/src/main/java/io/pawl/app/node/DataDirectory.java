@@ -40,8 +40,8 @@ import org.slf4j.LoggerFactory;
  * ID/store-ENGINE/            the storage engine's files
  * ID/corrupt-store/           the previous store, while it is being rebuilt
  * pawl.internal/node          the current member, see {@link MemberIdentity}
- * pawl.internal/place         an empty file, whose inode reveals a copied directory
- * pawl.internal/created/ID    an empty file for each member directory that Pawl created
+ * pawl.internal/created/ID    a {@link CopyMarker} for each member directory that Pawl created
+ * pawl.internal/scratch/      temporary files, while a marker is being created
  * pawl.internal/backup        a backup that is being uploaded or downloaded
  * pawl.internal/lock          excludes other processes
  * </pre>
@@ -63,7 +63,7 @@ final class DataDirectory implements AutoCloseable {
   private static final String INTERNAL = "pawl.internal";
   private static final String CREATED = INTERNAL + "/created";
   private static final String NODE = INTERNAL + "/node";
-  private static final String COPY_MARKER = INTERNAL + "/place";
+  private static final String SCRATCH = INTERNAL + "/scratch";
   private static final String BACKUP = INTERNAL + "/backup";
 
   private final NodeSettings settings;
@@ -153,35 +153,26 @@ final class DataDirectory implements AutoCloseable {
     return identity
         .filter(
             stored ->
-                !stored.fingerprint().equals(fingerprint())
+                !marker(stored.id()).matches(stored.fingerprint())
                     || (!stored.listen().equals(settings.listen().advertised().toString())
                         && summarizeLog(stored).members().size() > 1))
         .isPresent();
   }
 
-  /**
-   * Returns the marker file's inode and modification time, at least one of which differs in a copy.
-   * The device number is left out because it can change on reboot.
-   */
-  private String fingerprint() {
-    Path marker = root.resolve(COPY_MARKER);
-    try {
-      if (!Files.exists(marker)) {
-        Files.createFile(marker);
-      }
-      return "%s at %s"
-          .formatted(Files.getAttribute(marker, "unix:ino"), Files.getLastModifiedTime(marker));
-    } catch (IOException e) {
-      throw DiskFaults.unavailable(marker, e);
-    }
+  private CopyMarker marker(String id) {
+    return new CopyMarker(root.resolve(CREATED).resolve(id));
   }
 
   /** Allocates a new member identity, which takes effect once it is passed to {@link #adopt}. */
   MemberIdentity allocateMember(ClusterId cluster, boolean isFirstMember) {
     String id = Member.id(settings.name(), new SecureRandom().nextInt());
+    Path scratch = root.resolve(SCRATCH);
+    String fingerprint;
     try {
+      deleteTree(scratch);
       // Recorded before the directory exists, so that a crash cannot leave an unrecorded one.
-      DurableFile.create(root.resolve(CREATED).resolve(id), Bytes.EMPTY);
+      fingerprint = marker(id).create(Files.createDirectory(scratch));
+      deleteTree(scratch);
     } catch (IOException e) {
       throw DiskFaults.unavailable(root, e);
     }
@@ -191,7 +182,7 @@ final class DataDirectory implements AutoCloseable {
         isFirstMember,
         false,
         settings.listen().advertised().toString(),
-        fingerprint(),
+        fingerprint,
         Optional.empty(),
         Optional.empty());
   }

@@ -38,7 +38,7 @@ final class DataDirectoryTest {
         "lock",
         "node",
         "node.new",
-        "place"
+        "scratch/0"
       })
   void a_users_file_survives_a_restore(String name) throws IOException {
     Path file = write(data.resolve(name));

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.node;
+
+import io.pawl.app.infra.DiskFaults;
+import io.pawl.ports.support.DurableFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * An empty file that reveals whether its directory has been copied. Its fingerprint is its inode
+ * number and modification time. The device number and the change time are left out, because they
+ * also change when a volume is remounted or given to another owner.
+ */
+record CopyMarker(Path file) {
+  /**
+   * {@code cp -a} preserves the modification time, and file systems hand out the lowest free inode
+   * number. A copy on a new volume, or in place of the deleted original, would therefore have the
+   * same fingerprint, unless the marker's number lies beyond those that a copy uses up.
+   */
+  private static final int SKIPPED_INODES = 256;
+
+  /**
+   * Durably creates the marker, and returns its fingerprint.
+   *
+   * @param scratch an empty directory on the same file system, which the caller deletes afterwards
+   */
+  String create(Path scratch) throws IOException {
+    for (int i = 0; i < SKIPPED_INODES; i++) {
+      Files.createFile(scratch.resolve(Integer.toString(i)));
+    }
+    Files.move(Files.createFile(scratch.resolve("marker")), file);
+    DurableFile.sync(file);
+    DurableFile.sync(file.resolveSibling("."));
+    return fingerprint();
+  }
+
+  /** Returns whether this is the very file that had the given fingerprint. */
+  boolean matches(String fingerprint) {
+    try {
+      return !Files.notExists(file) && fingerprint().equals(fingerprint);
+    } catch (IOException e) {
+      throw DiskFaults.unavailable(file, e);
+    }
+  }
+
+  private String fingerprint() throws IOException {
+    return "%s at %s"
+        .formatted(Files.getAttribute(file, "unix:ino"), Files.getLastModifiedTime(file));
+  }
+}
