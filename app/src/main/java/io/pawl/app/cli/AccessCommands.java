@@ -198,10 +198,10 @@ final class AccessCommands {
         if (access.matches().isEmpty()) {
           return "Denied: no rule matches %s.".formatted(path);
         }
-        List<Capability> granted = access.matches().get(0).rule().capabilities();
+        List<String> granted = access.matches().get(0).rule().capabilities();
         List<String> lines = new ArrayList<>();
         lines.add(
-            granted.isEmpty() || granted.contains(Capability.DENY)
+            granted.isEmpty() || granted.contains(Capability.DENY.toString())
                 ? "Denied by the most specific rule that matches:"
                 : "Allowed to %s, by the most specific rule that matches:"
                     .formatted(Joiner.on(", ").join(granted)));

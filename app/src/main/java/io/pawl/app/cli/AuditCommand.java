@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.json.Json;
@@ -121,7 +123,7 @@ final class AuditCommand extends PawlCommand {
   /** Parses a line, or skips it with a warning: a full disk can leave a line truncated. */
   private static Optional<AuditRecord> parse(Path file, String line, Console console) {
     try {
-      return Optional.of(Json.read(line, AuditRecord.class));
+      return Optional.of(Json.readResponse(line.getBytes(UTF_8), AuditRecord.class));
     } catch (Fault malformed) {
       console.warn("%s: skipping a truncated or malformed line.".formatted(file));
       return Optional.empty();

@@ -8,7 +8,6 @@ import io.pawl.app.cli.command.TextTable;
 import io.pawl.app.client.KeyApi;
 import io.pawl.app.client.PawlClient;
 import io.pawl.domain.key.DekId;
-import io.pawl.domain.key.KeyState;
 import io.pawl.domain.key.Purpose;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,8 +32,8 @@ final class KeyCommands {
 
     private record ListedKey(
         long id,
-        Purpose purpose,
-        KeyState state,
+        String purpose,
+        String state,
         @Nullable Long createdAtMs,
         long revision,
         long ciphertexts,

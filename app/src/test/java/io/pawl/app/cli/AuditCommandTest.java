@@ -57,6 +57,14 @@ final class AuditCommandTest {
   }
 
   @Test
+  void a_record_with_a_field_from_a_newer_version_is_not_skipped() throws IOException {
+    Path log =
+        auditLog("one", line(Instant.EPOCH, "alice", "a", ",\"outcome\":\"ok\",\"added\":1"));
+
+    assertThat(Output.of("audit", log.toString()).out()).contains("alice");
+  }
+
+  @Test
   void a_request_denied_before_parsing_is_matched_by_its_path() throws IOException {
     String record = line(Instant.EPOCH, "", "app/db", ",\"outcome\":\"TOKEN_UNKNOWN\"");
     String file = auditLog("one", record.replace("[\"secret/app/db\"]", "[]")).toString();

@@ -11,7 +11,6 @@ import io.pawl.app.json.Json;
 import io.pawl.app.serve.TestCluster.Kind;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.key.Purpose;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;
 import java.io.IOException;
@@ -69,7 +68,7 @@ final class DisasterRecoveryTest {
     assertThat(pawl.keys().keys())
         .filteredOn(key -> key.origin().isEmpty())
         .extracting(KeyApi.Key::purpose)
-        .containsExactlyInAnyOrder(Purpose.STORAGE, Purpose.RAFT);
+        .containsExactlyInAnyOrder("storage", "raft");
     assertThat(pawl.put("a", SECRET + 3).orThrow().version()).isEqualTo(3);
     TestHttpClient.await(
         () -> "no value is under a restored key", () -> pawl.keys().leftToReencrypt() == 0);

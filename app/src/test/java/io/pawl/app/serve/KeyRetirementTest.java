@@ -14,7 +14,6 @@ import io.pawl.app.json.Json;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
-import io.pawl.domain.key.KeyState;
 import io.pawl.domain.key.Purpose;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -158,7 +157,7 @@ final class KeyRetirementTest {
 
   private KeyApi.Key active(Purpose purpose) {
     return pawl.keys().keys().stream()
-        .filter(key -> key.purpose() == purpose && key.state() == KeyState.ACTIVE)
+        .filter(key -> key.isActiveFor(purpose))
         .findFirst()
         .orElseThrow();
   }

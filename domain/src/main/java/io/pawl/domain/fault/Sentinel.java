@@ -176,6 +176,10 @@ public enum Sentinel {
       ExitClass.INTEGRITY,
       "The path does not support this HTTP method.",
       "Use a supported method."),
+  SENTINEL_UNKNOWN(
+      ExitClass.REFUSED,
+      "A newer member reported an error that this version does not know.",
+      "Upgrade this client or node to the version of the cluster."),
   INPUT_MALFORMED(ExitClass.INTEGRITY, "The input is invalid.", "Correct the input and retry."),
   FILE_UNREADABLE(
       ExitClass.USAGE,

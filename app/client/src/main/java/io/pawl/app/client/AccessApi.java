@@ -2,7 +2,7 @@
 package io.pawl.app.client;
 
 import com.google.common.base.Joiner;
-import io.pawl.domain.access.Capability;
+import io.pawl.app.json.Json;
 import io.pawl.domain.access.Rule;
 import io.pawl.domain.mount.Level;
 import java.time.Instant;
@@ -41,9 +41,10 @@ public final class AccessApi {
   public record Grant(Level level, String prefix) {}
 
   /** A rule of a policy. */
-  public record PathRule(String path, List<Capability> capabilities) {
+  public record PathRule(String path, List<String> capabilities) {
     public static PathRule of(Rule rule) {
-      return new PathRule(rule.pattern().text(), List.copyOf(rule.capabilities()));
+      return new PathRule(
+          rule.pattern().text(), rule.capabilities().stream().map(Json::name).toList());
     }
 
     @Override

@@ -5,6 +5,8 @@ package io.pawl.app.client;
  * The JSON bodies that all resources of the HTTP API share. The others are in {@link ValueApi},
  * {@link KeyApi}, {@link AccessApi} and {@link ClusterApi}. Field names are the record components
  * in snake case, so {@code epochsLeft} becomes {@code epochs_left}.
+ *
+ * <p>A response has strings instead of enums, because a newer server may add values.
  */
 public final class Api {
   /** The media type of a {@link Problem}. */

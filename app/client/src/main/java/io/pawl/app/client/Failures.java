@@ -40,12 +40,14 @@ public final class Failures {
   }
 
   static Fault of(Api.Problem problem) {
-    return Sentinel.named(problem.sentinel())
-        .map(sentinel -> new Fault(sentinel, problem.detail()))
-        .orElseGet(
-            () ->
-                new Fault(
-                    Sentinel.REQUEST_MALFORMED, problem.sentinel() + ": " + problem.detail()));
+    Optional<Sentinel> known = Sentinel.named(problem.sentinel());
+    if (known.isPresent()) {
+      return new Fault(known.get(), problem.detail());
+    }
+    String detail = problem.detail().isEmpty() ? problem.title() : problem.detail();
+    return new Fault(
+        Sentinel.SENTINEL_UNKNOWN,
+        "%s: %s %s".formatted(problem.sentinel(), detail, problem.remedy()));
   }
 
   /** Classifies a request that got no response. The member may still have received it. */

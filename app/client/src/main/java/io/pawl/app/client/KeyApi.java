@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.client;
 
+import io.pawl.app.json.Json;
 import io.pawl.domain.key.KeyState;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.wire.Bytes;
@@ -18,23 +19,22 @@ public final class KeyApi {
     /** The number of ciphertexts that are still under old keys. */
     public long leftToReencrypt() {
       return keys.stream()
-          .filter(key -> key.state() == KeyState.OLD)
+          .filter(key -> key.state().equals(Json.name(KeyState.OLD)))
           .mapToLong(Key::ciphertexts)
           .sum();
     }
 
     /** Returns the id of the key that encrypts new data for this purpose, once there is one. */
     public Optional<Long> active(Purpose purpose) {
-      return keys.stream()
-          .filter(key -> key.purpose() == purpose && key.state() == KeyState.ACTIVE)
-          .map(Key::id)
-          .findFirst();
+      return keys.stream().filter(key -> key.isActiveFor(purpose)).map(Key::id).findFirst();
     }
   }
 
   /**
    * A data encryption key and its usage.
    *
+   * @param purpose {@code storage} or {@code raft}
+   * @param state {@code active} or {@code old}
    * @param revision the revision that added the key
    * @param ciphertexts the number of ciphertexts under this key, including those of older versions
    * @param writers the number of writers registered under this key
@@ -43,14 +43,19 @@ public final class KeyApi {
    */
   public record Key(
       long id,
-      Purpose purpose,
-      KeyState state,
+      String purpose,
+      String state,
       Optional<Instant> created,
       long revision,
       long ciphertexts,
       int writers,
       int epochsLeft,
-      Optional<String> origin) {}
+      Optional<String> origin) {
+
+    public boolean isActiveFor(Purpose wanted) {
+      return purpose.equals(Json.name(wanted)) && state.equals(Json.name(KeyState.ACTIVE));
+    }
+  }
 
   /** The encoded key ring with its wrapped keys, or empty if the cluster has no keys yet. */
   public record Ring(Optional<Bytes> ring) {}

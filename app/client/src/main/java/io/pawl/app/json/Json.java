@@ -92,7 +92,7 @@ public final class Json {
     return read(decodeUtf8(utf8), type);
   }
 
-  /** Parses a server's response. Ignores unknown fields, which a newer server may add. */
+  /** Parses a server's output. Ignores unknown fields, which a newer server may add. */
   public static <T extends Record> T readResponse(byte[] utf8, Class<T> type) {
     return type.cast(JsonRecord.of(type).read(JsonReader.readResponse(decodeUtf8(utf8)), false));
   }
@@ -108,6 +108,11 @@ public final class Json {
   /** The fields of a record, by their JSON names. */
   public static Map<String, @Nullable Object> fields(Record object) {
     return JsonRecord.of(object.getClass()).fields(object);
+  }
+
+  /** The string that represents an enum constant. */
+  public static String name(Enum<?> constant) {
+    return constant.name().toLowerCase(Locale.ROOT);
   }
 
   public static String write(@Nullable Object value) {
@@ -154,7 +159,7 @@ public final class Json {
         || (value instanceof Number number && Double.isFinite(number.doubleValue()))) {
       json.writeNumber(value.toString());
     } else if (value instanceof Enum<?> constant) {
-      json.writeString(constant.name().toLowerCase(Locale.ROOT));
+      json.writeString(name(constant));
     } else if (value instanceof Bytes bytes) {
       json.writeString(Base64.getEncoder().encodeToString(bytes.toArray()));
     } else {

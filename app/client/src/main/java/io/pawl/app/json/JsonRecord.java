@@ -17,7 +17,6 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -152,7 +151,7 @@ final class JsonRecord {
       return Bytes.wrap(Base64.getDecoder().decode(string));
     }
     return Arrays.stream(type.isEnum() ? type.getEnumConstants() : new Object[0])
-        .filter(constant -> ((Enum<?>) constant).name().toLowerCase(Locale.ROOT).equals(string))
+        .filter(constant -> Json.name((Enum<?>) constant).equals(string))
         .findFirst()
         .orElseThrow(IllegalArgumentException::new);
   }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.command;
 
-import com.google.common.base.Ascii;
 import com.google.common.base.Splitter;
 import com.google.common.base.Strings;
 import java.util.ArrayList;
@@ -39,7 +38,7 @@ public final class TextTable {
     if (cell == null || cell.equals("")) {
       return "-";
     }
-    return cell instanceof Enum<?> constant ? Ascii.toLowerCase(constant.name()) : cell.toString();
+    return cell.toString();
   }
 
   private static String align(List<String> cells, List<Integer> widths) {

@@ -9,6 +9,7 @@ import io.pawl.app.client.KeyApi;
 import io.pawl.app.http.Call;
 import io.pawl.app.http.Response;
 import io.pawl.app.http.Routes;
+import io.pawl.app.json.Json;
 import io.pawl.app.pipeline.Operation;
 import io.pawl.app.service.keys.KeyService;
 import io.pawl.app.service.keys.RetirementService;
@@ -139,8 +140,8 @@ record KeyRoutes(KeyService keys, RetirementService retirement, WriterService wr
     RingKey key = usage.key();
     return new KeyApi.Key(
         key.id().value(),
-        key.purpose(),
-        usage.state(),
+        Json.name(key.purpose()),
+        Json.name(usage.state()),
         key.createdAt() instanceof CreatedAt.Recorded recorded
             ? Optional.of(Instant.ofEpochMilli(recorded.unixMillis()))
             : Optional.empty(),
