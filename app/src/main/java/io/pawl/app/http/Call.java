@@ -46,7 +46,7 @@ public final class Call {
         method, decoder(percentEncode(uri)), headers, body, lease, new Match(Optional.empty(), ""));
   }
 
-  private Call(
+  Call(
       String method,
       QueryStringDecoder target,
       HttpHeaders headers,

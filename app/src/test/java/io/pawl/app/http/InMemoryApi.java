@@ -142,13 +142,22 @@ public final class InMemoryApi {
     }
 
     private CompletableFuture<Reply> start(String method, String path, String body) {
-      Node node = nodes.get(requests++ % nodes.size());
-      Call call =
-          new Call(method, "/v1/" + path, headers, Bytes.utf8(body), node.member().lease(caller));
-      return node.router()
-          .serve(call, caller, Runnable::run)
+      return serve(method, "/v1/" + path, body)
           .thenApply(
               response -> new Reply(response.status(), response.body().decodeUtf8().orElseThrow()));
+    }
+
+    /** Sends a request to any path. The body of a stream is its first chunk. */
+    Response exchange(String method, String target, String body) {
+      Response response = time.await(serve(method, target, body));
+      Bytes content = response.chunks().map(it -> time.await(it.get())).orElse(response.body());
+      return new Response(response.status(), response.headers(), content, Optional.empty());
+    }
+
+    private CompletableFuture<Response> serve(String method, String target, String body) {
+      Node node = nodes.get(requests++ % nodes.size());
+      Call call = new Call(method, target, headers, Bytes.utf8(body), node.member().lease(caller));
+      return node.router().serve(call, caller, Runnable::run);
     }
   }
 
@@ -188,6 +197,14 @@ public final class InMemoryApi {
 
   public Client withCertificate(String name) {
     return new Client(InMemoryMember.certificate(name), new DefaultHttpHeaders());
+  }
+
+  Client withMemberCertificate(String name) {
+    Caller.Certificate certificate =
+        new Caller.Certificate(name, /* isMember= */ true, Long.MAX_VALUE);
+    return new Client(
+        new Caller("10.0.0.1", Optional.of(certificate), Optional.empty()),
+        new DefaultHttpHeaders());
   }
 
   public Client withToken(String secret) {
@@ -276,6 +293,10 @@ public final class InMemoryApi {
 
   public void deposeLeader() {
     cluster.deposeLeader();
+  }
+
+  Routes nativeRoutes() {
+    return nodes.get(0).router().apis().get(1);
   }
 
   /** What each member has applied. */

@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 import com.google.common.base.Splitter;
 import com.google.common.collect.Lists;
 import com.google.common.io.MoreFiles;
-import com.google.common.io.Resources;
 import io.pawl.app.client.AccessApi;
 import io.pawl.app.client.Api;
 import io.pawl.app.client.PawlClient;
@@ -104,32 +103,6 @@ final class RouteAccessTest {
           "operator-cert", "OPERATOR",
           "member", "MEMBER");
 
-  /** A line of {@code routes.txt}, which explains the columns. */
-  private record Expectation(
-      String route,
-      String audience,
-      String audit,
-      String operation,
-      String result,
-      String target,
-      String body) {
-    static Expectation parse(String line) {
-      List<String> columns = Splitter.on('|').trimResults().splitToList(line);
-      return new Expectation(
-          columns.get(0),
-          columns.get(1),
-          columns.get(2),
-          columns.get(3),
-          columns.get(4),
-          columns.get(5),
-          columns.get(6));
-    }
-
-    String method() {
-      return route.substring(0, route.indexOf(' '));
-    }
-  }
-
   @BeforeAll
   static void start() throws IOException {
     cluster = new TestCluster(directory, TestCluster.Kind.AUDITED, "mvstore", "mvstore");
@@ -179,7 +152,7 @@ final class RouteAccessTest {
     declared.addAll(VaultApi.ofMember(none, Member::http).declared());
     declared.addAll(VaultApi.ofStandby(standby).declared());
 
-    assertThat(expectations().map(Expectation::route))
+    assertThat(RouteExpectation.all().map(RouteExpectation::route))
         .containsExactlyInAnyOrderElementsOf(declared);
     assertThat(NativeApi.ofMember(none, init).declared())
         .as("Native routes, whose paths no mount may take")
@@ -191,7 +164,7 @@ final class RouteAccessTest {
   @TestFactory
   Stream<DynamicTest> every_route_admits_its_audience_and_audits_everyone_else()
       throws IOException {
-    return expectations()
+    return RouteExpectation.all()
         .map(
             expected ->
                 dynamicTest(
@@ -206,7 +179,7 @@ final class RouteAccessTest {
                     }));
   }
 
-  private static void checkAll(Expectation expected, boolean authorized) throws IOException {
+  private static void checkAll(RouteExpectation expected, boolean authorized) throws IOException {
     for (int member = 0; member < cluster.size(); member++) {
       for (Sender sender : Sender.values()) {
         if (isAuthorized(expected, sender) == authorized) {
@@ -216,17 +189,12 @@ final class RouteAccessTest {
     }
   }
 
-  private static boolean isAuthorized(Expectation expected, Sender sender) {
+  private static boolean isAuthorized(RouteExpectation expected, Sender sender) {
     return sender.name().matches(requireNonNull(AUDIENCES.get(expected.audience())));
   }
 
-  private static Stream<Expectation> expectations() throws IOException {
-    return Resources.readLines(Resources.getResource("routes.txt"), UTF_8).stream()
-        .filter(line -> !line.isBlank() && !line.startsWith("#"))
-        .map(Expectation::parse);
-  }
-
-  private static void check(Expectation expected, int member, Sender sender) throws IOException {
+  private static void check(RouteExpectation expected, int member, Sender sender)
+      throws IOException {
     boolean isAuthorized = isAuthorized(expected, sender);
     boolean ignoresTokens = expected.audience().endsWith("-cert");
     if (isAuthorized && expected.audience().equals("owner")) {
@@ -287,7 +255,7 @@ final class RouteAccessTest {
   }
 
   /** Returns the expected status and audit outcome for an authorized sender. */
-  private static List<String> result(Expectation expected, int member, Sender sender) {
+  private static List<String> result(RouteExpectation expected, int member, Sender sender) {
     List<String> result = Splitter.on(' ').splitToList(expected.result() + " ok");
     return switch (result.get(0)) {
       case "standby" -> List.of(member == cluster.leader() ? "200" : "429", "ok");
@@ -300,7 +268,7 @@ final class RouteAccessTest {
     };
   }
 
-  private static List<String> denial(Expectation expected, Sender sender, String principal) {
+  private static List<String> denial(RouteExpectation expected, Sender sender, String principal) {
     if (!principal.isEmpty()) {
       return List.of("403", "NOT_PERMITTED");
     }
@@ -314,7 +282,7 @@ final class RouteAccessTest {
     return Mount.isReserved(Splitter.on('?').splitToList(target).get(0).substring("/v1/".length()));
   }
 
-  private static String[] headers(Sender sender, Expectation expected) {
+  private static String[] headers(Sender sender, RouteExpectation expected) {
     if (sender.hasCertificate || sender == Sender.ANONYMOUS) {
       return new String[0];
     }

@@ -53,6 +53,7 @@ record ValueRoutes(ValueReads reads, ValueWrites writes) {
   }
 
   private Operation<Response> get(Call call) {
+    Optional<String> cached = call.header("If-None-Match");
     return reads
         .get(call.valuePath(), call.number("version").orElse(ValueReads.LATEST))
         .map(
@@ -60,7 +61,7 @@ record ValueRoutes(ValueReads reads, ValueWrites writes) {
               ValueVersion version = value.version();
               String etag = etag(version.revision());
               Response response =
-                  call.header("If-None-Match").equals(Optional.of(etag))
+                  cached.equals(Optional.of(etag))
                       ? Response.of(304)
                       : Response.of(200, version.type(), value.plaintext().orElseThrow());
               // The writer chose the media type, so a browser must never run the value as a page.

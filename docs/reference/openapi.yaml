@@ -1,0 +1,1231 @@
+openapi: 3.0.3
+info:
+  title: Pawl
+  version: 1.0.0
+  description: |
+    The native API of Pawl, a replicated store for secrets. Send requests to any member. `api.md`, next to this file,
+    explains pagination, conditional writes, retries and change streams, and lists the Vault-compatible endpoints, which
+    are not described here.
+
+    A client authenticates with a token or with a TLS client certificate. OpenAPI 3.0 has no security scheme for a
+    certificate, so the empty requirement `{}` stands for it. Without TLS, a request that carries no token has
+    unrestricted access.
+
+    Every response from a member has the headers `Pawl-Revision`, the latest revision that it has applied, and
+    `Pawl-Cluster`, the cluster's ID followed by a space and the comma-separated URLs of its members.
+
+    A later version may add fields to a response, and values to a string field such as `sentinel` or `state`. Clients
+    must accept both. A request body with an unknown field is rejected.
+
+    A query parameter with `x-selects-route` selects a different action, which is authorized and audited separately.
+  license: {name: Apache 2.0, url: 'https://www.apache.org/licenses/LICENSE-2.0'}
+servers:
+  - {url: 'http://127.0.0.1:8200', description: '`pawl dev`'}
+security:
+  - bearerToken: []
+  - vaultToken: []
+  - {}
+tags:
+  - {name: values, description: 'Values, transactions and change streams.'}
+  - {name: keys, description: Data keys and the writer registry.}
+  - {name: access, description: Tokens and the principals' own rules.}
+  - {name: cluster, description: 'Initialization, membership, snapshots and backups.'}
+  - {name: monitoring, description: Probes and metrics.}
+  - {name: internal, description: Requests between members. They require a member certificate.}
+
+paths:
+  /v1/values:
+    get:
+      tags: [values]
+      operationId: listValues
+      summary: List the current version of each value, sorted by name
+      parameters:
+        - $ref: '#/components/parameters/Mount'
+        - $ref: '#/components/parameters/Prefix'
+        - $ref: '#/components/parameters/After'
+        - name: limit
+          in: query
+          description: The maximum number of values in the page. It is clamped to the range 1 to 1,000.
+          schema: {type: integer, default: 1000}
+      responses:
+        '200':
+          description: One page of the values that the caller may see.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Page'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/values/{name}:
+    parameters:
+      - name: name
+        in: path
+        required: true
+        description: 1 to 512 bytes of UTF-8 without control characters. Slashes may be percent-encoded, but need not be.
+        schema: {type: string}
+        example: app/db/password
+      - $ref: '#/components/parameters/Mount'
+    get:
+      tags: [values]
+      operationId: getValue
+      summary: Read a value or its history
+      parameters:
+        - name: version
+          in: query
+          description: An older version, which must not be deleted.
+          schema: {type: integer, format: int64}
+        - name: history
+          in: query
+          x-selects-route: true
+          description: Return the metadata of the retained versions instead of the content.
+          schema: {type: boolean}
+        - name: If-None-Match
+          in: header
+          description: The `ETag` of a cached copy.
+          schema: {type: string}
+      responses:
+        '200':
+          description: >-
+            The content, with the media type that it was stored with, which may be any JSON. Only the response to
+            `history=true` is a `History`.
+          headers:
+            ETag: {$ref: '#/components/headers/ETag'}
+            Pawl-Version: {$ref: '#/components/headers/Version'}
+          content:
+            '*/*':
+              schema: {type: string, format: binary}
+            application/json:
+              schema: {$ref: '#/components/schemas/History'}
+        '304':
+          description: The cached copy is current.
+          headers:
+            ETag: {$ref: '#/components/headers/ETag'}
+            Pawl-Version: {$ref: '#/components/headers/Version'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        default: {$ref: '#/components/responses/Error'}
+    put:
+      tags: [values]
+      operationId: putValue
+      summary: Store a new version of a value
+      parameters:
+        - $ref: '#/components/parameters/IfMatch'
+        - $ref: '#/components/parameters/IfAbsent'
+        - $ref: '#/components/parameters/IdempotencyKey'
+      requestBody:
+        description: Up to 1 MiB. Reads return the same `Content-Type`.
+        required: true
+        content:
+          application/octet-stream:
+            schema: {type: string, format: binary}
+          '*/*':
+            schema: {type: string, format: binary}
+      responses:
+        '204': {$ref: '#/components/responses/ValueWritten'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '412': {$ref: '#/components/responses/ConditionFailed'}
+        '428': {$ref: '#/components/responses/ConditionRequired'}
+        default: {$ref: '#/components/responses/Error'}
+    delete:
+      tags: [values]
+      operationId: deleteValue
+      summary: Delete a value
+      parameters:
+        - name: history
+          in: query
+          x-selects-route: true
+          description: Permanently remove every version and free the space. By default, the history is kept.
+          schema: {type: boolean}
+        - $ref: '#/components/parameters/IfMatch'
+        - $ref: '#/components/parameters/IfAbsent'
+        - $ref: '#/components/parameters/IdempotencyKey'
+      responses:
+        '204': {$ref: '#/components/responses/ValueWritten'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '412': {$ref: '#/components/responses/ConditionFailed'}
+        default: {$ref: '#/components/responses/Error'}
+    post:
+      tags: [values]
+      operationId: undoValue
+      summary: Undo the last change to a value
+      description: Stores the previous version as a new version, or the deleted version if the value is deleted.
+      parameters:
+        - {name: undo, in: query, required: true, x-selects-route: true, schema: {type: string, enum: ['true']}}
+        - $ref: '#/components/parameters/IfMatch'
+        - $ref: '#/components/parameters/IfAbsent'
+        - $ref: '#/components/parameters/IdempotencyKey'
+      responses:
+        '204': {$ref: '#/components/responses/ValueWritten'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '412': {$ref: '#/components/responses/ConditionFailed'}
+        '428': {$ref: '#/components/responses/ConditionRequired'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/transactions:
+    post:
+      tags: [values]
+      operationId: transact
+      summary: Apply several changes atomically
+      parameters:
+        - $ref: '#/components/parameters/Mount'
+        - $ref: '#/components/parameters/IdempotencyKey'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/Transaction'}
+      responses:
+        '200':
+          description: The revision is the `ETag` of every value that the transaction wrote.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/WriteResponse'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '412': {$ref: '#/components/responses/ConditionFailed'}
+        '428': {$ref: '#/components/responses/ConditionRequired'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/changes:
+    get:
+      tags: [values]
+      operationId: watchChanges
+      summary: Stream changes
+      description: The response does not end by itself, so read it with a client that does not buffer the whole body.
+      parameters:
+        - $ref: '#/components/parameters/Mount'
+        - $ref: '#/components/parameters/Prefix'
+        - name: after
+          in: query
+          description: Stream the changes after this revision. By default, the stream starts with the next change.
+          schema: {type: integer, format: int64}
+      responses:
+        '200':
+          description: One `ChangeEvent` per line.
+          content:
+            application/x-ndjson:
+              schema: {$ref: '#/components/schemas/ChangeEvent'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '410': {$ref: '#/components/responses/Gone'}
+        default: {$ref: '#/components/responses/Error'}
+
+  /v1/keys:
+    get:
+      tags: [keys]
+      operationId: listKeys
+      summary: List the data keys
+      responses:
+        '200':
+          description: The keys, without their key material.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/KeyList'}
+        default: {$ref: '#/components/responses/Error'}
+    post:
+      tags: [keys]
+      operationId: rotateKey
+      summary: Generate a key and make it the active one for its purpose
+      parameters:
+        - $ref: '#/components/parameters/IdempotencyKey'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/RotateRequest'}
+      responses:
+        '200':
+          description: The new key is active.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RotateResponse'}
+        '409': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/keys/schedule:
+    put:
+      tags: [keys]
+      operationId: scheduleRotation
+      summary: Rotate both active keys whenever they reach an age
+      parameters:
+        - $ref: '#/components/parameters/IdempotencyKey'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/Schedule'}
+      responses:
+        '200': {$ref: '#/components/responses/Written'}
+        '409': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/keys/rewrap:
+    post:
+      tags: [keys]
+      operationId: rewrapKeys
+      summary: Rewrap every key with the serving member's KEK
+      description: Members need the old KEK until `POST /v1/compaction` has succeeded.
+      parameters:
+        - $ref: '#/components/parameters/IdempotencyKey'
+      responses:
+        '200':
+          description: The keys have been rewrapped.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RewrapResponse'}
+        '409': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/keys/retire:
+    post:
+      tags: [keys]
+      operationId: retireKey
+      summary: Remove an old key from the key ring
+      description: >-
+        Refused with `KEY_ACTIVE`, `KEY_IN_USE` or `KEY_IN_LOG` while the key is needed. Snapshots contain the wrapped
+        key until `POST /v1/compaction` has succeeded.
+      parameters:
+        - $ref: '#/components/parameters/KeyId'
+        - $ref: '#/components/parameters/IdempotencyKey'
+      responses:
+        '200': {$ref: '#/components/responses/Written'}
+        '409': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/writers:
+    get:
+      tags: [keys]
+      operationId: listWriters
+      summary: List the writers registered under a key
+      parameters:
+        - $ref: '#/components/parameters/KeyId'
+        - $ref: '#/components/parameters/After'
+      responses:
+        '200':
+          description: One page of writers, sorted by slot.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/WriterList'}
+        '409': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/writers/{name}:
+    post:
+      tags: [keys]
+      operationId: registerWriter
+      summary: Register an epoch
+      description: >-
+        Members register their own epochs. Registering a high epoch under a member's name uses up that member's epochs
+        until the key is rotated. Refused with `EPOCH_ROLLBACK`, `SLOT_TAKEN` or `WRITER_CLONED`.
+      parameters:
+        - name: name
+          in: path
+          required: true
+          description: The writer's node name.
+          schema: {type: string}
+        - $ref: '#/components/parameters/IdempotencyKey'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/RegisterRequest'}
+      responses:
+        '200':
+          description: The epoch is registered.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RegisterResponse'}
+        '409': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Error'}
+
+  /v1/tokens:
+    get:
+      tags: [access]
+      operationId: listTokens
+      summary: List the valid tokens, without their secrets
+      description: Requires `list` and `sudo` on `auth/token/accessors/`.
+      parameters:
+        - $ref: '#/components/parameters/After'
+      responses:
+        '200':
+          description: One page of tokens.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/TokenList'}
+        default: {$ref: '#/components/responses/Error'}
+    post:
+      tags: [access]
+      operationId: createToken
+      summary: Create a token
+      description: The cluster stores only a digest, so a lost token cannot be retrieved, and a retry creates another one.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/CreateTokenRequest'}
+      responses:
+        '200':
+          description: The only response that contains the token's secret.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/CreateTokenResponse'}
+        '409': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/tokens/{id}:
+    delete:
+      tags: [access]
+      operationId: revokeToken
+      summary: Revoke a token and its descendants
+      description: Requires `update` on `auth/token/revoke-accessor`.
+      parameters:
+        - name: id
+          in: path
+          required: true
+          description: The token's ID, which Vault calls its accessor.
+          schema: {type: string}
+        - $ref: '#/components/parameters/IdempotencyKey'
+      responses:
+        '200': {$ref: '#/components/responses/Written'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/access:
+    get:
+      tags: [access]
+      operationId: listRules
+      summary: List the principals that have rules of their own
+      parameters:
+        - $ref: '#/components/parameters/After'
+      responses:
+        '200':
+          description: One page of principals.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RuleList'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/access/{principal}:
+    parameters:
+      - name: principal
+        in: path
+        required: true
+        description: The principal's name.
+        schema: {type: string}
+    get:
+      tags: [access]
+      operationId: explainAccess
+      summary: Explain an access decision
+      description: The principal may also be the ID of a token, or a role such as `auth/approle/billing`.
+      parameters:
+        - name: path
+          in: query
+          required: true
+          x-selects-route: true
+          description: A policy path.
+          schema: {type: string}
+          example: secret/data/app/db
+      responses:
+        '200':
+          description: The rules that match the path.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Explanation'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        default: {$ref: '#/components/responses/Error'}
+    post:
+      tags: [access]
+      operationId: grantAccess
+      summary: Grant access to a prefix, or lift a suspension
+      parameters:
+        - name: restore
+          in: query
+          x-selects-route: true
+          description: Lift the principal's suspension. The request then needs no body.
+          schema: {type: boolean}
+        - $ref: '#/components/parameters/Mount'
+        - $ref: '#/components/parameters/IdempotencyKey'
+      requestBody:
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/Grant'}
+      responses:
+        '200': {$ref: '#/components/responses/Written'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Error'}
+    delete:
+      tags: [access]
+      operationId: revokeAccess
+      summary: Remove the rules for a prefix, or suspend a principal
+      description: Without any query parameter, this suspends the principal.
+      parameters:
+        - name: prefix
+          in: query
+          x-selects-route: true
+          description: Remove the rules for exactly this prefix, which may be empty.
+          schema: {type: string}
+        - $ref: '#/components/parameters/Mount'
+        - $ref: '#/components/parameters/IdempotencyKey'
+      responses:
+        '200': {$ref: '#/components/responses/Written'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Error'}
+
+  /v1/status:
+    get:
+      tags: [cluster]
+      operationId: getStatus
+      summary: Get this member's status
+      description: Works without a quorum.
+      parameters:
+        - name: suspended
+          in: query
+          description: Respond even if this member is suspended. By default, it returns 503.
+          schema: {type: boolean}
+      responses:
+        '200':
+          description: The status.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Member'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/revision:
+    get:
+      tags: [cluster]
+      operationId: getRevision
+      summary: Get the cluster's latest revision
+      responses:
+        '200':
+          description: A revision that includes every acknowledged write.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/WriteResponse'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/members:
+    get:
+      tags: [cluster]
+      operationId: listMembers
+      summary: List the status that each member reports
+      description: Works without a quorum.
+      responses:
+        '200':
+          description: The members.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/MemberList'}
+        '409': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Error'}
+    post:
+      tags: [internal]
+      operationId: joinCluster
+      summary: Add the calling node, or confirm that it is still a member
+      security: [{}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/JoinRequest'}
+      responses:
+        '200':
+          description: The node is a member.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/JoinResponse'}
+        '409': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/members/{id}:
+    delete:
+      tags: [cluster]
+      operationId: removeMember
+      summary: Remove a member, even one that is down
+      parameters:
+        - name: id
+          in: path
+          required: true
+          description: The member's ID, not its name.
+          schema: {type: string}
+      responses:
+        '200':
+          description: The member has been removed.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/WriteResponse'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/snapshot:
+    post:
+      tags: [cluster]
+      operationId: takeSnapshot
+      summary: Take a snapshot on this member and purge its log
+      responses:
+        '200':
+          description: The last entry in the snapshot.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LogPosition'}
+        '409': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/compaction:
+    post:
+      tags: [cluster]
+      operationId: compact
+      summary: Replace every member's log and snapshots with one new snapshot
+      description: Fails with `COMPACTION_INCOMPLETE`, which names the members that did not.
+      parameters:
+        - name: member
+          in: query
+          x-selects-route: true
+          description: Compact only the serving member, which must have this ID. Requires a member certificate.
+          schema: {type: string}
+      responses:
+        '200':
+          description: The members have compacted their logs.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Compacted'}
+        '409': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/backup:
+    post:
+      tags: [cluster]
+      operationId: createBackup
+      summary: Create a backup that includes every acknowledged write
+      description: The backup replaces this member's previous one. Download it from the same member.
+      responses:
+        '200':
+          description: The backup is ready.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Backup'}
+        '409': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Error'}
+    get:
+      tags: [cluster]
+      operationId: downloadBackup
+      summary: Download a chunk of a backup
+      description: The member discards the backup once its last chunk has been downloaded.
+      parameters:
+        - name: id
+          in: query
+          required: true
+          description: The backup's ID.
+          schema: {type: string}
+        - $ref: '#/components/parameters/Offset'
+      responses:
+        '200':
+          description: The chunk that starts at the offset.
+          content:
+            application/octet-stream:
+              schema: {type: string, format: binary}
+        '404': {$ref: '#/components/responses/NotFound'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/cluster:
+    post:
+      tags: [cluster]
+      operationId: initializeCluster
+      summary: Initialize a cluster with this node as its first member
+      description: With TLS, this requires an operator's certificate.
+      security: [{}]
+      parameters:
+        - name: from
+          in: query
+          required: true
+          x-selects-route: true
+          description: >-
+            `new` starts an empty cluster, `backup` restores the uploaded backup, and `data` recovers from this node's
+            own data after quorum loss or a move.
+          schema: {type: string, enum: [new, backup, data]}
+        - name: keep_tokens
+          in: query
+          description: With `from=backup`, keep the backup's tokens and secret IDs. By default, they are dropped.
+          schema: {type: boolean}
+        - name: force
+          in: query
+          description: With `from=data`, recover even if that could lose a write.
+          schema: {type: boolean}
+      responses:
+        '200':
+          description: The cluster has been initialized.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/InitResponse'}
+        '409': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/cluster/backup:
+    put:
+      tags: [cluster]
+      operationId: uploadBackup
+      summary: Upload a chunk of a backup to an uninitialized node
+      description: With TLS, this requires an operator's certificate.
+      security: [{}]
+      parameters:
+        - $ref: '#/components/parameters/Offset'
+      requestBody:
+        required: true
+        content:
+          application/octet-stream:
+            schema: {type: string, format: binary}
+      responses:
+        '200':
+          description: The chunk has been stored. The revision is always 0.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/WriteResponse'}
+        '409': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Error'}
+
+  /healthz:
+    get:
+      tags: [monitoring]
+      operationId: checkLiveness
+      summary: Liveness probe
+      security: []
+      responses:
+        '200':
+          description: The process is responsive.
+          content:
+            text/plain:
+              schema: {type: string}
+        default: {$ref: '#/components/responses/Error'}
+  /readyz:
+    get:
+      tags: [monitoring]
+      operationId: checkReadiness
+      summary: Readiness probe
+      security: []
+      responses:
+        '200':
+          description: This member is ready to serve requests.
+          content:
+            text/plain:
+              schema: {type: string}
+        '503':
+          description: The reasons why it is not, one per line.
+          content:
+            text/plain:
+              schema: {type: string}
+        default: {$ref: '#/components/responses/Error'}
+  /metrics:
+    get:
+      tags: [monitoring]
+      operationId: getMetrics
+      summary: Get this member's metrics
+      responses:
+        '200':
+          description: Metrics in the Prometheus text format.
+          content:
+            text/plain:
+              schema: {type: string}
+        default: {$ref: '#/components/responses/Error'}
+
+  /v1/digest:
+    get:
+      tags: [internal]
+      operationId: getDigest
+      summary: Get the digest of this member's state at a log index
+      security: [{}]
+      parameters:
+        - name: index
+          in: query
+          description: The log index.
+          schema: {type: integer, format: int64}
+      responses:
+        '200':
+          description: The digest, if this member still knows it.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Digest'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/keys/ring:
+    get:
+      tags: [internal]
+      operationId: getKeyRing
+      summary: Get the wrapped keys, so that a node can test its KEK before it joins
+      security: [{}]
+      responses:
+        '200':
+          description: The key ring.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Ring'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/keys/needed:
+    get:
+      tags: [internal]
+      operationId: isKeyNeeded
+      summary: Ask whether this member's log needs a key
+      security: [{}]
+      parameters:
+        - $ref: '#/components/parameters/KeyId'
+        - name: member
+          in: query
+          required: true
+          description: The ID of the serving member.
+          schema: {type: string}
+      responses:
+        '200':
+          description: Whether the key must be kept.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Needed'}
+        default: {$ref: '#/components/responses/Error'}
+
+components:
+  securitySchemes:
+    bearerToken: {type: http, scheme: bearer}
+    vaultToken: {type: apiKey, in: header, name: X-Vault-Token}
+
+  parameters:
+    Mount:
+      name: mount
+      in: query
+      description: The path of a KV mount. The default is `secret/`.
+      schema: {type: string}
+    Prefix:
+      name: prefix
+      in: query
+      description: Include only the names that start with this prefix.
+      schema: {type: string}
+    After:
+      name: after
+      in: query
+      description: The `next` field of the previous page.
+      schema: {type: string}
+    KeyId:
+      name: key
+      in: query
+      required: true
+      description: The ID of a data key.
+      schema: {type: integer, format: int64}
+    Offset:
+      name: from
+      in: query
+      description: The offset of the chunk in bytes.
+      schema: {type: integer, format: int64, default: 0}
+    IfMatch:
+      name: If-Match
+      in: header
+      description: Write only if the current version has this `ETag`, in double quotes.
+      schema: {type: string}
+      example: '"17"'
+    IfAbsent:
+      name: If-None-Match
+      in: header
+      description: With `*`, write only if the value does not exist. Cannot be combined with `If-Match`.
+      schema: {type: string}
+    IdempotencyKey:
+      name: Idempotency-Key
+      in: header
+      description: >-
+        Makes a retry take effect at most once. The form is `REVISION-RANDOM`, with a revision from the last few seconds
+        and 8 to 64 random letters and digits.
+      schema: {type: string}
+      example: 17-f81d4fae
+
+  headers:
+    ETag:
+      description: The revision that stored the version, in double quotes. It is never reused.
+      schema: {type: string}
+    Version:
+      description: The version number.
+      schema: {type: integer, format: int64}
+
+  responses:
+    Written:
+      description: The change has been committed.
+      content:
+        application/json:
+          schema: {$ref: '#/components/schemas/WriteResponse'}
+    ValueWritten:
+      description: The change has been committed.
+      headers:
+        ETag: {$ref: '#/components/headers/ETag'}
+        Pawl-Version: {$ref: '#/components/headers/Version'}
+    NotFound:
+      description: The resource, or the mount, does not exist.
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+    Refused:
+      description: The cluster refused the request. The sentinel says why.
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+    Gone:
+      description: The change stream no longer goes back to this revision.
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+    ConditionFailed:
+      description: The value is not at the expected version.
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+    ConditionRequired:
+      description: '`cas_required` is set, and the write has no condition.'
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+    Error:
+      description: >-
+        An error that any request can get: 400 malformed, 401 not authenticated, 403 not permitted, 413 too large,
+        429 overloaded, 500 internal error, 503 unavailable or outcome unknown, 507 low on disk space.
+      headers:
+        Retry-After:
+          description: With 429 and 503, the number of seconds to wait.
+          schema: {type: integer}
+        Idempotency-Key:
+          description: With `OUTCOME_UNKNOWN`, the key to retry with.
+          schema: {type: string}
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+
+  schemas:
+    Problem:
+      description: An error, in the format of RFC 9457.
+      type: object
+      required: [title, status, detail, sentinel, remedy]
+      properties:
+        title: {type: string, description: 'The kind of error, for people.'}
+        status: {type: integer, format: int32, description: The HTTP status.}
+        detail: {type: string, description: 'The specifics, for people. May be empty.'}
+        sentinel:
+          type: string
+          description: The stable error code to match on, such as `VERSION_MISMATCH`. See `errors.md`.
+        remedy: {type: string, description: 'What to do, for people.'}
+    WriteResponse:
+      type: object
+      required: [revision]
+      properties:
+        revision:
+          type: integer
+          format: int64
+          description: The number of write requests that the cluster has applied.
+
+    Version:
+      description: The metadata of one version of a value.
+      type: object
+      required: [name, version, etag, length, type, stored, deleted, key]
+      properties:
+        name: {type: string}
+        version: {type: integer, format: int64}
+        etag: {type: string, description: 'The revision that stored this version, without quotes.'}
+        length: {type: integer, format: int32, description: The size of the content in bytes.}
+        type: {type: string, description: The media type.}
+        stored: {type: string, format: date-time}
+        deleted: {type: boolean}
+        key: {type: integer, format: int64, description: The ID of the key that encrypts this version.}
+    History:
+      description: The retained versions of a value, oldest first.
+      type: object
+      required: [name, versions]
+      properties:
+        name: {type: string}
+        versions: {type: array, items: {$ref: '#/components/schemas/Version'}}
+    Page:
+      type: object
+      required: [values]
+      properties:
+        values: {type: array, items: {$ref: '#/components/schemas/Version'}}
+        next: {type: string, description: Pass this as `after` to get the next page. Absent on the last page.}
+    Transaction:
+      description: Up to 1,000 changes, and 2 MiB in all.
+      type: object
+      required: [changes]
+      properties:
+        changes: {type: array, items: {$ref: '#/components/schemas/Change'}}
+    Change:
+      description: Either `put` with `text` or `base64`, or `delete`.
+      type: object
+      properties:
+        put: {type: string, description: The name of the value to store.}
+        text: {type: string, description: 'The content, as text.'}
+        base64: {type: string, format: byte, description: 'The content, as binary data.'}
+        type:
+          type: string
+          description: The media type. The default is `text/plain` for `text`, and otherwise `application/octet-stream`.
+        delete: {type: string, description: The name of the value to delete.}
+        if:
+          type: string
+          description: The `ETag` that the value must have, without quotes, or `none` if it must not exist.
+    ChangeEvent:
+      description: A change, or a heartbeat if it has no name. A heartbeat confirms that nothing else has changed.
+      type: object
+      required: [revision]
+      properties:
+        revision: {type: integer, format: int64}
+        name: {type: string}
+        version: {type: integer, format: int64}
+        change: {type: string, description: '`stored` or `deleted`.'}
+
+    KeyList:
+      type: object
+      required: [cluster, keys, schedule]
+      properties:
+        cluster: {type: string, description: The cluster's ID.}
+        keys: {type: array, items: {$ref: '#/components/schemas/Key'}}
+        schedule: {$ref: '#/components/schemas/Schedule'}
+    Key:
+      description: A data key and its usage.
+      type: object
+      required: [id, purpose, state, revision, ciphertexts, writers, epochs_left]
+      properties:
+        id: {type: integer, format: int64}
+        purpose: {type: string, description: '`storage` or `raft`.'}
+        state: {type: string, description: '`active`, or `old` if the key only decrypts.'}
+        created: {type: string, format: date-time}
+        revision: {type: integer, format: int64, description: The revision that added the key.}
+        ciphertexts:
+          type: integer
+          format: int64
+          description: The number of stored versions of values and transit keys that the key encrypts.
+        writers: {type: integer, format: int32, description: The number of writers registered under the key.}
+        epochs_left:
+          type: integer
+          format: int32
+          description: The smallest number of epochs that any of its writers has left.
+        origin: {type: string, description: 'The cluster that generated the key, if it was restored from a backup.'}
+    Schedule:
+      type: object
+      required: [period_seconds]
+      properties:
+        period_seconds:
+          type: integer
+          format: int64
+          description: The age at which keys are rotated, which must be at least an hour. 0 turns the schedule off.
+    RotateRequest:
+      type: object
+      required: [purpose]
+      properties:
+        purpose: {type: string, enum: [storage, raft], description: Whether the key encrypts values or log entries.}
+    RotateResponse:
+      type: object
+      required: [revision, key]
+      properties:
+        revision: {type: integer, format: int64}
+        key: {type: integer, format: int64, description: The ID of the new key.}
+    RewrapResponse:
+      type: object
+      required: [revision, keys]
+      properties:
+        revision: {type: integer, format: int64}
+        keys: {type: integer, format: int32, description: The number of keys.}
+    WriterList:
+      type: object
+      required: [writers]
+      properties:
+        writers: {type: array, items: {$ref: '#/components/schemas/Writer'}}
+        next: {type: string, description: Pass this as `after` to get the next page. Absent on the last page.}
+    Writer:
+      description: A row of the writer registry.
+      type: object
+      required: [key, slot, node, first, last]
+      properties:
+        key: {type: integer, format: int64}
+        slot: {type: string, description: Four hexadecimal digits.}
+        node: {type: string, description: 'The ID of the node that owns the slot, in hexadecimal.'}
+        first: {type: integer, format: int32, description: The first epoch that it registered.}
+        last: {type: integer, format: int32, description: The last epoch that it registered.}
+        incarnation: {type: string, description: 'The process that registered the last epoch, in hexadecimal.'}
+    RegisterRequest:
+      type: object
+      required: [key, epoch, incarnation]
+      properties:
+        key: {type: integer, format: int64}
+        epoch: {type: integer, format: int32}
+        incarnation: {type: string, description: 32 hexadecimal digits that identify the registering process.}
+    RegisterResponse:
+      type: object
+      required: [revision, outcome, writer]
+      properties:
+        revision: {type: integer, format: int64}
+        outcome: {type: string, description: '`inserted`, `advanced` or `replayed`.'}
+        writer: {$ref: '#/components/schemas/Writer'}
+
+    TokenList:
+      type: object
+      required: [tokens]
+      properties:
+        tokens: {type: array, items: {$ref: '#/components/schemas/TokenInfo'}}
+        next: {type: string, description: Pass this as `after` to get the next page. Absent on the last page.}
+    TokenInfo:
+      type: object
+      required: [id, name, policies, created]
+      properties:
+        id: {type: string}
+        name: {type: string, description: The principal that the token authenticates.}
+        policies: {type: array, items: {type: string}}
+        created: {type: string, format: date-time}
+        expires: {type: string, format: date-time}
+    CreateTokenRequest:
+      type: object
+      required: [name, operator]
+      properties:
+        name: {type: string, description: The principal that the token authenticates.}
+        operator: {type: boolean, description: Whether the token has all permissions.}
+        seconds: {type: integer, format: int64, description: 'The TTL. Without it, the token never expires.'}
+    CreateTokenResponse:
+      type: object
+      required: [token, id]
+      properties:
+        token: {type: string, description: The secret.}
+        id: {type: string}
+    Grant:
+      type: object
+      required: [level, prefix]
+      properties:
+        level: {type: string, enum: [read, write], description: '`write` implies `read`.'}
+        prefix: {type: string, description: The prefix of the names of the values. May be empty.}
+    RuleList:
+      type: object
+      required: [names]
+      properties:
+        names: {type: array, items: {$ref: '#/components/schemas/PrincipalRules'}}
+        next: {type: string, description: Pass this as `after` to get the next page. Absent on the last page.}
+    PrincipalRules:
+      type: object
+      required: [name, denied, rules]
+      properties:
+        name: {type: string}
+        denied: {type: boolean, description: Whether the principal is suspended.}
+        rules: {type: array, items: {$ref: '#/components/schemas/PathRule'}}
+    PathRule:
+      type: object
+      required: [path, capabilities]
+      properties:
+        path: {type: string, description: 'A policy path, which may have wildcards.'}
+        capabilities:
+          type: array
+          items: {type: string}
+          description: Any of `create`, `read`, `update`, `patch`, `delete`, `list`, `sudo` and `deny`.
+    Explanation:
+      type: object
+      required: [principal, policies, denied, matches]
+      properties:
+        principal: {type: string}
+        policies: {type: array, items: {type: string}}
+        denied: {type: boolean, description: 'Whether the principal is suspended, so that no rule counts.'}
+        matches:
+          type: array
+          items: {$ref: '#/components/schemas/Match'}
+          description: In order of precedence. The first one decides.
+    Match:
+      description: The union of the rules with one pattern, and the policies that they come from.
+      type: object
+      required: [rule, policies]
+      properties:
+        rule: {$ref: '#/components/schemas/PathRule'}
+        policies: {type: array, items: {type: string}}
+
+    MemberList:
+      type: object
+      required: [members]
+      properties:
+        members: {type: array, items: {$ref: '#/components/schemas/Member'}}
+    Member:
+      description: The status of a member. One that is down has only the required fields and `detail`.
+      type: object
+      required: [name, id, address, listen, state]
+      properties:
+        name: {type: string}
+        id: {type: string, description: Unique to the member's data directory.}
+        address: {type: string, description: The address for clients.}
+        listen: {type: string, description: The address for other members.}
+        state: {type: string, description: '`up` or `down`.'}
+        detail: {type: string, description: Why the member is down.}
+        role:
+          type: string
+          description: '`leader`, `follower`, `candidate` or `joining`. If suspended, `copied`, `damaged` or `rejoining`.'
+        leader: {type: string, description: 'The leader''s name, or empty if the member knows of none.'}
+        term: {type: integer, format: int64}
+        applied:
+          type: integer
+          format: int64
+          description: The index of the last log entry that the member has applied.
+        committed:
+          type: integer
+          format: int64
+          description: The index of the last log entry that it knows to be committed.
+        last: {$ref: '#/components/schemas/LogPosition'}
+        revision: {type: integer, format: int64}
+        engine: {type: string, description: The storage engine.}
+        version: {type: string, description: The version of Pawl.}
+        kek: {$ref: '#/components/schemas/KekInfo'}
+        waiting: {type: string, description: 'Why the member is not ready, or empty if it is.'}
+        certificate_expiry: {type: string, format: date-time, description: Absent without TLS.}
+        cluster: {type: string, description: The cluster's ID.}
+        disk: {$ref: '#/components/schemas/DiskSpace'}
+        origin: {$ref: '#/components/schemas/Origin'}
+    LogPosition:
+      description: The position of a log entry. As `last`, that of the last entry in a log.
+      type: object
+      required: [term, index]
+      properties:
+        term: {type: integer, format: int64}
+        index: {type: integer, format: int64}
+    KekInfo:
+      description: The KEKs that a member is configured with.
+      type: object
+      required: [kind, ids]
+      properties:
+        kind: {type: string}
+        ids: {type: array, items: {type: string}, description: The first KEK wraps new keys.}
+    DiskSpace:
+      description: The space on a member's data disk, in bytes.
+      type: object
+      required: [free, reserve]
+      properties:
+        free: {type: integer, format: int64}
+        reserve:
+          type: integer
+          format: int64
+          description: The free space below which the cluster accepts only purges and revocations.
+    Origin:
+      description: The cluster that this one was recovered from, and the last entry recovered. Absent if that was forced.
+      type: object
+      required: [cluster, last]
+      properties:
+        cluster: {type: string}
+        last: {$ref: '#/components/schemas/LogPosition'}
+    Compacted:
+      type: object
+      required: [members]
+      properties:
+        members: {type: array, items: {type: string}, description: The members' names.}
+    Backup:
+      type: object
+      required: [id, length]
+      properties:
+        id: {type: string}
+        length: {type: integer, format: int64, description: The size in bytes.}
+    InitResponse:
+      type: object
+      required: [cluster]
+      properties:
+        cluster: {type: string, description: The new cluster's ID.}
+
+    JoinRequest:
+      type: object
+      required: [cluster, id, address, listen, member]
+      properties:
+        cluster: {type: string}
+        id: {type: string}
+        address: {type: string, description: The node's address for clients.}
+        listen: {type: string, description: Its address for other members.}
+        member: {type: boolean, description: Whether it has already been accepted as a member.}
+    JoinResponse:
+      type: object
+      required: [acknowledged]
+      properties:
+        acknowledged:
+          type: integer
+          format: int64
+          description: The index of the last log entry that the node has acknowledged to the leader.
+    Digest:
+      type: object
+      properties:
+        digest: {type: integer, format: int64}
+    Ring:
+      type: object
+      properties:
+        ring: {type: string, format: byte, description: The encoded key ring. Absent if the cluster has no keys yet.}
+    Needed:
+      type: object
+      required: [needed]
+      properties:
+        needed: {type: boolean}
