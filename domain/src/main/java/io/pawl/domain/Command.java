@@ -37,6 +37,11 @@ public sealed interface Command {
    */
   StoredResult decide(State state, long revision);
 
+  /** The cluster version that introduced this command. Older releases cannot decode it. */
+  default ClusterVersion since() {
+    return ClusterVersion.INITIAL;
+  }
+
   /** Registers an epoch, which a writer needs before it can encrypt. */
   record Register(Registration registration) implements Command {
     @Override
@@ -169,6 +174,24 @@ public sealed interface Command {
     @Override
     public StoredResult decide(State state, long revision) {
       return KeyRules.retire(state, key, revision);
+    }
+  }
+
+  /**
+   * Raises the cluster version, unless it is that high already.
+   *
+   * @param members the ids of the members that support the target. The state does not know the
+   *     membership, so it is the leader that checks them, before it appends the command
+   */
+  record Upgrade(ClusterVersion target, List<String> members) implements Command {
+    public Upgrade {
+      members = List.copyOf(members);
+    }
+
+    @Override
+    public StoredResult decide(State state, long revision) {
+      state.raiseClusterVersion(target);
+      return new Result.Done(revision, 0);
     }
   }
 

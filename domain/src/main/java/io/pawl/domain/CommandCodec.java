@@ -21,6 +21,7 @@ import io.pawl.domain.Command.Rotate;
 import io.pawl.domain.Command.ScheduleRotation;
 import io.pawl.domain.Command.SweepMount;
 import io.pawl.domain.Command.TuneMount;
+import io.pawl.domain.Command.Upgrade;
 import io.pawl.domain.Command.Write;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.CreatedAt;
@@ -67,6 +68,7 @@ import java.util.stream.Stream;
  * 13 retire     version u8 = 2 | dek_id u32
  * 14 schedule   version u8 = 2 | period_ms u64
  * 15 automatic  version u8 = 2 | dek_id u32 of the key to replace | rotate, with its opcode
+ * 16 upgrade    version u8 = 2 | cluster_version u16 | members, each: id_len u16 | id
  * </pre>
  *
  * <p>Decoding is strict. A decoder that skipped unknown bytes would let members diverge. Encoding a
@@ -91,6 +93,7 @@ public final class CommandCodec {
   private static final int RETIRE = 0x13;
   private static final int SCHEDULE_ROTATION = 0x14;
   private static final int AUTO_ROTATE = 0x15;
+  private static final int UPGRADE = 0x16;
   private static final int REWRAP = 2;
 
   private CommandCodec() {}
@@ -138,6 +141,9 @@ public final class CommandCodec {
       out.u8(SCHEDULE_ROTATION).u8(2).u64(schedule.period());
     } else if (command instanceof AutoRotate auto) {
       out.u8(AUTO_ROTATE).u8(2).u32(auto.replacing().value()).bytes(encode(auto.rotation()));
+    } else if (command instanceof Upgrade upgrade) {
+      upgrade.target().writeTo(out.u8(UPGRADE).u8(2));
+      upgrade.members().forEach(out::string);
     } else if (command instanceof Rewrap rewrap) {
       writeHeader(out, CHANGE_KEYS, rewrap.createdAt());
       out.u8(REWRAP).u32(rewrap.keys().size());
@@ -185,6 +191,9 @@ public final class CommandCodec {
       case RETIRE -> new Retire(readDekId(requireVersion2(in)));
       case SCHEDULE_ROTATION -> new ScheduleRotation(requireVersion2(in).u64("period_ms"));
       case AUTO_ROTATE -> new AutoRotate(readDekId(requireVersion2(in)), readRotation(in));
+      case UPGRADE ->
+          new Upgrade(
+              ClusterVersion.read(requireVersion2(in)), in.listToEnd(each -> each.string("id")));
       case CHANGE_TOKENS -> new ChangeTokens(TokenCodec.read(requireVersion2(in)));
       case CHANGE_LOGINS -> new ChangeLogins(LoginCodec.read(requireVersion2(in)));
       case CHANGE_SECRET_IDS -> new ChangeSecretIds(SecretIdCodec.read(requireVersion2(in)));

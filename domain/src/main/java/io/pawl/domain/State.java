@@ -8,11 +8,12 @@ import java.util.Optional;
 
 /**
  * The replicated state: typed tables over an ordered map of bytes. Each table documents its rows,
- * and only the {@link StateMachine} and the rules that it calls can change them. Three rows belong
+ * and only the {@link StateMachine} and the rules that it calls can change them. Four rows belong
  * to no table:
  *
  * <pre>
  * "!applied"          term u64 | index u64 | digest u64, of the last applied log entry
+ * "!cluster-version"  u16; absent while it is 1
  * "!revision"         u64, the current revision
  * "!rules-version"    u64, the revision that last changed a policy, a mount or a login method
  * </pre>
@@ -23,6 +24,9 @@ import java.util.Optional;
 public final class State {
   /** The smallest key. A store without this row is considered empty. */
   public static final Bytes APPLIED = Bytes.utf8("!applied");
+
+  /** The key of the row that {@link #readClusterVersion} decodes. */
+  public static final Bytes CLUSTER_VERSION = Bytes.utf8("!cluster-version");
 
   private static final int DIGEST_OFFSET = 2 * Long.BYTES;
   private static final Bytes REVISION = Bytes.utf8("!revision");
@@ -108,6 +112,22 @@ public final class State {
 
   void putRulesVersion(long revision) {
     rows.put(RULES_VERSION, Rows.u64(revision));
+  }
+
+  /** The version that decides which commands are accepted, and by which rules. */
+  public ClusterVersion clusterVersion() {
+    return rows.get(CLUSTER_VERSION).map(State::readClusterVersion).orElse(ClusterVersion.INITIAL);
+  }
+
+  /** Decodes the {@link #CLUSTER_VERSION} row. */
+  public static ClusterVersion readClusterVersion(Bytes row) {
+    return Rows.parse(row, ClusterVersion::read);
+  }
+
+  void raiseClusterVersion(ClusterVersion target) {
+    if (target.isAfter(clusterVersion())) {
+      rows.put(CLUSTER_VERSION, target.writeTo(new ByteWriter()).toBytes());
+    }
   }
 
   /** The position of the last applied entry, or (0, 0) if there is none. */

@@ -71,14 +71,27 @@ public final class StateMachine {
   }
 
   /**
-   * Returns the result of a proposal that must not be decided now: its guard no longer holds, or an
-   * earlier attempt was decided. A rejected guard is not remembered, so the member can authorize
-   * the request again and propose it under the same id.
+   * Returns the result of a proposal that must not be decided now: its guard no longer holds, its
+   * command is gated, or an earlier attempt was decided. The first two are not remembered, so the
+   * member can propose the request again under the same id.
    */
   public static Optional<Result> resultWithoutDeciding(State state, Proposal proposal) {
     return proposal.guard().holdsIn(state)
-        ? earlierResult(state, proposal.id())
+        ? gate(state, proposal.command()).or(() -> earlierResult(state, proposal.id()))
         : Optional.of(new Refused(Sentinel.AUTHORIZATION_STALE, ""));
+  }
+
+  /** Refuses a command that is newer than the cluster version. */
+  public static Optional<Result> gate(State state, Command command) {
+    ClusterVersion needed = command.since();
+    if (needed.equals(ClusterVersion.INITIAL) || !needed.isAfter(state.clusterVersion())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Refused(
+            Sentinel.UPGRADE_REQUIRED,
+            "The request needs cluster version %s, but the cluster is at %s."
+                .formatted(needed, state.clusterVersion())));
   }
 
   /**

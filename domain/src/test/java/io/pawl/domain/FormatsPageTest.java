@@ -56,6 +56,7 @@ class FormatsPageTest {
     state.execute(TestState.rotation(Purpose.RAFT, new DekId(9)));
     state.execute(new Command.Retire(TestState.RAFT));
     state.execute(new Command.ScheduleRotation(0));
+    state.execute(new Command.Upgrade(new ClusterVersion(2), List.of()));
     state.execute(new Command.PutPolicy(Policy.DEFAULT));
     state.execute(new Command.AddMount(new Mount("a/", 0, Mount.Type.KV2, Mount.Settings.UNSET)));
     state.execute(new Command.RemoveMount(Mount.DEFAULT.path()));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports;
 
+import io.pawl.domain.ClusterVersion;
 import io.pawl.domain.LogPosition;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.Result;
@@ -23,12 +24,15 @@ import java.util.List;
  *
  * <p>The log calls {@link #apply} and {@link #readSnapshot} from one thread at a time. {@link
  * #writeSnapshot} may run concurrently with {@code apply}, but not with {@code readSnapshot}.
- * {@link #applied} may be called from any thread.
+ * {@link #applied} and {@link #clusterVersion} may be called from any thread.
  */
 public interface Applier {
 
   /** Returns the position of the last applied entry, or term 0 and index 0 if there is none. */
   LogPosition applied();
+
+  /** Returns the cluster version as of the last applied entry. Does not block. */
+  ClusterVersion clusterVersion();
 
   /**
    * Applies the proposals of one entry in order, so that each sees the effects of those before it.
@@ -59,8 +63,8 @@ public interface Applier {
    *
    * @throws io.pawl.domain.fault.Fault {@code SNAPSHOT_MALFORMED} if the file is not authentic,
    *     {@code SNAPSHOT_VERSION_UNKNOWN} if its format is unsupported, {@code KEK_MISMATCH} if its
-   *     key cannot be unwrapped, or {@code SNAPSHOT_FOREIGN} if it belongs to another cluster. The
-   *     state is unchanged in these cases
+   *     key cannot be unwrapped, {@code RELEASE_TOO_OLD}, or {@code SNAPSHOT_FOREIGN} if it belongs
+   *     to another cluster. The state is unchanged in these cases
    */
   void readSnapshot(Path file);
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports;
 
+import io.pawl.domain.ClusterVersion;
 import io.pawl.domain.LogPosition;
 import io.pawl.domain.key.ClusterId;
 import java.time.Instant;
@@ -24,7 +25,7 @@ public record MemberStatus(
     Optional<String> leader,
     long revision,
     String engine,
-    String version,
+    Versions versions,
     String kekKind,
     List<String> kekIds,
     Optional<String> notReadyReason,
@@ -40,6 +41,15 @@ public record MemberStatus(
 
   /** The role of a copied or damaged member that was restarted while it was being replaced. */
   public static final String REJOINING = "rejoining";
+
+  /**
+   * What a member runs, and what it could run.
+   *
+   * @param release the release of Pawl, such as {@code 1.0.0}
+   * @param supported the highest cluster version that the release supports
+   * @param cluster the cluster version that the member has applied
+   */
+  public record Versions(String release, ClusterVersion supported, ClusterVersion cluster) {}
 
   /**
    * The log that a cluster was recovered from.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports;
 
+import io.pawl.domain.ClusterVersion;
 import io.pawl.domain.LogPosition;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.Result;
@@ -27,6 +28,9 @@ public interface ReplicatedLog extends AutoCloseable {
    * <p>A refusal with {@code NO_LEADER} or {@code OVERLOADED} guarantees that this attempt was not
    * appended and never will be. After {@link Result.Unknown}, it may still take effect, even much
    * later. In all three cases, the caller may retry with the same id.
+   *
+   * <p>An {@link io.pawl.domain.Command.Upgrade} is refused with {@code MEMBERS_CHANGING} unless it
+   * names exactly the members, and no node is being added.
    */
   CompletableFuture<Result> propose(Proposal proposal);
 
@@ -57,11 +61,13 @@ public interface ReplicatedLog extends AutoCloseable {
    * <p>Until the node is a member, the future fails with a {@link Fault}. Retry after {@code
    * MEMBERS_CHANGING}, {@code MEMBERS_MISSING} or {@code NO_LEADER}.
    *
+   * @param supported the highest cluster version that the node supports. A new node is refused with
+   *     {@code RELEASE_TOO_OLD} if the cluster is beyond it, or is being upgraded beyond it
    * @param wasMember whether the node has been a member before. If so, and it has since been
    *     removed, it is refused with {@code MEMBER_REMOVED} instead of being added again
    * @return the index of the last entry that the node has acknowledged
    */
-  CompletableFuture<Long> join(Member node, boolean wasMember);
+  CompletableFuture<Long> join(Member node, ClusterVersion supported, boolean wasMember);
 
   /**
    * Advances the removal of a member by one step. Completes normally once the member has been

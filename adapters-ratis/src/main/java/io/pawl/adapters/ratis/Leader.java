@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis;
 
+import io.pawl.domain.ClusterVersion;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.Result;
 import io.pawl.ports.Member;
@@ -18,7 +19,7 @@ interface Leader {
    */
   CompletableFuture<Long> readIndex();
 
-  CompletableFuture<Long> join(Member node, boolean wasMember);
+  CompletableFuture<Long> join(Member node, ClusterVersion supported, boolean wasMember);
 
   CompletableFuture<Void> remove(String id);
 }

@@ -3,6 +3,8 @@ package io.pawl.adapters.ratis;
 
 import io.pawl.adapters.ratis.LogStateMachine.Prerequisites;
 import io.pawl.adapters.ratis.patched.ReadConfirmation;
+import io.pawl.domain.ClusterVersion;
+import io.pawl.domain.Command;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.Result;
 import io.pawl.domain.fault.Fault;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
@@ -61,12 +64,14 @@ final class LocalLeader implements Leader {
       RaftServer.Division division,
       ReadConfirmation confirmation,
       LogCipher cipher,
-      Function<Proposal, Optional<Result>> admission) {
+      Function<Proposal, Optional<Result>> admission,
+      Supplier<ClusterVersion> appliedVersion) {
     this.cipher = cipher;
     this.division = division;
     this.confirmation = confirmation;
     this.admission = admission;
-    this.changes = new MembershipChanges(division.getRaftServer(), division, confirmation);
+    this.changes =
+        new MembershipChanges(division.getRaftServer(), division, confirmation, appliedVersion);
   }
 
   /**
@@ -111,12 +116,19 @@ final class LocalLeader implements Leader {
               ? prerequisites.add(proposal)
               : admission
                   .apply(proposal)
+                  .or(() -> admitUpgrade(proposal))
                   .map(CompletableFuture::completedFuture)
                   .orElseGet(() -> batcher.add(proposal)));
     }
     prerequisites.flush();
     batcher.flush();
     return results;
+  }
+
+  private Optional<Result> admitUpgrade(Proposal proposal) {
+    return proposal.command() instanceof Command.Upgrade upgrade
+        ? changes.admit(upgrade)
+        : Optional.empty();
   }
 
   private CompletableFuture<List<Result>> append(Message entry) {
@@ -215,8 +227,9 @@ final class LocalLeader implements Leader {
   }
 
   @Override
-  public CompletableFuture<Long> join(Member node, boolean wasMember) {
-    return CompletableFuture.supplyAsync(() -> changes.join(node, wasMember), Runnable::run);
+  public CompletableFuture<Long> join(Member node, ClusterVersion supported, boolean wasMember) {
+    return CompletableFuture.supplyAsync(
+        () -> changes.join(node, supported, wasMember), Runnable::run);
   }
 
   @Override

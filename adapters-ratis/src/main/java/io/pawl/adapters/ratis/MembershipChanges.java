@@ -3,6 +3,9 @@ package io.pawl.adapters.ratis;
 
 import com.google.common.collect.ImmutableList;
 import io.pawl.adapters.ratis.patched.ReadConfirmation;
+import io.pawl.domain.ClusterVersion;
+import io.pawl.domain.Command;
+import io.pawl.domain.Result;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.writer.NodeId;
@@ -14,9 +17,12 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftPeer;
@@ -53,14 +59,26 @@ final class MembershipChanges {
   private final RaftServer server;
   private final RaftServer.Division division;
   private final ReadConfirmation confirmation;
+  private final Supplier<ClusterVersion> appliedVersion;
   private final ClientId clientId = ClientId.randomId();
   private CompletableFuture<?> pending = CompletableFuture.completedFuture(null);
 
   /** When each change that has yet to start was first requested, keyed by its target membership. */
   private final Map<List<RaftPeer>, Long> requestedAtNanos = new HashMap<>();
 
+  /**
+   * The highest version of any upgrade admitted in {@link #upgradeTerm}. It may not be applied yet.
+   */
+  private ClusterVersion admittedVersion = ClusterVersion.INITIAL;
+
+  private long upgradeTerm;
+
   MembershipChanges(
-      RaftServer server, RaftServer.Division division, ReadConfirmation confirmation) {
+      RaftServer server,
+      RaftServer.Division division,
+      ReadConfirmation confirmation,
+      Supplier<ClusterVersion> appliedVersion) {
+    this.appliedVersion = appliedVersion;
     this.server = server;
     this.division = division;
     this.confirmation = confirmation;
@@ -72,7 +90,7 @@ final class MembershipChanges {
    * @return the last index that the node has acknowledged, once it is a member
    * @throws Fault if the change is still in progress or was refused
    */
-  synchronized long join(Member node, boolean wasMember) {
+  synchronized long join(Member node, ClusterVersion supported, boolean wasMember) {
     List<RaftPeer> current = stableMembers();
     RaftPeer joining =
         RaftPeer.newBuilder(RatisSettings.peer(node))
@@ -90,6 +108,12 @@ final class MembershipChanges {
       throw new Fault(
           Sentinel.MEMBER_REMOVED,
           "Member %s has been removed from the cluster or replaced.".formatted(node.id()));
+    }
+    if (requiredVersion().isAfter(supported)) {
+      throw new Fault(
+          Sentinel.RELEASE_TOO_OLD,
+          "The cluster requires version %s, but %s supports only %s."
+              .formatted(requiredVersion(), node.node(), supported));
     }
     for (RaftPeer existing : current) {
       NodeName name = RatisSettings.member(existing).name();
@@ -114,6 +138,34 @@ final class MembershipChanges {
     }
     throw startChange(
         current, ImmutableList.<RaftPeer>builder().addAll(current).add(joining).build());
+  }
+
+  /**
+   * Refuses an upgrade unless it names exactly the members, and no node is being added. Otherwise,
+   * nodes that do not support it can no longer join.
+   */
+  synchronized Optional<Result> admit(Command.Upgrade upgrade) {
+    try {
+      List<RaftPeer> current = stableMembers();
+      Set<String> ids =
+          current.stream().map(member -> member.getId().toString()).collect(Collectors.toSet());
+      if (!ids.equals(Set.copyOf(upgrade.members()))) {
+        throw changeInProgress(current);
+      }
+    } catch (Fault refusal) {
+      return Optional.of(new Result.Refused(refusal.sentinel(), refusal.detail()));
+    }
+    admittedVersion = requiredVersion().max(upgrade.target());
+    upgradeTerm = division.getInfo().getCurrentTerm();
+    return Optional.empty();
+  }
+
+  /** A ready leader has applied every upgrade of an earlier term that will ever be committed. */
+  private ClusterVersion requiredVersion() {
+    ClusterVersion applied = appliedVersion.get();
+    return upgradeTerm == division.getInfo().getCurrentTerm()
+        ? applied.max(admittedVersion)
+        : applied;
   }
 
   /**

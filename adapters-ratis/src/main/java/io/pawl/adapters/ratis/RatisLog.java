@@ -7,6 +7,7 @@ import io.pawl.adapters.ratis.patched.LogHook;
 import io.pawl.adapters.ratis.patched.PatchedRpc;
 import io.pawl.adapters.ratis.patched.ReadConfirmation;
 import io.pawl.adapters.ratis.stored.StoredLog;
+import io.pawl.domain.ClusterVersion;
 import io.pawl.domain.LogPosition;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.Result;
@@ -121,7 +122,9 @@ public final class RatisLog implements ReplicatedLog {
                 log.getLastEntryTermIndex(),
                 division.getRaftConf().equals(fallback) ? null : division.getRaftConf(),
                 applier.applied().term()));
-    local = new LocalLeader(division, confirmation, cipher, settings.admission());
+    local =
+        new LocalLeader(
+            division, confirmation, cipher, settings.admission(), applier::clusterVersion);
     remote = new RemoteLeader(settings, this::leader, division.getInfo()::getCurrentTerm);
     barrier =
         new ReadBarrier(
@@ -283,8 +286,8 @@ public final class RatisLog implements ReplicatedLog {
   }
 
   @Override
-  public CompletableFuture<Long> join(Member node, boolean wasMember) {
-    return route().join(node, wasMember);
+  public CompletableFuture<Long> join(Member node, ClusterVersion supported, boolean wasMember) {
+    return route().join(node, supported, wasMember);
   }
 
   @Override

@@ -2,6 +2,7 @@
 package io.pawl.adapters.ratis;
 
 import com.google.common.base.Enums;
+import io.pawl.domain.ClusterVersion;
 import io.pawl.domain.Result;
 import io.pawl.domain.StoredResult;
 import io.pawl.domain.fault.Fault;
@@ -31,7 +32,8 @@ import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
  * method      arguments                                      value
  * Propose     proposals, as in a log entry                   one result each
  * ReadIndex   the sender's term u64                          commit index u64
- * Join        id, address, http strings | wasMember flag     acknowledged index u64
+ * Join        id, address, http strings                      acknowledged index u64
+ *               | supported_version u16 | wasMember flag
  * Remove      id string                                      none
  *
  * result      01 | length u16 | stored result, or 02 | sentinel string | detail string, or 03
@@ -66,17 +68,18 @@ final class RelayProtocol {
     }
   }
 
-  record Join(Member node, boolean wasMember) {
+  record Join(Member node, ClusterVersion supported, boolean wasMember) {
 
     Bytes encode() {
       ByteWriter writer =
           new ByteWriter().string(node.id()).string(node.address()).string(node.http());
-      return writer.flag(wasMember).toBytes();
+      return supported.writeTo(writer).flag(wasMember).toBytes();
     }
 
     static Join read(ByteReader reader) {
       return new Join(
           new Member(reader.string("id"), reader.string("address"), reader.string("http")),
+          ClusterVersion.read(reader),
           reader.flag("wasMember"));
     }
   }

@@ -96,7 +96,10 @@ final class RelayService {
   private CompletableFuture<Bytes> join(RelayRequest request) {
     Join join = parse(request.arguments(), Join::read);
     requireMayChange(request.sender(), join.node().id());
-    return leader.get().join(join.node(), join.wasMember()).thenApply(RelayProtocol::encode);
+    return leader
+        .get()
+        .join(join.node(), join.supported(), join.wasMember())
+        .thenApply(RelayProtocol::encode);
   }
 
   private CompletableFuture<Bytes> remove(RelayRequest request) {

@@ -5,6 +5,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.pawl.adapters.ratis.RelayProtocol.Join;
 import io.pawl.adapters.ratis.RelayProtocol.RelayRequest;
 import io.pawl.adapters.ratis.patched.MemberTls;
+import io.pawl.domain.ClusterVersion;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.Result;
 import io.pawl.domain.fault.Fault;
@@ -87,8 +88,8 @@ final class RemoteLeader implements Leader, AutoCloseable {
   }
 
   @Override
-  public CompletableFuture<Long> join(Member node, boolean wasMember) {
-    Bytes arguments = new Join(node, wasMember).encode();
+  public CompletableFuture<Long> join(Member node, ClusterVersion supported, boolean wasMember) {
+    Bytes arguments = new Join(node, supported, wasMember).encode();
     return call(RelayProtocol.JOIN, arguments, reader -> reader.u64("index"))
         .exceptionallyCompose(RemoteLeader::asFault);
   }

@@ -6,6 +6,11 @@ import static io.pawl.adapters.ratis.TestCluster.outcome;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.pawl.domain.ClusterVersion;
+import io.pawl.domain.Command;
+import io.pawl.domain.Proposal;
+import io.pawl.domain.RequestId;
+import io.pawl.domain.Result;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.Member;
@@ -73,7 +78,8 @@ final class MembershipChangesTest {
 
       assertThat(names(cluster)).hasSize(2).doesNotContain(leader);
       assertFault(
-          () -> cluster.log(cluster.awaitLeader()).join(removed, true), Sentinel.MEMBER_REMOVED);
+          () -> cluster.log(cluster.awaitLeader()).join(removed, ClusterVersion.INITIAL, true),
+          Sentinel.MEMBER_REMOVED);
       cluster.append(1);
     }
   }
@@ -104,11 +110,44 @@ final class MembershipChangesTest {
       for (String removed : List.of(leader, others.get(1))) {
         awaitRefusal(() -> cluster.log(leader).remove(cluster.member(removed).id()));
       }
-      awaitRefusal(() -> cluster.log(leader).join(fourth, false));
+      awaitRefusal(() -> cluster.log(leader).join(fourth, ClusterVersion.INITIAL, false));
 
       assertThat(cluster.log(leader).members()).hasSize(3);
       assertThat(cluster.awaitLeader()).isEqualTo(leader);
     }
+  }
+
+  @Test
+  void a_join_and_an_upgrade_exclude_each_other_while_they_are_under_way() {
+    try (TestCluster cluster = TestCluster.started(directory, 1)) {
+      RatisLog leader = cluster.log(cluster.awaitLeader());
+      cluster.add("n2");
+      Member joining = cluster.member("n2");
+
+      // The node is not running, so it cannot catch up, and is not among the members.
+      assertThat(refusal(leader, joining, false).sentinel()).isEqualTo(Sentinel.MEMBERS_CHANGING);
+      assertThat(upgrade(leader).join())
+          .isInstanceOfSatisfying(
+              Result.Refused.class,
+              refused -> assertThat(refused.sentinel()).isEqualTo(Sentinel.MEMBERS_CHANGING));
+
+      cluster.start("n2");
+      cluster.join("n2");
+      RatisLog current = cluster.log(cluster.awaitLeader());
+      List.of("n1", "n2").forEach(name -> cluster.applier(name).block());
+      CompletableFuture<Result> unapplied = upgrade(current);
+      Fault older = refusal(current, new Member("n3-0", "127.0.0.1:1", "http"), false);
+      List.of("n1", "n2").forEach(name -> cluster.applier(name).resume());
+
+      assertThat(older.sentinel()).isEqualTo(Sentinel.RELEASE_TOO_OLD);
+      assertThat(unapplied.join()).isInstanceOf(Result.Done.class);
+    }
+  }
+
+  private static CompletableFuture<Result> upgrade(RatisLog log) {
+    List<String> ids = log.members().stream().map(Member::id).toList();
+    return log.propose(
+        new Proposal(new RequestId(0, 0, 1), new Command.Upgrade(new ClusterVersion(2), ids)));
   }
 
   @Test
@@ -119,7 +158,7 @@ final class MembershipChangesTest {
       cluster.start("n4");
       Member added = cluster.member("n4");
 
-      await(() -> succeeds(follower.join(added, false)));
+      await(() -> succeeds(follower.join(added, ClusterVersion.INITIAL, false)));
       assertThat(names(cluster)).contains("n4");
       await(() -> succeeds(follower.remove(added.id())));
       assertThat(names(cluster)).doesNotContain("n4");
@@ -162,7 +201,7 @@ final class MembershipChangesTest {
 
   private static Fault refusal(RatisLog member, Member node, boolean wasMember) {
     try {
-      outcome(member.join(node, wasMember));
+      outcome(member.join(node, ClusterVersion.INITIAL, wasMember));
       throw new AssertionError("%s should have been refused.".formatted(node));
     } catch (Fault refusal) {
       return refusal;

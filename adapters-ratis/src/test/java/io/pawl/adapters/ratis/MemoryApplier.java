@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis;
 
+import io.pawl.domain.ClusterVersion;
+import io.pawl.domain.Command;
 import io.pawl.domain.LogPosition;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.Result;
@@ -24,6 +26,7 @@ final class MemoryApplier implements Applier {
   private LogPosition synced = NOTHING;
 
   private int snapshotsRead;
+  private volatile ClusterVersion version = ClusterVersion.INITIAL;
 
   /** Blocks {@link #apply} while incomplete. */
   private volatile CompletableFuture<Boolean> gate = CompletableFuture.completedFuture(true);
@@ -44,6 +47,11 @@ final class MemoryApplier implements Applier {
   @Override
   public synchronized LogPosition applied() {
     return entries.isEmpty() ? NOTHING : entries.get(entries.size() - 1).position();
+  }
+
+  @Override
+  public ClusterVersion clusterVersion() {
+    return version;
   }
 
   /**
@@ -72,6 +80,11 @@ final class MemoryApplier implements Applier {
       throw new Fault(Sentinel.STORE_UNAVAILABLE, "The disk is full.");
     }
     entries.add(new Applied(position, numbers));
+    for (Proposal proposal : proposals) {
+      if (proposal.command() instanceof Command.Upgrade upgrade) {
+        version = version.max(upgrade.target());
+      }
+    }
     return numbers.stream().<Result>map(number -> new Result.Done(number, 0)).toList();
   }
 

@@ -7,6 +7,7 @@ import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import com.google.common.net.HostAndPort;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.domain.ClusterVersion;
 import io.pawl.domain.Command;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.RequestId;
@@ -111,7 +112,7 @@ final class TestCluster implements AutoCloseable {
    */
   boolean hasFailedToJoin(String name) {
     try {
-      outcome(log(awaitLeader()).join(member(name), true));
+      outcome(log(awaitLeader()).join(member(name), ClusterVersion.INITIAL, true));
       return false;
     } catch (Fault refusal) {
       return refusal.sentinel() == Sentinel.MEMBER_REMOVED;
@@ -120,7 +121,9 @@ final class TestCluster implements AutoCloseable {
 
   private boolean isMember(String name) {
     try {
-      return leader().map(leader -> outcome(log(leader).join(member(name), false))).isPresent();
+      return leader()
+          .map(leader -> outcome(log(leader).join(member(name), ClusterVersion.INITIAL, false)))
+          .isPresent();
     } catch (Fault notYet) {
       return false;
     }

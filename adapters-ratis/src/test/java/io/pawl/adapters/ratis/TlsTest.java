@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.net.HostAndPort;
+import io.pawl.domain.ClusterVersion;
 import io.pawl.domain.Result;
 import io.pawl.ports.Member;
 import java.io.IOException;
@@ -44,7 +45,12 @@ final class TlsTest {
       cluster.start("n1", pinned.context("n1", names));
       cluster.start("n2", pinned.context("stranger", names));
       cluster.awaitLeader();
-      assertThatThrownBy(() -> cluster.log("n1").join(cluster.member("n2"), false).join())
+      assertThatThrownBy(
+              () ->
+                  cluster
+                      .log("n1")
+                      .join(cluster.member("n2"), ClusterVersion.INITIAL, false)
+                      .join())
           .hasMessageContaining("MEMBERS_CHANGING");
       await(() -> cluster.hasFailedToJoin("n2"));
       assertThat(cluster.log("n1").members()).hasSize(1);

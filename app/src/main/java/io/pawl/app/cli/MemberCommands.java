@@ -20,6 +20,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -65,6 +66,8 @@ final class MemberCommands {
         @Nullable LogPosition last,
         @Nullable String engine,
         @Nullable String version,
+        @Nullable Integer supportedVersion,
+        @Nullable Integer clusterVersion,
         @Nullable String kek,
         @Nullable String kekId,
         @Nullable Long certificateDays,
@@ -85,6 +88,8 @@ final class MemberCommands {
             member.last().orElse(null),
             member.engine().orElse(null),
             member.version().orElse(null),
+            member.supportedVersion().orElse(null),
+            member.clusterVersion().orElse(null),
             member.kek().map(ClusterApi.KekInfo::kind).orElse(null),
             member.kek().map(kek -> Iterables.getFirst(kek.ids(), null)).orElse(null),
             member
@@ -92,6 +97,12 @@ final class MemberCommands {
                 .map(expiry -> Duration.between(Instant.now(), expiry).toDays())
                 .orElse(null),
             member.detail().or(member::waiting).filter(text -> !text.isEmpty()).orElse(null));
+      }
+
+      @Nullable String describeClusterVersion() {
+        return Objects.equals(clusterVersion, supportedVersion)
+            ? Objects.toString(clusterVersion, null)
+            : "%s (supports %s)".formatted(clusterVersion, supportedVersion);
       }
     }
 
@@ -127,8 +138,8 @@ final class MemberCommands {
       public String toString() {
         String table =
             TextTable.format(
-                "MEMBER, ID, HTTP, LISTEN, ROLE, TERM, APPLIED, COMMITTED, LAST, ENGINE, VERSION,"
-                    + " KEK",
+                "MEMBER, ID, HTTP, LISTEN, ROLE, TERM, APPLIED, COMMITTED, LAST, ENGINE, RELEASE,"
+                    + " CLUSTER VERSION, KEK",
                 members,
                 member ->
                     Arrays.asList(
@@ -143,6 +154,7 @@ final class MemberCommands {
                         member.last() == null ? null : member.last().toShortString(),
                         member.engine(),
                         member.version(),
+                        member.describeClusterVersion(),
                         member.kekId()));
         Map<String, List<String>> namesByDetail = new LinkedHashMap<>();
         for (Member member : members) {

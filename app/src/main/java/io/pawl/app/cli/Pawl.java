@@ -69,6 +69,7 @@ public final class Pawl extends PawlCommand {
           .put("audit", AuditCommand.class)
           .put("init", MemberCommands.Init.class)
           .put("members", MemberCommands.Members.class)
+          .put("upgrade", UpgradeCommand.class)
           .put("backup", BackupCommand.class)
           .put("import", ImportCommand.class)
           .put("snapshot", MemberCommands.Snapshot.class)

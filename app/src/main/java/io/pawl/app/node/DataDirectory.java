@@ -40,6 +40,7 @@ import org.slf4j.LoggerFactory;
  * ID/store-ENGINE/            the storage engine's files
  * ID/corrupt-store/           the previous store, while it is being rebuilt
  * pawl.internal/node          the current member, see {@link MemberIdentity}
+ * pawl.internal/version       the cluster version, see {@link VersionMarker}
  * pawl.internal/created/ID    a {@link CopyMarker} for each member directory that Pawl created
  * pawl.internal/scratch/      temporary files, while a marker is being created
  * pawl.internal/backup        a backup that is being uploaded or downloaded
@@ -64,14 +65,18 @@ final class DataDirectory implements AutoCloseable {
   private static final String CREATED = INTERNAL + "/created";
   private static final String NODE = INTERNAL + "/node";
   private static final String SCRATCH = INTERNAL + "/scratch";
+  private static final String VERSION = INTERNAL + "/version";
   private static final String BACKUP = INTERNAL + "/backup";
 
   private final NodeSettings settings;
   private final Path root;
   private final DirectoryLock lock;
+  private final VersionMarker version;
   private volatile Optional<MemberIdentity> identity = Optional.empty();
 
-  private DataDirectory(NodeSettings settings, Path root, DirectoryLock lock) {
+  private DataDirectory(
+      NodeSettings settings, Path root, VersionMarker version, DirectoryLock lock) {
+    this.version = version;
     this.settings = settings;
     this.root = root;
     this.lock = lock;
@@ -81,20 +86,22 @@ final class DataDirectory implements AutoCloseable {
    * Creates the directory if necessary, and locks it. Call this after all other startup checks, so
    * that a failed start leaves no directory behind.
    *
-   * @throws Fault {@code STORE_LOCKED}, {@code STATE_MISMATCH}, {@code SYMLINK_FOUND} or {@code
-   *     FILESYSTEM_UNSUPPORTED}
+   * @throws Fault {@code RELEASE_TOO_OLD}, {@code STORE_LOCKED}, {@code STATE_MISMATCH}, {@code
+   *     SYMLINK_FOUND} or {@code FILESYSTEM_UNSUPPORTED}
    */
   static DataDirectory open(NodeSettings settings) {
     Path root = settings.data();
     try {
-      FileSystemChecks.requireDurableRename(root.toAbsolutePath());
       FileSystemChecks.requireNoLinks(root.resolve(INTERNAL));
+      VersionMarker version = VersionMarker.open(root.resolve(VERSION));
+      FileSystemChecks.requireDurableRename(root.toAbsolutePath());
       DurableFile.createDirectories(root.resolve(CREATED));
       // Ratis names the files of a snapshot relative to its storage directory. The transfer fails
       // unless that path is absolute and normalized.
       Path real = root.toRealPath();
       DataDirectory opened =
-          new DataDirectory(settings, real, DirectoryLock.acquire(real.resolve(INTERNAL), "lock"));
+          new DataDirectory(
+              settings, real, version, DirectoryLock.acquire(real.resolve(INTERNAL), "lock"));
       try {
         opened.readIdentity();
         Files.deleteIfExists(opened.backup()); // No transfer survives a restart.
@@ -280,6 +287,10 @@ final class DataDirectory implements AutoCloseable {
 
   private Path store(String id, Engine engine) {
     return root.resolve(id).resolve("store-" + engine.name());
+  }
+
+  VersionMarker version() {
+    return version;
   }
 
   Path backup() {

@@ -4,6 +4,7 @@ package io.pawl.app.node;
 import com.google.common.base.Throwables;
 import io.pawl.app.client.ClusterApi;
 import io.pawl.app.service.keys.Keys;
+import io.pawl.domain.ClusterVersion;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.seal.Keystore;
@@ -49,7 +50,8 @@ record JoinClient(NodeResources node) {
    *
    * @param suspended restricts the choice to clusters that have everything it acknowledged: its
    *     own, or one that was recovered from a log at least as recent
-   * @throws Fault if this node cannot unwrap that cluster's keys, and would be a useless member
+   * @throws Fault if this release is too old for that cluster, or this node cannot unwrap its keys,
+   *     and would be a useless member
    */
   Optional<MemberStatus> chooseCluster(
       List<MemberStatus> peers, Optional<SuspendedMember> suspended) {
@@ -57,7 +59,7 @@ record JoinClient(NodeResources node) {
     return peers.stream()
         .filter(peer -> peer.leader().isPresent())
         .filter(peer -> self.map(it -> canReplace(peer, it)).orElse(true))
-        .filter(this::verifyKek)
+        .filter(this::verify)
         .findFirst();
   }
 
@@ -70,7 +72,8 @@ record JoinClient(NodeResources node) {
   }
 
   /** Returns false if the peer does not respond. */
-  private boolean verifyKek(MemberStatus peer) {
+  private boolean verify(MemberStatus peer) {
+    peer.versions().cluster().requireSupported("The cluster at " + peer.member().http());
     try (Keys keys = new Keys(node.kek(), new Keystore(peer.cluster()))) {
       node.peers().keyRing(peer.member().http()).join().ifPresent(keys::load);
       return true;
@@ -90,7 +93,12 @@ record JoinClient(NodeResources node) {
     Member self = replica.self();
     ClusterApi.JoinRequest request =
         new ClusterApi.JoinRequest(
-            identity.cluster(), self.id(), self.http(), self.address(), identity.accepted());
+            identity.cluster(),
+            self.id(),
+            self.http(),
+            self.address(),
+            identity.accepted(),
+            ClusterVersion.SUPPORTED.value());
     List<Member> members = new ArrayList<>();
     // The others may not know a leader's new address yet.
     replica.log().leader().ifPresent(it -> members.add(it.id().equals(self.id()) ? self : it));

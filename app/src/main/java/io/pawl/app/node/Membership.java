@@ -155,7 +155,7 @@ final class Membership implements AutoCloseable {
   private void onRefusal(Replica replica, MemberIdentity self, Fault refusal) {
     supervisor.setJoinProgress(String.valueOf(refusal.getMessage()));
     switch (refusal.sentinel()) {
-      case MEMBER_REMOVED, SLOT_TAKEN, NOT_PERMITTED -> throw refusal;
+      case MEMBER_REMOVED, RELEASE_TOO_OLD, SLOT_TAKEN, NOT_PERMITTED -> throw refusal;
       case NAME_IN_USE -> {
         if (++nameAttempts > MAX_NAME_ATTEMPTS) {
           throw refusal;

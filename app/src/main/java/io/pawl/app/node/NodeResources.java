@@ -9,6 +9,7 @@ import io.pawl.app.service.cluster.DiskReserve;
 import io.pawl.app.service.keys.KeyGenerator;
 import io.pawl.app.service.keys.Keys;
 import io.pawl.app.tls.Credentials;
+import io.pawl.domain.ClusterVersion;
 import io.pawl.ports.DiskSpace;
 import io.pawl.ports.Kek;
 import io.pawl.ports.Member;
@@ -72,6 +73,7 @@ record NodeResources(
       ReplicatedLog.Status log,
       Optional<String> leader,
       long revision,
+      ClusterVersion clusterVersion,
       Optional<String> notReadyReason) {
     return new MemberStatus(
         settings.self(member.id()),
@@ -80,7 +82,7 @@ record NodeResources(
         leader,
         revision,
         engine.name(),
-        Node.version(),
+        new MemberStatus.Versions(Node.version(), ClusterVersion.SUPPORTED, clusterVersion),
         kek.kind(),
         kek.all().stream().map(Kek::id).toList(),
         notReadyReason,

@@ -44,6 +44,7 @@ import io.pawl.app.service.cluster.InitService;
 import io.pawl.app.service.cluster.MembershipService;
 import io.pawl.app.service.cluster.SingleFlight;
 import io.pawl.app.service.cluster.StatusService;
+import io.pawl.app.service.cluster.UpgradeService;
 import io.pawl.app.service.keys.KeyService;
 import io.pawl.app.service.keys.Keys;
 import io.pawl.app.service.keys.RaftCipher;
@@ -152,7 +153,13 @@ final class Replica implements AutoCloseable {
     ring().ifPresent(keys::load);
     diskSpace = Suppliers.memoizeWithExpiration(node::diskSpace, DISK_CHECK_INTERVAL);
     disk = new DiskReserve(self.node(), diskSpace);
-    applier = new StoreApplier(identity.clusterId(), store, keys::find, diskSpace.get().floor());
+    applier =
+        new StoreApplier(
+            identity.clusterId(),
+            store,
+            keys::find,
+            diskSpace.get().floor(),
+            node.directory().version()::raiseTo);
     raftCipher = new RaftCipher(keys, this::ring, this::isRetired);
     boolean bootstraps = mayBootstrap();
     if (bootstraps && ring().isEmpty()) {
@@ -277,6 +284,7 @@ final class Replica implements AutoCloseable {
             environment.metrics()),
         new MembershipService(keys.keystore().cluster(), log),
         new CompactionService(cluster),
+        new UpgradeService(cluster),
         new BackupService(log, openSpool()));
   }
 
@@ -312,6 +320,7 @@ final class Replica implements AutoCloseable {
         progress,
         log.leader().map(Member::node),
         applier.revision(),
+        applier.clusterVersion(),
         keys.problem().map(Fault::getMessage).or(monitored::problem).or(() -> joining));
   }
 

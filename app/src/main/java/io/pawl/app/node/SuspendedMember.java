@@ -72,6 +72,7 @@ record SuspendedMember(
         new ReplicatedLog.Status(role, last.term(), 0, 0, last),
         Optional.empty(),
         0,
+        node.directory().version().get(),
         Optional.of(reason));
   }
 

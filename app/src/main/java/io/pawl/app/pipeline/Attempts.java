@@ -24,6 +24,8 @@ final class Attempts {
           Sentinel.NO_LEADER,
           Sentinel.OVERLOADED,
           Sentinel.DISK_SPACE_LOW,
+          Sentinel.MEMBERS_CHANGING,
+          Sentinel.UPGRADE_REQUIRED,
           Sentinel.AUTHORIZATION_STALE,
           Sentinel.KEY_REPLACED,
           Sentinel.REQUEST_FORGOTTEN);

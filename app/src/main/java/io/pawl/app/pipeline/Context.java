@@ -313,9 +313,8 @@ public final class Context {
   }
 
   private CompletableFuture<Result> submit(Proposal proposal) {
-    ReplicatedLog log = environment.log().orElseThrow();
     return inTurn(
-        queues.proposals(), Queues.weight(request, proposal), () -> log.propose(proposal));
+        queues.proposals(), Queues.weight(request, proposal), () -> environment.propose(proposal));
   }
 
   /** Whether the last authorization failed only because the token's uses are counted. */

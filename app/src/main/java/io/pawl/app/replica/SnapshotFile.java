@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.replica;
 
+import io.pawl.domain.ClusterVersion;
 import io.pawl.domain.LogPosition;
 import io.pawl.domain.OrderedBytes;
 import io.pawl.domain.State;
@@ -50,6 +51,7 @@ public final class SnapshotFile {
   private final Path file;
   private final SnapshotHeader header;
   private final StreamingCipher cipher;
+  private ClusterVersion clusterVersion = ClusterVersion.INITIAL;
 
   private SnapshotFile(Path file, SnapshotHeader header, StreamingCipher cipher) {
     this.file = file;
@@ -60,8 +62,8 @@ public final class SnapshotFile {
   /**
    * Authenticates a snapshot from its first byte to its last.
    *
-   * @throws Fault {@code SNAPSHOT_MALFORMED}, {@code SNAPSHOT_VERSION_UNKNOWN}, or {@code
-   *     KEK_MISMATCH} if the key in its header cannot be unwrapped
+   * @throws Fault {@code SNAPSHOT_MALFORMED}, {@code SNAPSHOT_VERSION_UNKNOWN}, {@code
+   *     RELEASE_TOO_OLD}, or {@code KEK_MISMATCH} if the key in its header cannot be unwrapped
    */
   public static SnapshotFile verify(Path file, KeySource keys) {
     SnapshotHeader header;
@@ -71,13 +73,23 @@ public final class SnapshotFile {
       throw failure(file, "read", e);
     }
     SnapshotFile snapshot = new SnapshotFile(file, header, header.cipher(file, keys));
-    snapshot.forEachRow((key, row) -> {});
+    snapshot.forEachRow(
+        (key, row) -> {
+          if (key.equals(State.CLUSTER_VERSION)) {
+            snapshot.clusterVersion = State.readClusterVersion(row);
+          }
+        });
+    snapshot.clusterVersion.requireSupported(file.toString());
     return snapshot;
   }
 
   /** The cluster that the snapshot belongs to. */
   public ClusterId cluster() {
     return header.cluster();
+  }
+
+  ClusterVersion clusterVersion() {
+    return clusterVersion;
   }
 
   /** The raft key that the snapshot is encrypted under. */

@@ -3,6 +3,7 @@ package io.pawl.app.replica;
 
 import static java.util.Objects.requireNonNull;
 
+import io.pawl.domain.ClusterVersion;
 import io.pawl.domain.Command;
 import io.pawl.domain.LogPosition;
 import io.pawl.domain.OrderedBytes;
@@ -26,6 +27,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Runs the {@link StateMachine} on this member's store. Nothing else writes to the store. */
@@ -37,6 +39,7 @@ public final class StoreApplier implements Applier {
   private final WriterRegistryStore store;
   private final KeySource snapshotKeys;
   private final long reservedBytes;
+  private final Consumer<ClusterVersion> beforeUpgrade;
   private final OrderedBytes readableState = new ConsistentView();
 
   /** Incremented before and after a snapshot is installed, so it is odd during an installation. */
@@ -45,6 +48,7 @@ public final class StoreApplier implements Applier {
   private final AtomicReference<CompletableFuture<Void>> nextCommit =
       new AtomicReference<>(new CompletableFuture<>());
   private volatile long revision;
+  private volatile ClusterVersion clusterVersion = ClusterVersion.INITIAL;
 
   /** A ring buffer of recent digests, indexed by log index. */
   private final AtomicReferenceArray<Digest> digests = new AtomicReferenceArray<>(DIGESTS);
@@ -52,20 +56,29 @@ public final class StoreApplier implements Applier {
   private record Digest(long index, long value) {}
 
   public StoreApplier(ClusterId cluster, WriterRegistryStore store, KeySource snapshotKeys) {
-    this(cluster, store, snapshotKeys, 0);
+    this(cluster, store, snapshotKeys, 0, version -> {});
   }
 
   /**
-   * Creates an applier whose snapshots leave disk space for the log.
+   * Creates the applier of a running member.
    *
-   * @param reservedBytes the disk space that must remain free, in bytes
+   * @param reservedBytes the disk space that snapshots must leave free for the log, in bytes
+   * @param beforeUpgrade receives each higher cluster version before the store does, and that of
+   *     the store itself
+   * @throws Fault {@code RELEASE_TOO_OLD}
    */
   public StoreApplier(
-      ClusterId cluster, WriterRegistryStore store, KeySource snapshotKeys, long reservedBytes) {
+      ClusterId cluster,
+      WriterRegistryStore store,
+      KeySource snapshotKeys,
+      long reservedBytes,
+      Consumer<ClusterVersion> beforeUpgrade) {
     this.cluster = cluster;
     this.store = store;
     this.snapshotKeys = snapshotKeys;
     this.reservedBytes = reservedBytes;
+    this.beforeUpgrade = beforeUpgrade;
+    adopt(new State(store).clusterVersion());
     publish(new State(store));
   }
 
@@ -107,12 +120,29 @@ public final class StoreApplier implements Applier {
   }
 
   @Override
+  public ClusterVersion clusterVersion() {
+    return clusterVersion;
+  }
+
+  /** A release that cannot follow an upgrade halts before it, and leaves the store unchanged. */
+  private void adopt(ClusterVersion version) {
+    version.requireSupported("The cluster");
+    if (version.isAfter(clusterVersion)) {
+      beforeUpgrade.accept(version);
+      clusterVersion = version;
+    }
+  }
+
+  @Override
   public List<Result> apply(LogPosition position, List<Proposal> proposals) {
     State state = new State(store);
     if (!position.isAfter(state.applied())) {
       return List.of();
     }
     List<Result> results = StateMachine.apply(state, position, proposals);
+    if (state.pendingWrites().containsKey(State.CLUSTER_VERSION)) {
+      adopt(state.clusterVersion());
+    }
     store.commit(state.pendingWrites());
     publish(state);
     return results;
@@ -171,6 +201,7 @@ public final class StoreApplier implements Applier {
    * written last. A crash in between therefore leaves a store that counts as empty.
    */
   private void install(SnapshotFile snapshot) {
+    adopt(snapshot.clusterVersion());
     // It is odd already if the previous installation failed.
     installations.updateAndGet(count -> count | 1);
     BatchWriter install = new BatchWriter(store);

@@ -12,6 +12,7 @@ import io.pawl.app.service.cluster.BackupService;
 import io.pawl.app.service.cluster.CompactionService;
 import io.pawl.app.service.cluster.MembershipService;
 import io.pawl.app.service.cluster.StatusService;
+import io.pawl.app.service.cluster.UpgradeService;
 import io.pawl.app.service.keys.KeyService;
 import io.pawl.app.service.keys.RetirementService;
 import io.pawl.app.service.keys.WriterService;
@@ -41,4 +42,5 @@ public record Services(
     StatusService status,
     MembershipService membership,
     CompactionService compaction,
+    UpgradeService upgrades,
     BackupService backups) {}

@@ -8,6 +8,7 @@ import io.pawl.adapters.ratis.RelayProtocol.RelayRequest;
 import io.pawl.app.fuzz.Errors;
 import io.pawl.app.fuzz.FuzzTarget;
 import io.pawl.app.fuzz.Samples;
+import io.pawl.domain.ClusterVersion;
 import io.pawl.domain.Result;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
@@ -24,7 +25,8 @@ import java.util.function.Function;
 public final class RelayTarget implements FuzzTarget {
   @Override
   public List<Bytes> seeds() {
-    Bytes join = new Join(new Member("n2-2", "n2:7001", "n2:8001"), true).encode();
+    Bytes join =
+        new Join(new Member("n2-2", "n2:7001", "n2:8001"), ClusterVersion.INITIAL, true).encode();
     Bytes results = RelayProtocol.encode(Samples.apply(new InMemoryStore(), Samples.LOG));
     return List.of(
         new RelayRequest(Samples.CLUSTER, "n1-1", "n2-2", join).encode(),

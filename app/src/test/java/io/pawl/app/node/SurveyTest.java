@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.common.base.Splitter;
+import io.pawl.domain.ClusterVersion;
 import io.pawl.domain.LogPosition;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
@@ -119,7 +120,7 @@ final class SurveyTest {
             state.equals("following") ? Optional.of("n2") : Optional.empty(),
             1,
             "engine",
-            "version",
+            new MemberStatus.Versions("", ClusterVersion.INITIAL, ClusterVersion.INITIAL),
             "file",
             List.of(),
             state.equals("keyless") ? Optional.of("No KEK.") : Optional.empty(),

@@ -9,13 +9,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.pawl.app.serve.TestDirectories;
+import io.pawl.domain.ClusterVersion;
 import io.pawl.domain.Command;
 import io.pawl.domain.Command.Write;
 import io.pawl.domain.LogPosition;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.RequestId;
 import io.pawl.domain.State;
+import io.pawl.domain.StateMachine;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
@@ -110,6 +113,50 @@ final class StoreApplierTest {
   }
 
   @Test
+  void an_upgrade_beyond_this_release_is_not_applied() {
+    Map<Bytes, Bytes> before = rows(store);
+
+    assertTooOld(() -> applier.apply(new LogPosition(1, 2), List.of(unsupportedUpgrade())));
+
+    assertThat(rows(store)).isEqualTo(before);
+    assertThat(applier.clusterVersion()).isEqualTo(ClusterVersion.INITIAL);
+  }
+
+  @Test
+  void a_store_snapshot_or_backup_of_a_later_cluster_version_is_refused_and_changes_nothing() {
+    StoreApplier writer = applier(source);
+    State upgraded = new State(source);
+    var unused = StateMachine.apply(upgraded, new LogPosition(1, 3), List.of(unsupportedUpgrade()));
+    source.commit(upgraded.pendingWrites());
+    writer.writeSnapshot(snapshot);
+    Map<Bytes, Bytes> before = rows(store);
+
+    assertTooOld(() -> applier(source));
+    assertTooOld(() -> applier.verifySnapshot(snapshot));
+    assertTooOld(() -> applier.readSnapshot(snapshot));
+    assertTooOld(
+        () ->
+            applier.restore(
+                snapshot,
+                true,
+                () -> {
+                  throw new AssertionError("No keys are needed.");
+                }));
+
+    assertThat(rows(store)).isEqualTo(before);
+  }
+
+  private static Proposal unsupportedUpgrade() {
+    ClusterVersion next = new ClusterVersion(ClusterVersion.SUPPORTED.value() + 1);
+    return new Proposal(new RequestId(0, 1, 0), new Command.Upgrade(next, List.of()));
+  }
+
+  private static void assertTooOld(Runnable action) {
+    assertThat(catchThrowableOfType(Fault.class, action::run).sentinel())
+        .isEqualTo(Sentinel.RELEASE_TOO_OLD);
+  }
+
+  @Test
   void digests_match_only_while_members_apply_the_same_entries() {
     StoreApplier other = applier(new InMemoryStore());
     apply(other, 1);
@@ -126,7 +173,8 @@ final class StoreApplierTest {
 
   @Test
   void a_snapshot_does_not_use_the_disk_space_reserved_for_the_log() {
-    StoreApplier reserving = new StoreApplier(CLUSTER, source, KEK::unwrap, Long.MAX_VALUE);
+    StoreApplier reserving =
+        new StoreApplier(CLUSTER, source, KEK::unwrap, Long.MAX_VALUE, version -> {});
 
     assertThatThrownBy(() -> reserving.writeSnapshot(directory.resolve("again")))
         .hasRootCauseMessage("The disk is nearly full.");

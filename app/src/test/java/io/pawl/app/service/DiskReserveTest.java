@@ -8,6 +8,7 @@ import io.pawl.app.pipeline.Operation;
 import io.pawl.app.service.cluster.ClusterView.Report;
 import io.pawl.app.service.cluster.DiskReserve;
 import io.pawl.app.service.values.Edit;
+import io.pawl.domain.ClusterVersion;
 import io.pawl.domain.Command;
 import io.pawl.domain.Guard;
 import io.pawl.domain.LogPosition;
@@ -205,7 +206,7 @@ final class DiskReserveTest {
                 Optional.empty(),
                 1,
                 "",
-                "",
+                new MemberStatus.Versions("", ClusterVersion.INITIAL, ClusterVersion.INITIAL),
                 "",
                 List.of(),
                 Optional.empty(),

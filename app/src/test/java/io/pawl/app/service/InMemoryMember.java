@@ -31,6 +31,7 @@ import io.pawl.app.service.cluster.CompactionService;
 import io.pawl.app.service.cluster.MembershipService;
 import io.pawl.app.service.cluster.SingleFlight;
 import io.pawl.app.service.cluster.StatusService;
+import io.pawl.app.service.cluster.UpgradeService;
 import io.pawl.app.service.keys.KeyGenerator;
 import io.pawl.app.service.keys.KeyService;
 import io.pawl.app.service.keys.Keys;
@@ -47,6 +48,7 @@ import io.pawl.app.service.values.ValuePath;
 import io.pawl.app.service.values.ValuePrefix;
 import io.pawl.app.service.values.ValueReads;
 import io.pawl.app.service.values.ValueWrites;
+import io.pawl.domain.ClusterVersion;
 import io.pawl.domain.Command;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.Result;
@@ -157,7 +159,7 @@ public final class InMemoryMember {
         log.leader().map(Member::node),
         applier.revision(),
         "memory",
-        "test",
+        new MemberStatus.Versions("test", ClusterVersion.SUPPORTED, applier.clusterVersion()),
         "memory",
         List.of(),
         Optional.empty(),
@@ -197,6 +199,7 @@ public final class InMemoryMember {
             new NoMetrics()),
         new MembershipService(CLUSTER, log),
         new CompactionService(cluster),
+        new UpgradeService(cluster),
         new BackupService(log, backups));
   }
 

@@ -9,6 +9,7 @@ import io.pawl.app.pipeline.Operation;
 import io.pawl.app.pipeline.Outcome;
 import io.pawl.app.pipeline.Request;
 import io.pawl.app.replica.StoreApplier;
+import io.pawl.domain.ClusterVersion;
 import io.pawl.domain.Command;
 import io.pawl.domain.LogPosition;
 import io.pawl.domain.Proposal;
@@ -130,7 +131,7 @@ public final class ScriptedFollower implements ReplicatedLog {
   }
 
   @Override
-  public CompletableFuture<Long> join(Member node, boolean wasMember) {
+  public CompletableFuture<Long> join(Member node, ClusterVersion supported, boolean wasMember) {
     throw new UnsupportedOperationException();
   }
 

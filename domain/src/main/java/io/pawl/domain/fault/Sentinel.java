@@ -297,6 +297,18 @@ public enum Sentinel {
       ExitClass.NO_QUORUM,
       "This member has stopped serving, because its data is damaged or is a copy.",
       "Send requests to another member. `pawl members` shows the state of each."),
+  RELEASE_TOO_OLD(
+      ExitClass.REFUSED,
+      "This release of Pawl is too old for the cluster version.",
+      "Install a release that supports that cluster version. It cannot be lowered."),
+  UPGRADE_BLOCKED(
+      ExitClass.REFUSED,
+      "Not every member is known to support the new cluster version, so it was not raised.",
+      "Upgrade, start or remove those members, then run `pawl upgrade` again."),
+  UPGRADE_REQUIRED(
+      ExitClass.REFUSED,
+      "The feature is newer than the cluster version.",
+      "Install the new release on every member, then run `pawl upgrade`."),
   MEMBER_LOST_DATA(
       ExitClass.HALTED,
       "This member's log lacks entries that it has acknowledged.",

@@ -2,6 +2,7 @@
 package io.pawl.domain.arbitrary;
 
 import com.google.common.collect.ImmutableSortedMap;
+import io.pawl.domain.ClusterVersion;
 import io.pawl.domain.Command;
 import io.pawl.domain.Command.Bootstrap;
 import io.pawl.domain.Command.Register;
@@ -137,6 +138,12 @@ public class DomainArbitraries extends DomainContextBase {
         Tuple.of(1, wrappedKeys().map(key -> new Command.Retire(key.id()))),
         Tuple.of(
             1, Arbitraries.of(0L, 3_600_000L, Long.MAX_VALUE).map(Command.ScheduleRotation::new)),
+        Tuple.of(
+            1,
+            Combinators.combine(
+                    Arbitraries.integers().between(1, 0xffff).map(ClusterVersion::new),
+                    Arbitraries.of("n1-1", "n2-2").list().ofMaxSize(3))
+                .as(Command.Upgrade::new)),
         Tuple.of(
             1,
             wrappedKeys()

@@ -46,6 +46,7 @@ final class Model {
   private final Map<RequestId, Result> results = new HashMap<>();
   private long revision;
   private long rulesVersion;
+  private int clusterVersion = 1;
 
   long revision() {
     return revision;
@@ -138,6 +139,8 @@ final class Model {
       keys.rotate(rotate, next);
     } else if (command instanceof Command.ScheduleRotation schedule) {
       keys.schedule(schedule.period());
+    } else if (command instanceof Command.Upgrade upgrade) {
+      clusterVersion = Math.max(clusterVersion, upgrade.target().value());
     } else if (command instanceof Command.Retire retire) {
       keys.retire(
           retire.key(),
@@ -196,6 +199,7 @@ final class Model {
   void verify(OrderedBytes rows) {
     State state = new State(rows);
     assertThat(state.revision()).as("revision").isEqualTo(revision);
+    assertThat(state.clusterVersion().value()).isEqualTo(clusterVersion);
     assertThat(state.rulesVersion()).as("rules version").isEqualTo(rulesVersion);
     keys.verify(rows);
     transit.verify(rows);

@@ -5,6 +5,7 @@ import static net.jqwik.api.Arbitraries.frequency;
 import static net.jqwik.api.Arbitraries.frequencyOf;
 import static net.jqwik.api.Combinators.combine;
 
+import io.pawl.domain.ClusterVersion;
 import io.pawl.domain.Command;
 import io.pawl.domain.Guard;
 import io.pawl.domain.Proposal;
@@ -81,7 +82,13 @@ final class Proposals {
             Tuple.of(1, KeyCommands.schedules()),
             Tuple.of(3, KeyCommands.retirements()),
             Tuple.of(1, KeyCommands.bootstraps()),
-            Tuple.of(1, Arbitraries.just(Template.constant(new Command.Noop()))));
+            // A real store would refuse any version that this release does not support.
+            Tuple.of(
+                1,
+                Arbitraries.of(
+                        new Command.Noop(),
+                        new Command.Upgrade(ClusterVersion.SUPPORTED, List.of("n1-1")))
+                    .map(Template::constant)));
     // Most commands need keys, so bootstraps are frequent until one has succeeded.
     return combine(commands, KeyCommands.bootstraps(), Arbitraries.of(false, true))
         .as(

@@ -1,6 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports.contract;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import com.google.common.collect.Lists;
+import io.pawl.domain.ClusterVersion;
+import io.pawl.domain.Command;
 import io.pawl.domain.LogPosition;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.Result;
@@ -11,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 
@@ -32,6 +38,7 @@ public final class InMemoryCluster {
   private final List<Appended> uncommitted = new ArrayList<>();
 
   private Optional<InMemoryLog> leader = Optional.empty();
+  private ClusterVersion version = ClusterVersion.INITIAL;
   private long term;
 
   /** A proposal in the log. The leader that appended it completes the result on applying it. */
@@ -91,6 +98,12 @@ public final class InMemoryCluster {
   }
 
   CompletableFuture<Result> append(Proposal proposal) {
+    if (proposal.command() instanceof Command.Upgrade upgrade) {
+      if (!Set.copyOf(upgrade.members()).equals(Set.copyOf(Lists.transform(members, Member::id)))) {
+        return completedFuture(new Result.Refused(Sentinel.MEMBERS_CHANGING, ""));
+      }
+      version = version.max(upgrade.target());
+    }
     Appended appended = new Appended(proposal, leader.orElseThrow(), new CompletableFuture<>());
     uncommitted.add(appended);
     within(MAX_REPLICATION_TIME, this::commit);
@@ -106,10 +119,13 @@ public final class InMemoryCluster {
     }
   }
 
-  Result join(Member node, boolean wasMember) {
+  Result join(Member node, ClusterVersion supported, boolean wasMember) {
     if (!members.contains(node)) {
       if (wasMember) {
         return new Result.Refused(Sentinel.MEMBER_REMOVED, node.id());
+      }
+      if (version.isAfter(supported)) {
+        return new Result.Refused(Sentinel.RELEASE_TOO_OLD, node.id());
       }
       members.add(node);
       checkLeader();

@@ -3,6 +3,7 @@ package io.pawl.ports.contract;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.pawl.domain.ClusterVersion;
 import io.pawl.domain.LogPosition;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.Result;
@@ -95,8 +96,9 @@ public final class InMemoryLog implements ReplicatedLog {
   }
 
   @Override
-  public CompletableFuture<Long> join(Member node, boolean wasMember) {
-    return changeMembers(() -> cluster.join(node, wasMember)).thenApply(Result.Done::revision);
+  public CompletableFuture<Long> join(Member node, ClusterVersion supported, boolean wasMember) {
+    return changeMembers(() -> cluster.join(node, supported, wasMember))
+        .thenApply(Result.Done::revision);
   }
 
   @Override

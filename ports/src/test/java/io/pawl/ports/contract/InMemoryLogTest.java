@@ -4,6 +4,8 @@ package io.pawl.ports.contract;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.Maps;
+import io.pawl.domain.ClusterVersion;
+import io.pawl.domain.Command;
 import io.pawl.domain.LogPosition;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.Result;
@@ -92,6 +94,7 @@ final class InMemoryLogTest extends ReplicatedLogContract {
   private static final class Recorder implements Applier {
     private final List<Long> numbers = new ArrayList<>();
     private LogPosition applied = new LogPosition(0, 0);
+    private ClusterVersion version = ClusterVersion.INITIAL;
 
     @Override
     public LogPosition applied() {
@@ -99,8 +102,18 @@ final class InMemoryLogTest extends ReplicatedLogContract {
     }
 
     @Override
+    public ClusterVersion clusterVersion() {
+      return version;
+    }
+
+    @Override
     public List<Result> apply(LogPosition at, List<Proposal> proposals) {
       applied = at;
+      for (Proposal proposal : proposals) {
+        if (proposal.command() instanceof Command.Upgrade upgrade) {
+          version = version.max(upgrade.target());
+        }
+      }
       List<Long> batch = proposals.stream().map(proposal -> proposal.id().low()).toList();
       numbers.addAll(batch);
       return batch.stream().<Result>map(number -> new Result.Done(number, 0)).toList();

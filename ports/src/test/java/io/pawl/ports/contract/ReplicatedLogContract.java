@@ -3,6 +3,7 @@ package io.pawl.ports.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.domain.ClusterVersion;
 import io.pawl.domain.Command;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.RequestId;
@@ -27,7 +28,8 @@ import org.junit.jupiter.api.Test;
  * The contract of {@link ReplicatedLog}. The test class of an implementation extends this one.
  *
  * <p>Proposals are identified by a number, the low half of their id. The members' appliers must
- * record these numbers, and return {@code Done(number, 0)} for each.
+ * record these numbers, return {@code Done(number, 0)} for each, and report the target of the
+ * latest upgrade as their cluster version.
  */
 public abstract class ReplicatedLogContract {
   protected static final List<String> NAMES = List.of("n1", "n2", "n3");
@@ -178,7 +180,7 @@ public abstract class ReplicatedLogContract {
     ReplicatedLog relay = cluster.log(followers.get(0));
     assertThat(relay.members()).map(Member::node).isEqualTo(NAMES);
     Member removed = relay.members().get(NAMES.indexOf(followers.get(1)));
-    cluster.await(() -> refusalOf(relay.join(removed, true)).isEmpty());
+    cluster.await(() -> refusalOf(relay.join(removed, ClusterVersion.INITIAL, true)).isEmpty());
 
     cluster.await(() -> refusalOf(relay.remove(removed.id())).isEmpty());
 
@@ -186,7 +188,37 @@ public abstract class ReplicatedLogContract {
     assertThat(relay.members()).hasSize(2).doesNotContain(removed);
     assertThat(await(cluster.log(removed.node()).readBarrier())).isFalse();
     cluster.await(
-        () -> refusalOf(relay.join(removed, true)).equals(Optional.of(Sentinel.MEMBER_REMOVED)));
+        () ->
+            refusalOf(relay.join(removed, ClusterVersion.INITIAL, true))
+                .equals(Optional.of(Sentinel.MEMBER_REMOVED)));
+  }
+
+  @Test
+  void an_upgrade_must_name_every_member_and_keeps_older_nodes_out_under_any_leader() {
+    String leader = awaitLeader();
+    ReplicatedLog relay = cluster.log(othersThan(leader).get(0));
+    List<String> ids = relay.members().stream().map(Member::id).toList();
+    Member older = new Member("n4-0", "127.0.0.1:1", "http");
+    BooleanSupplier refusesOlder =
+        () ->
+            refusalOf(relay.join(older, ClusterVersion.INITIAL, false))
+                .equals(Optional.of(Sentinel.RELEASE_TOO_OLD));
+
+    cluster.await(
+        () ->
+            await(relay.propose(upgrade(1, ids.subList(0, 2)))) instanceof Result.Refused refused
+                && refused.sentinel() == Sentinel.MEMBERS_CHANGING);
+    cluster.await(() -> await(relay.propose(upgrade(2, ids))) instanceof Result.Done);
+
+    assertThat(linearizableRead(leader)).containsOnly(2L);
+    cluster.await(refusesOlder);
+    cluster.stop(leader);
+    cluster.await(refusesOlder);
+  }
+
+  private static Proposal upgrade(long number, List<String> members) {
+    return new Proposal(
+        new RequestId(0, 0, number), new Command.Upgrade(new ClusterVersion(2), members));
   }
 
   private void assertRefusesWithNoLeader(ReplicatedLog log, long number) {

@@ -52,6 +52,17 @@ public final class ClusterAdmin {
   }
 
   /**
+   * Raises the cluster version to the highest one that the members support. After that, they cannot
+   * be rolled back to an older release.
+   *
+   * @throws Fault {@code UPGRADE_BLOCKED}, which names the members that are unreachable or run an
+   *     older release
+   */
+  public ClusterApi.Upgraded upgrade() {
+    return pawl.read(ClusterApi.Upgraded.class, Call.of("POST", "/v1/cluster/upgrade"));
+  }
+
+  /**
    * Removes a member, which may be down. Returns once the member has been removed.
    *
    * @throws Fault {@code MEMBER_UNKNOWN} if no member has this name, or {@code MEMBERS_MISSING} if
@@ -90,9 +101,17 @@ public final class ClusterAdmin {
         KeyApi.RegisterResponse.class, Call.of("POST", Call.path(WRITERS, name), epoch));
   }
 
-  /** Initializes a new cluster, with the node at the first address as its only member. */
+  /**
+   * Initializes a new cluster, with the node at the first address as its only member, and raises it
+   * to the cluster version that the node supports.
+   */
   public ClusterApi.InitResponse init() {
-    return initialize("new");
+    ClusterApi.InitResponse response = initialize("new");
+    ClusterApi.Member first = status();
+    if (!first.clusterVersion().equals(first.supportedVersion())) {
+      var unused = upgrade();
+    }
+    return response;
   }
 
   /**

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.client;
 
+import io.pawl.domain.ClusterVersion;
 import io.pawl.domain.LogPosition;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.ports.DiskSpace;
@@ -16,6 +17,9 @@ public final class ClusterApi {
 
   /** The names of the members that have compacted their logs. */
   public record Compacted(List<String> members) {}
+
+  /** The cluster version after an upgrade, and whether this request raised it. */
+  public record Upgraded(int clusterVersion, boolean raised) {}
 
   /** The members, as each one sees itself. */
   public record MemberList(List<Member> members) {}
@@ -33,6 +37,9 @@ public final class ClusterApi {
    *     node is not a member yet. A suspended member is {@code copied}, {@code damaged} or {@code
    *     rejoining}
    * @param leader the name of the leader; an empty string if the member knows of none
+   * @param version the release of Pawl that it runs
+   * @param supportedVersion the highest cluster version that its release supports
+   * @param clusterVersion the cluster version that it has applied
    * @param waiting why the member is not ready; an empty string if it is
    */
   public record Member(
@@ -51,6 +58,8 @@ public final class ClusterApi {
       Optional<Long> revision,
       Optional<String> engine,
       Optional<String> version,
+      Optional<Integer> supportedVersion,
+      Optional<Integer> clusterVersion,
       Optional<KekInfo> kek,
       Optional<String> waiting,
       Optional<Instant> certificateExpiry,
@@ -74,7 +83,9 @@ public final class ClusterApi {
           Optional.of(status.log().last()),
           Optional.of(status.revision()),
           Optional.of(status.engine()),
-          Optional.of(status.version()),
+          Optional.of(status.versions().release()),
+          Optional.of(status.versions().supported().value()),
+          Optional.of(status.versions().cluster().value()),
           Optional.of(new KekInfo(status.kekKind(), status.kekIds())),
           Optional.of(status.notReadyReason().orElse("")),
           status.certificateExpiry(),
@@ -91,6 +102,8 @@ public final class ClusterApi {
           member.address(),
           "down",
           Optional.of("Unreachable."),
+          Optional.empty(),
+          Optional.empty(),
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
@@ -122,7 +135,10 @@ public final class ClusterApi {
           leader.filter(text -> !text.isEmpty()),
           revision.orElseThrow(),
           engine.orElseThrow(),
-          version.orElseThrow(),
+          new MemberStatus.Versions(
+              version.orElseThrow(),
+              new ClusterVersion(supportedVersion.orElseThrow()),
+              new ClusterVersion(clusterVersion.orElseThrow())),
           kek.orElseThrow().kind(),
           kek.orElseThrow().ids(),
           waiting.filter(text -> !text.isEmpty()),
@@ -143,9 +159,15 @@ public final class ClusterApi {
    * @param address the address of its client API
    * @param listen its address for Raft traffic
    * @param member whether the node has already been accepted as a member
+   * @param supportedVersion the highest cluster version that its release supports
    */
   public record JoinRequest(
-      String cluster, String id, String address, String listen, boolean member) {}
+      String cluster,
+      String id,
+      String address,
+      String listen,
+      boolean member,
+      int supportedVersion) {}
 
   /**
    * Confirms that the node is a member.

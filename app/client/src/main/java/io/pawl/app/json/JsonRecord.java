@@ -3,6 +3,7 @@ package io.pawl.app.json;
 
 import com.google.common.base.CaseFormat;
 import com.google.common.base.CharMatcher;
+import com.google.common.primitives.Primitives;
 import io.pawl.domain.wire.Bytes;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
@@ -132,7 +133,8 @@ final class JsonRecord {
       if (rawType.isInstance(json) || (rawType == boolean.class && json instanceof Boolean)) {
         return json;
       }
-      if (json instanceof Number number && (rawType == long.class || rawType == int.class)) {
+      if (json instanceof Number number
+          && (rawType == long.class || Primitives.unwrap(rawType) == int.class)) {
         BigDecimal exact = new BigDecimal(number.toString());
         return rawType == long.class ? (Object) exact.longValueExact() : exact.intValueExact();
       }

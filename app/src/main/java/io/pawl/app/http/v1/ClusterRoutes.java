@@ -15,6 +15,8 @@ import io.pawl.app.service.cluster.ClusterView;
 import io.pawl.app.service.cluster.CompactionService;
 import io.pawl.app.service.cluster.MembershipService;
 import io.pawl.app.service.cluster.StatusService;
+import io.pawl.app.service.cluster.UpgradeService;
+import io.pawl.domain.ClusterVersion;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Member;
 import java.util.List;
@@ -24,6 +26,7 @@ record ClusterRoutes(
     StatusService status,
     MembershipService membership,
     CompactionService compaction,
+    UpgradeService upgrades,
     BackupService backups) {
   private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";
 
@@ -48,6 +51,14 @@ record ClusterRoutes(
     routes.delete(
         "/v1/members/*", call -> membership.remove(memberId(call)).map(ClusterRoutes::revision));
 
+    routes.post(
+        "/v1/cluster/upgrade",
+        call ->
+            upgrades
+                .upgrade()
+                .map(
+                    it ->
+                        Response.json(new ClusterApi.Upgraded(it.version().value(), it.raised()))));
     routes.post("/v1/snapshot", call -> backups.snapshot().map(Response::json));
     routes.post(
         "/v1/compaction?member",
@@ -95,7 +106,11 @@ record ClusterRoutes(
   private Operation<Response> join(Call call) {
     ClusterApi.JoinRequest node = call.json(ClusterApi.JoinRequest.class);
     return membership
-        .join(new Member(node.id(), node.listen(), node.address()), node.cluster(), node.member())
+        .join(
+            new Member(node.id(), node.listen(), node.address()),
+            node.cluster(),
+            new ClusterVersion(node.supportedVersion()),
+            node.member())
         .map(acknowledged -> Response.json(new ClusterApi.JoinResponse(acknowledged)));
   }
 

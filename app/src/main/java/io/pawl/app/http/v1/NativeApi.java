@@ -23,7 +23,11 @@ public final class NativeApi {
     new KeyRoutes(services.keys(), services.retirement(), services.writers()).addTo(routes);
     new AccessRoutes(services.tokens(), services.access()).addTo(routes);
     new ClusterRoutes(
-            services.status(), services.membership(), services.compaction(), services.backups())
+            services.status(),
+            services.membership(),
+            services.compaction(),
+            services.upgrades(),
+            services.backups())
         .addTo(routes);
     new InitRoutes(init).addTo(routes);
     return routes;

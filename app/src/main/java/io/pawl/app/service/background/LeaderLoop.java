@@ -82,7 +82,7 @@ public final class LeaderLoop {
 
   private CompletableFuture<Result> propose(Command command) {
     long revision = new State(environment.state()).revision();
-    return log.propose(new Proposal(environment.entropy().requestId(revision), command));
+    return environment.propose(new Proposal(environment.entropy().requestId(revision), command));
   }
 
   private CompletableFuture<Void> postpone(Throwable failure) {

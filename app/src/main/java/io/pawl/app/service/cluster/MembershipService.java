@@ -4,6 +4,7 @@ package io.pawl.app.service.cluster;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import io.pawl.app.pipeline.Operation;
+import io.pawl.domain.ClusterVersion;
 import io.pawl.domain.access.Permission;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
@@ -21,7 +22,8 @@ public record MembershipService(ClusterId cluster, ReplicatedLog log) {
    * @param claimed the cluster that the node believes it belongs to
    * @return the last log entry that the node has acknowledged
    */
-  public Operation<Long> join(Member node, String claimed, boolean wasMember) {
+  public Operation<Long> join(
+      Member node, String claimed, ClusterVersion supported, boolean wasMember) {
     Operation<Long> step =
         Operation.localWrite(
                 "member.join",
@@ -32,7 +34,7 @@ public record MembershipService(ClusterId cluster, ReplicatedLog log) {
                         Sentinel.STATE_MISMATCH,
                         "%s belongs to cluster %s, not %s.".formatted(node.id(), claimed, cluster));
                   }
-                  return context.resume(log.join(node, wasMember));
+                  return context.resume(log.join(node, supported, wasMember));
                 })
             .withResources(node.id());
     return wasMember ? step.auditOnlyIfDenied() : step;

@@ -154,6 +154,13 @@ public record StatusService(
     gauges.add(gauge("raft_last_index", "The last entry in the log.", log.last().index()));
     gauges.add(gauge("raft_commit_index", "The last committed entry.", log.committed()));
     gauges.add(gauge("raft_applied_index", "The last applied entry.", log.applied()));
+    MemberStatus.Versions versions = health.status().versions();
+    gauges.add(gauge("cluster_version", "The cluster version.", versions.cluster().value()));
+    gauges.add(
+        gauge(
+            "supported_version",
+            "The highest cluster version of this release.",
+            versions.supported().value()));
     DiskSpace disk = health.status().disk();
     gauges.add(gauge("disk_free_bytes", "Free space for data.", disk.free()));
     gauges.add(gauge("disk_reserve_bytes", "Writes stop below this free space.", disk.reserve()));

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.cli;
+
+import io.pawl.app.cli.command.Console;
+import io.pawl.app.client.ClusterApi;
+import io.pawl.app.client.PawlClient;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+
+@Command(
+    description = {
+      "Raise the cluster version, once every member runs the new release.",
+      "This enables the new features. Afterwards, members cannot be rolled back."
+    },
+    footer = "pawl upgrade")
+final class UpgradeCommand extends ClusterCommand {
+  private record Upgraded(int clusterVersion, boolean raised) {
+    @Override
+    public String toString() {
+      return raised
+          ? "upgraded: cluster version " + clusterVersion
+          : "unchanged: cluster version %s is the highest that the running members support"
+              .formatted(clusterVersion);
+    }
+  }
+
+  @Override
+  protected Stream<Upgraded> run(PawlClient pawl, Console console) {
+    ClusterApi.Upgraded upgraded = pawl.cluster().upgrade();
+    return Stream.of(new Upgraded(upgraded.clusterVersion(), upgraded.raised()));
+  }
+}
