@@ -9,6 +9,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.DekId;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -74,6 +75,16 @@ public interface ReplicatedLog extends AutoCloseable {
    * removed, and until then fails as {@link #join} does.
    */
   CompletableFuture<Void> remove(String id);
+
+  /**
+   * Hands leadership to the most up-to-date of some members, which takes far less time than an
+   * election. Does nothing unless this member is the leader.
+   *
+   * @param candidates the ids of the other members that are able to lead
+   * @return completes within about a second, whether or not the transfer succeeded, and never
+   *     exceptionally
+   */
+  CompletableFuture<?> transferLeadership(Set<String> candidates);
 
   /** Returns this member's local status, without contacting other members. */
   Status status();

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -235,6 +236,10 @@ final class LocalLeader implements Leader {
   @Override
   public CompletableFuture<Void> remove(String id) {
     return CompletableFuture.runAsync(() -> changes.remove(id), Runnable::run);
+  }
+
+  CompletableFuture<?> transferLeadership(Set<String> candidates) {
+    return isReady() ? changes.transferTo(candidates) : CompletableFuture.completedFuture(null);
   }
 
   /** Blocks until the configuration has been committed again, or the attempt has failed. */

@@ -24,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -53,7 +54,11 @@ final class MembershipChanges {
   /** How long to wait for a quorum to respond before refusing a change. */
   private static final long QUORUM_TIMEOUT_MILLIS = 1_000;
 
-  private static final long TRANSFER_TIMEOUT_MILLIS = 3_000;
+  /**
+   * The leader refuses writes during a transfer, so it gives up before an election would be faster.
+   */
+  private static final long TRANSFER_TIMEOUT_MILLIS = 1_000;
+
   private static final long RENEWAL_TIMEOUT_SECONDS = 10;
 
   private final RaftServer server;
@@ -332,14 +337,25 @@ final class MembershipChanges {
    * caller retries.
    */
   private Fault transferLeadership(List<RaftPeer> others) {
-    RaftPeerId next =
-        others.stream()
-            .filter(this::isReachable)
-            .map(RaftPeer::getId)
-            .max(Comparator.comparing(confirmation::matchIndex))
-            .orElseThrow();
+    RaftPeerId next = successorAmong(others.stream()).orElseThrow();
     pending = startTransfer(next);
     return new Fault(Sentinel.NO_LEADER, "Leadership is being transferred to %s.".formatted(next));
+  }
+
+  /** Transfers leadership to the most up-to-date reachable candidate, if there is one. */
+  CompletableFuture<?> transferTo(Set<String> candidates) {
+    return successorAmong(
+            division.getRaftConf().getCurrentPeers().stream()
+                .filter(member -> candidates.contains(member.getId().toString())))
+        .<CompletableFuture<?>>map(next -> startTransfer(next).exceptionally(failure -> null))
+        .orElseGet(() -> CompletableFuture.completedFuture(null));
+  }
+
+  private Optional<RaftPeerId> successorAmong(Stream<RaftPeer> members) {
+    return members
+        .filter(this::isReachable)
+        .map(RaftPeer::getId)
+        .max(Comparator.comparing(confirmation::matchIndex));
   }
 
   /** Gives up the leadership without choosing a successor. */

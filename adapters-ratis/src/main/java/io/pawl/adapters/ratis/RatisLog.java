@@ -27,6 +27,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.apache.ratis.io.CorruptedFileException;
@@ -293,6 +294,11 @@ public final class RatisLog implements ReplicatedLog {
   @Override
   public CompletableFuture<Void> remove(String id) {
     return route().remove(id);
+  }
+
+  @Override
+  public CompletableFuture<?> transferLeadership(Set<String> candidates) {
+    return local.transferLeadership(candidates);
   }
 
   @Override

@@ -17,6 +17,7 @@ import io.pawl.app.node.NodeSettings.Security;
 import io.pawl.app.tls.TlsFiles;
 import io.pawl.domain.writer.NodeName;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -149,6 +150,14 @@ final class ServeCommand extends PawlCommand {
               + " Default: 5%% of the disk, but at least 512m and at most 4g.")
   private long reserve = Limits.DEFAULT.reserve();
 
+  @Option(
+      names = "--shutdown-delay",
+      converter = Delay.class,
+      paramLabel = "DURATION",
+      description =
+          "How long to keep serving after SIGTERM while /readyz fails, for load balancers. Default: 0s.")
+  private Duration shutdownDelay = Duration.ZERO;
+
   private record Listening(String node, String address, String http) {
     @Override
     public String toString() {
@@ -160,8 +169,9 @@ final class ServeCommand extends PawlCommand {
   @Override
   protected Stream<Listening> run(Console console) {
     NodeSettings settings = parseArgument(this::settings);
+    Node running = Node.start(settings, fault -> NodeCommands.halt(console, fault));
     NodeCommands.runUntilStopped(
-        Node.start(settings, fault -> NodeCommands.halt(console, fault)),
+        () -> running.stop(shutdownDelay),
         () ->
             print(
                 console,
@@ -211,6 +221,19 @@ final class ServeCommand extends PawlCommand {
         throw new TypeConversionException("'%s' is not a positive integer.".formatted(number));
       }
       return Long.valueOf(number);
+    }
+  }
+
+  /** Parses a duration that may be zero. */
+  static final class Delay implements ITypeConverter<Duration> {
+    @Override
+    public Duration convert(String text) {
+      try {
+        return text.equals("0s") ? Duration.ZERO : TimeArguments.parseDuration(text);
+      } catch (IllegalArgumentException e) {
+        throw new TypeConversionException(
+            "'%s' is not a duration. Examples: 0s, 5s.".formatted(text));
+      }
     }
   }
 }

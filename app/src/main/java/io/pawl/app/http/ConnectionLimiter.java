@@ -11,9 +11,10 @@ import io.pawl.app.pipeline.Account;
 import io.pawl.app.pipeline.MemoryBudget;
 import io.pawl.app.pipeline.MemoryBudget.Lease;
 import java.lang.management.ManagementFactory;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /**
  * Divides the heap between the open connections and their requests, and times connections out.
@@ -34,6 +35,8 @@ final class ConnectionLimiter {
   /** The input that any connection may hold: enough for a TLS handshake or a request head. */
   private static final long FREE_INPUT_BYTES = 8 << 10;
 
+  private static final Duration FOREVER = Duration.ofNanos(Long.MAX_VALUE);
+
   private final MemoryBudget requests;
 
   /**
@@ -45,21 +48,27 @@ final class ConnectionLimiter {
   private final FairSet<Account, Channel> anonymous;
   private final Set<Tracked> open = ConcurrentHashMap.newKeySet();
 
-  /** The phase of a connection, and its timeout in seconds. */
+  private volatile boolean keepsAlive = true;
+
+  /** The phase of a connection, its timeout, and its timeout during a shutdown. */
   enum Phase {
-    /** Between requests. */
-    IDLE(300),
+    /** Between requests. During a shutdown, a busy client's next request may be on its way. */
+    IDLE(Duration.ofMinutes(5), Duration.ofMillis(50)),
     /** Reading a request, or waiting for the first one. */
-    READING(30),
+    READING(Duration.ofSeconds(30), Duration.ofSeconds(5)),
     /** Processing a request, for which the pipeline enforces a deadline. */
-    PROCESSING(Long.MAX_VALUE),
+    PROCESSING(FOREVER, FOREVER),
+    /** Waiting for the next chunk of a stream, which the client can resume on another member. */
+    STREAMING(FOREVER, Duration.ZERO),
     /** Waiting for the client to read the response. */
-    WRITING(30);
+    WRITING(Duration.ofSeconds(30), Duration.ofSeconds(5));
 
-    private final long timeoutNanos;
+    private final Duration timeout;
+    private final Duration drainTimeout;
 
-    Phase(long timeoutSeconds) {
-      this.timeoutNanos = TimeUnit.SECONDS.toNanos(timeoutSeconds);
+    Phase(Duration timeout, Duration drainTimeout) {
+      this.timeout = timeout;
+      this.drainTimeout = drainTimeout;
     }
   }
 
@@ -104,8 +113,26 @@ final class ConnectionLimiter {
 
   /** Closes the connections that have timed out as of this {@link System#nanoTime}. */
   void closeTimedOut(long now) {
+    closeOlderThan(phase -> phase.timeout, now);
+  }
+
+  /** Makes each connection's next response its last. */
+  void disableKeepAlive() {
+    keepsAlive = false;
+  }
+
+  /**
+   * Closes the connections that a shutdown need not wait for, and returns whether all are closed.
+   */
+  boolean drain(long now) {
+    closeOlderThan(phase -> phase.drainTimeout, now);
+    return open.isEmpty();
+  }
+
+  private void closeOlderThan(Function<Phase, Duration> timeout, long now) {
     open.stream()
-        .filter(each -> now - each.sinceNanos > each.phase.timeoutNanos)
+        // The phase is read first, so that an old phase's start cannot be paired with a new phase.
+        .filter(each -> timeout.apply(each.phase).toNanos() < now - each.sinceNanos)
         .forEach(each -> each.channel.close());
   }
 
@@ -157,6 +184,10 @@ final class ConnectionLimiter {
         join();
       }
       return requests.open(account);
+    }
+
+    boolean mayKeepAlive() {
+      return keepsAlive;
     }
 
     void decoded() {

@@ -184,6 +184,7 @@ final class Exchange {
       stream(response.chunks().get());
       return;
     }
+    keepsAlive &= connection.mayKeepAlive();
     // A client with a renewed certificate needs a new handshake to present it.
     keepsAlive &= caller.certificate().filter(Exchange::hasExpired).isEmpty();
     int backoffSeconds = response.backoffSeconds();
@@ -249,7 +250,7 @@ final class Exchange {
   private void stream(Supplier<CompletableFuture<Bytes>> chunks) {
     lease.release();
     if (channel.isOpen()) {
-      connection.enter(Phase.PROCESSING);
+      connection.enter(Phase.STREAMING);
       whenReady(chunks, chunk -> write(chunk).addListener(written -> stream(chunks)));
     }
   }

@@ -113,6 +113,10 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     return lease.bytes() > MAX_EVENT_LOOP_BYTES ? largeRequests : channel.eventLoop();
   }
 
+  boolean mayKeepAlive() {
+    return tracked.mayKeepAlive();
+  }
+
   void enter(Phase phase) {
     tracked.enter(phase);
   }

@@ -3,8 +3,10 @@ package io.pawl.app.http;
 
 import com.google.common.base.Suppliers;
 import com.google.common.net.InetAddresses;
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
@@ -30,6 +32,7 @@ import io.pawl.app.tls.Credentials;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -56,10 +59,19 @@ public final class HttpServer implements AutoCloseable {
    */
   private static final long TASK_QUANTUM_MILLIS = 10;
 
-  private final EventLoopGroup threads;
+  /** Matches the time for which the pipeline retries a request. */
+  private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(10);
 
-  private HttpServer(EventLoopGroup threads) {
+  private static final Duration DRAIN_POLL_INTERVAL = Duration.ofMillis(10);
+
+  private final EventLoopGroup threads;
+  private final Channel listener;
+  private final ConnectionLimiter connections;
+
+  private HttpServer(EventLoopGroup threads, Channel listener, ConnectionLimiter connections) {
     this.threads = threads;
+    this.listener = listener;
+    this.connections = connections;
   }
 
   /**
@@ -112,8 +124,8 @@ public final class HttpServer implements AutoCloseable {
                     .maxMessagesPerRead(READS_PER_TURN))
             .childHandler(pipeline(tls, handshakes, largeRequests, connections, router));
     try {
-      server.bind(address).syncUninterruptibly();
-      return new HttpServer(threads);
+      return new HttpServer(
+          threads, server.bind(address).syncUninterruptibly().channel(), connections);
     } catch (Exception e) {
       // Netty rethrows the checked exception from bind without declaring it.
       threads.shutdownGracefully(0, 1, TimeUnit.SECONDS);
@@ -173,8 +185,20 @@ public final class HttpServer implements AutoCloseable {
     };
   }
 
+  /** Closes each connection after its next response, so that its client connects anew. */
+  public void disableKeepAlive() {
+    connections.disableKeepAlive();
+  }
+
+  /** Stops listening, and gives the requests in progress up to ten seconds to finish. */
   @Override
   public void close() {
+    disableKeepAlive();
+    listener.close().syncUninterruptibly();
+    long deadline = System.nanoTime() + DRAIN_TIMEOUT.toNanos();
+    while (!connections.drain(System.nanoTime()) && System.nanoTime() - deadline < 0) {
+      Uninterruptibles.sleepUninterruptibly(DRAIN_POLL_INTERVAL);
+    }
     threads.shutdownGracefully(0, 5, TimeUnit.SECONDS).syncUninterruptibly();
   }
 }

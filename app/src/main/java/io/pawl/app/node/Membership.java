@@ -67,6 +67,11 @@ final class Membership implements AutoCloseable {
     supervisor.open();
   }
 
+  /** Transfers leadership, if this member has it. */
+  void handOver() {
+    supervisor.replica().ifPresent(Replica::handOver);
+  }
+
   /** Starts polling. The node must accept HTTP requests by now. */
   void start() {
     thread.start();

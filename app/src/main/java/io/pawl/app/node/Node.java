@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.node;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.app.http.HttpServer;
 import io.pawl.app.infra.FileAuditLog;
 import io.pawl.app.infra.HttpPeers;
@@ -31,6 +32,9 @@ public final class Node implements AutoCloseable {
 
   private final NodeSettings settings;
   private final ResourceStack closeables = new ResourceStack();
+
+  private volatile Optional<String> shutdownNotice = Optional.empty();
+  private volatile Duration shutdownDelay = Duration.ZERO;
 
   private Node(NodeSettings settings) {
     this.settings = settings;
@@ -87,7 +91,15 @@ public final class Node implements AutoCloseable {
     HttpPeers peers = new HttpPeers(memberCredentials == null ? null : memberCredentials.context());
     NodeResources resources =
         new NodeResources(
-            settings, directory, engine, kek, memberCredentials, peers, scheduler, environment);
+            settings,
+            directory,
+            engine,
+            kek,
+            memberCredentials,
+            peers,
+            scheduler,
+            environment,
+            () -> shutdownNotice);
     Membership membership = closeables.add(new Membership(resources, halt));
     membership.open();
     HttpServer.Tls tls = null;
@@ -95,8 +107,20 @@ public final class Node implements AutoCloseable {
       TlsFiles serverFiles = files.withAuthorities(files.authorities().get(0), ca);
       tls = new HttpServer.Tls(Credentials.of(serverFiles).context(), memberCredentials);
     }
-    closeables.add(HttpServer.start(settings.http().socket(), tls, membership::router));
+    HttpServer server =
+        closeables.add(HttpServer.start(settings.http().socket(), tls, membership::router));
     membership.start();
+    closeables.add(() -> withdraw(server, membership));
+  }
+
+  /**
+   * Steers clients and leadership away from this node, which keeps serving meanwhile (ADR 0066).
+   */
+  private void withdraw(HttpServer server, Membership membership) {
+    shutdownNotice = Optional.of("This member is shutting down.");
+    membership.handOver();
+    server.disableKeepAlive();
+    Uninterruptibles.sleepUninterruptibly(shutdownDelay);
   }
 
   private AuditLog openAuditLog(SystemScheduler scheduler) {
@@ -134,9 +158,21 @@ public final class Node implements AutoCloseable {
         .orElse("development");
   }
 
-  /** Stops the node. If it was the leader, the remaining members elect a new one. */
+  /**
+   * Stops the node gracefully. It fails its readiness probe, transfers leadership, and finishes the
+   * requests that it has accepted.
+   *
+   * @param delay how long to keep accepting connections, so that load balancers can notice the
+   *     probe
+   */
+  public void stop(Duration delay) {
+    shutdownDelay = delay;
+    closeables.close();
+  }
+
+  /** {@linkplain #stop Stops} the node without a delay. */
   @Override
   public void close() {
-    closeables.close();
+    stop(Duration.ZERO);
   }
 }

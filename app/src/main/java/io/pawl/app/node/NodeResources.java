@@ -22,6 +22,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param memberCredentials this node's certificate, trusting only the members' CA; null without TLS
  * @param environment the pipeline's environment, with no log and an empty state
+ * @param shutdownNotice present once the node is shutting down, and so must neither be ready nor
+ *     lead
  */
 record NodeResources(
     NodeSettings settings,
@@ -38,7 +41,8 @@ record NodeResources(
     @Nullable Credentials memberCredentials,
     HttpPeers peers,
     SystemScheduler scheduler,
-    Environment environment) {
+    Environment environment,
+    Supplier<Optional<String>> shutdownNotice) {
 
   /** Opens a member's store, whose rows are authenticated. */
   WriterRegistryStore openStore(MemberIdentity member) {
@@ -85,7 +89,7 @@ record NodeResources(
         new MemberStatus.Versions(Node.version(), ClusterVersion.SUPPORTED, clusterVersion),
         kek.kind(),
         kek.all().stream().map(Kek::id).toList(),
-        notReadyReason,
+        shutdownNotice.get().or(() -> notReadyReason),
         Optional.ofNullable(memberCredentials).map(Credentials::expiry),
         diskSpace(),
         member.origin());

@@ -213,7 +213,7 @@ final class Replica implements AutoCloseable {
 
   private Optional<String> notReadyReason() {
     return raftCipher.canLead()
-        ? keys.problem().map(Fault::getMessage)
+        ? node.shutdownNotice().get().or(() -> keys.problem().map(Fault::getMessage))
         : Optional.of("It has no raft key yet.");
   }
 
@@ -380,6 +380,11 @@ final class Replica implements AutoCloseable {
 
   ReplicatedLog log() {
     return log;
+  }
+
+  /** Blocks until another member has taken over as the leader, or none can. */
+  void handOver() {
+    var unused = cluster.handOver().join();
   }
 
   /** Returns a fault if this member's state has diverged from that of the others. */

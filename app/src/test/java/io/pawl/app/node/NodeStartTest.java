@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.common.hash.HashCode;
-import com.google.common.hash.Hashing;
-import com.google.common.io.MoreFiles;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.serve.TestDirectories;
 import io.pawl.app.serve.TestNode;
@@ -21,7 +19,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -66,16 +63,6 @@ final class NodeStartTest {
     assertThat(node.http().get("/v1/values/a").statusCode()).isEqualTo(503);
   }
 
-  private Map<Path, HashCode> files(Path root) throws IOException {
-    Map<Path, HashCode> hashes = new TreeMap<>();
-    for (Path file : TestDirectories.listRecursively(root)) {
-      if (Files.isRegularFile(file)) {
-        hashes.put(file, MoreFiles.asByteSource(file).hash(Hashing.sha256()));
-      }
-    }
-    return hashes;
-  }
-
   @Test
   void a_node_recovers_from_a_crash() throws IOException {
     node.engine = "mvstore";
@@ -110,9 +97,9 @@ final class NodeStartTest {
 
     TestDirectories.copy(directory.resolve("damaged"), node.memberDirectory());
     TestDirectories.delete(node.memberDirectory().resolve("log"));
-    Map<Path, HashCode> before = files(store);
+    Map<Path, HashCode> before = TestDirectories.hashes(store);
     assertSuspended("The Raft log is corrupt.");
-    assertThat(files(store)).isEqualTo(before);
+    assertThat(TestDirectories.hashes(store)).isEqualTo(before);
   }
 
   @Test
@@ -129,11 +116,11 @@ final class NodeStartTest {
         TestDirectories.corrupt(file);
       }
     }
-    Map<Path, HashCode> before = files(store);
+    Map<Path, HashCode> before = TestDirectories.hashes(store);
 
     assertSuspended(Sentinel.SNAPSHOT_MALFORMED.description());
 
-    assertThat(files(store.resolveSibling("corrupt-store")).values())
+    assertThat(TestDirectories.hashes(store.resolveSibling("corrupt-store")).values())
         .containsExactlyElementsOf(before.values());
   }
 
@@ -201,7 +188,7 @@ final class NodeStartTest {
     put("a");
     String key = node.http().get("/v1/keys").body().replaceAll("(?s).*?\"id\":(\\d+).*", "$1");
     node.stop();
-    Map<Path, HashCode> before = files(node.memberDirectory().resolve("log"));
+    Map<Path, HashCode> before = TestDirectories.hashes(node.memberDirectory().resolve("log"));
     Path originalKek = node.kek;
 
     node.kek = TestNode.newKek(directory.resolve("other"));
@@ -210,7 +197,7 @@ final class NodeStartTest {
 
     assertThat(startFailure.sentinel()).isEqualTo(Sentinel.KEK_MISMATCH);
     assertThat(startFailure.detail()).contains(key);
-    assertThat(files(node.memberDirectory().resolve("log"))).isEqualTo(before);
+    assertThat(TestDirectories.hashes(node.memberDirectory().resolve("log"))).isEqualTo(before);
     node.start();
     assertValue("a");
   }

@@ -27,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -234,15 +235,24 @@ public final class TestCluster implements AutoCloseable {
 
   /** Returns a client that tries the given member first and retries for up to a minute. */
   public PawlClient client(int first) {
-    String urls =
-        IntStream.range(0, size())
-            .mapToObj(i -> member((first + i) % size()).url())
-            .collect(joining(","));
+    String urls = urls(first);
     return PawlClient.connect(
         Optional.ofNullable(operator)
             .map(credentials -> ClientSettings.of(urls, credentials.context()))
             .orElseGet(() -> ClientSettings.of(urls))
             .withTimeout(Duration.ofMinutes(1)));
+  }
+
+  /** Returns a client of a TLS cluster that has only a token, and the default timeout. */
+  PawlClient client(int first, String token) {
+    SSLContext trust = Credentials.trusting(memberCa().file());
+    return PawlClient.connect(ClientSettings.of(urls(first), trust).withToken(token));
+  }
+
+  private String urls(int first) {
+    return IntStream.range(0, size())
+        .mapToObj(i -> member((first + i) % size()).url())
+        .collect(joining(","));
   }
 
   Network network() {

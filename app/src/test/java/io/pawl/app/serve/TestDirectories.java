@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.serve;
 
+import com.google.common.hash.HashCode;
+import com.google.common.hash.Hashing;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import com.google.common.primitives.Bytes;
@@ -12,6 +14,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Copies, searches and corrupts data directories. */
@@ -37,6 +41,17 @@ public final class TestDirectories {
     try (Stream<Path> found = Files.walk(directory)) {
       return found.toList();
     }
+  }
+
+  /** Hashes every file under a directory. */
+  public static Map<Path, HashCode> hashes(Path directory) throws IOException {
+    Map<Path, HashCode> hashes = new TreeMap<>();
+    for (Path file : listRecursively(directory)) {
+      if (Files.isRegularFile(file)) {
+        hashes.put(file, MoreFiles.asByteSource(file).hash(Hashing.sha256()));
+      }
+    }
+    return hashes;
   }
 
   /** Returns the files under a directory that contain the given string. */

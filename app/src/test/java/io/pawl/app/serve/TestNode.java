@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.serve;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -22,15 +23,19 @@ import io.pawl.ports.Kek;
 import io.pawl.ports.WriterRegistryStore;
 import io.pawl.ports.WriterRegistryStore.Engine;
 import io.pawl.ports.support.SystemEntropy;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.ServiceLoader;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -54,6 +59,12 @@ public final class TestNode implements AutoCloseable {
   public Security security = Security.LOCAL;
   public Limits limits = Limits.DEFAULT;
   public @Nullable Path auditLog;
+
+  /** The value of {@code --shutdown-delay}. Supported only in this JVM. */
+  Duration shutdownDelay = Duration.ZERO;
+
+  /** Classes that take precedence in the child process, which makes it a different build. */
+  List<Path> overlay = List.of();
 
   public String name = "n1";
   public HostAndPort listen = HostAndPort.fromParts("127.0.0.1", TestHttpClient.freePort());
@@ -160,7 +171,7 @@ public final class TestNode implements AutoCloseable {
         List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xlog:disable"));
     command.add("-Dlogback.configurationFile=pawl-logback.xml");
     command.addAll(options);
-    command.addAll(List.of("-cp", System.getProperty("java.class.path"), Pawl.class.getName()));
+    command.addAll(List.of("-cp", classPath(), Pawl.class.getName()));
     command.addAll(List.of("serve", "--node", name, "--listen", bound(listen).toString()));
     command.addAll(List.of("--advertise-listen", listen.toString()));
     command.addAll(List.of("--data", data.toString(), "--store", engine));
@@ -192,7 +203,21 @@ public final class TestNode implements AutoCloseable {
     }
   }
 
-  private String output() {
+  private String classPath() {
+    return Stream.concat(
+            overlay.stream().map(Path::toString), Stream.of(System.getProperty("java.class.path")))
+        .collect(joining(File.pathSeparator));
+  }
+
+  /** Waits until the child process exits by itself, and returns its exit code. */
+  int awaitExit() {
+    int code = requireNonNull(process).onExit().orTimeout(1, TimeUnit.MINUTES).join().exitValue();
+    process = null;
+    return code;
+  }
+
+  /** Returns everything that child processes have printed. */
+  String output() {
     try {
       return Files.readString(output);
     } catch (IOException e) {
@@ -254,7 +279,7 @@ public final class TestNode implements AutoCloseable {
   /** Stops the node gracefully, as {@code SIGTERM} does, and asserts that it had not halted. */
   public void stop() {
     if (running != null) {
-      running.close();
+      running.stop(shutdownDelay);
       running = null;
     } else if (process != null) {
       process.destroy();

@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -140,6 +141,11 @@ public final class ScriptedFollower implements ReplicatedLog {
   public CompletableFuture<Void> remove(String id) {
     hasQuorum = false;
     return failedFuture(new Fault(Sentinel.MEMBERS_CHANGING, ""));
+  }
+
+  @Override
+  public CompletableFuture<?> transferLeadership(Set<String> candidates) {
+    throw new UnsupportedOperationException();
   }
 
   @Override

@@ -87,6 +87,18 @@ public final class InMemoryCluster {
     commit();
   }
 
+  void transferLeadership(Set<String> candidates) {
+    running.stream()
+        .filter(log -> isMember(log) && candidates.contains(log.self().id()))
+        .findFirst()
+        .ifPresent(
+            successor -> {
+              commit();
+              leader = Optional.of(successor);
+              term++;
+            });
+  }
+
   private boolean hasQuorum() {
     long votes =
         running.stream().map(InMemoryLog::self).distinct().filter(members::contains).count();

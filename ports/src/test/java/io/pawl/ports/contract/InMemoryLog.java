@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
@@ -104,6 +105,14 @@ public final class InMemoryLog implements ReplicatedLog {
   @Override
   public CompletableFuture<Void> remove(String id) {
     return changeMembers(() -> cluster.remove(id)).thenAccept(done -> {});
+  }
+
+  @Override
+  public CompletableFuture<?> transferLeadership(Set<String> candidates) {
+    if (cluster.leader().equals(Optional.of(this))) {
+      cluster.transferLeadership(candidates);
+    }
+    return completedFuture(null);
   }
 
   private CompletableFuture<Result.Done> changeMembers(Supplier<Result> change) {

@@ -18,6 +18,7 @@ import io.pawl.ports.ReplicatedLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
@@ -214,6 +215,22 @@ public abstract class ReplicatedLogContract {
     cluster.await(refusesOlder);
     cluster.stop(leader);
     cluster.await(refusesOlder);
+  }
+
+  @Test
+  void the_leader_hands_over_to_a_candidate_without_losing_an_entry() {
+    commit(awaitLeader(), 1);
+    String successor = othersThan(awaitLeader()).get(1);
+    Set<String> candidates =
+        Set.of(cluster.log(successor).members().get(NAMES.indexOf(successor)).id());
+
+    cluster.await(
+        () -> {
+          await(cluster.log(awaitLeader()).transferLeadership(candidates));
+          return awaitLeader().equals(successor);
+        });
+
+    assertThat(linearizableRead(successor)).containsOnly(1L);
   }
 
   private static Proposal upgrade(long number, List<String> members) {

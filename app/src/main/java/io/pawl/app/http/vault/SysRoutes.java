@@ -56,7 +56,9 @@ record SysRoutes(StatusService status, Function<Member, String> urlOf) {
   private static Response health(StatusService.Health health, Call call) {
     boolean isAcceptable = health.isLeader() || VaultApi.isSet(call, "standbyok");
     return Response.json(
-        !health.hasKeys() ? 503 : isAcceptable ? 200 : 429,
+        !health.hasKeys() || health.status().notReadyReason().isPresent()
+            ? 503
+            : isAcceptable ? 200 : 429,
         new HealthResponse(true, !health.hasKeys(), !health.isLeader(), VERSION));
   }
 

@@ -16,6 +16,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.LongFunction;
@@ -91,6 +92,23 @@ public record ClusterView(
                     ? Optional.of(
                         "%s failed with %s: %s".formatted(node, fault.sentinel(), fault.detail()))
                     : unreachable);
+  }
+
+  /** If this member is the leader, transfers leadership to one that is ready. Never fails. */
+  public CompletableFuture<?> handOver() {
+    if (!log.leader().map(Member::id).equals(Optional.of(self.get().member().id()))) {
+      return completedFuture(null);
+    }
+    return memberStatuses().thenCompose(reports -> log.transferLeadership(readyFollowers(reports)));
+  }
+
+  private static Set<String> readyFollowers(List<Report> reports) {
+    return reports.stream()
+        .flatMap(report -> report.status().stream())
+        .filter(
+            status -> status.log().role().equals("follower") && status.notReadyReason().isEmpty())
+        .map(status -> status.member().id())
+        .collect(Collectors.toSet());
   }
 
   /** Returns this member, if it is the one that a request is meant for. Addresses get reused. */
