@@ -11,9 +11,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * Runs bash scripts the way a reader of the docs would, with this build on the PATH as {@code
@@ -23,7 +20,6 @@ import java.util.stream.Collectors;
  * @param environment additional environment variables
  */
 public record Shell(Path home, Map<String, String> environment) {
-  private static final Pattern BLOCK = Pattern.compile("(?s)\n```\n(.*?)```\n");
   private static final long TIMEOUT_MINUTES = 10;
 
   Shell(Path home) {
@@ -46,17 +42,6 @@ public record Shell(Path home, Map<String, String> environment) {
       process.descendants().forEach(ProcessHandle::destroyForcibly);
       process.destroyForcibly().onExit().join();
     }
-  }
-
-  /** Runs the code blocks of a page in docs/ as one script, and stops its background jobs. */
-  String runPage(String page) throws IOException {
-    String commands =
-        BLOCK
-            .matcher(Files.readString(Path.of("..", "docs", page)))
-            .results()
-            .map((MatchResult block) -> block.group(1))
-            .collect(Collectors.joining());
-    return run("trap 'kill $(jobs -p); wait' EXIT\n" + commands + "\n[ $? = 0 ]");
   }
 
   /** Runs a script, asserts that it succeeds, and returns its combined output. */

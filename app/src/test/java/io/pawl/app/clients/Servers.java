@@ -62,12 +62,7 @@ final class Servers implements AutoCloseable {
   Servers() throws IOException {
     cluster = new TestCluster(directory, TestCluster.Kind.TLS, "rocksdb", "mvstore", "rocksdb");
     TestHttpClient follower = cluster.node((cluster.leader() + 1) % cluster.size()).http();
-    String created = follower.send("POST", "/v1/auth/token/create", "").body();
-    String token =
-        Json.readResponse(created.getBytes(StandardCharsets.UTF_8), Created.class)
-            .auth()
-            .clientToken();
-    pawl = new Server(follower.url(), cluster.memberCa().file(), token);
+    pawl = new Server(follower.url(), cluster.memberCa().file(), createRootToken(follower));
 
     Path home = Files.createDirectory(directory.resolve("vault"));
     String address = "127.0.0.1:" + TestHttpClient.freePort();
@@ -81,6 +76,13 @@ final class Servers implements AutoCloseable {
     TestHttpClient.await(
         () -> "Vault is up: " + vaultProcess.output(),
         () -> vaultProcess.output().contains("Root Token:"));
+  }
+
+  static String createRootToken(TestHttpClient operator) {
+    String created = operator.send("POST", "/v1/auth/token/create", "").body();
+    return Json.readResponse(created.getBytes(StandardCharsets.UTF_8), Created.class)
+        .auth()
+        .clientToken();
   }
 
   /** A follower, so that every write is relayed to the leader. */

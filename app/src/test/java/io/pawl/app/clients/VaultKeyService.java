@@ -3,6 +3,7 @@ package io.pawl.app.clients;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.app.cli.Shell;
+import io.pawl.app.docs.Guide;
 import io.pawl.app.json.Json;
 import io.pawl.app.serve.PawlKeyService;
 import io.pawl.app.serve.TestHttpClient;
@@ -65,10 +66,8 @@ final class VaultKeyService implements AutoCloseable {
     return job;
   }
 
-  private static String documentedSetup() throws IOException {
-    String page = Files.readString(Path.of("..", "docs", "how-to", "kek.md"));
-    int start = page.indexOf("vault secrets enable transit");
-    return page.substring(start, page.indexOf("```", start));
+  private static String documentedSetup() {
+    return Guide.of("docs/how-to/kek.md", "A key service").steps().get(0).commands();
   }
 
   /** A shell with Vault's root token. */

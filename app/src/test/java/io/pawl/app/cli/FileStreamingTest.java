@@ -1,26 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli;
 
-import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.serve.TestNode;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the commands in docs/how-to/encrypt-files.md, and tests its claims, with real processes. */
+/**
+ * Tests {@code pawl encrypt} and {@code pawl decrypt} with large files and signals, in real
+ * processes.
+ */
 @Tag("faults")
-final class EncryptingFilesPageTest {
-  private static final Pattern SCRIPT = Pattern.compile("(?s)```sh\n(.*?)```");
-
+final class FileStreamingTest {
   /** These override the shell's options. Only the optimizing compiler uses AES instructions. */
   private static final String SMALL_HEAP = "-Xmx24m -XX:+UseSerialGC -XX:TieredStopAtLevel=4";
 
@@ -42,26 +39,6 @@ final class EncryptingFilesPageTest {
   private void createKey() {
     node.http().send("POST", "/v1/sys/mounts/transit", "{\"type\": \"transit\"}");
     node.http().send("POST", "/v1/transit/keys/k", "");
-  }
-
-  @Test
-  void the_documented_commands_work() throws IOException {
-    String page = Files.readString(Path.of("..", "docs", "how-to", "encrypt-files.md"));
-
-    String output =
-        shell.run(
-            """
-            set -e
-            mkdir documents; echo rows | tee documents/report > db.dump
-            export PAWL_TOKEN=$(pawl token create ops --operator)
-            %s
-            cmp db.dump restored.dump
-            ! PAWL_TOKEN=$nightly pawl decrypt --key backups --in documents.tar.pawl
-            """
-                .formatted(
-                    SCRIPT.matcher(page).results().map(it -> it.group(1)).collect(joining())));
-
-    assertThat(output).contains("documents/report\n", "NOT_PERMITTED: nightly ");
   }
 
   @Test

@@ -1,0 +1,174 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.clients;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.io.Closer;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.app.cli.Shell;
+import io.pawl.app.docs.Guide;
+import io.pawl.app.infra.TestIssuer;
+import io.pawl.app.infra.TestProvider;
+import io.pawl.app.serve.TestHttpClient;
+import io.pawl.app.serve.TestNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Runs the commands in the README and the guides. Each page gets only what it tells the reader to
+ * prepare. {@link ClientsPageTest} runs the page about clients against a cluster with TLS.
+ */
+@Tag("clients")
+final class GuidesTest {
+  private final Closer servers = Closer.create();
+  private final Map<String, String> environment = new HashMap<>();
+
+  @TempDir private Path home;
+
+  @AfterEach
+  void stopServers() throws IOException {
+    servers.close();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "README.md",
+        "docs/getting-started/first-steps.md",
+        "docs/getting-started/tls-cluster.md",
+        "docs/how-to/audit-log.md",
+        "docs/how-to/backup-and-restore.md",
+        "docs/how-to/certificates.md",
+        "docs/how-to/members.md",
+        "docs/how-to/move-data.md",
+      })
+  void starts_its_own_nodes(String page) throws IOException {
+    Guide.of(page).run(shell());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "docs/how-to/access-control.md",
+        "docs/how-to/capacity.md",
+        "docs/how-to/kv-mounts.md",
+        "docs/how-to/monitor.md",
+        "docs/how-to/rotate-keys.md",
+        "docs/how-to/transit.md",
+        "docs/how-to/troubleshoot.md",
+      })
+  void uses_a_development_node(String page) throws IOException {
+    startPawl();
+
+    Guide.of(page).run(shell());
+  }
+
+  @Test
+  void encrypt_files() throws IOException {
+    environment.put("PAWL_TOKEN", startPawl());
+    shell().run("mkdir documents; echo rows | tee documents/report > db.dump");
+    String checks =
+        """
+        cmp db.dump restored.dump
+        PAWL_TOKEN=$nightly pawl decrypt --key backups --in documents.tar.pawl || true
+        """;
+
+    assertThat(Guide.of("docs/how-to/encrypt-files.md").runThen(shell(), checks))
+        .contains("NOT_PERMITTED: nightly ");
+  }
+
+  @Test
+  void kek() throws IOException {
+    startVault();
+
+    Guide.of("docs/how-to/kek.md").run(shell());
+  }
+
+  @Test
+  void migrate_from_vault() throws IOException {
+    startPawl();
+    startVault();
+    shell()
+        .run(
+            """
+            vault secrets enable -path=team kv-v2
+            timeout 60 sh -c 'until vault kv put team/db password=s3cret; do sleep 0.1; done'
+            """);
+
+    Guide.of("docs/how-to/migrate-from-vault.md").run(shell());
+  }
+
+  @Test
+  void login() throws IOException {
+    startPawl();
+    try (Kubernetes kubernetes = new Kubernetes(shell());
+        TestProvider provider = new TestProvider(home)) {
+      prepareServiceAccounts(kubernetes);
+      prepareIssuer(provider);
+
+      Guide.of("docs/how-to/login.md").run(shell());
+    }
+  }
+
+  private void prepareServiceAccounts(Kubernetes kubernetes) throws IOException {
+    kubernetes.createServiceAccount("billing");
+    kubernetes.createServiceAccount("reviewer");
+    kubernetes.bind("system:auth-delegator", "User", "system:serviceaccount:default:reviewer");
+    environment.put("KUBERNETES_URL", kubernetes.url());
+    Files.copy(kubernetes.ca(), home.resolve("ca.crt"));
+    Files.writeString(home.resolve("reviewer.jwt"), kubernetes.token("reviewer", kubernetes.url()));
+    Files.writeString(home.resolve("pod.jwt"), kubernetes.token("billing", "pawl"));
+  }
+
+  private void prepareIssuer(TestProvider provider) throws IOException {
+    TestIssuer issuer = TestIssuer.ec("ci");
+    String url = provider.endpoint("").url();
+    provider.on(
+        "/.well-known/openid-configuration",
+        TestProvider.reply(200, Map.of("issuer", url, "jwks_uri", url + "/keys")));
+    provider.on("/keys", TestProvider.reply(200, Map.of("keys", List.of(issuer.jwk()))));
+    Map<String, Object> claims = new HashMap<>(Map.of("iss", url, "sub", "job", "aud", "pawl"));
+    claims.putAll(Map.of("repository", "shop/billing", "ref", "release/1"));
+    claims.put("exp", Instant.now().getEpochSecond() + 3600);
+    environment.put("ISSUER_URL", url);
+    Files.writeString(home.resolve("issuer-ca.pem"), provider.endpoint("").caPem());
+    Files.writeString(home.resolve("job.jwt"), issuer.sign(claims));
+  }
+
+  /** Starts one node without TLS, points both CLIs at it, and returns an operator's token. */
+  @CanIgnoreReturnValue
+  private String startPawl() throws IOException {
+    TestNode node = new TestNode(Files.createDirectory(home.resolve("node"))).start();
+    servers.register(node::close);
+    String url = node.http().url();
+    String token = Servers.createRootToken(node.http());
+    environment.putAll(Map.of("PAWL_ADDR", url, "VAULT_ADDR", url, "VAULT_TOKEN", token));
+    return token;
+  }
+
+  private void startVault() {
+    String address = "127.0.0.1:" + TestHttpClient.freePort();
+    Shell.Job vault =
+        shell().start("vault server -dev -dev-root-token-id=root -dev-listen-address=" + address);
+    servers.register(vault::close);
+    TestHttpClient.await(vault::output, () -> vault.output().contains("Root Token:"));
+    environment.putAll(Map.of("VAULT_ADDR", "http://" + address, "VAULT_TOKEN", "root"));
+  }
+
+  private Shell shell() {
+    // The vault CLI keeps its token in the home directory, and mktemp honors TMPDIR.
+    environment.putAll(Map.of("HOME", home.toString(), "TMPDIR", home.toString()));
+    return new Shell(home, Map.copyOf(environment));
+  }
+}
