@@ -65,6 +65,7 @@
     <nullaway.version>0.14.3</nullaway.version>
 
     <pawl.app.forks>2</pawl.app.forks>
+    <pawl.error-prone.options/>
     <!-- Tests with these tags are slow, and run only in the profile of the same name. -->
     <pawl.excluded.tags>clients,faults,fuzz,throughput</pawl.excluded.tags>
     <pawl.included.tags/>
@@ -297,11 +298,6 @@
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-assembly-plugin</artifactId>
-          <version>3.8.0</version>
-        </plugin>
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-clean-plugin</artifactId>
           <version>3.5.0</version>
         </plugin>
@@ -394,7 +390,7 @@
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
             <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-            <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:FutureReturnValueIgnored:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepOpt:NullAway:CustomInitializerAnnotations=net.jqwik.api.lifecycle.BeforeContainer</arg>
+            <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:FutureReturnValueIgnored:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepOpt:NullAway:CustomInitializerAnnotations=net.jqwik.api.lifecycle.BeforeContainer ${pawl.error-prone.options}</arg>
           </compilerArgs>
           <annotationProcessorPaths>
             <path>

@@ -155,45 +155,55 @@
           </systemPropertyVariables>
         </configuration>
       </plugin>
-      <!-- Assembles the distribution in target/pawl, which the app/pawl script runs. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-assembly-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>package</id>
-            <goals>
-              <goal>single</goal>
-            </goals>
-            <phase>package</phase>
-            <configuration>
-              <appendAssemblyId>false</appendAssemblyId>
-              <attach>false</attach>
-              <descriptors>
-                <descriptor>src/main/package/assembly.xml</descriptor>
-              </descriptors>
-              <finalName>pawl</finalName>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-
-      <!-- RocksDB's jar bundles native libraries for 13 platforms. The distribution keeps only the common ones. -->
+      <!-- Assembles the distribution in target/pawl, which the app/pawl script runs, and packs the release archive. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
-            <id>rocksdb</id>
+            <id>release</id>
             <goals>
               <goal>run</goal>
             </goals>
             <phase>package</phase>
             <configuration>
               <target>
-                <jar destfile="${project.build.directory}/pawl/lib/rocksdbjni.jar">
-                  <zipfileset excludes="*.dll,*linux32*,*ppc64le*,*riscv64*,*s390x*" src="${org.rocksdb:rocksdbjni:jar}"/>
-                </jar>
+                <property name="pawl.home" value="${project.build.directory}/pawl"/>
+                <property name="pawl.release" value="pawl-${project.version}"/>
+                <property name="pawl.archive" value="${project.build.directory}/${pawl.release}.tar.gz"/>
+
+                <!-- Start from nothing, so that old jars and class data archives are never shipped. -->
+                <delete dir="${pawl.home}"/>
+                <delete file="${pawl.archive}"/>
+                <copy todir="${pawl.home}">
+                  <fileset dir="${project.basedir}/.." includes="LICENSE"/>
+                  <fileset dir="${project.basedir}/src/main/package"/>
+                </copy>
+                <java classpathref="maven.runtime.classpath" failonerror="true" fork="true" jvm="${java.home}/bin/java" sourcefile="${project.basedir}/src/build/java/release/Libraries.java">
+                  <jvmarg line="-Duser.timezone=UTC -XX:TieredStopAtLevel=1"/>
+                  <arg value="${pawl.home}"/>
+                  <arg value="${settings.localRepository}"/>
+                  <arg value="${project.version}"/>
+                  <arg value="${project.build.directory}/${project.build.finalName}.jar:${toString:maven.runtime.classpath}"/>
+                </java>
+
+                <!-- Times, modes and owners must not depend on who builds the archive, or when. -->
+                <touch datetime="${project.build.outputTimestamp}" pattern="yyyy-MM-dd'T'HH:mm:ssX">
+                  <fileset dir="${pawl.home}"/>
+                  <dirset dir="${pawl.home}"/>
+                </touch>
+                <chmod dir="${pawl.home}" includes="**" perm="u=rwX,go=rX" type="both"/>
+                <chmod file="${pawl.home}/bin/pawl" perm="755"/>
+                <tar compression="gzip" destfile="${pawl.archive}" longfile="fail">
+                  <tarfileset dir="${project.build.directory}" fullpath="${pawl.release}" group="root" includes="pawl" username="root"/>
+                  <tarfileset dir="${pawl.home}" excludes="bin/pawl" group="root" prefix="${pawl.release}" username="root"/>
+                  <tarfileset dir="${pawl.home}" filemode="755" group="root" includes="bin/pawl" prefix="${pawl.release}" username="root"/>
+                </tar>
+
+                <copy file="${pawl.home}/${pawl.release}.cdx.json" overwrite="true" todir="${project.build.directory}"/>
+                <checksum algorithm="SHA-256" fileext=".sha256" forceoverwrite="true" format="MD5SUM">
+                  <fileset dir="${project.build.directory}" includes="${pawl.release}.tar.gz,${pawl.release}.cdx.json"/>
+                </checksum>
               </target>
             </configuration>
           </execution>
