@@ -144,6 +144,7 @@ final class Authorization {
     return reason;
   }
 
+  /** Whether the last check failed only because the token's uses are counted. */
   boolean owesUse() {
     return denial.isPresent()
         && !hasSpentUse

@@ -3,33 +3,27 @@ package io.pawl.app.pipeline;
 
 import static com.google.common.base.Preconditions.checkState;
 import static java.util.concurrent.CompletableFuture.completedFuture;
-import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.pawl.app.pipeline.Operation.Trait;
 import io.pawl.domain.Command;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.RequestId;
 import io.pawl.domain.Result;
-import io.pawl.domain.Result.Refused;
 import io.pawl.domain.State;
 import io.pawl.domain.StateMachine;
 import io.pawl.domain.access.Identity;
 import io.pawl.domain.access.Permission;
 import io.pawl.domain.access.Principal;
 import io.pawl.domain.access.Token;
-import io.pawl.domain.access.TokenChange;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.AuditRecord;
 import io.pawl.ports.ReplicatedLog;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One operation in progress, and its only access to the replicated state. The futures complete on a
@@ -37,23 +31,19 @@ import org.slf4j.LoggerFactory;
  * run one after another.
  */
 public final class Context {
-  private static final Logger LOG = LoggerFactory.getLogger(Context.class);
-
   private final Environment environment;
   private final Queues queues;
   private final Request request;
 
   private final Authorization authorization;
   private final Attempts attempts;
+  private final RequestAudit audit;
   private final long deadline;
 
   private Operation<?> operation;
 
   /** Whether the mounts that the operation was selected for are those of a state. */
   private Predicate<State> isRoutedFor = state -> true;
-
-  private Optional<Long> version = Optional.empty();
-  private boolean hasStarted;
 
   Context(
       Environment environment,
@@ -68,6 +58,7 @@ public final class Context {
     this.operation = operation;
     this.authorization = authorization;
     this.attempts = new Attempts(environment, request.idempotencyKey());
+    this.audit = new RequestAudit(environment, request, authorization);
     this.deadline = deadline;
   }
 
@@ -75,7 +66,7 @@ public final class Context {
   void select(Operation<?> selected, Predicate<State> routedFor) {
     operation = selected;
     isRoutedFor = routedFor;
-    hasStarted = false;
+    audit.reset();
   }
 
   Operation<?> operation() {
@@ -125,7 +116,7 @@ public final class Context {
    */
   public CompletableFuture<Void> loggedIn(Identity identity) {
     authorization.logIn(identity, state());
-    return start();
+    return audit.start(operation);
   }
 
   /** This member's wall clock, in Unix milliseconds. */
@@ -159,7 +150,7 @@ public final class Context {
 
   /** Records in the audit log which version of a value was read or written. */
   public void accessed(long valueVersion) {
-    version = Optional.of(valueVersion);
+    audit.accessed(valueVersion);
   }
 
   /** Runs a task that may block, for example on a disk or a KEK. */
@@ -312,40 +303,9 @@ public final class Context {
     return submit(proposal).thenApply(result -> attempts.observe(id, result));
   }
 
-  private CompletableFuture<Result> submit(Proposal proposal) {
+  CompletableFuture<Result> submit(Proposal proposal) {
     return inTurn(
         queues.proposals(), Queues.weight(request, proposal), () -> environment.propose(proposal));
-  }
-
-  /** Whether the last authorization failed only because the token's uses are counted. */
-  boolean owesTokenUse() {
-    return authorization.owesUse();
-  }
-
-  /** Commits one use of the token. Only the log can decide which requests get the last ones. */
-  CompletableFuture<Void> spendTokenUse() {
-    TokenChange use = new TokenChange.Use(token().orElseThrow().digest(), now());
-    return spend(
-        new Proposal(
-            environment.entropy().requestId(state().revision()), new Command.ChangeTokens(use)));
-  }
-
-  private CompletableFuture<Void> spend(Proposal use) {
-    return submit(use)
-        .thenCompose(
-            result -> {
-              if (result instanceof Result.Unknown
-                  || (result instanceof Refused refused
-                      && refused.sentinel() == Sentinel.NO_LEADER)) {
-                return isOverdue()
-                    ? failedFuture(
-                        new Fault(Sentinel.NO_LEADER, "The use of the token could not be counted."))
-                    : after(Pipeline.RETRY_DELAY).thenCompose(elapsed -> spend(use));
-              }
-              result.orThrow();
-              authorization.useSpent();
-              return completedFuture(null);
-            });
   }
 
   /** The same key on another operation or resource is a different request, not a retry. */
@@ -360,60 +320,20 @@ public final class Context {
         .thenApply(
             isCurrent -> {
               attempts.observeBarrier(isCurrent);
-
               return isCurrent;
             });
   }
 
-  void checkConnection() {
-    authorization.checkConnection(operation, now());
-  }
-
   CompletableFuture<Void> auditIntent() {
-    return operation.is(Trait.LOGIN) ? completedFuture(null) : start();
-  }
-
-  /** Notes that the request is authorized. Audits the intent of a write, once for all attempts. */
-  private CompletableFuture<Void> start() {
-    boolean isFirstAttempt = !hasStarted;
-    hasStarted = true;
-    return isFirstAttempt && operation.writes()
-        ? audit(AuditRecord.STARTED)
-        : completedFuture(null);
+    return operation.is(Trait.LOGIN) ? completedFuture(null) : audit.start(operation);
   }
 
   CompletableFuture<Void> audit(String outcome) {
-    if (operation.is(Trait.AUDIT_ONLY_IF_DENIED) && !isDenied()) {
-      return completedFuture(null);
-    }
-    AuditRecord record =
-        new AuditRecord(
-            Instant.ofEpochMilli(now()),
-            principal().name(),
-            token().map(Token::accessor),
-            request.caller().address(),
-            operation.name(),
-            request.line(),
-            operation.resources(),
-            outcome,
-            version,
-            Optional.empty());
-    if (!hasStarted || operation.is(Trait.REFUSES)) {
-      return environment.auditLog().appendRejection(record, request.executor());
-    }
-    CompletableFuture<Void> written = environment.auditLog().append(record, request.executor());
-    return operation.is(Trait.OUTLASTS_AUDIT_LOG)
-        ? written.exceptionally(
-            failure -> {
-              LOG.warn("The audit log cannot be written, so its record follows: {}", record);
-              return null;
-            })
-        : written;
+    return audit.append(operation, outcome);
   }
 
-  /** Whether the last authorization failed. */
-  boolean isDenied() {
-    return authorization.denial().isPresent();
+  Authorization authorization() {
+    return authorization;
   }
 
   Attempts attempts() {

@@ -5,9 +5,14 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.pawl.app.pipeline.Operation.Trait;
+import io.pawl.domain.Command;
 import io.pawl.domain.Guard;
+import io.pawl.domain.Proposal;
+import io.pawl.domain.RequestId;
+import io.pawl.domain.Result;
 import io.pawl.domain.State;
 import io.pawl.domain.access.Permission;
+import io.pawl.domain.access.TokenChange;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.AuditRecord;
@@ -36,7 +41,7 @@ import org.slf4j.LoggerFactory;
 public final class Pipeline {
   private static final Logger LOG = LoggerFactory.getLogger(Pipeline.class);
   private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(10);
-  static final Duration RETRY_DELAY = Duration.ofMillis(50);
+  private static final Duration RETRY_DELAY = Duration.ofMillis(50);
 
   /** A longer body is only parsed for a caller that is known to have a valid credential. */
   private static final int MAX_UNAUTHENTICATED_BODY_BYTES = 16 << 10;
@@ -144,7 +149,7 @@ public final class Pipeline {
   private static CompletableFuture<Void> authorize(Context context, boolean withBarrier) {
     try {
       if (withBarrier) {
-        context.checkConnection();
+        context.authorization().checkConnection(context.operation(), context.now());
         return context.barrier();
       }
       context.authorize();
@@ -172,14 +177,13 @@ public final class Pipeline {
     if (context.isOverdue() || fault.sentinel() == Sentinel.NOT_AUTHENTICATED) {
       return failedFuture(fault);
     }
-    if (context.owesTokenUse()) {
-      return context
-          .spendTokenUse()
+    if (context.authorization().owesUse()) {
+      return spendTokenUse(context)
           .thenCompose(spent -> attempt(context, operation, operation.is(Trait.BARRIER_FIRST)));
     }
     if (operation.is(Trait.LOCAL)) {
       // A denial may be outdated, but without a quorum it stands.
-      return context.isDenied() && !context.attempts().isConfirmed()
+      return context.authorization().denial().isPresent() && !context.attempts().isConfirmed()
           ? context
               .catchUp()
               .thenCompose(
@@ -204,6 +208,32 @@ public final class Pipeline {
 
   private <T> CompletableFuture<T> retryLater(Context context, Operation<T> operation) {
     return context.after(RETRY_DELAY).thenCompose(elapsed -> attempt(context, operation, true));
+  }
+
+  /** Commits one use of the token. Only the log can decide which requests get the last ones. */
+  private CompletableFuture<Void> spendTokenUse(Context context) {
+    TokenChange use = new TokenChange.Use(context.token().orElseThrow().digest(), context.now());
+    RequestId id = environment.entropy().requestId(context.state().revision());
+    return spend(context, new Proposal(id, new Command.ChangeTokens(use)));
+  }
+
+  private static CompletableFuture<Void> spend(Context context, Proposal use) {
+    return context
+        .submit(use)
+        .thenCompose(
+            result -> {
+              if (result instanceof Result.Unknown
+                  || (result instanceof Result.Refused refused
+                      && refused.sentinel() == Sentinel.NO_LEADER)) {
+                return context.isOverdue()
+                    ? failedFuture(
+                        new Fault(Sentinel.NO_LEADER, "The use of the token could not be counted."))
+                    : context.after(RETRY_DELAY).thenCompose(elapsed -> spend(context, use));
+              }
+              result.orThrow();
+              context.authorization().useSpent();
+              return completedFuture(null);
+            });
   }
 
   /** Reports an unknown outcome instead of a refusal if an earlier attempt may have committed. */
