@@ -29,7 +29,7 @@ tags:
   - {name: values, description: 'Values, transactions and change streams.'}
   - {name: keys, description: Data keys and the writer registry.}
   - {name: access, description: Tokens and the principals' own rules.}
-  - {name: cluster, description: 'Initialization, membership, snapshots and backups.'}
+  - {name: cluster, description: 'Initialization, membership, upgrades, snapshots and backups.'}
   - {name: monitoring, description: Probes and metrics.}
   - {name: internal, description: Requests between members. They require a member certificate.}
 
@@ -645,6 +645,24 @@ paths:
               schema: {$ref: '#/components/schemas/InitResponse'}
         '409': {$ref: '#/components/responses/Refused'}
         default: {$ref: '#/components/responses/Error'}
+  /v1/cluster/upgrade:
+    post:
+      tags: [cluster]
+      operationId: upgradeCluster
+      summary: Raise the cluster version to the highest one that any member supports
+      description: >-
+        Refused with `UPGRADE_BLOCKED` unless every member is reachable and supports that version. Afterwards, members
+        cannot be rolled back.
+      parameters:
+        - $ref: '#/components/parameters/IdempotencyKey'
+      responses:
+        '200':
+          description: The cluster is at this version.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Upgraded'}
+        '409': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Error'}
   /v1/cluster/backup:
     put:
       tags: [cluster]
@@ -1144,7 +1162,9 @@ components:
         last: {$ref: '#/components/schemas/LogPosition'}
         revision: {type: integer, format: int64}
         engine: {type: string, description: The storage engine.}
-        version: {type: string, description: The version of Pawl.}
+        version: {type: string, description: The release of Pawl that it runs.}
+        supported_version: {type: integer, format: int32, description: The highest cluster version that it supports.}
+        cluster_version: {type: integer, format: int32, description: The cluster version that it has applied.}
         kek: {$ref: '#/components/schemas/KekInfo'}
         waiting: {type: string, description: 'Why the member is not ready, or empty if it is.'}
         certificate_expiry: {type: string, format: date-time, description: Absent without TLS.}
@@ -1182,6 +1202,12 @@ components:
       properties:
         cluster: {type: string}
         last: {$ref: '#/components/schemas/LogPosition'}
+    Upgraded:
+      type: object
+      required: [cluster_version, raised]
+      properties:
+        cluster_version: {type: integer, format: int32}
+        raised: {type: boolean, description: Whether this request raised the version.}
     Compacted:
       type: object
       required: [members]
@@ -1201,13 +1227,14 @@ components:
 
     JoinRequest:
       type: object
-      required: [cluster, id, address, listen, member]
+      required: [cluster, id, address, listen, member, supported_version]
       properties:
         cluster: {type: string}
         id: {type: string}
         address: {type: string, description: The node's address for clients.}
         listen: {type: string, description: Its address for other members.}
         member: {type: boolean, description: Whether it has already been accepted as a member.}
+        supported_version: {type: integer, format: int32, description: The highest cluster version that it supports.}
     JoinResponse:
       type: object
       required: [acknowledged]

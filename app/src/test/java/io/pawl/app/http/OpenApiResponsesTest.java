@@ -10,6 +10,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.app.http.InMemoryApi.Client;
 import io.pawl.app.http.OpenApi.Endpoint;
 import io.pawl.app.service.InMemoryMember;
+import io.pawl.domain.ClusterVersion;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
@@ -91,9 +92,10 @@ final class OpenApiResponsesTest {
     // Consecutive requests go to different members, and only n1 accepts these.
     String node =
         """
-        {"cluster": "%s", "id": "n1-1", "address": "n1", "listen": "n1", "member": true}
+        {"cluster": "%s", "id": "n1-1", "address": "n1", "listen": "n1", "member": true,
+         "supported_version": %s}
         """
-            .formatted(InMemoryMember.CLUSTER);
+            .formatted(InMemoryMember.CLUSTER, ClusterVersion.SUPPORTED.value());
     for (int i = 0; i < api.states().size(); i++) {
       check(member, "POST", "/v1/members", node);
       check(member, "POST", "/v1/compaction?member=n1-1", "");
