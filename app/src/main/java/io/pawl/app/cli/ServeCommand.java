@@ -15,6 +15,7 @@ import io.pawl.app.node.NodeSettings;
 import io.pawl.app.node.NodeSettings.Limits;
 import io.pawl.app.node.NodeSettings.Security;
 import io.pawl.app.tls.TlsFiles;
+import io.pawl.domain.fault.Fault;
 import io.pawl.domain.writer.NodeName;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -98,6 +99,7 @@ final class ServeCommand extends PawlCommand {
 
   @Option(
       names = "--store",
+      converter = InstalledEngine.class,
       paramLabel = "ENGINE",
       description = "Storage engine: rocksdb or mvstore. Default: rocksdb.")
   private String store = "rocksdb";
@@ -210,6 +212,18 @@ final class ServeCommand extends PawlCommand {
       }
       int unit = 1 + "kmgt".indexOf(Ascii.toLowerCase(size.charAt(size.length() - 1)));
       return Long.parseLong(unit == 0 ? size : size.substring(0, size.length() - 1)) << (10 * unit);
+    }
+  }
+
+  /** Accepts the name of an installed storage engine. */
+  static final class InstalledEngine implements ITypeConverter<String> {
+    @Override
+    public String convert(String name) {
+      try {
+        return Node.engine(name).name();
+      } catch (Fault unknown) {
+        throw new TypeConversionException(unknown.detail());
+      }
     }
   }
 

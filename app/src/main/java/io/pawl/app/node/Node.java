@@ -16,6 +16,7 @@ import io.pawl.domain.OrderedBytes;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.AuditLog;
+import io.pawl.ports.WriterRegistryStore.Engine;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.support.SystemEntropy;
 import java.nio.file.Path;
@@ -150,6 +151,11 @@ public final class Node implements AutoCloseable {
               + " everything. Use a separate CA for members.");
     }
     return credentials;
+  }
+
+  /** Looks up an installed storage engine by name. */
+  public static Engine engine(String name) {
+    return DataDirectory.engine(name);
   }
 
   /** Returns the version in the jar's manifest, or {@code development} if not run from a jar. */

@@ -117,6 +117,7 @@ final class ServeCommandTest {
           audit-log =                  | 'audit-log' has no value
           insecure = yes               | '--insecure'
           snapshot-every = 0           | '--snapshot-every': '0' is not a positive integer
+          store = leveldb              | '--store': Unknown storage engine 'leveldb'
           reserve = lots               | '--reserve': 'lots' is not a size
           join = a:1, b                | '--join'
           advertise-http = :8000       | '--advertise-http': Invalid address
