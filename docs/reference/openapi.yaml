@@ -43,6 +43,10 @@ paths:
         - $ref: '#/components/parameters/Mount'
         - $ref: '#/components/parameters/Prefix'
         - $ref: '#/components/parameters/After'
+        - name: search
+          in: query
+          description: Text that the part of a name after the prefix must contain, ignoring ASCII case.
+          schema: {type: string}
         - name: limit
           in: query
           description: The maximum number of values in the page. It is clamped to the range 1 to 1,000.

@@ -242,7 +242,7 @@ final class ChangeFeedTest {
     CompletableFuture<Batch> current = idleFeeds(1, i -> "app/").get(0);
 
     List<CompletableFuture<Batch>> catchingUp = behind.stream().map(ChangeFeed::next).toList();
-    follower.succeed(member.reads.list(prefix("app/"), "", 1));
+    follower.succeed(member.reads.list(prefix("app/"), "", "", 1));
     put("app/a");
 
     assertThat(names(follower.await(current))).containsExactly("app/a");

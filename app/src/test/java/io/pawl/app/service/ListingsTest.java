@@ -37,7 +37,7 @@ final class ListingsTest {
     Optional<String> after = Optional.of("");
     while (after.isPresent()) {
       ValueReads.Listing page =
-          follower.succeed(member.reads.list(prefix("dir/"), after.get(), 1000));
+          follower.succeed(member.reads.list(prefix("dir/"), "", after.get(), 1000));
       assertThat(page.entries().size() * ValueName.MAX_LENGTH).isLessThan(Page.MAX_BYTES);
       page.entries().forEach(entry -> listed.add(entry.name().value()));
       after = page.next();

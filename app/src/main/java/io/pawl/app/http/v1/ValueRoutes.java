@@ -86,7 +86,11 @@ record ValueRoutes(ValueReads reads, ValueWrites writes) {
     long limit =
         Longs.constrainToRange(call.number("limit").orElse(Long.MAX_VALUE), 1, Page.MAX_ITEMS);
     return reads
-        .list(prefix(call), call.parameter("after").orElse(""), (int) limit)
+        .list(
+            prefix(call),
+            call.parameter("search").orElse(""),
+            call.parameter("after").orElse(""),
+            (int) limit)
         .map(
             page -> {
               List<ValueApi.Version> values =

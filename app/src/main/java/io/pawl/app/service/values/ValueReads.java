@@ -4,6 +4,7 @@ package io.pawl.app.service.values;
 import static com.google.common.base.Preconditions.checkArgument;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import com.google.common.base.Ascii;
 import com.google.common.base.Utf8;
 import io.pawl.app.pipeline.Context;
 import io.pawl.app.pipeline.Operation;
@@ -133,24 +134,33 @@ public record ValueReads(ValueCipher cipher, ChangeHub changes) {
     return context.state().values().history(name).map(history -> history.asOf(context.now()));
   }
 
-  /** Lists the values that follow {@code after} and that the caller may see, in order. */
-  public Operation<Listing> list(ValuePrefix prefix, String after, int limit) {
+  /**
+   * Lists the values that follow {@code after} and that the caller may see, in order.
+   *
+   * @param search text that the rest of a name must contain, ignoring ASCII case
+   */
+  public Operation<Listing> list(ValuePrefix prefix, String search, String after, int limit) {
     return Operation.read(
             "value.list",
             prefix.permission(),
-            context -> context.blocking(() -> list(prefix, after, limit, context)))
+            context -> context.blocking(() -> list(prefix, search, after, limit, context)))
         .withResources(prefix.toString());
   }
 
-  private static Listing list(ValuePrefix prefix, String after, int limit, Context context) {
+  private static Listing list(
+      ValuePrefix prefix, String search, String after, int limit, Context context) {
+    String text = Ascii.toLowerCase(search);
     Predicate<ValueName> isVisible =
         name -> {
-          boolean isRevealed = prefix.reveals(name, context);
+          // In this order, the time that a search takes does not depend on hidden names matching.
+          boolean isListed =
+              prefix.reveals(name, context)
+                  && Ascii.toLowerCase(name.value()).indexOf(text, prefix.text().length()) >= 0;
           // A page that ended among hidden values would give away their names.
-          if (!isRevealed && context.isOverdue()) {
+          if (!isListed && context.isOverdue()) {
             throw new Fault(Sentinel.OVERLOADED, "Listing %s takes too long.".formatted(prefix));
           }
-          return isRevealed;
+          return isListed;
         };
     Page<ValueTable.Listed> scanned =
         context.state().values().list(prefix.mount().id(), prefix.text(), after, limit, isVisible);

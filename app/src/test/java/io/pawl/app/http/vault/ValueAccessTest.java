@@ -135,6 +135,7 @@ final class ValueAccessTest {
             "prefix=app/&limit=2",
             "prefix=app/d",
             "prefix=app/u",
+            "prefix=app/&search=d",
             "");
     List<Reply> before = queries.stream().map(query -> client.get("values?" + query)).toList();
 
@@ -142,6 +143,17 @@ final class ValueAccessTest {
 
     assertThat(queries).map(query -> client.get("values?" + query)).isEqualTo(before);
     before.get(1).expect(200, "app/sub/b");
+  }
+
+  @Test
+  void a_search_matches_the_rest_of_a_name_in_either_case_and_is_paginated() {
+    put("db/a", "db/b/DB", "db/c", "db/d-db", "other/db");
+
+    Reply first = operator.get("values?prefix=db/&search=Db&limit=1");
+    Reply second = operator.get("values?prefix=db/&search=Db&after=" + first.text("next"));
+
+    assertThat(first.text("next")).isEqualTo("db/b/DB");
+    assertThat((List<?>) second.field("values")).singleElement().asString().contains("db/d-db");
   }
 
   @Test
