@@ -67,9 +67,10 @@ final class NodeCommands {
           export PAWL_ADDR=%s
           echo s3cret | curl -T - %s/v1/values/app/db/password
         For Vault clients:
-          export VAULT_ADDR=%s VAULT_TOKEN=%s\
+          export VAULT_ADDR=%s VAULT_TOKEN=%s
+        Web console: %s/ui/\
         """
-            .formatted(addr, addr, addr, token);
+            .formatted(addr, addr, addr, token, addr);
       }
     }
 

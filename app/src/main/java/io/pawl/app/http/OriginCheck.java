@@ -6,6 +6,7 @@ import com.google.common.net.HostAndPort;
 import com.google.common.net.InetAddresses;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Keeps web pages from using a node through the browser of someone who can reach it. A browser adds
@@ -15,12 +16,16 @@ import java.util.Optional;
  *     against DNS rebinding; otherwise empty
  */
 public record OriginCheck(Optional<String> localName) {
+  private static final Set<String> CONSOLE_PATHS = Set.of("/", "/ui", "/ui/");
 
   /** Why the request must be refused, if it must. */
   Optional<String> violation(Call call) {
     List<String> hosts = call.headers("Host");
     if (localName.isPresent() && !hosts.stream().allMatch(this::cannotBeRebound)) {
       return Optional.of("The Host header does not name this node.");
+    }
+    if (isLinkToConsole(call)) {
+      return Optional.empty();
     }
     // A browser sends no Origin when a page embeds or links to a resource.
     if (call.header("Sec-Fetch-Site").filter(site -> site.endsWith("-site")).isPresent()) {
@@ -32,6 +37,16 @@ public record OriginCheck(Optional<String> localName) {
       }
     }
     return Optional.empty();
+  }
+
+  /**
+   * Other pages, including the consoles of other members, may link to the console. Opening it has
+   * no effect, because it sends no request to the API until the user signs in.
+   */
+  private static boolean isLinkToConsole(Call call) {
+    return call.method().equals("GET")
+        && CONSOLE_PATHS.contains(call.path())
+        && call.header("Sec-Fetch-Dest").equals(Optional.of("document"));
   }
 
   private boolean cannotBeRebound(String header) {

@@ -9,6 +9,7 @@ import com.google.common.base.Ticker;
 import io.pawl.adapters.ratis.RatisLog;
 import io.pawl.adapters.ratis.RatisSettings;
 import io.pawl.app.http.Router;
+import io.pawl.app.http.ui.ConsoleFiles;
 import io.pawl.app.http.v1.NativeApi;
 import io.pawl.app.http.vault.VaultApi;
 import io.pawl.app.infra.BackupSpool;
@@ -233,7 +234,10 @@ final class Replica implements AutoCloseable {
         Suppliers.memoizeWithExpiration(this::addresses, ADDRESS_CHECK_INTERVAL);
     return new Router(
         new Pipeline(node.environment().with(log, applier.readableState())),
-        List.of(VaultApi.ofMember(services, node.peers()::url), NativeApi.ofMember(services, init)),
+        List.of(
+            ConsoleFiles.routes(),
+            VaultApi.ofMember(services, node.peers()::url),
+            NativeApi.ofMember(services, init)),
         node.settings().originCheck(),
         response ->
             response

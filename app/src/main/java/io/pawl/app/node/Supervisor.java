@@ -3,6 +3,7 @@ package io.pawl.app.node;
 
 import io.pawl.adapters.ratis.RatisLog;
 import io.pawl.app.http.Router;
+import io.pawl.app.http.ui.ConsoleFiles;
 import io.pawl.app.http.v1.NativeApi;
 import io.pawl.app.http.vault.VaultApi;
 import io.pawl.app.pipeline.Pipeline;
@@ -86,7 +87,10 @@ final class Supervisor implements AutoCloseable {
     this.standbyRouter =
         new Router(
             new Pipeline(node.environment()),
-            List.of(VaultApi.ofStandby(standby), NativeApi.ofStandby(standby, init)),
+            List.of(
+                ConsoleFiles.routes(),
+                VaultApi.ofStandby(standby),
+                NativeApi.ofStandby(standby, init)),
             node.settings().originCheck(),
             response -> {});
     this.router = standbyRouter;

@@ -81,6 +81,15 @@ final class MutualTlsTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"same-origin, 200", "same-site, 403", "cross-site, 403"})
+  void only_the_console_can_use_the_client_certificate_of_a_browser(String site, int status) {
+    String[] headers = {"Sec-Fetch-Site", site, "Sec-Fetch-Dest", "document"};
+
+    assertThat(clientFor("ops").send("GET", "/v1/keys", "", headers).statusCode())
+        .isEqualTo(status);
+  }
+
+  @ParameterizedTest
   @CsvSource({
     "billing, GET, /v1/values/billing/a, 200",
     "billing, PUT, /v1/values/billing/worker/a, 204",

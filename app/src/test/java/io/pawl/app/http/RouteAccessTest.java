@@ -12,6 +12,7 @@ import com.google.common.io.MoreFiles;
 import io.pawl.app.client.AccessApi;
 import io.pawl.app.client.Api;
 import io.pawl.app.client.PawlClient;
+import io.pawl.app.http.ui.ConsoleFiles;
 import io.pawl.app.http.v1.NativeApi;
 import io.pawl.app.http.vault.VaultApi;
 import io.pawl.app.json.Json;
@@ -147,6 +148,7 @@ final class RouteAccessTest {
     StandbyService standby =
         new StandbyService(() -> new Fault(Sentinel.NOT_INITIALIZED, ""), Optional::empty);
     Set<String> declared = new HashSet<>();
+    declared.addAll(ConsoleFiles.routes().declared());
     declared.addAll(NativeApi.ofMember(none, init).declared());
     declared.addAll(NativeApi.ofStandby(standby, init).declared());
     declared.addAll(VaultApi.ofMember(none, Member::http).declared());

@@ -1,0 +1,90 @@
+// Explains an access decision. The member decides; this module only presents its reasons.
+
+import { url } from "../lib/api.js";
+import { h } from "../lib/dom.js";
+import { href, navigate } from "../lib/route.js";
+import {
+  badge,
+  badges,
+  card,
+  field,
+  form,
+  input,
+  load,
+  notice,
+  submitButton,
+  table,
+} from "../lib/widgets.js";
+
+export function explainLink(principal) {
+  const target = href("access", { tab: "explain", principal });
+  return h("a", { class: "button", href: target, "aria-label": `Explain ${principal}` }, "Explain");
+}
+
+export function explainTab(api, { principal = "", path = "" }) {
+  const question = form(
+    { class: "body stack" },
+    (fields) => navigate(href("access", { tab: "explain", ...fields })),
+    h(
+      "div",
+      { class: "columns" },
+      field(
+        "Principal",
+        input({ name: "principal", value: principal, required: true }),
+        "A certificate's name, a token's accessor, or a role such as `auth/approle/billing`.",
+      ),
+      field(
+        "Path",
+        input({ name: "path", value: path, required: true, autofocus: principal !== "" }),
+        "As in a policy, such as `secret/data/app/db`. End it with a slash for a listing.",
+      ),
+    ),
+    h("div", {}, submitButton("Explain")),
+  );
+  const render = async () => answer(await api.get(url`/v1/access/${principal}?path=${path}`));
+  return [
+    card("Explain an access decision", null, question),
+    principal !== "" && path !== "" && h("div", { "aria-live": "polite" }, load(render)),
+  ];
+}
+
+function answer(explanation) {
+  const { denied, policies, matches } = explanation;
+  const decisive = denied || policies.includes("root") ? null : matches[0];
+  const columns = {
+    Pattern: ({ rule }) => h("span", { class: "mono" }, rule.path),
+    Capabilities: ({ rule }) => badges(rule.capabilities),
+    "From policies": (match) => match.policies.join(", "),
+    Effect: (match) => (match === decisive ? badge("decides", "accent") : badge("overridden")),
+  };
+  const note = "In order of precedence. Only the first one counts";
+  return [
+    verdict(explanation),
+    matches.length > 0 && card("Matching rules", note, table(columns, matches)),
+  ];
+}
+
+function verdict({ principal, policies, denied, matches: [first] }) {
+  if (denied) {
+    return notice(
+      "bad",
+      "Denied",
+      `${principal} was suspended with \`pawl deny\`, so no rule counts.`,
+    );
+  }
+  if (policies.includes("root")) {
+    return notice("good", "Allowed: everything", `${principal} has the root policy.`);
+  }
+  if (!first) {
+    return notice(
+      "bad",
+      "Denied",
+      `No rule matches this path in the policies of ${principal}: ${policies.join(", ")}.`,
+    );
+  }
+  const { path, capabilities } = first.rule;
+  const reason = `The most specific rule that applies to ${principal} is \`${path}\`.`;
+  return capabilities.length === 0 || capabilities.includes("deny")
+    ? notice("bad", "Denied", reason)
+    : notice("good", `Allowed: ${capabilities.join(", ")}`, reason);
+}

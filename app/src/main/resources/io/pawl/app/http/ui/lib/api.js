@@ -1,0 +1,107 @@
+// The only module that uses the network, and the only one that holds the token.
+
+const PROBLEM_TYPE = "application/problem+json";
+
+/** Longer than the ten seconds for which a member retries a request itself. */
+const TIMEOUT_MS = 15_000;
+
+/** A problem document of the API. The status is 0 if the member did not respond. */
+export class ApiError extends Error {
+  constructor({ status, title, detail, remedy }) {
+    super(detail);
+    Object.assign(this, { status, title: title.replace(/\.$/, ""), remedy });
+  }
+}
+
+/** A template tag that percent-encodes every substitution, including its slashes. */
+export function url(literals, ...values) {
+  return String.raw(literals, ...values.map(encodeURIComponent));
+}
+
+/** Returns a rejection handler that turns an error with this status into a result. */
+export function onStatus(status, result) {
+  return (error) => {
+    if (error.status !== status) {
+      throw error;
+    }
+    return result;
+  };
+}
+
+/** A client for the member that served the page. Fires `rejected` once its credential is invalid. */
+export class Api extends EventTarget {
+  #authorization;
+  #open = new AbortController();
+
+  /** Without a token, the member authenticates the connection. */
+  constructor(token) {
+    super();
+    this.#authorization = token ? { Authorization: `Bearer ${token}` } : {};
+  }
+
+  /** Forgets the token, and fails every request that is under way or follows. */
+  close() {
+    this.#authorization = {};
+    this.#open.abort();
+  }
+
+  /** Resolves to a successful response, or rejects with an {@link ApiError}. */
+  async send(method, target, { headers, body, timeout = TIMEOUT_MS } = {}) {
+    const response = await fetch(target, {
+      method,
+      body,
+      // The Accept header makes the Vault-style endpoints report errors as the native ones do.
+      headers: { Accept: PROBLEM_TYPE, ...this.#authorization, ...headers },
+      redirect: "error",
+      // Under the page's policy of no-referrer, some browsers would send `Origin: null`.
+      referrerPolicy: "same-origin",
+      signal: AbortSignal.any([this.#open.signal, AbortSignal.timeout(timeout)]),
+    }).catch(() => Promise.reject(unreachable(method)));
+    if (response.ok) {
+      return response;
+    }
+    if (response.status === 401) {
+      this.dispatchEvent(new Event("rejected"));
+    }
+    // The error may also come from a proxy.
+    const isProblem = response.headers.get("Content-Type") === PROBLEM_TYPE;
+    throw isProblem ? new ApiError(await response.json()) : unreachable(method);
+  }
+
+  async get(target, options) {
+    const response = await this.send("GET", target, options);
+    return response.json();
+  }
+
+  /** Lists a directory of the Vault-style API, which reports an empty one as missing. */
+  list(directory) {
+    return this.get(`${directory}?list=true`).then(({ data }) => data.keys, onStatus(404, []));
+  }
+}
+
+function unreachable(method) {
+  return new ApiError({
+    status: 0,
+    title: "This member is not responding",
+    detail: `${location.host} did not respond.`,
+    remedy:
+      method === "GET"
+        ? "Check that it is running, or open the console on another member."
+        : "The change may still have been applied. Check before you retry.",
+  });
+}
+
+/**
+ * Runs a task after every interval, until the signal aborts or the task resolves to false.
+ * Runs never overlap, and none starts while the tab is hidden.
+ */
+export async function poll(task, intervalMs, signal) {
+  do {
+    await new Promise((resolve) => setTimeout(resolve, intervalMs));
+    while (document.hidden) {
+      await new Promise((resolve) =>
+        document.addEventListener("visibilitychange", resolve, { once: true }),
+      );
+    }
+  } while (!signal.aborted && (await task()) !== false);
+}
