@@ -49,6 +49,7 @@
 
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
+    <axe-core.version>4.10.1</axe-core.version>
     <jazzer.version>0.30.0</jazzer.version>
     <!-- Pinned: see docs/design/adr/0005-pin-jqwik-to-1-9-3.md. -->
     <jqwik.version>1.9.3</jqwik.version>
@@ -56,6 +57,7 @@
     <junit.version>5.14.4</junit.version>
     <pitest.version>1.30.2</pitest.version>
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
+    <selenium.version>4.53.0</selenium.version>
     <swagger-parser.version>2.1.49</swagger-parser.version>
     <tink.version>1.24.0</tink.version>
     <tlatools.version>1.1.0</tlatools.version>
@@ -477,6 +479,18 @@
         <pawl.app.forks>1</pawl.app.forks>
         <pawl.excluded.tags/>
         <pawl.included.tags>clients</pawl.included.tags>
+      </properties>
+    </profile>
+
+    <!-- Runs only the tests of the web console, which need chromium and chromedriver. -->
+    <profile>
+      <id>browser</id>
+      <modules>
+        <module>app/browser</module>
+      </modules>
+      <properties>
+        <pawl.excluded.tags/>
+        <pawl.included.tags>browser</pawl.included.tags>
       </properties>
     </profile>
 

@@ -1,0 +1,208 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpServer;
+import io.pawl.app.serve.TestNode;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
+
+final class SessionTest extends ConsoleTest {
+  @Test
+  void a_missing_or_invalid_credential_is_refused() throws IOException {
+    browser.open(api().url());
+    browser.awaitText("Sign in");
+    browser.review("sign-in");
+
+    browser.click("Continue without a token");
+    browser.awaitText("No valid client certificate");
+    browser.type("Token", "pawl_wrong", Keys.ENTER);
+    browser.awaitText("The token was refused");
+    browser.review("sign-in-refused");
+  }
+
+  @Test
+  void the_token_is_stored_nowhere_and_is_forgotten_with_the_page() {
+    signIn("secrets");
+    browser.awaitText("Mounts");
+
+    assertThat(
+            browser.run(
+                """
+                return (async () => [
+                  localStorage.length, sessionStorage.length, document.cookie.length,
+                  (await indexedDB.databases()).length, (await caches.keys()).length])();
+                """))
+        .isEqualTo(List.of(0L, 0L, 0L, 0L, 0L));
+    assertThat(
+            browser.run(
+                "return [location, name, JSON.stringify(history.state), document.body.outerHTML].join()"))
+        .asString()
+        .doesNotContain(operatorToken);
+    assertThat(browser.drainRequests()).isNotEmpty().noneMatch(url -> url.contains(operatorToken));
+
+    browser.run("location.assign('/healthz')");
+    browser.awaitNoText("Mounts");
+    browser.back();
+    browser.awaitText("Sign in");
+  }
+
+  @Test
+  void signing_out_cannot_be_undone_with_the_back_button() {
+    signIn("secrets");
+    browser.click("Keys");
+    browser.click("Sign out");
+
+    browser.back();
+
+    browser.await(
+        "the location changes", () -> "#/secrets".equals(browser.run("return location.hash")));
+    assertThat(browser.text()).contains("Sign in").doesNotContain("Sign out");
+    assertThat(browser.valueOf("Token")).isEmpty();
+  }
+
+  @Test
+  void an_expired_token_ends_the_session_but_keeps_the_location() throws IOException {
+    operator.put("expiry", "hunter2").orThrow();
+    String token = createToken(Map.of("policies", "root", "ttl", "1h"));
+    signIn(api(), "secrets?path=secret/expiry", token);
+    browser.click("Reveal");
+    browser.awaitText("hunter2");
+
+    post("auth/token/renew", Map.of("token", token, "increment", "1s"));
+    browser.await(
+        "the token expires",
+        () -> api().send("GET", "/v1/status", "", "X-Vault-Token", token).statusCode() == 401);
+    browser.click("Edit");
+
+    browser.awaitText("Your session has ended");
+    assertThat(browser.texts("html").get(0)).doesNotContain("hunter2");
+    browser.review("sign-in-expired");
+    browser.type("Token", operatorToken, Keys.ENTER);
+    browser.awaitText("expiry", "Reveal");
+  }
+
+  @Test
+  void a_restricted_token_reaches_its_own_prefix_and_nothing_else() throws IOException {
+    operator.put("teams/web/db", "hunter2").orThrow();
+    String policy =
+        """
+        path "secret/data/teams/web/*" { capabilities = ["read"] }
+        path "secret/metadata/teams/web/*" { capabilities = ["list"] }
+        """;
+    post("sys/policies/acl/web", Map.of("policy", policy));
+    signIn(api(), "secrets", createToken(Map.of("policies", "web", "no_default_policy", true)));
+
+    browser.awaitText("You may not list the mounts");
+    browser.review("restricted-mounts");
+    browser.click("Enter a path");
+    browser.type("Path", "secret/teams/web/", Keys.ENTER);
+    browser.click("db");
+    browser.click("Reveal");
+    browser.awaitText("hunter2", "You may not read this secret's metadata");
+
+    browser.click("Edit");
+    browser.click("Save");
+    browser.await("the write is refused", () -> !browser.texts("dialog .notice").isEmpty());
+    browser.review("restricted-edit");
+    browser.click("Cancel");
+    browser.click("teams");
+    browser.awaitText("You may not list this directory");
+
+    browser.click("Keys");
+    browser.awaitText("Key ring", "Permission denied");
+    browser.go("/access?tab=tokens");
+    browser.awaitText("Valid tokens", "Permission denied");
+    browser.review("restricted-tokens");
+  }
+
+  @Test
+  void a_secret_can_be_found_and_edited_with_the_keyboard_alone() {
+    operator.put("keyboard", "old").orThrow();
+    browser.open(api().url());
+    browser.await("the token has the focus", () -> browser.focused().startsWith("Token"));
+    browser.press(operatorToken, Keys.ENTER);
+    browser.awaitFocusOn("Cluster");
+
+    activate("Secrets");
+    browser.awaitText("Mounts");
+    activate("secret/");
+    browser.awaitText("keyboard");
+    activate("keyboard");
+    browser.awaitText("Versions");
+    assertThat(browser.focused()).isEqualTo("keyboard");
+
+    activate("Edit");
+    browser.awaitFocusOn("Value");
+    browser.press(Keys.ESCAPE);
+    browser.awaitFocusOn("Edit");
+    browser.press(Keys.ENTER);
+    browser.awaitFocusOn("Value");
+    browser.press(Keys.END, "er");
+    activate("Save");
+    browser.awaitText("Saved version 2");
+    browser.awaitFocusOn("keyboard");
+    assertThat(api().get("/v1/values/keyboard").body()).isEqualTo("older");
+  }
+
+  private static void activate(String name) {
+    browser.await(
+        "the Tab key reaches " + name,
+        () -> {
+          browser.press(Keys.TAB);
+          return browser.focused().equals(name);
+        });
+    browser.press(Keys.ENTER);
+  }
+
+  @Test
+  void the_page_may_not_parse_markup_or_contact_another_origin() {
+    browser.open(api().url());
+
+    assertThatThrownBy(() -> browser.run("document.body.innerHTML = '<b></b>'"))
+        .hasMessageContaining("TrustedHTML");
+    browser.run("return fetch('https://localhost:1/').catch(() => null)");
+
+    assertThat(browser.drainErrors()).anyMatch(error -> error.contains("connect-src"));
+  }
+
+  @Test
+  void a_node_without_tls_serves_its_console_but_no_other_site(@TempDir Path directory)
+      throws IOException {
+    HttpServer site =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    site.start();
+    try (TestNode node = new TestNode(directory).start()) {
+      String url = node.http().url();
+      // Any page will do, even the server's own 404.
+      browser.open("http://localhost:%s/".formatted(site.getAddress().getPort()));
+      browser.run(
+          "return fetch(arguments[0], {method: 'POST', mode: 'no-cors', body: arguments[1]})",
+          url + "/v1/secret/data/forged",
+          "{\"data\": {}}");
+      assertThat(node.http().get("/metrics").body()).contains("ORIGIN_REFUSED");
+      assertThat(node.http().get("/v1/values/forged").statusCode()).isEqualTo(404);
+
+      browser.run("location.assign(arguments[0])", url + "/ui/#/secrets");
+      browser.click("Continue without a token");
+      browser.click("New secret");
+      browser.type("Path", "secret/binary");
+      browser.choose("Format", "Base64");
+      browser.type("Value in Base64", "aGk=");
+      browser.click("Create");
+      browser.awaitText("Created secret/binary");
+      assertThat(node.http().get("/v1/values/binary").body()).isEqualTo("hi");
+    } finally {
+      site.stop(0);
+    }
+  }
+}
