@@ -28,6 +28,9 @@ final class PinnedCertificates {
   /** Expired yesterday. Pinning ignores validity, so it still passes the handshake. */
   static final String EXPIRED = "expired";
 
+  /** Every handshake loads stores, and PKCS #12 would run a slow key derivation each time. */
+  private static final String STORE_TYPE = "JKS";
+
   private static final String PASSWORD = "password";
 
   private final Path directory;
@@ -42,6 +45,7 @@ final class PinnedCertificates {
       Process keytool =
           new ProcessBuilder(
                   Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
+                  "-J-XX:TieredStopAtLevel=1",
                   "-genkeypair",
                   "-alias",
                   name,
@@ -55,6 +59,10 @@ final class PinnedCertificates {
                   "EC",
                   "-keystore",
                   directory.resolve(name).toString(),
+                  "-storetype",
+                  STORE_TYPE,
+                  "-keypass",
+                  PASSWORD,
                   "-storepass",
                   PASSWORD)
               .redirectErrorStream(true)
@@ -66,7 +74,7 @@ final class PinnedCertificates {
   }
 
   private KeyStore store(String name) throws GeneralSecurityException, IOException {
-    KeyStore store = KeyStore.getInstance("PKCS12");
+    KeyStore store = KeyStore.getInstance(STORE_TYPE);
     try (InputStream in = Files.newInputStream(directory.resolve(name))) {
       store.load(in, PASSWORD.toCharArray());
     }
