@@ -6,9 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.EnumMultiset;
 import com.google.common.collect.Multiset;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
+import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +24,7 @@ final class SimulationTest {
           + " -Dsurefire.failIfNoSpecifiedTests=false -Dpawl.seed=";
 
   @Test
-  void the_guarantees_hold_under_faults_and_every_event_occurs() throws IOException {
+  void the_guarantees_hold_under_faults_and_every_event_occurs() {
     Multiset<Event> events = EnumMultiset.create(Event.class);
     for (long seed = 0; seed < DEFAULT_SEEDS; seed++) {
       events.addAll(simulate(seed).events());
@@ -34,33 +37,45 @@ final class SimulationTest {
 
   @Test
   @Tag("faults")
-  void the_guarantees_hold_for_many_more_seeds() throws IOException {
-    for (long seed = DEFAULT_SEEDS; seed < DEFAULT_SEEDS + EXTENDED_SEEDS; seed++) {
-      simulate(seed);
-    }
+  void the_guarantees_hold_for_many_more_seeds() {
+    LongStream.range(DEFAULT_SEEDS, DEFAULT_SEEDS + EXTENDED_SEEDS)
+        .parallel()
+        .forEach(SimulationTest::simulate);
   }
 
   /** Also replays a failure, with {@code -Dpawl.seed}. */
   @Test
-  void a_seed_determines_the_trace() throws IOException {
+  void a_seed_determines_the_trace() {
     long seed = Long.getLong("pawl.seed", 0);
 
-    assertThat(simulate(seed).trace())
-        .isEqualTo(simulate(seed).trace())
-        .isNotEqualTo(simulate(seed + 1).trace());
+    // In parallel, to show that runs share no state.
+    List<World> runs =
+        LongStream.of(seed, seed, seed + 1).parallel().mapToObj(SimulationTest::simulate).toList();
+
+    assertThat(runs.get(0).trace())
+        .isEqualTo(runs.get(1).trace())
+        .isNotEqualTo(runs.get(2).trace());
   }
 
-  private static World simulate(long seed) throws IOException {
+  private static World simulate(long seed) {
     World world = new World(seed);
     try {
       Simulation.run(world);
       return world;
     } catch (RuntimeException | AssertionError e) {
-      Path trace = Files.write(Path.of("target", "simulation-" + seed + ".log"), world.trace());
+      Path trace = writeTrace(seed, world);
       throw new AssertionError(
           "Seed %s failed. Trace: %s%nReplay: %s%s"
               .formatted(seed, trace.toAbsolutePath(), REPLAY, seed),
           e);
+    }
+  }
+
+  private static Path writeTrace(long seed, World world) {
+    try {
+      return Files.write(Path.of("target", "simulation-" + seed + ".log"), world.trace());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 }
