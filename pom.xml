@@ -73,6 +73,8 @@
     <pawl.included.tags/>
     <pawl.jit.level>1</pawl.jit.level>
     <pawl.jqwik.tries>100</pawl.jqwik.tries>
+    <!-- Error Prone and NullAway check the tests only in the lint profile. -->
+    <pawl.unlinted.paths>.*/src/test/java/.*</pawl.unlinted.paths>
   </properties>
 
   <dependencyManagement>
@@ -347,7 +349,7 @@
         </executions>
       </plugin>
 
-      <!-- Run mvn spotless:apply to fix formatting errors. -->
+      <!-- The lint profile checks the formatting. Run mvn spotless:apply to fix it. -->
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
@@ -368,15 +370,6 @@
             </licenseHeader>
           </java>
         </configuration>
-        <executions>
-          <execution>
-            <id>format</id>
-            <goals>
-              <goal>check</goal>
-            </goals>
-            <phase>validate</phase>
-          </execution>
-        </executions>
       </plugin>
 
       <plugin>
@@ -392,7 +385,7 @@
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
             <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-            <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:FutureReturnValueIgnored:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepOpt:NullAway:CustomInitializerAnnotations=net.jqwik.api.lifecycle.BeforeContainer ${pawl.error-prone.options}</arg>
+            <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:${pawl.unlinted.paths} -Xep:FutureReturnValueIgnored:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepOpt:NullAway:CustomInitializerAnnotations=net.jqwik.api.lifecycle.BeforeContainer ${pawl.error-prone.options}</arg>
           </compilerArgs>
           <annotationProcessorPaths>
             <path>
@@ -460,6 +453,32 @@
       <properties>
         <google-java-format.version>1.30.0</google-java-format.version>
       </properties>
+    </profile>
+
+    <!-- Adds the slower static checks, which CI runs: formatting, and Error Prone for the tests. -->
+    <profile>
+      <id>lint</id>
+      <properties>
+        <pawl.unlinted.paths>none</pawl.unlinted.paths>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <inherited>false</inherited>
+            <executions>
+              <execution>
+                <id>format</id>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+                <phase>validate</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
 
     <!-- Runs only the slow tests, most of which inject faults into real processes. -->
