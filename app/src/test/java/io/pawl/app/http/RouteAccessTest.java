@@ -116,6 +116,12 @@ final class RouteAccessTest {
     operator.access().deny(Sender.DENIED_TOKEN.principal);
     operator.access().allow(Sender.OWNER.principal, Level.WRITE, "app/");
     operator.access().allow(Sender.OWNER_TOKEN.principal, Level.WRITE, "app/");
+    Stream.of(
+            Sender.DENIED_TOKEN,
+            Sender.UNPRIVILEGED_TOKEN,
+            Sender.OWNER_TOKEN,
+            Sender.OPERATOR_TOKEN)
+        .forEach(sender -> TOKENS.put(sender, issue(sender)));
     mount("mounts/kv1", "kv");
     mount("mounts/transit", "transit");
     connection(0, Sender.OPERATOR).send("POST", "/v1/transit/keys/k", "");
@@ -174,11 +180,21 @@ final class RouteAccessTest {
                     () -> {
                       // A rotation starts work in the background, which must not be blamed on a
                       // denial.
-                      checkAll(expected, false);
+                      checkDenials(expected);
                       checkAll(expected, true);
                       TestHttpClient.await(
                           () -> "re-encryption ends", () -> operator.keys().leftToReencrypt() == 0);
                     }));
+  }
+
+  private static void checkDenials(RouteExpectation expected) throws IOException {
+    long before = revision();
+    checkAll(expected, false);
+    if (expected.audit().equals("write")) {
+      assertThat(revision())
+          .as("The revision after denying %s", expected.route())
+          .isEqualTo(before);
+    }
   }
 
   private static void checkAll(RouteExpectation expected, boolean authorized) throws IOException {
@@ -205,8 +221,6 @@ final class RouteAccessTest {
     }
     String[] headers = headers(sender, expected);
     Path auditLog = requireNonNull(cluster.node(member).auditLog);
-    boolean mustChangeNothing = !isAuthorized && expected.audit().equals("write");
-    long revisionBefore = mustChangeNothing ? revision() : 0;
     long auditedBefore = Files.size(auditLog);
 
     HttpResponse<?> response =
@@ -234,9 +248,6 @@ final class RouteAccessTest {
     assertThat(response.headers().allValues("Cache-Control"))
         .as(description)
         .containsExactly("no-store");
-    if (mustChangeNothing) {
-      assertThat(revision()).as(description).isEqualTo(revisionBefore);
-    }
     List<AuditRecord> records = recordsAfter(auditLog, auditedBefore);
     if (expected.audience().equals("owner")) {
       assertThat(records)
@@ -293,9 +304,9 @@ final class RouteAccessTest {
           case INVALID_TOKEN -> "pawl_invalid";
           case REVOKED_TOKEN -> revokedToken;
           default ->
-              expected.result().equals("consumes")
+              expected.result().equals("consumes") && isAuthorized(expected, sender)
                   ? issue(sender)
-                  : TOKENS.computeIfAbsent(sender, RouteAccessTest::issue);
+                  : requireNonNull(TOKENS.get(sender));
         };
     return new String[] {"Authorization", "Bearer " + token};
   }
