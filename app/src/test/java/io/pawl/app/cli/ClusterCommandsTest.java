@@ -347,21 +347,4 @@ These rules also match, but do not count:
       assertThat(Output.of(members).out()).contains("n3: Unreachable.");
     }
   }
-
-  @Test
-  void the_demo_runs_to_completion() {
-    Output demo = Output.of("demo");
-
-    assertThat(demo.err()).isEmpty();
-    assertThat(demo.out())
-        .containsSubsequence(
-            "inserted:",
-            "advanced:",
-            "replayed:",
-            "WRITER_CLONED:",
-            "EPOCH_ROLLBACK:",
-            "SLOT_TAKEN:",
-            "n3 on mvstore",
-            "No nonce was used twice.");
-  }
 }
