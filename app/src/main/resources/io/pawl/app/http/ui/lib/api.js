@@ -63,9 +63,9 @@ export class Api extends EventTarget {
     if (response.status === 401) {
       this.dispatchEvent(new Event("rejected"));
     }
-    // The error may also come from a proxy.
+    // A proxy's errors and an empty Vault-style listing are not problem documents.
     const isProblem = response.headers.get("Content-Type") === PROBLEM_TYPE;
-    throw isProblem ? new ApiError(await response.json()) : unreachable(method);
+    throw isProblem ? new ApiError(await response.json()) : unexpected(response.status);
   }
 
   async get(target, options) {
@@ -77,6 +77,15 @@ export class Api extends EventTarget {
   list(directory) {
     return this.get(`${directory}?list=true`).then(({ data }) => data.keys, onStatus(404, []));
   }
+}
+
+function unexpected(status) {
+  return new ApiError({
+    status,
+    title: "Unexpected response",
+    detail: `${location.host} responded with status ${status}.`,
+    remedy: "If it is a proxy, check that it can reach a member.",
+  });
 }
 
 function unreachable(method) {
