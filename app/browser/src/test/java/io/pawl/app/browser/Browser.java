@@ -50,22 +50,25 @@ final class Browser implements AutoCloseable {
   private final ChromeDriver driver;
 
   private enum Layout {
-    NARROW(375, "light"),
-    DARK(1280, "dark"),
-    LIGHT(1280, "light");
+    NARROW(375, 1700, "light"),
+    DARK(1280, 860, "dark"),
+    LIGHT(1280, 860, "light");
 
     private final int width;
+    private final int height;
     private final String colorScheme;
 
-    Layout(int width, String colorScheme) {
+    Layout(int width, int height, String colorScheme) {
       this.width = width;
+      this.height = height;
       this.colorScheme = colorScheme;
     }
   }
 
   Browser() {
     ChromeOptions options = new ChromeOptions().setBinary(onPath("chromium"));
-    options.addArguments("--headless", "--disable-gpu", "--disable-component-update");
+    options.addArguments(
+        "--headless", "--disable-gpu", "--hide-scrollbars", "--disable-component-update");
     // Chromium contacts its maker's servers at startup, unless it cannot resolve their names.
     options.addArguments(
         "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost");
@@ -254,7 +257,15 @@ final class Browser implements AutoCloseable {
   private void use(Layout layout) {
     driver.executeCdpCommand(
         "Emulation.setDeviceMetricsOverride",
-        Map.of("width", layout.width, "height", 860, "deviceScaleFactor", 1, "mobile", false));
+        Map.of(
+            "width",
+            layout.width,
+            "height",
+            layout.height,
+            "deviceScaleFactor",
+            1,
+            "mobile",
+            false));
     driver.executeCdpCommand(
         "Emulation.setEmulatedMedia",
         Map.of(

@@ -15,7 +15,8 @@ export function chart({ title, unit, series, samples }) {
   const elapsed = latest ? latest.time - samples[0].time : 0;
   const span = Math.max(elapsed, MIN_SPAN_MS);
   const period = plural(Math.round(span / 1000), "second");
-  const top = roundUp(Math.max(1, ...samples.flatMap((it) => lines.map(([, key]) => it[key]))));
+  const values = samples.flatMap((sample) => lines.map(([, key]) => sample[key]));
+  const top = roundUp(Math.max(1, ...values));
 
   function line([, key], index) {
     const toPoint = (sample) =>
@@ -54,6 +55,8 @@ export function chart({ title, unit, series, samples }) {
       [0, 50, 100].map((y) => gridLine(`${y}%`, top * (1 - y / 100))),
       svg("text", { y: "100%", dy: 20 }, `${period} ago`),
       svg("text", { x: "100%", y: "100%", dy: 20, "text-anchor": "end" }, "now"),
+      !values.some(Boolean) &&
+        svg("text", { x: "50%", y: "28%", "text-anchor": "middle" }, "No requests yet"),
       svg("svg", { viewBox: "0 0 100 100", preserveAspectRatio: "none" }, lines.map(line)),
     ),
   );

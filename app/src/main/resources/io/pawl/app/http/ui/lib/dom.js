@@ -22,12 +22,25 @@ export function fill(element, ...children) {
   return element;
 }
 
-/** Like {@link fill}, but keeps equal content, and with it the focus and the selection. */
+/** Like {@link fill}, but keeps the nodes that have not changed, with their focus and selection. */
 export function update(element, ...children) {
-  const next = fill(element.cloneNode(), children);
-  if (!next.isEqualNode(element)) {
-    fill(element, [...next.childNodes]);
+  patch(element, fill(element.cloneNode(), children));
+}
+
+function patch(current, next) {
+  const children = [...next.childNodes];
+  if (children.length !== current.childNodes.length) {
+    fill(current, children);
+    return;
   }
+  children.forEach((child, i) => {
+    const old = current.childNodes[i];
+    if (old.cloneNode().isEqualNode(child.cloneNode())) {
+      patch(old, child);
+    } else {
+      old.replaceWith(child);
+    }
+  });
 }
 
 function populate(element, attributes, children) {
