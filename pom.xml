@@ -69,7 +69,7 @@
     <pawl.app.forks>2</pawl.app.forks>
     <pawl.error-prone.options/>
     <!-- Tests with these tags are slow, and run only in the profile of the same name. -->
-    <pawl.excluded.tags>clients,faults,fuzz,throughput</pawl.excluded.tags>
+    <pawl.excluded.tags>clients,faults,fuzz,golden,throughput</pawl.excluded.tags>
     <pawl.included.tags/>
     <pawl.jit.level>1</pawl.jit.level>
     <pawl.jqwik.tries>100</pawl.jqwik.tries>

@@ -123,8 +123,12 @@ public final class TestNode implements AutoCloseable {
   void awaitReady() {
     TestHttpClient.await(
         () ->
-            "%s is ready: %s%n%s"
-                .formatted(data, http.notReadyReason(), process == null ? "" : output()),
+            "%s is ready: %s%n%s%n%s"
+                .formatted(
+                    data,
+                    http.notReadyReason(),
+                    http.isUp() ? http.get("/v1/members").body() : "",
+                    process == null ? "" : output()),
         () -> {
           assertThat(process == null || process.isAlive()).as(this::output).isTrue();
           return http.notReadyReason().isEmpty();

@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.serve;
+
+import io.pawl.app.json.Json;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * The files that a real node wrote at one cluster version. Its data directory, snapshot and backup
+ * hold the same state.
+ *
+ * @param root the directory that contains them
+ */
+record GoldenFiles(Path root) {
+  static final String VALUE = "app/db";
+  static final String PLAINTEXT = "golden";
+
+  /**
+   * What the files must lead to, and what a client kept.
+   *
+   * @param fingerprint of the state, see {@link GoldenHistories#fingerprint}
+   * @param token may read {@link #VALUE}
+   * @param ciphertext of {@link #PLAINTEXT}, under the transit key {@code k}
+   */
+  record Expected(String cluster, String fingerprint, String token, String ciphertext) {}
+
+  static GoldenFiles of(int clusterVersion) {
+    return new GoldenFiles(Path.of("src/test/golden/v" + clusterVersion));
+  }
+
+  /** A stopped node's data directory, without a snapshot, so that its log is complete. */
+  Path data() {
+    return root.resolve("data");
+  }
+
+  Path snapshot() {
+    return root.resolve("snapshot");
+  }
+
+  Path backup() {
+    return root.resolve("backup");
+  }
+
+  Path kek() {
+    return root.resolve("test-kek");
+  }
+
+  /** {@link #PLAINTEXT} as written by {@code pawl encrypt}. */
+  Path encryptedFile() {
+    return root.resolve("encrypted-file");
+  }
+
+  Path expectations() {
+    return root.resolve("expected.json");
+  }
+
+  Expected expected() throws IOException {
+    return Json.read(Files.readString(expectations()), Expected.class);
+  }
+}
