@@ -52,6 +52,7 @@ final class GuidesTest {
         "docs/how-to/certificates.md",
         "docs/how-to/members.md",
         "docs/how-to/move-data.md",
+        "docs/how-to/upgrade.md",
       })
   void starts_its_own_nodes(String page) throws IOException {
     Guide.of(page).run(shell());
