@@ -92,13 +92,14 @@ public record Guide(List<Step> steps) {
   @CanIgnoreReturnValue
   public String runThen(Shell shell, String more) throws IOException {
     assertThat(steps).as("shell blocks").isNotEmpty();
-    Files.createSymbolicLink(shell.home().resolve("docs"), Page.ROOT.resolve("docs"));
+    Path docs = Files.createSymbolicLink(shell.home().resolve("docs"), Page.ROOT.resolve("docs"));
     String script =
         steps.stream()
             .map(step -> step.commands() + "echo; echo '" + END_OF_STEP + "'\n")
             .collect(joining("", PROLOGUE, more));
 
     List<String> outputs = Splitter.on(END_OF_STEP).splitToList(shell.run(script));
+    Files.delete(docs); // JUnit warns about links that lead out of a temporary directory.
 
     assertThat(outputs).hasSize(steps.size() + 1);
     for (int i = 0; i < steps.size(); i++) {
