@@ -1080,7 +1080,7 @@ components:
       properties:
         name: {type: string, description: The principal that the token authenticates.}
         operator: {type: boolean, description: Whether the token has all permissions.}
-        seconds: {type: integer, format: int64, description: 'The TTL. Without it, the token never expires.'}
+        ttl_seconds: {type: integer, format: int64, description: 'Without a TTL, the token never expires.'}
     CreateTokenResponse:
       type: object
       required: [token, id]
@@ -1095,9 +1095,9 @@ components:
         prefix: {type: string, description: The prefix of the names of the values. May be empty.}
     RuleList:
       type: object
-      required: [names]
+      required: [principals]
       properties:
-        names: {type: array, items: {$ref: '#/components/schemas/PrincipalRules'}}
+        principals: {type: array, items: {$ref: '#/components/schemas/PrincipalRules'}}
         next: {type: string, description: Pass this as `after` to get the next page. Absent on the last page.}
     PrincipalRules:
       type: object

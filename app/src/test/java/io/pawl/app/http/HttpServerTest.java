@@ -268,7 +268,7 @@ final class HttpServerTest {
     "DELETE, /v1/values/a?history=1, ''",
     "GET, /v1/changes?after=999999999, ''",
     "GET, /v1/values?prefix=s3cret%zz, ''",
-    "POST, /v1/tokens, '{\"name\": \"a\", \"operator\": false, \"seconds\": 0}'",
+    "POST, /v1/tokens, '{\"name\": \"a\", \"operator\": false, \"ttl_seconds\": 0}'",
   })
   void ambiguous_or_out_of_range_input_is_refused(String method, String target, String body)
       throws IOException {

@@ -71,7 +71,7 @@ final class OpenApiResponsesTest {
 
   private void sendRequestsThatDependOnTheState() {
     String token =
-        api.operator.post("tokens", "name", "a", "operator", false, "seconds", 60).text("id");
+        api.operator.post("tokens", "name", "a", "operator", false, "ttl_seconds", 60).text("id");
     check(api.operator, "GET", "/v1/tokens", "");
     check(api.operator, "DELETE", "/v1/tokens/" + token, "");
 

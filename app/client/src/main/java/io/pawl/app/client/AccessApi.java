@@ -18,9 +18,9 @@ public final class AccessApi {
    *
    * @param name the principal that the token authenticates
    * @param operator whether the token grants all permissions
-   * @param seconds the TTL; empty if the token never expires
+   * @param ttlSeconds the TTL; empty if the token never expires
    */
-  public record CreateTokenRequest(String name, boolean operator, Optional<Long> seconds) {}
+  public record CreateTokenRequest(String name, boolean operator, Optional<Long> ttlSeconds) {}
 
   /** A newly created token. This is the only response that contains its secret. */
   public record CreateTokenResponse(String token, String id) {
@@ -57,7 +57,7 @@ public final class AccessApi {
   public record PrincipalRules(String name, boolean denied, List<PathRule> rules) {}
 
   /** A {@linkplain Page page} of the principals that have a policy of their own. */
-  public record RuleList(List<PrincipalRules> names, Optional<String> next) {}
+  public record RuleList(List<PrincipalRules> principals, Optional<String> next) {}
 
   /**
    * Why a principal has the capabilities on a path that it has.

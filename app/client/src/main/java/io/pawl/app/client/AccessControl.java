@@ -76,7 +76,7 @@ public final class AccessControl {
     return PawlClient.paginate(
             after -> pawl.read(AccessApi.RuleList.class, Call.get(RULES + "?after=" + after)),
             AccessApi.RuleList::next)
-        .flatMap(page -> page.names().stream())
+        .flatMap(page -> page.principals().stream())
         .toList();
   }
 

@@ -73,8 +73,8 @@ record AccessRoutes(TokenService tokens, AccessService access) {
   private Operation<Response> createToken(Call call) {
     AccessApi.CreateTokenRequest spec = call.json(AccessApi.CreateTokenRequest.class);
     checkArgument(
-        spec.seconds().orElse(1L) > 0, "seconds must be positive. Omit it for no expiry.");
-    long ttl = TimeUnit.SECONDS.toMillis(spec.seconds().orElse(0L));
+        spec.ttlSeconds().orElse(1L) > 0, "ttl_seconds must be positive. Omit it for no expiry.");
+    long ttl = TimeUnit.SECONDS.toMillis(spec.ttlSeconds().orElse(0L));
     return tokens
         .create(TokenSpec.of(Identity.named(spec.name(), spec.operator()), ttl))
         .map(
