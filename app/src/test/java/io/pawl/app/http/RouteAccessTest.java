@@ -239,7 +239,7 @@ final class RouteAccessTest {
       outcomes.add("started");
     }
     // Unauthenticated requests are only counted.
-    boolean isRejected = !isAuthorized || expected.audit().equals("login");
+    boolean isRejected = !isAuthorized || expected.audit().equals("refusal");
     if (isRejected ? !principal.isEmpty() : !expected.audit().equals("denials")) {
       outcomes.add(result.get(1));
     }
