@@ -37,6 +37,7 @@ final class CertsCommandTest {
             "certs",
             directory.toString(),
             "--members=n1=127.0.0.1:" + TestHttpClient.freePort(),
+            "--hosts=pawl.example.com,10.0.0.1",
             "--operator=admin",
             "--writer=billing");
     assertThat(output.err()).isEmpty();
@@ -72,6 +73,9 @@ final class CertsCommandTest {
       throws IOException, GeneralSecurityException {
     assertThat(certificate(directory, "n1").getExtendedKeyUsage())
         .containsExactly(SERVER_AUTH, CLIENT_AUTH);
+    assertThat(certificate(directory, "n1").getSubjectAlternativeNames())
+        .<Object>extracting(name -> name.get(1))
+        .contains("localhost", "127.0.0.1", "pawl.example.com", "10.0.0.1");
     for (String client : List.of("admin", "billing")) {
       X509Certificate certificate = certificate(directory, client);
       assertThat(certificate.getExtendedKeyUsage()).containsExactly(CLIENT_AUTH);

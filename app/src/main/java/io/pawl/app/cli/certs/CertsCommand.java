@@ -70,6 +70,16 @@ public final class CertsCommand extends PawlCommand {
   private List<String> members = List.of();
 
   @Option(
+      names = "--hosts",
+      split = ",",
+      hideParamSyntax = true,
+      paramLabel = "HOST,...",
+      description =
+          "Additional host names or IP addresses for every member's certificate, such as that of a"
+              + " load balancer.")
+  private List<String> hosts = List.of();
+
+  @Option(
       names = "--operator",
       split = ",",
       hideParamSyntax = true,
@@ -112,14 +122,14 @@ public final class CertsCommand extends PawlCommand {
     all.add(certificates.ca(MEMBERS_CA));
     all.add(certificates.ca(CLIENTS_CA));
     for (Node node : nodes) {
-      String host = node.listen().getHost();
-      String kind = InetAddresses.isInetAddress(host) ? "ip" : "dns";
+      String names =
+          Stream.concat(
+                  Stream.of("localhost", "127.0.0.1", node.listen().getHost()), hosts.stream())
+              .map(host -> (InetAddresses.isInetAddress(host) ? "ip:" : "dns:") + host)
+              .collect(Collectors.joining(","));
       all.add(
           certificates.issue(
-              MEMBERS_CA,
-              node.name(),
-              "-ext eku=serverAuth,clientAuth -ext san=dns:localhost,ip:127.0.0.1,%s:%s"
-                  .formatted(kind, host)));
+              MEMBERS_CA, node.name(), "-ext eku=serverAuth,clientAuth -ext san=" + names));
     }
     for (String client : clients) {
       // Without a host name or serverAuth, a client certificate cannot impersonate a node.
