@@ -21,6 +21,7 @@ import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.security.Security;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -115,6 +116,9 @@ public final class Pawl extends PawlCommand {
     if (NODE_COMMANDS.contains(command)) {
       System.setProperty(
           "jdk.serialFilter", System.getProperty("jdk.serialFilter", RatisLog.SERIAL_FILTER));
+      // A restarted member may have a new IP address. The defaults are 30 and 10 seconds.
+      Security.setProperty("networkaddress.cache.ttl", "1");
+      Security.setProperty("networkaddress.cache.negative.ttl", "1");
     }
     if (NODE_COMMANDS.contains(command) || System.getenv("PAWL_LOG") != null) {
       // Not named logback.xml, which would clash with that of an application embedding Pawl.

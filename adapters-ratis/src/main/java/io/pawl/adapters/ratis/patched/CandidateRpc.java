@@ -12,7 +12,12 @@ import java.util.function.Supplier;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServerRpc;
+import org.apache.ratis.thirdparty.io.grpc.Status;
+import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
+import org.apache.ratis.util.Timestamp;
 
 /**
  * Stops this member from requesting votes while it is unable to lead, for example because it cannot
@@ -22,9 +27,13 @@ import org.apache.ratis.server.RaftServerRpc;
  * instead. The pre-vote then fails, and the candidate retries later without increasing its term.
  *
  * <p>It also ignores a reply's demand to shut down. Ratis obeys any single voter, whose
- * configuration may be replayed. A removed member finds out through its join requests instead.
+ * configuration may be replayed. A removed member finds out through its join requests instead. If a
+ * voter is unreachable, it uses a {@link Reconnector}.
  */
 final class CandidateRpc {
+  /** Ratis cancels a request when the election times out, but also as soon as it is decided. */
+  private static final long SLOW_VOTE_MILLIS = 500;
+
   private CandidateRpc() {}
 
   /**
@@ -32,15 +41,26 @@ final class CandidateRpc {
    *
    * @param notReadyReason the reason why this member cannot lead, or empty if it can
    */
-  static GrpcServices wrap(GrpcServices services, Supplier<Optional<String>> notReadyReason) {
+  static GrpcServices wrap(GrpcServicesImpl services, Supplier<Optional<String>> notReadyReason) {
+    Reconnector reconnector = new Reconnector(services);
     Handler requestVote =
         invocation -> {
           Optional<String> reason = notReadyReason.get();
           if (reason.isPresent()) {
             throw new IOException("This member is not eligible for election. " + reason.get());
           }
-          var reply = (RequestVoteReplyProto) requireNonNull(invocation.proceed());
-          return reply.toBuilder().setShouldShutdown(false).build();
+          Timestamp sentAt = Timestamp.currentTime();
+          try {
+            var reply = (RequestVoteReplyProto) requireNonNull(invocation.proceed());
+            return reply.toBuilder().setShouldShutdown(false).build();
+          } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() != Status.Code.CANCELLED
+                || sentAt.elapsedTimeMs() > SLOW_VOTE_MILLIS) {
+              var request = invocation.firstArgument(RequestVoteRequestProto.class);
+              reconnector.reconnect(RaftPeerId.valueOf(request.getServerRequest().getReplyId()));
+            }
+            throw e;
+          }
         };
     return new Interceptor<>(
             GrpcServices.class, Map.of("requestVote", requestVote), Invocation::proceed)

@@ -2,7 +2,9 @@
 package io.pawl.adapters.ratis.patched;
 
 import com.google.common.collect.Iterables;
+import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -37,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>It never lets a follower commit an unmatched entry: see {@link #limitCommit}.
  *   <li>It sends a snapshot in bounded memory: see {@link SnapshotRequests}.
  *   <li>It reports a corrupt snapshot or segment: see {@link ReplicationSource}.
+ *   <li>It reconnects to a follower that does not respond: see {@link Reconnector}.
  *   <li>It never misses a wakeup: see {@link Signal}.
  *   <li>It counts a follower's committed entries as replicated: see {@link #onReply}.
  *   <li>It announces commits promptly, because follower reads wait for them: see {@link
@@ -47,11 +50,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class ResendingAppender extends GrpcLogAppender {
   private static final long MAX_BATCH_DELAY_MILLIS = 5;
+  private static final long TIMEOUTS_BEFORE_RECONNECT = 5;
+  private static final Executor AFTER_A_SECOND =
+      CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Runnable::run);
 
   private final int replyTimeoutMillis;
   private final Consumer<LogAppender> onStop;
   private final ReplicationSource source;
   private final Signal signal = new Signal();
+  private final Reconnector reconnector = new Reconnector(getServerRpc());
+
+  /** Preparing a snapshot can take long, and sending it has a timeout of its own. */
+  private volatile boolean isSendingSnapshot;
 
   /** When entries were last sent. Heartbeats do not count, because every read may cause one. */
   private volatile Timestamp lastEntriesSentAt = Timestamp.currentTime();
@@ -102,6 +112,27 @@ final class ResendingAppender extends GrpcLogAppender {
     CompletableFuture<LifeCycle.State> stopped = super.stopAsync();
     onStop.accept(this);
     return stopped;
+  }
+
+  @Override
+  public void run() throws IOException {
+    watchConnection();
+    super.run();
+  }
+
+  /** Runs on a timer, because a dead connection can block the appender's own thread. */
+  private void watchConnection() {
+    if (isRunning()) {
+      reconnectIfUnresponsive();
+      AFTER_A_SECOND.execute(this::watchConnection);
+    }
+  }
+
+  private void reconnectIfUnresponsive() {
+    long silenceMillis = getFollower().getLastRpcResponseTime().elapsedTimeMs();
+    if (!isSendingSnapshot && silenceMillis > TIMEOUTS_BEFORE_RECONNECT * replyTimeoutMillis) {
+      reconnector.reconnect(getFollowerId());
+    }
   }
 
   long lastHeartbeatCallId() {
@@ -212,6 +243,9 @@ final class ResendingAppender extends GrpcLogAppender {
   @Override
   public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
       throws RaftLogIOException {
+    // The timer can miss the moment between two failed attempts to send a snapshot.
+    isSendingSnapshot = false;
+    reconnectIfUnresponsive();
     resendUnacknowledged();
     // Ratis also calls this method when the follower lacks only the latest commit index.
     if (!heartbeat && !isHeartbeatDue() && batchingMillisLeft() > 0) {
@@ -244,6 +278,7 @@ final class ResendingAppender extends GrpcLogAppender {
   @Override
   public Iterable<InstallSnapshotRequestProto> newInstallSnapshotRequests(
       String requestId, SnapshotInfo snapshot) {
+    isSendingSnapshot = true;
     source.verify(snapshot);
     Iterable<InstallSnapshotRequestProto> requests =
         Iterables.transform(

@@ -69,6 +69,10 @@
  *     <td>Resends a corrupt snapshot, or rereads a corrupt segment, forever.
  *     <td>{@code CorruptionTest}, with the patch removed
  *   <tr>
+ *     <td>{@link Reconnector}
+ *     <td>Keeps using a dead connection to a peer that has a new IP address.
+ *     <td>{@code ReconnectTest}, with the patch removed
+ *   <tr>
  *     <td>{@link ReadConfirmation}, {@link Leadership}
  *     <td>Confirms leadership once per commit index rather than once per read.
  *     <td>{@code a_partitioned_leader_serves_linearizable_reads}

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis;
+
+import static org.assertj.core.api.Assertions.assertThatNoException;
+
+import com.google.common.net.HostAndPort;
+import io.pawl.ports.support.ResourceStack;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** A member gives up on a connection that stays open, but on which nothing ever arrives. */
+@Tag("faults")
+@Execution(ExecutionMode.CONCURRENT)
+final class ReconnectTest {
+  private static final int TIMEOUT_MILLIS = 30_000;
+
+  @TempDir Path directory;
+
+  @Test
+  void a_leader_reconnects_to_a_follower() throws IOException {
+    try (TestCluster cluster = TestCluster.started(directory, 3)) {
+      // A leader has one connection for entries, and one for heartbeats.
+      assertReconnects(cluster, cluster.awaitFollowers().get(0), 2);
+    }
+  }
+
+  @Test
+  void a_candidate_reconnects_to_a_voter() throws IOException {
+    try (TestCluster cluster = TestCluster.started(directory, 2)) {
+      assertReconnects(cluster, cluster.awaitLeader(), 1);
+    }
+  }
+
+  /** Replaces a member with a socket that accepts connections and never responds. */
+  private static void assertReconnects(TestCluster cluster, String name, int usualConnections)
+      throws IOException {
+    cluster.stop(name);
+    int port = HostAndPort.fromString(cluster.member(name).address()).getPort();
+    try (ServerSocket silent = new ServerSocket(port, 8, InetAddress.getLoopbackAddress());
+        ResourceStack connections = new ResourceStack()) {
+      silent.setSoTimeout(TIMEOUT_MILLIS);
+      for (int i = 0; i < usualConnections; i++) {
+        connections.add(silent.accept());
+      }
+
+      assertThatNoException().isThrownBy(() -> connections.add(silent.accept()));
+    }
+  }
+}
