@@ -16,6 +16,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** A real Kubernetes API server with its etcd, and no nodes. */
 final class Kubernetes implements AutoCloseable {
@@ -78,6 +79,27 @@ final class Kubernetes implements AutoCloseable {
 
   Path ca() {
     return ca.file();
+  }
+
+  /** Returns a kubeconfig file for an administrator. */
+  String kubeconfig() {
+    return """
+        apiVersion: v1
+        kind: Config
+        current-context: test
+        contexts: [{name: test, context: {cluster: test, user: admin}}]
+        clusters: [{name: test, cluster: {server: "%s", certificate-authority: "%s"}}]
+        users: [{name: admin, user: {token: %s}}]
+        """
+        .formatted(url(), ca(), ADMIN_TOKEN);
+  }
+
+  /** Returns the object at an API path, or empty if there is none. */
+  Optional<Manifest> get(String path) {
+    HttpResponse<String> response = send("GET", path, "");
+    assertThat(response.statusCode()).as(response.body()).isIn(200, 404);
+    return Optional.of(new Manifest(Json.read(response.body())))
+        .filter(found -> response.statusCode() == 200);
   }
 
   void createServiceAccount(String name) {

@@ -1,0 +1,40 @@
+{{- define "pawl.selector" -}}
+app.kubernetes.io/name: {{ .Chart.Name }}
+app.kubernetes.io/instance: {{ .Release.Name }}
+{{- end }}
+
+{{- define "pawl.labels" -}}
+{{ include "pawl.selector" . }}
+app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
+app.kubernetes.io/managed-by: {{ .Release.Service }}
+{{- end }}
+
+{{/* The domain in which each pod has a name that outlives its IP address. */}}
+{{- define "pawl.domain" -}}
+{{ .Release.Name }}-members.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
+{{- end }}
+
+{{/* The options that all members share. Only three pods are listed, so that scaling restarts none. */}}
+{{- define "pawl.config" -}}
+{{- $join := list }}
+{{- range until (int (min 3 .Values.replicas)) }}
+  {{- $join = append $join (printf "%s-%d.%s:8200" $.Release.Name . (include "pawl.domain" $)) }}
+{{- end }}
+{{- $operators := join "," .Values.operators
+  | required "Set operators to the common names of the administrators' client certificates." }}
+{{- $defaults := dict
+  "listen" "0.0.0.0:7200"
+  "http" "0.0.0.0:8200"
+  "join" (join "," $join)
+  "data" "/var/lib/pawl"
+  "audit-log" "/var/log/pawl/audit.log"
+  "kek" "/etc/pawl/kek/kek"
+  "members-ca" "/etc/pawl/tls/members-ca.pem"
+  "tls-ca" "/etc/pawl/tls/ca.pem"
+  "operators" $operators
+  "shutdown-delay" "5s" }}
+{{- /* JSON has the same escapes as a properties file, and prints large numbers without an exponent. */}}
+{{- range $option, $value := mergeOverwrite $defaults .Values.config }}
+{{ $option }} = {{ toJson $value | trimPrefix "\"" | trimSuffix "\"" }}
+{{- end }}
+{{- end }}

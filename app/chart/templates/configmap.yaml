@@ -1,0 +1,7 @@
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: {{ .Release.Name }}
+  labels: {{- include "pawl.labels" . | nindent 4 }}
+data:
+  pawl.properties: | {{- include "pawl.config" . | trim | nindent 4 }}

@@ -1,0 +1,30 @@
+# Balances clients over the members that are ready.
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ .Release.Name }}
+  labels: {{- include "pawl.labels" . | nindent 4 }}
+spec:
+  selector: {{- include "pawl.selector" . | nindent 4 }}
+  ports:
+    - name: https
+      port: 8200
+      targetPort: https
+---
+# Gives each pod its DNS name. A pod can only become ready once the others have reached it.
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ .Release.Name }}-members
+  labels: {{- include "pawl.labels" . | nindent 4 }}
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true
+  selector: {{- include "pawl.selector" . | nindent 4 }}
+  ports:
+    - name: https
+      port: 8200
+      targetPort: https
+    - name: raft
+      port: 7200
+      targetPort: raft

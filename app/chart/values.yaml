@@ -1,0 +1,61 @@
+# See docs/how-to/kubernetes.md.
+
+image:
+  # Required. Where you pushed the image that app/Containerfile builds.
+  repository: ""
+  # Defaults to the chart's appVersion.
+  tag: ""
+  pullSecrets: []
+
+# Required. The principals whose client certificates grant full administrative access.
+operators: []
+
+# Required. An existing Secret with the key "kek". It is mounted at /etc/pawl/kek.
+kekSecret: ""
+
+# Required. An existing Secret with the keys "members-ca.pem" and "ca.pem", and with "POD.pem" and
+# "POD.key" for each pod. It is mounted at /etc/pawl/tls.
+tlsSecret: ""
+
+# Three members tolerate one failure, and five tolerate two. Run `pawl members remove` before you
+# lower this.
+replicas: 3
+
+# Additional options for `pawl serve`, without the leading dashes, such as "store: mvstore".
+config: {}
+
+# Mounts the pods' service account token and lets it review tokens, for the Kubernetes login.
+kubernetesLogin: false
+
+# Kubernetes does not allow changing these after the installation.
+storage:
+  # Defaults to the cluster's default class. Use block storage.
+  className: ""
+  data: 10Gi
+  audit: 10Gi
+
+# The heap is half of the memory limit, and must be at least 512 MB.
+resources:
+  requests:
+    cpu: 500m
+    memory: 2Gi
+  limits:
+    memory: 2Gi
+
+# The members must be able to read the Secrets and write the volumes through fsGroup.
+podSecurityContext:
+  runAsNonRoot: true
+  runAsUser: 10001
+  runAsGroup: 10001
+  fsGroup: 10001
+  fsGroupChangePolicy: OnRootMismatch
+  seccompProfile:
+    type: RuntimeDefault
+
+# Never schedules two members on the same node. Disable this only for a trial.
+antiAffinity: true
+nodeSelector: {}
+tolerations: []
+
+# Part of each member's address and certificate.
+clusterDomain: cluster.local
