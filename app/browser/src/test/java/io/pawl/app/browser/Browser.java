@@ -22,6 +22,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.openqa.selenium.By;
@@ -47,6 +49,9 @@ final class Browser implements AutoCloseable {
           .flatMap(({id, nodes}) => nodes.map((it) => `${id} ${it.html} ${it.failureSummary}`)));
       """;
 
+  /** Warns that its optional DevTools bindings are missing. The field keeps the level in effect. */
+  private static final Logger DEVTOOLS_LOG = Logger.getLogger("org.openqa.selenium.devtools");
+
   private final ChromeDriver driver;
 
   private enum Layout {
@@ -66,6 +71,7 @@ final class Browser implements AutoCloseable {
   }
 
   Browser() {
+    DEVTOOLS_LOG.setLevel(Level.SEVERE);
     ChromeOptions options = new ChromeOptions().setBinary(onPath("chromium"));
     options.addArguments(
         "--headless", "--disable-gpu", "--hide-scrollbars", "--disable-component-update");

@@ -120,6 +120,19 @@ final class ClusterViewTest extends ConsoleTest {
   }
 
   @Test
+  void polling_stops_at_the_first_denial() {
+    signIn(api(), "cluster", api().createToken("mallory").token());
+    browser.awaitText("Healthy");
+
+    operator.access().deny("mallory");
+    browser.awaitText("lost all its permissions");
+    var unused = browser.drainRequests();
+    browser.awaitTimer(TWO_POLLS);
+
+    assertThat(browser.drainRequests()).isEmpty();
+  }
+
+  @Test
   void a_token_with_a_use_limit_is_not_spent_on_polling() {
     signIn(api(), "cluster", createToken(Map.of("policies", "default", "num_uses", 10)));
     browser.awaitText("Healthy", "Token with a use limit");

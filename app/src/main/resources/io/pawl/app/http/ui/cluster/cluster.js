@@ -55,6 +55,8 @@ export function clusterView({ api, session, signal }) {
     const links = h("div", { class: "actions" }, knownMembers.map(consoleLink));
     const text = `${explain(error)} The figures below are out of date.`;
     update(alerts, notice("bad", error.title, text, links));
+    // Every denial is audited, and asking again would not help.
+    return error.status !== 403;
   }
 
   async function start() {

@@ -25,13 +25,8 @@ export function keysView({ api, session, parameters, signal }) {
     let ring = await api.get("/v1/keys");
     const chosen =
       ring.keys.find((key) => `${key.id}` === parameters.key) ?? active(ring, "storage");
-    const overview = h(
-      "div",
-      { class: "stack" },
-      summary(ring),
-      reencryption(ring),
-      keyTable(ring, chosen),
-    );
+    const sections = () => [summary(ring), reencryption(ring), keyTable(ring, chosen)];
+    const overview = h("div", { class: "stack" }, sections());
 
     // Listing the keys is audited, so the view refreshes only while re-encryption advances.
     let idlePolls = 0;
@@ -39,7 +34,7 @@ export function keysView({ api, session, parameters, signal }) {
       const before = leftToReencrypt(ring);
       ring = await api.get("/v1/keys").catch(() => ring);
       idlePolls = leftToReencrypt(ring) === before ? idlePolls + 1 : 0;
-      update(overview, summary(ring), reencryption(ring), keyTable(ring, chosen));
+      update(overview, sections());
       return leftToReencrypt(ring) > 0 && idlePolls < MAX_POLLS_WITHOUT_PROGRESS;
     }
     if (session.mayPoll && leftToReencrypt(ring) > 0) {
@@ -47,15 +42,8 @@ export function keysView({ api, session, parameters, signal }) {
     }
     return [overview, chosen && registry(api, chosen)];
   }
-  const subtitle = "The keys that encrypt secrets and the log";
-  return [
-    pageHeader(
-      "Keys",
-      subtitle,
-      button("Refresh", () => navigate()),
-    ),
-    load(render),
-  ];
+  const reload = button("Refresh", () => navigate());
+  return [pageHeader("Keys", "The keys that encrypt secrets and the log", reload), load(render)];
 }
 
 function active({ keys }, purpose) {

@@ -3,7 +3,7 @@
 import { fill, h, svg } from "./dom.js";
 import { number, relativeTime } from "./format.js";
 
-const TOAST_MS = 5_000;
+const TOAST_MS = 8_000;
 const CIRCLE = "M10 2.5a7.5 7.5 0 1 0 0 15 7.5 7.5 0 0 0 0-15z";
 
 /** Outlines on a grid of 20 by 20. */
