@@ -50,6 +50,7 @@
             <configuration>
               <includes>
                 <include>**/model/**</include>
+                <include>**/GoldenHistories.class</include>
                 <include>**/RowCodecs*</include>
               </includes>
             </configuration>

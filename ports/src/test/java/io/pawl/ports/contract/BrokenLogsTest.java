@@ -5,8 +5,10 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.reflect.Reflection;
+import io.pawl.domain.ClusterVersion;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.Result;
+import io.pawl.ports.Member;
 import io.pawl.ports.ReplicatedLog;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -70,6 +72,13 @@ final class BrokenLogsTest {
       case "a_proposal_refused_with_no_leader_never_takes_effect" -> appendsRefusedProposalsLater();
       case "a_removed_member_fails_the_barrier_and_cannot_rejoin" ->
           new Defect("remove", (log, arguments) -> completedFuture(null));
+      case "an_upgrade_must_name_every_member_and_keeps_older_nodes_out_under_any_leader" ->
+          new Defect(
+              "join",
+              (log, arguments) ->
+                  log.join((Member) arguments[0], new ClusterVersion(2), (boolean) arguments[2]));
+      case "the_leader_hands_over_to_a_candidate_without_losing_an_entry" ->
+          new Defect("transferLeadership", (log, arguments) -> completedFuture(null));
       default -> throw new IllegalArgumentException("Add a broken log for " + rule);
     };
   }

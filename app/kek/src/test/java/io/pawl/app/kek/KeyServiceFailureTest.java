@@ -91,8 +91,8 @@ final class KeyServiceFailureTest {
     Files.writeString(token, "s3cret\nsecond line");
     assertUnavailable("does not contain a token");
 
-    TestFiles.withMode(token, "rw-r-----");
-    assertUnavailable("has mode 0640");
+    TestFiles.withMode(token, "rw-r--r--");
+    assertUnavailable("has mode 0644");
 
     Files.delete(token);
     assertUnavailable("no such file");
