@@ -22,7 +22,7 @@ export function explainLink(principal) {
 }
 
 export function explainTab(api, { principal = "", path = "" }) {
-  const question = form(
+  const query = form(
     { class: "body stack" },
     (fields) => navigate(href("access", { tab: "explain", ...fields })),
     h(
@@ -41,14 +41,14 @@ export function explainTab(api, { principal = "", path = "" }) {
     ),
     h("div", {}, submitButton("Explain")),
   );
-  const render = async () => answer(await api.get(url`/v1/access/${principal}?path=${path}`));
+  const render = async () => result(await api.get(url`/v1/access/${principal}?path=${path}`));
   return [
-    card("Explain an access decision", null, question),
+    card("Explain an access decision", null, query),
     principal !== "" && path !== "" && h("div", { "aria-live": "polite" }, load(render)),
   ];
 }
 
-function answer(explanation) {
+function result(explanation) {
   const { denied, policies, matches } = explanation;
   const decisive = denied || policies.includes("root") ? null : matches[0];
   const columns = {

@@ -7,7 +7,7 @@ import {
   badge,
   button,
   card,
-  explain,
+  errorText,
   load,
   notice,
   pageHeader,
@@ -53,7 +53,7 @@ export function clusterView({ api, session, signal }) {
   function showOutage(error) {
     details.classList.add("stale");
     const links = h("div", { class: "actions" }, knownMembers.map(consoleLink));
-    const text = `${explain(error)} The figures below are out of date.`;
+    const text = `${errorText(error)} The figures below are out of date.`;
     update(alerts, notice("bad", error.title, text, links));
     // Every denial is audited, and asking again would not help.
     return error.status !== 403;

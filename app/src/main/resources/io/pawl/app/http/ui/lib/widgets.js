@@ -80,7 +80,7 @@ export function notice(tone, title, text, ...actions) {
 }
 
 /** Says what failed and what to do about it. */
-export function explain(error) {
+export function errorText(error) {
   return `${error.message} ${error.remedy ?? ""}`;
 }
 
@@ -106,8 +106,8 @@ export function load(render) {
     } catch (error) {
       const failure =
         error.status === 403
-          ? placeholder("lock", "Permission denied", explain(error))
-          : placeholder("alert", error.title ?? "Error", explain(error), button("Retry", retry));
+          ? placeholder("lock", "Permission denied", errorText(error))
+          : placeholder("alert", error.title ?? "Error", errorText(error), button("Retry", retry));
       fill(region, h("div", { role: "alert" }, failure));
     }
   }
@@ -143,7 +143,7 @@ function exclusive(action, onError) {
 
 /** A button whose action may be asynchronous. A failure is shown as a toast. */
 export function button(label, action, attributes = {}) {
-  const onclick = exclusive(action, (error) => toast(explain(error)));
+  const onclick = exclusive(action, (error) => toast(errorText(error)));
   return h("button", { type: "button", onclick, ...attributes }, label);
 }
 
@@ -155,7 +155,7 @@ export function form(attributes, submit, ...content) {
       fill(failure);
       return submit(Object.fromEntries(new FormData(target)));
     },
-    (error) => fill(failure, notice("bad", error.title ?? "Invalid input", explain(error))),
+    (error) => fill(failure, notice("bad", error.title ?? "Invalid input", errorText(error))),
   );
   return h("form", { autocomplete: "off", onsubmit, ...attributes }, failure, content);
 }

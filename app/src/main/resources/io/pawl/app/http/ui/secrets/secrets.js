@@ -35,13 +35,13 @@ export function secretsView({ api, parameters: { path = "", search = "" } }) {
   if (!path) {
     return [pageHeader("Secrets", "Choose a KV mount", actions), load(() => mounts(api))];
   }
-  const trail = h("nav", { class: "trail", "aria-label": "Path" }, breadcrumbs([]));
+  const nav = h("nav", { class: "breadcrumbs", "aria-label": "Path" }, breadcrumbs([]));
   async function render() {
     const entry = await locate(api, path);
-    fill(trail, breadcrumbs([entry.mount, ...segments(entry.name)]));
+    fill(nav, breadcrumbs([entry.mount, ...segments(entry.name)]));
     return entry.isDirectory ? directoryCard(entry, search) : secretDetails(entry);
   }
-  return [pageHeader(segments(path).at(-1) ?? path, trail, actions), load(render)];
+  return [pageHeader(segments(path).at(-1) ?? path, nav, actions), load(render)];
 }
 
 /** Splits `a/b/c` into `a/`, `b/` and `c`. */
@@ -99,8 +99,8 @@ async function mounts(api) {
   if (!response) {
     return unlistable("the mounts", "secret/");
   }
-  const stores = Object.entries(response.data).filter(([, mount]) => mount.type === "kv");
-  if (stores.length === 0) {
+  const kvMounts = Object.entries(response.data).filter(([, mount]) => mount.type === "kv");
+  if (kvMounts.length === 0) {
     return placeholder("directory", "No KV mounts", "Add one with `vault secrets enable kv-v2`.");
   }
   const columns = {
@@ -108,7 +108,7 @@ async function mounts(api) {
     Type: ([, { options }]) => badge(`KV version ${options.version}`),
     Description: ([, { description }]) => description || null,
   };
-  return card("Mounts", null, table(columns, stores));
+  return card("Mounts", null, table(columns, kvMounts));
 }
 
 function directoryCard(directory, search) {
