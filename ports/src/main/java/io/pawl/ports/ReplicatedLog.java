@@ -77,7 +77,7 @@ public interface ReplicatedLog extends AutoCloseable {
   CompletableFuture<Void> remove(String id);
 
   /**
-   * Hands leadership to the most up-to-date of some members, which takes far less time than an
+   * Transfers leadership to the most up-to-date candidate, which takes far less time than an
    * election. Does nothing unless this member is the leader.
    *
    * @param candidates the ids of the other members that are able to lead

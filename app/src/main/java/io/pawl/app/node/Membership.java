@@ -68,8 +68,8 @@ final class Membership implements AutoCloseable {
   }
 
   /** Transfers leadership, if this member has it. */
-  void handOver() {
-    supervisor.replica().ifPresent(Replica::handOver);
+  void transferLeadership() {
+    supervisor.replica().ifPresent(Replica::transferLeadership);
   }
 
   /** Starts polling. The node must accept HTTP requests by now. */

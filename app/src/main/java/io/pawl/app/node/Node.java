@@ -119,7 +119,7 @@ public final class Node implements AutoCloseable {
    */
   private void withdraw(HttpServer server, Membership membership) {
     shutdownNotice = Optional.of("This member is shutting down.");
-    membership.handOver();
+    membership.transferLeadership();
     server.disableKeepAlive();
     Uninterruptibles.sleepUninterruptibly(shutdownDelay);
   }

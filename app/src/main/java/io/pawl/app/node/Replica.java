@@ -387,8 +387,8 @@ final class Replica implements AutoCloseable {
   }
 
   /** Blocks until another member has taken over as the leader, or none can. */
-  void handOver() {
-    var unused = cluster.handOver().join();
+  void transferLeadership() {
+    var unused = cluster.transferLeadership().join();
   }
 
   /** Returns a fault if this member's state has diverged from that of the others. */

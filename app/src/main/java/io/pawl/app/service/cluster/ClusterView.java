@@ -95,7 +95,7 @@ public record ClusterView(
   }
 
   /** If this member is the leader, transfers leadership to one that is ready. Never fails. */
-  public CompletableFuture<?> handOver() {
+  public CompletableFuture<?> transferLeadership() {
     if (!log.leader().map(Member::id).equals(Optional.of(self.get().member().id()))) {
       return completedFuture(null);
     }
