@@ -22,6 +22,7 @@ tlsSecret: ""
 replicas: 3
 
 # Additional options for `pawl serve`, without the leading dashes, such as "store: mvstore".
+# Keep shutdown-delay at 15s or less, because a pod is killed 30 seconds after SIGTERM.
 config: {}
 
 # Mounts the pods' service account token and lets it review tokens, for the Kubernetes login.

@@ -50,6 +50,7 @@ final class GuidesTest {
         "docs/how-to/audit-log.md",
         "docs/how-to/backup-and-restore.md",
         "docs/how-to/certificates.md",
+        "docs/how-to/install.md",
         "docs/how-to/members.md",
         "docs/how-to/move-data.md",
         "docs/how-to/upgrade.md",
