@@ -21,7 +21,7 @@ public record OriginCheck(Optional<String> localName) {
   /** Why the request must be refused, if it must. */
   Optional<String> violation(Call call) {
     List<String> hosts = call.headers("Host");
-    if (localName.isPresent() && !hosts.stream().allMatch(this::cannotBeRebound)) {
+    if (localName.isPresent() && !hosts.stream().allMatch(this::isTrustedHost)) {
       return Optional.of("The Host header does not name this node.");
     }
     if (isLinkToConsole(call)) {
@@ -30,6 +30,10 @@ public record OriginCheck(Optional<String> localName) {
     // A browser sends no Origin when a page embeds or links to a resource.
     if (call.header("Sec-Fetch-Site").filter(site -> site.endsWith("-site")).isPresent()) {
       return Optional.of("The browser reports that another site made the request.");
+    }
+    // Any page can ask for a prefetch, which the browser reports as if the user had typed the URL.
+    if (call.header("Sec-Purpose").isPresent()) {
+      return Optional.of("The browser reports that the request is a prefetch.");
     }
     for (String origin : call.headers("Origin")) {
       if (hosts.size() != 1 || !origin.endsWith("://" + hosts.get(0))) {
@@ -49,14 +53,21 @@ public record OriginCheck(Optional<String> localName) {
         && call.header("Sec-Fetch-Dest").equals(Optional.of("document"));
   }
 
-  private boolean cannotBeRebound(String header) {
+  /** Whether the host cannot be rebound, and does not conceal the site that made the request. */
+  private boolean isTrustedHost(String header) {
     try {
       String host = HostAndPort.fromString(header).getHost();
-      return InetAddresses.isInetAddress(host)
+      return (InetAddresses.isInetAddress(host) && !isLoopbackAlias(host))
           || Ascii.equalsIgnoreCase(host, "localhost")
           || Ascii.equalsIgnoreCase(host, localName.orElseThrow());
     } catch (IllegalArgumentException malformed) {
       return false;
     }
+  }
+
+  /** These addresses reach loopback too, but a browser sends no {@code Sec-Fetch-Site} to them. */
+  private static boolean isLoopbackAlias(String address) {
+    return InetAddresses.forString(address).isAnyLocalAddress()
+        || InetAddresses.isMappedIPv4Address(address);
   }
 }

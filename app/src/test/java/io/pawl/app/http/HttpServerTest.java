@@ -223,6 +223,10 @@ final class HttpServerTest {
     "localhost:8200, , 200",
     "[::1]:8200, , 200",
     "127.0.0.1:8200, http://127.0.0.1:8200, 200",
+    "0.0.0.0:8200, , 403",
+    "[::]:8200, , 403",
+    "[::ffff:7f00:1]:8200, , 403",
+    "[::ffff:0:0]:8200, , 403",
     "evil.example:8200, , 403",
     "localhost.evil.example, , 403",
     "evil.example, http://evil.example, 403",
@@ -247,10 +251,19 @@ final class HttpServerTest {
 
     assertThat(http.get("/v1/values/page").headers().firstValue("Content-Security-Policy"))
         .contains("sandbox; default-src 'none'");
+    assertThat(http.get("/v1/values/page").headers().firstValue("Cross-Origin-Resource-Policy"))
+        .contains("same-origin");
     assertThat(http.send("GET", "/v1/values/page", "", "Sec-Fetch-Site", "cross-site").statusCode())
         .isEqualTo(403);
     assertThat(http.send("GET", "/v1/values/page", "", "Sec-Fetch-Site", "none").statusCode())
         .isEqualTo(200);
+  }
+
+  @Test
+  void a_web_page_cannot_make_the_browser_prefetch_a_response() {
+    String[] headers = {"Sec-Fetch-Site", "none", "Sec-Purpose", "prefetch"};
+
+    assertThat(http.send("GET", "/v1/keys", "", headers).statusCode()).isEqualTo(403);
   }
 
   @Test

@@ -90,8 +90,8 @@ public enum Sentinel {
   ORIGIN_REFUSED(
       ExitClass.REFUSED,
       "The request appears to be a cross-site request from a browser.",
-      "Address the node as localhost, by IP address or by the host in --http, and do not send a"
-          + " cross-origin Origin header."),
+      "Address the node as localhost, by its IP address or by its advertised host, and do not send"
+          + " a cross-origin Origin header."),
   RULE_UNKNOWN(
       ExitClass.REFUSED, "There is no such access rule.", "List the rules with `pawl access`."),
   POLICY_UNKNOWN(

@@ -67,6 +67,7 @@ record ValueRoutes(ValueReads reads, ValueWrites writes) {
               // The writer chose the media type, so a browser must never run the value as a page.
               return response
                   .with("content-security-policy", "sandbox; default-src 'none'")
+                  .with("cross-origin-resource-policy", "same-origin")
                   .with("x-content-type-options", "nosniff")
                   .with("etag", etag)
                   .with(VERSION, version.number());
