@@ -47,6 +47,21 @@ final class ListingsTest {
   }
 
   @Test
+  void a_search_reads_a_bounded_number_of_names_per_page_and_omits_no_match() {
+    List<String> names = putLongNames(600);
+    follower.store.resetCounts();
+
+    ValueReads.Listing first = follower.succeed(member.reads.list(prefix("dir/"), "599", "", 100));
+
+    assertThat(follower.store.rowsScanned).isLessThan(400);
+    assertThat(first.entries()).isEmpty();
+    String after = first.next().orElseThrow();
+    assertThat(follower.succeed(member.reads.list(prefix("dir/"), "599", after, 100)).entries())
+        .extracting(entry -> entry.name().value())
+        .containsExactly(names.get(599));
+  }
+
+  @Test
   void a_directory_that_is_too_large_is_refused_without_reading_all_of_it() {
     List<String> names = putLongNames(600);
 

@@ -37,7 +37,7 @@ final class ManySecretsTest extends ConsoleTest {
   }
 
   @Test
-  void a_search_finds_the_last_secret_with_one_request() {
+  void a_search_finds_the_last_secret_with_few_requests() {
     signIn("secrets?path=secret/");
     browser.awaitText("tenants/");
     var unused = browser.drainRequests();
@@ -45,7 +45,9 @@ final class ManySecretsTest extends ConsoleTest {
     browser.type("Search paths below this directory", "99999", Keys.ENTER);
 
     browser.awaitText("tenants/t99999", "1 in total");
-    assertThat(browser.drainRequests()).filteredOn(url -> url.contains("/v1/values")).hasSize(1);
+    assertThat(browser.drainRequests())
+        .filteredOn(url -> url.contains("/v1/values"))
+        .hasSizeLessThan(15);
   }
 
   @Test

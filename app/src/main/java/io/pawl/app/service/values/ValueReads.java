@@ -27,6 +27,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
 /** Reads values, their histories and their changes. Every read is linearizable. */
@@ -36,6 +37,12 @@ public record ValueReads(ValueCipher cipher, ChangeHub changes) {
 
   private static final int MAX_CHILDREN = 10_000;
   private static final int MAX_CHILDREN_KIB = 256;
+
+  /**
+   * Once a search has skipped names of this total length, mismatches fill up its page, which ends
+   * it. A page of a search therefore costs no more than two pages of a listing of long names.
+   */
+  private static final int MAX_SKIPPED_CHARS = Page.MAX_BYTES;
 
   /**
    * A version of a value.
@@ -150,23 +157,29 @@ public record ValueReads(ValueCipher cipher, ChangeHub changes) {
   private static Listing list(
       ValuePrefix prefix, String search, String after, int limit, Context context) {
     String text = Ascii.toLowerCase(search);
-    Predicate<ValueName> isVisible =
+    Predicate<ValueName> matches =
+        name -> Ascii.toLowerCase(name.value()).indexOf(text, prefix.text().length()) >= 0;
+    AtomicLong skippedChars = new AtomicLong();
+    Predicate<ValueName> takesSlot =
         name -> {
-          // In this order, the time that a search takes does not depend on hidden names matching.
-          boolean isListed =
-              prefix.reveals(name, context)
-                  && Ascii.toLowerCase(name.value()).indexOf(text, prefix.text().length()) >= 0;
+          // Hidden names are never matched, so the time that a search takes says nothing about
+          // them.
+          if (prefix.reveals(name, context)) {
+            return matches.test(name)
+                || skippedChars.addAndGet(name.value().length()) > MAX_SKIPPED_CHARS;
+          }
           // A page that ended among hidden values would give away their names.
-          if (!isListed && context.isOverdue()) {
+          if (context.isOverdue()) {
             throw new Fault(Sentinel.OVERLOADED, "Listing %s takes too long.".formatted(prefix));
           }
-          return isListed;
+          return false;
         };
     Page<ValueTable.Listed> scanned =
-        context.state().values().list(prefix.mount().id(), prefix.text(), after, limit, isVisible);
+        context.state().values().list(prefix.mount().id(), prefix.text(), after, limit, takesSlot);
     long now = context.now();
     return new Listing(
         scanned.items().stream()
+            .filter(value -> matches.test(value.name()))
             .flatMap(
                 value ->
                     value
