@@ -220,6 +220,24 @@ final class SecretsViewTest extends ConsoleTest {
   }
 
   @Test
+  void a_dot_segment_in_a_name_does_not_send_a_request_to_another_path() {
+    operator
+        .apply(List.of(ValueApi.Change.put("..", "x"), ValueApi.Change.put("./hidden", "x")))
+        .orThrow();
+    signIn("secrets?path=secret/");
+
+    browser.click("./");
+    browser.awaitText("cannot open this name");
+    browser.go("/secrets?path=secret/..");
+    browser.awaitText("cannot open this name");
+    assertThat(browser.drainRequests()).noneMatch(url -> url.contains("/v1/?"));
+
+    browser.go("/secrets?path=secret/./&search=hid");
+    browser.click("hidden");
+    browser.awaitText("Reveal");
+  }
+
+  @Test
   void a_path_that_leads_nowhere_says_why() throws IOException {
     signIn("secrets?path=secret/void");
     browser.awaitText("No such secret");

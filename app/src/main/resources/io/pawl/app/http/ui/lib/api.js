@@ -5,6 +5,9 @@ const PROBLEM_TYPE = "application/problem+json";
 /** Longer than the ten seconds for which a member retries a request itself. */
 const TIMEOUT_MS = 15_000;
 
+/** The browser resolves `.` and `..` in a path, even if they are percent-encoded. */
+const DOT_SEGMENT = /^[^?]*\/\.\.?([/?]|$)/;
+
 /** A problem document of the API. The status is 0 if the member did not respond. */
 export class ApiError extends Error {
   constructor({ status, title, detail, remedy }) {
@@ -47,6 +50,13 @@ export class Api extends EventTarget {
 
   /** Resolves to a successful response, or rejects with an {@link ApiError}. */
   async send(method, target, { headers, body, timeout = TIMEOUT_MS } = {}) {
+    if (DOT_SEGMENT.test(target)) {
+      throw new ApiError({
+        title: "The console cannot open this name",
+        detail: "A browser cannot put the name `.` or `..` into a URL.",
+        remedy: "Use the `pawl` command. For a directory, you can also search it.",
+      });
+    }
     const response = await fetch(target, {
       method,
       body,
