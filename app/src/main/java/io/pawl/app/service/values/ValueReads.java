@@ -162,8 +162,7 @@ public record ValueReads(ValueCipher cipher, ChangeHub changes) {
     AtomicLong skippedChars = new AtomicLong();
     Predicate<ValueName> takesSlot =
         name -> {
-          // Hidden names are never matched, so the time that a search takes says nothing about
-          // them.
+          // Hidden names are never matched, so timing does not reveal whether they would match.
           if (prefix.reveals(name, context)) {
             return matches.test(name)
                 || skippedChars.addAndGet(name.value().length()) > MAX_SKIPPED_CHARS;
