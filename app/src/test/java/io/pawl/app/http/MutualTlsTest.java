@@ -184,7 +184,8 @@ final class MutualTlsTest {
   void joining_requires_a_member_certificate() {
     String joinRequest =
         """
-        {"cluster": "%s", "id": "n2-1", "address": "a:1", "listen": "a:2", "member": true}
+        {"cluster": "%s", "id": "n2-1", "address": "a:1", "listen": "a:2", "member": true,
+         "supported_version": 1}
         """
             .formatted(clientFor("ops").status().cluster().orElseThrow());
     for (String name : List.of("ops", "billing", "n2")) {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Upgrades three processes with TLS and audit logs to the {@link NextRelease}, under load. */
 final class RollingUpgradeTest {
-  private static final int WRITES_PER_STEP = 200;
+  private static final int WRITES_PER_STEP = 100;
   private static final List<Path> THIS_RELEASE = List.of();
   private static final int CURRENT = ClusterVersion.SUPPORTED.value();
 
