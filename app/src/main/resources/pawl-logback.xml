@@ -12,17 +12,17 @@
   </appender>
 
   <!-- Ratis warns about routine events, such as an unreachable member, an election or a retry. -->
-  <logger name="org.apache.ratis" level="${pawl.log.level:-${PAWL_LOG:-ERROR}}"/>
+  <logger name="org.apache.ratis" level="${PAWL_LOG:-ERROR}"/>
   <!-- Duplicates the one-line error that Pawl itself prints when a replica halts. -->
-  <logger name="org.apache.ratis.server.impl.StateMachineUpdater" level="${pawl.log.level:-${PAWL_LOG:-OFF}}"/>
+  <logger name="org.apache.ratis.server.impl.StateMachineUpdater" level="${PAWL_LOG:-OFF}"/>
   <!-- Logs every request rejected during shutdown, although the sender already receives the error. -->
-  <logger name="org.apache.ratis.server.RaftServer$Division" level="${pawl.log.level:-${PAWL_LOG:-OFF}}"/>
+  <logger name="org.apache.ratis.server.RaftServer$Division" level="${PAWL_LOG:-OFF}"/>
   <!-- Logs failures that the Ratis client also returns to its caller. -->
-  <logger name="org.apache.ratis.client.impl.OrderedAsync" level="${pawl.log.level:-${PAWL_LOG:-OFF}}"/>
+  <logger name="org.apache.ratis.client.impl.OrderedAsync" level="${PAWL_LOG:-OFF}"/>
   <!-- Key rotations and re-encryptions that nobody requested, so no audit log records them. -->
-  <logger name="io.pawl.app.service.background" level="${pawl.log.level:-${PAWL_LOG:-INFO}}"/>
+  <logger name="io.pawl.app.service.background" level="${PAWL_LOG:-${pawl.log.background:-INFO}}"/>
 
-  <root level="${pawl.log.level:-${PAWL_LOG:-WARN}}">
+  <root level="${PAWL_LOG:-WARN}">
     <appender-ref ref="ERR"/>
   </root>
 </configuration>

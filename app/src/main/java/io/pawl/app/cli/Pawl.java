@@ -120,6 +120,10 @@ public final class Pawl extends PawlCommand {
       Security.setProperty("networkaddress.cache.ttl", "1");
       Security.setProperty("networkaddress.cache.negative.ttl", "1");
     }
+    if (command.equals("demo")) {
+      // Progress messages would interrupt the tour.
+      System.setProperty("pawl.log.background", "WARN");
+    }
     if (NODE_COMMANDS.contains(command) || System.getenv("PAWL_LOG") != null) {
       // Not named logback.xml, which would clash with that of an application embedding Pawl.
       System.setProperty("logback.configurationFile", "pawl-logback.xml");
