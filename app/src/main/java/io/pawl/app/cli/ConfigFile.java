@@ -6,6 +6,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -47,6 +48,9 @@ final class ConfigFile {
           return null;
         }
       }.load(reader);
+    } catch (NoSuchFileException e) {
+      throw new ParameterException(
+          command.commandLine(), "Cannot read %s: no such file.".formatted(file), e);
     } catch (IOException e) {
       throw new ParameterException(
           command.commandLine(), "Cannot read %s as UTF-8 text: %s".formatted(file, e), e);

@@ -217,7 +217,7 @@ public final class FileAuditLog implements AuditLog, AutoCloseable {
   }
 
   private Fault failure(IOException cause) {
-    return new Fault(Sentinel.AUDIT_FAILED, "%s: %s.".formatted(file, cause.getMessage()), cause);
+    return new Fault(Sentinel.AUDIT_FAILED, "%s: %s.".formatted(file, cause), cause);
   }
 
   @Override
