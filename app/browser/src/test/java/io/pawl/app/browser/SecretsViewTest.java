@@ -246,6 +246,8 @@ final class SecretsViewTest extends ConsoleTest {
     browser.awaitText("No secrets here yet");
     browser.go("/secrets?path=transit/");
     browser.awaitText("Not a KV mount");
+    browser.go("/secrets?path=app/db");
+    browser.awaitText("starts with its mount");
   }
 
   private static Map<String, ?> data(

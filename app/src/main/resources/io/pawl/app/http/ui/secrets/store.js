@@ -6,7 +6,13 @@ const PAGE_SIZE = 100;
 
 /** Resolves a path such as `secret/app/db` to an {@link Entry} of the mount that covers it. */
 export async function locate(api, path) {
-  const { data } = await api.get(url`/v1/sys/internal/ui/mounts/${path}`);
+  const { data } = await api.get(url`/v1/sys/internal/ui/mounts/${path}`).catch((error) => {
+    // The API denies a path without a mount too, and the pawl command leaves the mount out.
+    if (error.status === 403) {
+      error.remedy = "Check that the path starts with its mount, as in `secret/app/db`.";
+    }
+    throw error;
+  });
   if (data.type !== "kv") {
     throw new ApiError({
       title: "Not a KV mount",
