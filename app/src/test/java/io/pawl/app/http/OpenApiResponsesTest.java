@@ -23,7 +23,12 @@ final class OpenApiResponsesTest {
   private static final Set<Integer> COMMON_ERRORS = Set.of(400, 401, 403, 413, 429, 500, 503, 507);
 
   private static final Set<String> COMMON_HEADERS =
-      Set.of("cache-control", "content-type", "content-security-policy", "x-content-type-options");
+      Set.of(
+          "cross-origin-resource-policy",
+          "cache-control",
+          "content-type",
+          "content-security-policy",
+          "x-content-type-options");
 
   /** These cannot succeed in memory, where members have no disk and cannot query each other. */
   private static final Set<String> NEVER_SUCCEED =
