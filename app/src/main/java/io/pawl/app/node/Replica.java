@@ -4,7 +4,6 @@ package io.pawl.app.node;
 import static java.util.stream.Collectors.joining;
 
 import com.google.common.base.Suppliers;
-import com.google.common.base.Throwables;
 import com.google.common.base.Ticker;
 import io.pawl.adapters.ratis.RatisLog;
 import io.pawl.adapters.ratis.RatisSettings;
@@ -60,11 +59,8 @@ import io.pawl.app.service.values.ChangeHub;
 import io.pawl.app.service.values.ValueCipher;
 import io.pawl.app.service.values.ValueReads;
 import io.pawl.app.service.values.ValueWrites;
-import io.pawl.domain.Proposal;
-import io.pawl.domain.RequestId;
 import io.pawl.domain.State;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.seal.Keystore;
@@ -82,12 +78,10 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Wires up what a node runs as a member of a cluster: the store, the log, the keys, the API. */
 final class Replica implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
+
   private static final int LOGIN_THREADS = 2;
   private static final Duration KEY_CHECK_INTERVAL = Duration.ofMillis(100);
   private static final Duration DISK_CHECK_INTERVAL = Duration.ofMillis(100);
@@ -111,13 +105,10 @@ final class Replica implements AutoCloseable {
   private final StoreApplier applier;
   private final RaftCipher raftCipher;
   private final ReplicatedLog log;
-  private final WriterSessions sessions;
+
   private final ValueCipher cipher;
   private final TransitCipher transit;
   private final ClusterView cluster;
-
-  /** The last failure of {@link #maintainKeys}, so that it is logged only once. */
-  private volatile String lastKeyFailure = "";
 
   /**
    * Starts the member stored in the data directory. If that fails, everything opened so far is
@@ -179,7 +170,7 @@ final class Replica implements AutoCloseable {
             proposal -> disk.admit(proposal, store));
     log = closeables.add(RatisLog.start(ratis, applier, raftCipher, failure::complete));
     node.directory().deleteOtherStores(identity, node.engine());
-    sessions =
+    WriterSessions sessions =
         new WriterSessions(
             self.name(),
             keys.keystore(),
@@ -189,7 +180,9 @@ final class Replica implements AutoCloseable {
     cipher = new ValueCipher(keys, sessions);
     transit = new TransitCipher(cipher, node.environment().entropy());
     cluster = new ClusterView(log, node.peers(), this::status, applier::digestAt);
-    closeables.add(node.scheduler().repeat(this::maintainKeys, KEY_CHECK_INTERVAL));
+    Runnable keyMaintenance =
+        new KeyMaintenance(store, log, keys, raftCipher, sessions, node.environment().entropy());
+    closeables.add(node.scheduler().repeat(keyMaintenance, KEY_CHECK_INTERVAL));
     closeables.add(node.scheduler().repeat(this::surveyDisks, DISK_SURVEY_INTERVAL));
     schedule(new Sweeper(), JOB_INTERVAL);
     schedule(new RingRotation(node.keyGenerator(keys)), JOB_INTERVAL);
@@ -326,43 +319,6 @@ final class Replica implements AutoCloseable {
         applier.revision(),
         applier.clusterVersion(),
         keys.problem().map(Fault::getMessage).or(monitored::problem).or(() -> joining));
-  }
-
-  /**
-   * Unwraps newly added keys, and registers an epoch under the active raft key, so that this member
-   * can append as soon as it is elected. In a new cluster, the leader proposes the initial keys.
-   */
-  private void maintainKeys() {
-    try {
-      if (ring().isEmpty() && log.status().role().equals("leader")) {
-        RequestId id = node.environment().entropy().requestId(applier.revision());
-        raftCipher.bootstrap().ifPresent(first -> log.propose(new Proposal(id, first)).join());
-      }
-      Optional<KeyRing> ring = ring();
-      if (ring.isPresent()) {
-        keys.refresh(ring.get());
-        destroyRetiredKeys(ring.get());
-        raftCipher.sealUnder(ring.get().activeRaft(), sessions).join();
-      }
-    } catch (RuntimeException e) {
-      Throwable cause = Throwables.getRootCause(e);
-      boolean isRoutine = cause instanceof Fault fault && fault.sentinel() == Sentinel.NO_LEADER;
-      if (!isRoutine && !cause.toString().equals(lastKeyFailure)) {
-        lastKeyFailure = cause.toString();
-        LOG.warn("Cannot start using the cluster's latest keys. The node will retry.", e);
-      }
-    }
-  }
-
-  /** A key that is missing from the ring may also belong to an entry that has yet to be applied. */
-  private void destroyRetiredKeys(KeyRing ring) {
-    for (DekId id : keys.keystore().ids()) {
-      if (ring.find(id).isEmpty() && isRetired(id)) {
-        keys.keystore().remove(id);
-        sessions.forget(id);
-        LOG.info("Key {} has been retired, and is no longer in memory.", id);
-      }
-    }
   }
 
   private boolean isRetired(DekId id) {
