@@ -107,9 +107,13 @@ final class ForgedConfigurationTest {
 
   @Test
   void a_majority_outlasts_a_member_that_claims_to_be_the_only_one() throws IOException {
-    cluster.stop(0);
+    // A leader that remembered n1's acknowledgements would make it step aside instead.
+    cluster.stopAll();
     rewindToBootstrap(cluster.node(0));
-
+    cluster.start(1);
+    cluster.start(2);
+    cluster.node(1).awaitReady();
+    cluster.node(2).awaitReady();
     cluster.start(0);
 
     TestHttpClient.await(
