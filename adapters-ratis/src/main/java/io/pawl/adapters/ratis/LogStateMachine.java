@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis;
 
+import static com.google.common.base.Preconditions.checkState;
+
 import io.pawl.adapters.ratis.patched.LogHook;
+import io.pawl.adapters.ratis.patched.SnapshotReload;
 import io.pawl.adapters.ratis.sealed.SealedLog;
 import io.pawl.adapters.ratis.stored.ConfigurationMac;
 import io.pawl.domain.LogPosition;
@@ -135,9 +138,14 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
   /**
    * Blocks until the current entry has been applied. Idempotent, because Ratis pauses again when it
    * retries a failed snapshot installation.
+   *
+   * @throws IllegalStateException if a {@link SnapshotReload} is pending. The leader then sends its
+   *     snapshot again
    */
   @Override
   public void pause() {
+    checkState(
+        !SnapshotReload.isPending(division()), "The previous snapshot is still being loaded.");
     applyLock.lock();
     try {
       if (getLifeCycleState() != LifeCycle.State.PAUSED) {

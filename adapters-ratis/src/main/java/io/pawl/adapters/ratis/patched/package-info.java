@@ -69,6 +69,10 @@
  *     <td>Resends a corrupt snapshot, or rereads a corrupt segment, forever.
  *     <td>{@code CorruptionTest}, with the patch removed
  *   <tr>
+ *     <td>{@link SnapshotReload}
+ *     <td>Never loads a snapshot that is installed while the previous one is being loaded.
+ *     <td>{@code SnapshotReloadTest}, with the patch removed
+ *   <tr>
  *     <td>{@link Reconnector}
  *     <td>Keeps using a dead connection to a peer that has a new IP address.
  *     <td>{@code ReconnectTest}, with the patch removed

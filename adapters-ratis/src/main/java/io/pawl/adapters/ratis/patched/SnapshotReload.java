@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.patched;
+
+import java.util.function.Supplier;
+import org.apache.ratis.server.RaftServer;
+
+/**
+ * Ratis tracks the reload of an installed snapshot in one flag, which it clears when the reload
+ * ends. If the next snapshot is installed just before that, it is never loaded, although the log
+ * has been purged up to it. The member would never apply another entry.
+ */
+public final class SnapshotReload {
+  private SnapshotReload() {}
+
+  /** Whether Ratis has yet to finish loading the last snapshot that it installed. */
+  public static boolean isPending(RaftServer.Division division) {
+    try {
+      Object state = OpenSegment.field(division, "state").get(division);
+      Object updater =
+          ((Supplier<?>) OpenSegment.field(state, "stateMachineUpdater").get(state)).get();
+      return ((Enum<?>) OpenSegment.field(updater, "state").get(updater)).name().equals("RELOAD");
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("Cannot inspect Ratis' state machine updater.", e);
+    }
+  }
+}

@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.turbo.TurboFilter;
+import ch.qos.logback.core.spi.FilterReply;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.statemachine.StateMachine;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Marker;
+
+/** Runs alone, because its breakpoint would catch the members of other tests. */
+@Isolated
+final class SnapshotReloadTest {
+  @TempDir Path directory;
+
+  /** Stops Ratis between the state machine's reload and the end of its own, where it logs. */
+  private static final class Breakpoint extends TurboFilter {
+    private final CompletableFuture<Boolean> reached = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> released = new CompletableFuture<>();
+
+    @Override
+    public FilterReply decide(
+        Marker marker,
+        Logger logger,
+        Level level,
+        String format,
+        Object[] arguments,
+        Throwable cause) {
+      String thread = Thread.currentThread().getName();
+      if (thread.matches("n3-.*StateMachineUpdater")
+          && Arrays.toString(arguments).contains("appliedIndex: setUnconditionally")) {
+        reached.complete(true);
+        released.completeOnTimeout(true, 1, TimeUnit.MINUTES).join();
+      }
+      return FilterReply.NEUTRAL;
+    }
+  }
+
+  @Test
+  @Tag("faults")
+  void a_snapshot_is_refused_until_ratis_has_finished_loading_the_previous_one() {
+    LoggerContext logging = (LoggerContext) LoggerFactory.getILoggerFactory();
+    Breakpoint breakpoint = new Breakpoint();
+    logging.addTurboFilter(breakpoint);
+    try (TestCluster cluster = TestCluster.started(directory, 3)) {
+      purgeBeyondN3(cluster);
+      cluster.start("n3");
+      StateMachine machine = cluster.log("n3").division().getStateMachine();
+      TestCluster.await(breakpoint.reached::isDone);
+
+      // This is how Ratis starts to install a snapshot that has arrived.
+      Throwable refusal = catchThrowable(machine::pause);
+      breakpoint.released.complete(true);
+
+      assertThat(refusal).hasMessageContaining("previous snapshot");
+      cluster.append(3);
+      cluster.awaitSameState();
+    } finally {
+      logging.getTurboFilterList().remove(breakpoint);
+    }
+  }
+
+  /** Ratis purges only whole segments, and a new term starts a new segment. */
+  private static void purgeBeyondN3(TestCluster cluster) {
+    List<String> others = List.of("n1", "n2");
+    cluster.stop("n3");
+    cluster.append(1);
+    others.forEach(cluster::stop);
+    others.forEach(cluster::start);
+    cluster.append(2);
+    for (String other : others) {
+      cluster.log(other).takeSnapshot().join();
+      TestCluster.await(
+          () -> RaftDirectory.of(cluster.directory(other), TestCluster.CLUSTER).firstIndex() > 1);
+    }
+  }
+}
