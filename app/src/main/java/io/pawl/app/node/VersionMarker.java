@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.node;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.pawl.app.infra.DiskFaults;
 import io.pawl.domain.ClusterVersion;
 import io.pawl.domain.fault.Fault;
@@ -8,6 +10,7 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.support.DurableFile;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -18,6 +21,8 @@ import java.nio.file.Path;
  * 1.
  */
 final class VersionMarker {
+  private static final int MAX_BYTES = 16;
+
   private final Path file;
   private volatile ClusterVersion version;
 
@@ -38,8 +43,9 @@ final class VersionMarker {
   }
 
   private static ClusterVersion read(Path file) {
-    try {
-      return new ClusterVersion(Integer.parseInt(Files.readString(file).strip()));
+    try (InputStream in = Files.newInputStream(file)) {
+      String text = new String(in.readNBytes(MAX_BYTES), UTF_8);
+      return new ClusterVersion(Integer.parseInt(text.strip()));
     } catch (IOException | IllegalArgumentException e) {
       throw new Fault(
           Sentinel.FILE_UNREADABLE,
