@@ -67,14 +67,12 @@
     <nullaway.version>0.14.3</nullaway.version>
 
     <pawl.app.forks>2</pawl.app.forks>
-    <pawl.error-prone.options/>
+    <pawl.test.timeout>5m</pawl.test.timeout>
     <!-- Tests with these tags are slow, and run only in the profile of the same name. -->
-    <pawl.excluded.tags>clients,faults,fuzz,golden,throughput</pawl.excluded.tags>
+    <pawl.excluded.tags>campaign,clients,faults,fuzz,golden,throughput</pawl.excluded.tags>
     <pawl.included.tags/>
     <pawl.jit.level>1</pawl.jit.level>
     <pawl.jqwik.tries>100</pawl.jqwik.tries>
-    <!-- Error Prone and NullAway check the tests only in the lint profile. -->
-    <pawl.unlinted.paths>.*/src/test/java/.*</pawl.unlinted.paths>
   </properties>
 
   <dependencyManagement>
@@ -382,23 +380,7 @@
           <compilerArgs>
             <arg>-Xlint:all,-processing,-classfile</arg>
             <arg>-Werror</arg>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-            <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:${pawl.unlinted.paths} -Xep:FutureReturnValueIgnored:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepOpt:NullAway:CustomInitializerAnnotations=net.jqwik.api.lifecycle.BeforeContainer ${pawl.error-prone.options}</arg>
           </compilerArgs>
-          <annotationProcessorPaths>
-            <path>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>${error-prone.version}</version>
-            </path>
-            <path>
-              <groupId>com.uber.nullaway</groupId>
-              <artifactId>nullaway</artifactId>
-              <version>${nullaway.version}</version>
-            </path>
-          </annotationProcessorPaths>
         </configuration>
       </plugin>
 
@@ -417,9 +399,30 @@
           <groups>${pawl.included.tags}</groups>
           <failIfNoTests>false</failIfNoTests>
           <trimStackTrace>false</trimStackTrace>
+          <!--
+            Classes whose tests mostly wait opt in to parallelism with @Execution(CONCURRENT). Without a
+            maximum, JUnit would start another test whenever one waits, and they would starve each other.
+            The timeout fails a test that hangs, even in a wait that ignores interrupts, with a HangReport.
+          -->
+          <properties>
+            <configurationParameters>
+              junit.jupiter.displayname.generator.default = org.junit.jupiter.api.DisplayNameGenerator$ReplaceUnderscores
+              junit.jupiter.execution.parallel.enabled = true
+              junit.jupiter.execution.parallel.config.strategy = fixed
+              junit.jupiter.execution.parallel.config.fixed.parallelism = 4
+              junit.jupiter.execution.parallel.config.fixed.max-pool-size = 4
+              junit.jupiter.execution.timeout.default = ${pawl.test.timeout}
+              junit.jupiter.execution.timeout.thread.mode.default = SEPARATE_THREAD
+              junit.jupiter.extensions.autodetection.enabled = true
+            </configurationParameters>
+          </properties>
           <systemPropertyVariables>
-            <jqwik.database>target/jqwik-database</jqwik.database>
+            <java.util.logging.config.file>${maven.multiModuleProjectDirectory}/.mvn/test-logging.properties</java.util.logging.config.file>
+            <jqwik.database>target/jqwik-database-${surefire.forkNumber}</jqwik.database>
+            <jqwik.reporting.onlyfailures>true</jqwik.reporting.onlyfailures>
             <jqwik.tries.default>${pawl.jqwik.tries}</jqwik.tries.default>
+            <!-- Parallel tests log while SLF4J is still starting, which it handles but warns about. -->
+            <slf4j.internal.verbosity>ERROR</slf4j.internal.verbosity>
           </systemPropertyVariables>
           <environmentVariables>
             <!-- SoftHSM2 reads its configuration from this file, which the tests write. -->
@@ -455,14 +458,35 @@
       </properties>
     </profile>
 
-    <!-- Adds the slower static checks, which CI runs: formatting, and Error Prone for the tests. -->
+    <!-- Adds the slower static checks, which CI runs: formatting, Error Prone and NullAway. -->
     <profile>
       <id>lint</id>
-      <properties>
-        <pawl.unlinted.paths>none</pawl.unlinted.paths>
-      </properties>
       <build>
         <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:FutureReturnValueIgnored:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepOpt:NullAway:CustomInitializerAnnotations=net.jqwik.api.lifecycle.BeforeContainer</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${error-prone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+          </plugin>
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
@@ -488,6 +512,18 @@
         <pawl.app.forks>1</pawl.app.forks>
         <pawl.excluded.tags/>
         <pawl.included.tags>faults</pawl.included.tags>
+        <pawl.test.timeout>30m</pawl.test.timeout>
+      </properties>
+    </profile>
+
+    <!-- Runs only the fault campaign, which needs root. See docs/design/testing.md for its options. -->
+    <profile>
+      <id>campaign</id>
+      <properties>
+        <pawl.app.forks>1</pawl.app.forks>
+        <pawl.excluded.tags/>
+        <pawl.included.tags>campaign</pawl.included.tags>
+        <pawl.test.timeout>7d</pawl.test.timeout>
       </properties>
     </profile>
 
@@ -498,6 +534,7 @@
         <pawl.app.forks>1</pawl.app.forks>
         <pawl.excluded.tags/>
         <pawl.included.tags>clients</pawl.included.tags>
+        <pawl.test.timeout>30m</pawl.test.timeout>
       </properties>
     </profile>
 
@@ -519,6 +556,7 @@
       <properties>
         <pawl.excluded.tags/>
         <pawl.included.tags>throughput</pawl.included.tags>
+        <pawl.test.timeout>1d</pawl.test.timeout>
         <pawl.jit.level>4</pawl.jit.level>
       </properties>
     </profile>
@@ -529,6 +567,7 @@
         <pawl.app.forks>1</pawl.app.forks>
         <pawl.excluded.tags/>
         <pawl.included.tags>fuzz</pawl.included.tags>
+        <pawl.test.timeout>1d</pawl.test.timeout>
       </properties>
       <dependencies>
         <dependency>

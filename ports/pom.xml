@@ -49,6 +49,8 @@
             <configuration>
               <includes>
                 <include>**/contract/**</include>
+                <include>**/testing/**</include>
+                <include>META-INF/services/**</include>
               </includes>
             </configuration>
           </execution>

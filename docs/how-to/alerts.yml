@@ -33,11 +33,21 @@ groups:
         labels: {severity: warning}
         annotations: {summary: "Many requests are denied: clients lack permissions, or someone is guessing tokens. Check the audit log."}
       - alert: PawlHighErrorRate
-        expr: sum(rate(pawl_request_seconds_count{outcome=~"NO_LEADER|OUTCOME_UNKNOWN|INTERNAL_ERROR|KEK_.*|STORE_.*|DISK_SPACE_LOW|AUDIT_FAILED"}[5m])) > 0.1
+        expr: sum(rate(pawl_request_seconds_count{outcome=~"NO_LEADER|OUTCOME_UNKNOWN|INTERNAL_ERROR|KEK_.*|STORE_.*|DISK_SPACE_LOW|AUDIT_FAILED|CLOCK_UNTRUSTED"}[5m])) > 0.1
         for: 5m
         labels: {severity: critical}
         annotations: {summary: "Requests are failing. Check the nodes' logs and `pawl members`."}
+      - alert: PawlClockUntrusted
+        expr: pawl_clock_trusted == 0
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} refuses requests because no majority confirms its clock. Its /readyz says why."}
+      - alert: PawlClockSkew
+        expr: abs(pawl_clock_seconds - timestamp(pawl_clock_seconds)) > 3
+        for: 10m
+        labels: {severity: warning}
+        annotations: {summary: "The clock of {{ $labels.instance }} differs from Prometheus' by more than three seconds. Check NTP."}
       - alert: PawlCertificateExpiringSoon
         expr: pawl_certificate_expiry - time() < 7 * 86400
         labels: {severity: warning}
-        annotations: {summary: "The certificate of {{ $labels.instance }} expires within a week. Renew it."}
+        annotations: {summary: "The certificate of {{ $labels.instance }}, or that of its CA, expires within a week. Renew it, or the member will not be ready."}

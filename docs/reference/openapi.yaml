@@ -1172,9 +1172,17 @@ components:
         kek: {$ref: '#/components/schemas/KekInfo'}
         waiting: {type: string, description: 'Why the member is not ready, or empty if it is.'}
         certificate_expiry: {type: string, format: date-time, description: Absent without TLS.}
+        clock: {$ref: '#/components/schemas/Clock'}
         cluster: {type: string, description: The cluster's ID.}
         disk: {$ref: '#/components/schemas/DiskSpace'}
         origin: {$ref: '#/components/schemas/Origin'}
+    Clock:
+      description: A reading of a member's wall clock. Release 1.0 does not report it.
+      type: object
+      required: [time, trusted]
+      properties:
+        time: {type: string, format: date-time}
+        trusted: {type: boolean, description: 'Whether the member acts on it. If not, the member is not ready.'}
     LogPosition:
       description: The position of a log entry. As `last`, that of the last entry in a log.
       type: object

@@ -1,13 +1,13 @@
-<!-- The tests drop connections and corrupt data on purpose, so library logging is only noise. -->
+<!-- Tests inject failures, so warnings are expected. They go to a file, for when a test fails. -->
 <configuration>
-  <appender name="stderr" class="ch.qos.logback.core.ConsoleAppender">
-    <target>System.err</target>
+  <appender name="file" class="ch.qos.logback.core.FileAppender">
+    <file>target/test-${pawl.fork:-0}.log</file>
     <encoder>
-      <pattern>%d{HH:mm:ss.SSS} %-5level %logger{0} %msg%n%ex{3}</pattern>
+      <pattern>%d{HH:mm:ss.SSS} %-5level [%thread] %logger{0} %msg%n%ex{3}</pattern>
     </encoder>
   </appender>
   <root level="OFF">
-    <appender-ref ref="stderr"/>
+    <appender-ref ref="file"/>
   </root>
-  <logger name="io.pawl" level="ERROR"/>
+  <logger name="io.pawl" level="INFO"/>
 </configuration>

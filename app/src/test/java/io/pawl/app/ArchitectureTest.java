@@ -10,6 +10,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.google.common.cache.CacheBuilder;
 import com.google.common.util.concurrent.Uninterruptibles;
 import com.tngtech.archunit.core.domain.AccessTarget;
 import com.tngtech.archunit.core.domain.JavaAccess;
@@ -20,6 +21,8 @@ import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.pawl.app.infra.NimbusJwtVerifier;
+import io.pawl.app.infra.ProviderClient;
 import io.pawl.app.pipeline.Context;
 import io.pawl.app.replica.AuthenticatedEngine;
 import io.pawl.app.replica.AuthenticatedStore;
@@ -36,11 +39,14 @@ import io.pawl.domain.access.Permission;
 import io.pawl.domain.seal.NonceSequence;
 import io.pawl.domain.seal.Receipts;
 import io.pawl.domain.seal.Sealer;
+import io.pawl.domain.seal.SharedCounter;
 import io.pawl.ports.Applier;
 import io.pawl.ports.AuditLog;
 import io.pawl.ports.ReplicatedLog;
+import io.pawl.ports.Scheduler;
 import io.pawl.ports.WriterRegistryStore;
 import io.pawl.ports.support.GuardedStore;
+import io.pawl.ports.support.KeyedHash;
 import io.pawl.ports.support.StreamingCipher;
 import io.pawl.ports.support.SystemEntropy;
 import java.time.InstantSource;
@@ -147,7 +153,7 @@ class ArchitectureTest {
   static final ArchRule only_a_confirmed_registration_or_a_new_key_creates_a_nonce_sequence =
       noClasses()
           .that()
-          .doNotBelongToAnyOf(Receipts.class)
+          .doNotBelongToAnyOf(Receipts.class, SharedCounter.class, NonceSequence.class)
           .should()
           .accessTargetWhere(
               describe(
@@ -189,6 +195,17 @@ class ArchitectureTest {
                   describe(
                       "it is nondeterministic or blocks",
                       ArchitectureTest::isNondeterministicOrBlocking)));
+
+  /** One member's wall clock may be wrong, so nothing that expires or is stored may rely on it. */
+  @ArchTest
+  static final ArchRule the_unchecked_wall_clock_is_only_compared_and_logged =
+      noClasses()
+          .that()
+          .resideInAnyPackage(USE_CASES)
+          .and()
+          .haveNameNotMatching(".*[.](TrustedClock|ClockMonitor|RequestAudit)")
+          .should()
+          .callMethod(Scheduler.class, "millis");
 
   /** A route can only select an operation, so it cannot bypass the pipeline. */
   @ArchTest
@@ -258,6 +275,27 @@ class ArchitectureTest {
           .should()
           .dependOnClassesThat()
           .resideInAPackage("com.nimbusds..");
+
+  /**
+   * A client that can choose colliding keys slows down every lookup. The two exceptions hold at
+   * most 256 identity providers.
+   */
+  @ArchTest
+  static final ArchRule caches_use_a_keyed_hash =
+      classes()
+          .that(
+              describe(
+                  "build a cache",
+                  type ->
+                      type.getDirectDependenciesFromSelf().stream()
+                          .anyMatch(it -> it.getTargetClass().isEquivalentTo(CacheBuilder.class))))
+          .and()
+          .resideInAPackage("io.pawl.app..")
+          .and()
+          .doNotBelongToAnyOf(NimbusJwtVerifier.class, ProviderClient.class)
+          .should()
+          .dependOnClassesThat()
+          .belongToAnyOf(KeyedHash.class);
 
   @ArchTest
   static final ArchRule packages_have_no_cycles =

@@ -14,11 +14,14 @@ import io.pawl.domain.wire.ByteWriter;
  * #SUPPORTED} one, and behaves like an older release until the cluster version has been raised.
  */
 public record ClusterVersion(int value) {
-  /** The version of Pawl 1.0, and of any cluster that has never been upgraded. */
+  /** The version of Pawl 1.0, and of its clusters until they are upgraded. */
   public static final ClusterVersion INITIAL = new ClusterVersion(1);
 
+  /** The version of the release after 1.0. */
+  public static final ClusterVersion V2 = new ClusterVersion(2);
+
   /** The highest version that this release supports. */
-  public static final ClusterVersion SUPPORTED = INITIAL;
+  public static final ClusterVersion SUPPORTED = V2;
 
   public ClusterVersion {
     checkArgument(value >= 1 && value <= 0xffff, "Invalid cluster version %s.", value);
@@ -34,6 +37,10 @@ public record ClusterVersion(int value) {
 
   public boolean isAfter(ClusterVersion other) {
     return value > other.value;
+  }
+
+  public boolean isAtLeast(ClusterVersion other) {
+    return value >= other.value;
   }
 
   public ClusterVersion max(ClusterVersion other) {

@@ -17,7 +17,6 @@ import io.pawl.domain.mount.Mount;
 import io.pawl.domain.transit.TransitChange;
 import io.pawl.domain.transit.TransitKey;
 import io.pawl.domain.value.ValueChange;
-import io.pawl.domain.value.ValueName;
 import io.pawl.domain.value.ValueSettings;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.Registration;
@@ -55,9 +54,15 @@ public sealed interface Command {
    *
    * @param cohort writers to register under them. The entry format allows any, but members send
    *     none, and register when they first encrypt
+   * @param clusterVersion the version at which a new cluster starts. A restored cluster keeps the
+   *     version of its backup instead
    */
   record Bootstrap(
-      CreatedAt createdAt, WrappedKey storage, WrappedKey raft, List<Registration> cohort)
+      CreatedAt createdAt,
+      WrappedKey storage,
+      WrappedKey raft,
+      List<Registration> cohort,
+      ClusterVersion clusterVersion)
       implements Command {
     public static final int MAX_COHORT_SIZE = 16_384;
 
@@ -67,6 +72,12 @@ public sealed interface Command {
           cohort.size() <= MAX_COHORT_SIZE,
           "A cohort must not exceed %s writers.",
           MAX_COHORT_SIZE);
+    }
+
+    /** The bootstrap of Pawl 1.0, which names no cluster version. */
+    public Bootstrap(
+        CreatedAt createdAt, WrappedKey storage, WrappedKey raft, List<Registration> cohort) {
+      this(createdAt, storage, raft, cohort, ClusterVersion.INITIAL);
     }
 
     @Override
@@ -337,10 +348,11 @@ public sealed interface Command {
 
     /** Re-encryption is exempt, because it may change several versions of one value. */
     static boolean haveDistinctNames(List<ValueChange> changes) {
-      List<ValueName> names =
+      // Unlike names, bytes are comparable, so colliding hash codes do not slow this down.
+      List<Bytes> names =
           changes.stream()
               .filter(change -> !(change instanceof ValueChange.Reencrypt))
-              .map(ValueChange::name)
+              .map(change -> change.name().toBytes())
               .toList();
       return names.stream().distinct().count() == names.size();
     }

@@ -69,6 +69,7 @@ import java.util.stream.Stream;
  * 14 schedule   version u8 = 2 | period_ms u64
  * 15 automatic  version u8 = 2 | dek_id u32 of the key to replace | rotate, with its opcode
  * 16 upgrade    version u8 = 2 | cluster_version u16 | members, each: id_len u16 | id
+ * 17 initialize cluster_version u16, at least 2 | bootstrap, without its opcode
  * </pre>
  *
  * <p>Decoding is strict. A decoder that skipped unknown bytes would let members diverge. Encoding a
@@ -94,6 +95,7 @@ public final class CommandCodec {
   private static final int SCHEDULE_ROTATION = 0x14;
   private static final int AUTO_ROTATE = 0x15;
   private static final int UPGRADE = 0x16;
+  private static final int INITIALIZE = 0x17;
   private static final int REWRAP = 2;
 
   private CommandCodec() {}
@@ -107,11 +109,7 @@ public final class CommandCodec {
       int version = version(register.registration());
       write(out.u8(REGISTER).u8(version), register.registration(), version);
     } else if (command instanceof Bootstrap bootstrap) {
-      int version = writeHeader(out, BOOTSTRAP, bootstrap.createdAt());
-      write(out, bootstrap.storage());
-      write(out, bootstrap.raft());
-      out.u32(bootstrap.cohort().size());
-      bootstrap.cohort().forEach(writer -> write(out, writer, version));
+      write(out, bootstrap);
     } else if (command instanceof ChangeTokens tokens) {
       TokenCodec.write(out.u8(CHANGE_TOKENS).u8(2), tokens.change());
     } else if (command instanceof ChangeLogins logins) {
@@ -145,12 +143,12 @@ public final class CommandCodec {
       upgrade.target().writeTo(out.u8(UPGRADE).u8(2));
       upgrade.members().forEach(out::string);
     } else if (command instanceof Rewrap rewrap) {
-      writeHeader(out, CHANGE_KEYS, rewrap.createdAt());
+      writeHeader(out.u8(CHANGE_KEYS), rewrap.createdAt());
       out.u8(REWRAP).u32(rewrap.keys().size());
       rewrap.keys().forEach(key -> write(out, key));
     } else {
       Rotate rotate = (Rotate) command;
-      int version = writeHeader(out, CHANGE_KEYS, rotate.createdAt());
+      int version = writeHeader(out.u8(CHANGE_KEYS), rotate.createdAt());
       out.u8(rotate.kind().subtag()).u32(rotate.key().id().value()).u8(rotate.purpose().code());
       write(out, rotate.key().wrapped().bytes());
       write(out, rotate.proposer(), version);
@@ -175,13 +173,12 @@ public final class CommandCodec {
         in.require(in.remaining() >= 15, "A registration must be 15 or 31 bytes long.");
         yield new Register(readWriter(in, readVersion(in)));
       }
-      case BOOTSTRAP -> {
-        int version = readVersion(in);
-        yield new Bootstrap(
-            readCreatedAt(in, version),
-            readKey(in),
-            readKey(in),
-            in.list(in.u32("count"), each -> readWriter(each, version)));
+      case BOOTSTRAP -> readBootstrap(in, ClusterVersion.INITIAL);
+      case INITIALIZE -> {
+        ClusterVersion first = ClusterVersion.read(in);
+        in.require(
+            first.isAfter(ClusterVersion.INITIAL), "The cluster version must be at least 2.");
+        yield readBootstrap(in, first);
       }
       case NOOP -> {
         requireVersion2(in);
@@ -209,13 +206,36 @@ public final class CommandCodec {
     };
   }
 
-  /** Writes the header, and returns the format version that it chose. */
-  private static int writeHeader(ByteWriter out, int opcode, CreatedAt createdAt) {
+  private static void write(ByteWriter out, Bootstrap bootstrap) {
+    if (bootstrap.clusterVersion().equals(ClusterVersion.INITIAL)) {
+      out.u8(BOOTSTRAP);
+    } else {
+      bootstrap.clusterVersion().writeTo(out.u8(INITIALIZE));
+    }
+    int version = writeHeader(out, bootstrap.createdAt());
+    write(out, bootstrap.storage());
+    write(out, bootstrap.raft());
+    out.u32(bootstrap.cohort().size());
+    bootstrap.cohort().forEach(writer -> write(out, writer, version));
+  }
+
+  private static Bootstrap readBootstrap(ByteReader in, ClusterVersion clusterVersion) {
+    int version = readVersion(in);
+    return new Bootstrap(
+        readCreatedAt(in, version),
+        readKey(in),
+        readKey(in),
+        in.list(in.u32("count"), each -> readWriter(each, version)),
+        clusterVersion);
+  }
+
+  /** Writes the format version and the time, and returns the version that it chose. */
+  private static int writeHeader(ByteWriter out, CreatedAt createdAt) {
     if (createdAt instanceof CreatedAt.Recorded recorded) {
-      out.u8(opcode).u8(2).u64(recorded.unixMillis());
+      out.u8(2).u64(recorded.unixMillis());
       return 2;
     }
-    out.u8(opcode).u8(1);
+    out.u8(1);
     return 1;
   }
 

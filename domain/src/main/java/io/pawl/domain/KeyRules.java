@@ -48,6 +48,7 @@ final class KeyRules {
       return conflict(storage, raft);
     }
     state.keys().put(KeyRing.initial(storage, raft));
+    state.raiseClusterVersion(command.clusterVersion());
     return register(state, List.of(storage.id(), raft.id()), command.cohort(), revision);
   }
 

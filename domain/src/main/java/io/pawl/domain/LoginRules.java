@@ -10,7 +10,7 @@ import java.util.List;
 
 /**
  * Applies changes to roles and login configurations. Each one moves the rules version, so a login
- * that was verified before the change gets no token after it.
+ * that was verified against the old rule gets no token after the change.
  */
 final class LoginRules {
   private LoginRules() {}

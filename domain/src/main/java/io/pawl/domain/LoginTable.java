@@ -24,8 +24,8 @@ public final class LoginTable {
 
   static final Bytes ROLES = Bytes.utf8("!role|");
   static final Bytes CONFIGS = Bytes.utf8("!login-config|");
+  static final Bytes ROLE_IDS = Bytes.utf8("!role-id|");
 
-  private static final Bytes ROLE_IDS = Bytes.utf8("!role-id|");
   private static final Bytes SIZE = Bytes.utf8("!login-bytes");
 
   private final Rows rows;

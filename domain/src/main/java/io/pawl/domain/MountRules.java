@@ -8,8 +8,8 @@ import io.pawl.domain.mount.Mount;
 import java.util.Optional;
 
 /**
- * Applies changes to mounts. Each one moves the rules version, so a request that was routed before
- * the change cannot take effect after it. In particular, a removed mount gains no more data.
+ * Applies changes to mounts. Each one moves the rules version, so a request that relied on the old
+ * mount cannot take effect after the change. In particular, a removed mount gains no more data.
  */
 final class MountRules {
   private MountRules() {}

@@ -35,7 +35,8 @@ public final class MountTable {
           TransitTable.VERSIONS,
           TransitTable.KEYS);
 
-  private static final Bytes MOUNTS = Bytes.utf8("!mount|");
+  static final Bytes MOUNTS = Bytes.utf8("!mount|");
+
   private static final Bytes COUNTS = Bytes.utf8("!mount-count|");
   private static final Bytes REMOVED = Bytes.utf8("!mount-removed|");
 

@@ -19,7 +19,8 @@ import java.util.Optional;
 public final class PolicyTable {
   static final long MAX_BYTES = 64L << 20;
 
-  private static final Bytes POLICIES = Bytes.utf8("!policy|");
+  static final Bytes POLICIES = Bytes.utf8("!policy|");
+
   private static final Bytes SIZE = Bytes.utf8("!policy-bytes");
 
   private final Rows rows;

@@ -5,6 +5,7 @@ import io.pawl.domain.access.TokenChange;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.login.LoginChange;
 import io.pawl.domain.login.SecretIdChange;
+import io.pawl.domain.transit.TransitChange;
 import io.pawl.domain.value.ValueChange.Put;
 import io.pawl.domain.value.ValueChange.Undo;
 import io.pawl.domain.wire.ByteReader;
@@ -25,9 +26,19 @@ public record Proposal(RequestId id, Command command, Guard guard) {
   /** A change to a token or a secret ID rewrites its row and its index entries. */
   private static final int TOKEN_WEIGHT = 1 << 10;
 
+  /** Deleting or trimming a transit key can remove 50,000 versions, so it fills an entry. */
+  private static final int TRIM_WEIGHT = 1 << 20;
+
   /** A proposal that a member makes on its own behalf. */
   public Proposal(RequestId id, Command command) {
     this(id, command, Guard.NONE);
+  }
+
+  /** The lowest cluster version at which every member can decode both the command and the guard. */
+  ClusterVersion since() {
+    return command
+        .since()
+        .max(guard instanceof Guard.ByPremises ? ClusterVersion.V2 : ClusterVersion.INITIAL);
   }
 
   /** Whether it withdraws access, which must remain possible when a resource is exhausted. */
@@ -45,6 +56,27 @@ public record Proposal(RequestId id, Command command, Guard guard) {
     return command instanceof Command.DeletePolicy
         || command instanceof Command.RemoveMount
         || (command instanceof Command.PutPolicy put && put.policy().name().isOwnedByPrincipal());
+  }
+
+  /** Whether it is a revocation of a token, secret ID, role, policy or mount that still exists. */
+  public boolean revokesSomethingIn(State state) {
+    if (command instanceof Command.ChangeTokens tokens
+        && tokens.change() instanceof TokenChange.Revoke revoke) {
+      return state.tokens().stored(revoke.digest()).filter(token -> !token.isRevoked()).isPresent();
+    }
+    if (command instanceof Command.ChangeSecretIds secretIds
+        && secretIds.change() instanceof SecretIdChange.Destroy destroy) {
+      return state.secretIds().contains(destroy.mountId(), destroy.role(), destroy.digest());
+    }
+    if (command instanceof Command.ChangeLogins logins
+        && logins.change() instanceof LoginChange.DeleteRole delete) {
+      return state.logins().role(delete.mountId(), delete.name()).isPresent();
+    }
+    if (command instanceof Command.DeletePolicy delete) {
+      return state.policies().get(delete.name()).isPresent();
+    }
+    return command instanceof Command.RemoveMount remove
+        && state.mounts().get(remove.path()).isPresent();
   }
 
   /**
@@ -66,7 +98,16 @@ public record Proposal(RequestId id, Command command, Guard guard) {
       return TOKEN_WEIGHT
           * (secretIds.change() instanceof SecretIdChange.Sweep sweep ? sweep.keys().size() : 1);
     }
+    if (command instanceof Command.ChangeTransit transit) {
+      return removesVersions(transit.change()) ? TRIM_WEIGHT : 0;
+    }
     return command instanceof Command.SweepMount sweep ? CHANGE_WEIGHT * sweep.keys().size() : 0;
+  }
+
+  private static boolean removesVersions(TransitChange change) {
+    return change instanceof TransitChange.Delete
+        || (change instanceof TransitChange.Configure configure
+            && configure.update().minAvailableVersion().isPresent());
   }
 
   /**

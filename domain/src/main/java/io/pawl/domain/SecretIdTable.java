@@ -47,6 +47,11 @@ public final class SecretIdTable {
         .filter(secretId -> secretId.isValidAt(at));
   }
 
+  /** Whether a role has a secret ID with this digest, expired or not. */
+  boolean contains(long mountId, RoleName role, Bytes digest) {
+    return group(mountId, role).flatMap(group -> stored(new StorageKey(group, digest))).isPresent();
+  }
+
   /** A role's secret ID whose digest starts with these bytes, expired or not. Scans the store. */
   public Optional<SecretId> find(long mountId, RoleName role, Bytes digestPrefix) {
     return group(mountId, role)

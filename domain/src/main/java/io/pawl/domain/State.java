@@ -3,8 +3,11 @@ package io.pawl.domain;
 
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 
 /**
  * The replicated state: typed tables over an ordered map of bytes. Each table documents its rows,
@@ -32,6 +35,14 @@ public final class State {
   private static final Bytes REVISION = Bytes.utf8("!revision");
 
   private static final Bytes RULES_VERSION = Bytes.utf8("!rules-version");
+
+  private static final List<Bytes> RULE_TABLES =
+      List.of(
+          PolicyTable.POLICIES,
+          MountTable.MOUNTS,
+          LoginTable.ROLES,
+          LoginTable.ROLE_IDS,
+          LoginTable.CONFIGS);
 
   private final Rows rows;
 
@@ -86,6 +97,38 @@ public final class State {
   /** Whether a row is usually read only once, so that caching it would just evict others. */
   public static boolean isReadOnce(Bytes key) {
     return key.startsWith(ResultTable.RESULTS);
+  }
+
+  /** Whether a row is one of the rules that the {@link #rulesVersion} covers. */
+  public static boolean isRule(Bytes key) {
+    return RULE_TABLES.stream().anyMatch(key::startsWith);
+  }
+
+  /**
+   * A view of this state that reports a premise for each {@linkplain #isRule rule} that is looked
+   * up through it, whether or not the rule exists. Listings are not reported.
+   */
+  public State observedBy(Consumer<Premise> observer) {
+    return new State(
+        new OrderedBytes() {
+          @Override
+          public Optional<Bytes> get(Bytes key) {
+            Optional<Bytes> row = rows.get(key);
+            if (isRule(key)) {
+              observer.accept(Premise.Row.of(key, row));
+            }
+            return row;
+          }
+
+          @Override
+          public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
+            rows.scan(from, visitor);
+          }
+        });
+  }
+
+  Optional<Bytes> row(Bytes key) {
+    return rows.get(key);
   }
 
   /** The current revision, which increases by one for each stored result and jumps on a restore. */

@@ -5,7 +5,6 @@ import io.pawl.domain.Result.Done;
 import io.pawl.domain.Result.Refused;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.value.ValueChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -41,10 +40,15 @@ public final class StateMachine {
   public static List<Result> apply(State state, LogPosition position, List<Proposal> entry) {
     List<Result> results = new ArrayList<>();
     for (Proposal proposal : entry) {
-      results.add(resultWithoutDeciding(state, proposal).orElseGet(() -> decide(state, proposal)));
+      results.add(apply(state, proposal));
     }
     state.putApplied(position);
     return results;
+  }
+
+  /** Applies one proposal, without advancing the log position. */
+  public static Result apply(State state, Proposal proposal) {
+    return resultWithoutDeciding(state, proposal).orElseGet(() -> decide(state, proposal));
   }
 
   /**
@@ -77,13 +81,13 @@ public final class StateMachine {
    */
   public static Optional<Result> resultWithoutDeciding(State state, Proposal proposal) {
     return proposal.guard().holdsIn(state)
-        ? gate(state, proposal.command()).or(() -> earlierResult(state, proposal.id()))
+        ? gate(state, proposal).or(() -> earlierResult(state, proposal.id()))
         : Optional.of(new Refused(Sentinel.AUTHORIZATION_STALE, ""));
   }
 
-  /** Refuses a command that is newer than the cluster version. */
-  public static Optional<Result> gate(State state, Command command) {
-    ClusterVersion needed = command.since();
+  /** Refuses a proposal whose command or guard is newer than the cluster version. */
+  public static Optional<Result> gate(State state, Proposal proposal) {
+    ClusterVersion needed = proposal.since();
     if (needed.equals(ClusterVersion.INITIAL) || !needed.isAfter(state.clusterVersion())) {
       return Optional.empty();
     }
@@ -116,11 +120,10 @@ public final class StateMachine {
     return state.results().get(id).map(StoredResult::toResult);
   }
 
-  /** Whether a change to a value would remove stored rows if it were decided now. */
-  public static boolean removesRows(State state, ValueChange change) {
+  /** Whether a write would remove stored rows if it were decided next. */
+  public static boolean removesRows(State state, Command.Write write) {
     State scratch = state.fork();
-    return new Command.Write(0, List.of(change)).decide(scratch, state.revision() + 1)
-            instanceof Done
+    return write.decide(scratch, state.revision() + 1) instanceof Done
         && scratch.pendingWrites().containsValue(Optional.empty());
   }
 

@@ -77,6 +77,26 @@ public final class ValueTable {
     return list(encode(mount, prefix), encode(mount, after), limit, isVisible);
   }
 
+  /**
+   * Like {@link #list}, but covers only the value and the directory with this name. It does not
+   * scan the other names that start with it, so they do not affect how long it takes.
+   */
+  public Page<Listed> listTree(
+      long mount, String name, String after, int limit, Predicate<ValueName> isVisible) {
+    Bytes encoded = encode(mount, name);
+    List<Listed> root =
+        rows
+            .get(HISTORIES.concat(encoded), ValueCodec::readHistory)
+            .filter(history -> encoded.compareTo(encode(mount, after)) > 0)
+            .map(history -> new Listed(decodeName(encoded), history))
+            .filter(value -> isVisible.test(value.name()))
+            .stream()
+            .toList();
+    Page<Listed> below = list(mount, name + "/", after, limit - root.size(), isVisible);
+    return new Page<>(
+        Stream.concat(root.stream(), below.items().stream()).toList(), below.hasMore());
+  }
+
   /** Lists the values of all mounts, by mount and then by name. */
   public Page<Listed> listAll(Optional<ValueName> after, int limit) {
     return list(

@@ -10,6 +10,7 @@ import io.pawl.domain.Command.Bootstrap;
 import io.pawl.domain.arbitrary.DomainArbitraries;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.mount.Mount;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 import io.pawl.domain.writer.Incarnation;
@@ -19,6 +20,7 @@ import io.pawl.domain.writer.Registration;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
@@ -88,6 +90,13 @@ class CodecsTest {
     List<Guard> guards =
         List.of(
             new Guard.ByToken(3, Bytes.ofHex("ab".repeat(32)), 4),
+            new Guard.ByPremises(
+                6,
+                List.of(
+                    Premise.Row.of(Bytes.utf8("!policy|a"), Optional.of(Bytes.EMPTY)),
+                    Premise.Row.of(Bytes.utf8("!policy|b"), Optional.empty()),
+                    Premise.Mounted.of(Mount.DEFAULT)),
+                Optional.of(new Guard.Bearer(Bytes.ofHex("cd".repeat(32)), 7))),
             new Guard.ByRules(5),
             Guard.NONE);
     return IntStream.range(0, commands.size())

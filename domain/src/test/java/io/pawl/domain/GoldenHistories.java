@@ -5,6 +5,7 @@ import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import io.pawl.domain.wire.Bytes;
 import java.nio.file.Path;
+import java.util.stream.IntStream;
 
 /**
  * Recorded runs of the model, one file per cluster version. Together, its runs accept every kind of
@@ -18,8 +19,15 @@ import java.nio.file.Path;
  * </pre>
  */
 public final class GoldenHistories {
+  /** The highest cluster version that has been released. The formats of a later one may change. */
+  private static final ClusterVersion FROZEN = ClusterVersion.INITIAL;
 
   private GoldenHistories() {}
+
+  /** The cluster versions that must have golden files. */
+  public static IntStream frozenVersions() {
+    return IntStream.rangeClosed(1, FROZEN.value());
+  }
 
   static Path file(int clusterVersion) {
     return Path.of("src/test/golden/v%s.txt.gz".formatted(clusterVersion));

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class GoldenHistoriesTest {
   static IntStream clusterVersions() {
-    return IntStream.rangeClosed(1, ClusterVersion.SUPPORTED.value());
+    return GoldenHistories.frozenVersions();
   }
 
   @ParameterizedTest

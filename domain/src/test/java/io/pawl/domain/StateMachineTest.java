@@ -29,6 +29,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TimeZone;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
@@ -220,17 +221,16 @@ class StateMachineTest {
     TestState state = TestState.bootstrapped();
     state.write(put("a"));
     ValueName name = new ValueName("a");
+    Predicate<ValueChange> removesRows =
+        change -> StateMachine.removesRows(state.view(), new Command.Write(0, List.of(change)));
 
-    assertThat(
-            StateMachine.removesRows(
-                state.view(), new ValueChange.Delete(name, Condition.NONE, true)))
-        .isTrue();
+    assertThat(removesRows).accepts(new ValueChange.Delete(name, Condition.NONE, true));
     assertThat(
             List.<ValueChange>of(
                 new ValueChange.Delete(name, Condition.NONE, false),
                 new ValueChange.Delete(name, new Condition(1), true),
                 new ValueChange.Delete(new ValueName("missing"), Condition.NONE, true)))
-        .noneMatch(change -> StateMachine.removesRows(state.view(), change));
+        .noneMatch(removesRows);
   }
 
   @Test

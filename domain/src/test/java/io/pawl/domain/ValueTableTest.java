@@ -9,6 +9,7 @@ import io.pawl.domain.value.ValueName;
 import io.pawl.domain.wire.Bytes;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
@@ -53,6 +54,23 @@ class ValueTableTest {
                 .distinct()
                 .sorted(Comparator.comparing(Bytes::utf8))
                 .toList());
+  }
+
+  @Property
+  void a_tree_has_the_same_pages_as_a_listing_that_hides_all_other_names(
+      @ForAll("names") List<String> names) {
+    TestState state = TestState.bootstrapped();
+    names.forEach(name -> state.write(put(name)));
+    ValueTable values = state.view().values();
+    Predicate<ValueName> isInTree = name -> (name.value() + "/").startsWith("a/");
+
+    for (String after : List.of("", "a", "a.", "a/0", "a0")) {
+      for (int limit = 1; limit <= 3; limit++) {
+        assertThat(values.listTree(0, "a", after, limit, name -> true))
+            .isEqualTo(values.list(0, "a", after, limit, isInTree));
+      }
+    }
+    assertThat(values.listTree(0, "a", "", 1, name -> false).items()).isEmpty();
   }
 
   /** Built from the neighbors of the slash and the highest code point, where seeks go wrong. */

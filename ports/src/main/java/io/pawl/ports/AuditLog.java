@@ -4,28 +4,24 @@ package io.pawl.ports;
 import io.pawl.domain.fault.Fault;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 
 /** Records the requests that this member serves. Thread-safe. */
 public interface AuditLog {
   /** Discards every record. */
-  AuditLog DISABLED = (record, executor) -> CompletableFuture.completedFuture(null);
+  AuditLog DISABLED = record -> CompletableFuture.completedFuture(null);
 
   /**
    * Appends a record. The future completes once the record would survive a crash of this process,
-   * and fails with {@code AUDIT_FAILED} if it cannot be written.
-   *
-   * @param executor may be used to defer the write, so that tasks already queued on it can add
-   *     their records to the same write
+   * and fails with {@code AUDIT_FAILED} if it cannot be written in time. Does not block.
    */
-  CompletableFuture<Void> append(AuditRecord record, Executor executor);
+  CompletableFuture<Void> append(AuditRecord record);
 
   /**
    * Like {@link #append}, for a request that was rejected before it could read or change anything.
    * Anyone can send these, so the log may count the record in a later summary instead.
    */
-  default CompletableFuture<Void> appendRejection(AuditRecord record, Executor executor) {
-    return append(record, executor);
+  default CompletableFuture<Void> appendRejection(AuditRecord record) {
+    return append(record);
   }
 
   /** Why the last write failed. Becomes empty by itself once the log can be written again. */

@@ -16,6 +16,7 @@ import java.util.Optional;
  *     keys
  * @param notReadyReason why the member is not ready to participate fully; empty if it is ready
  * @param certificateExpiry empty if TLS is disabled
+ * @param clock empty if the member runs release 1.0
  * @param origin present if the cluster was recovered from another one without losing a write
  */
 public record MemberStatus(
@@ -30,10 +31,11 @@ public record MemberStatus(
     List<String> kekIds,
     Optional<String> notReadyReason,
     Optional<Instant> certificateExpiry,
+    Optional<Clock> clock,
     DiskSpace disk,
     Optional<Origin> origin) {
 
-  /** The role of a member whose data directory is a copy, and whose log is intact. */
+  /** The role of a member whose log is intact, but is a copy or has lost its vote. */
   public static final String COPIED = "copied";
 
   /** The role of a member whose data is damaged. */
@@ -50,6 +52,13 @@ public record MemberStatus(
    * @param cluster the cluster version that the member has applied
    */
   public record Versions(String release, ClusterVersion supported, ClusterVersion cluster) {}
+
+  /**
+   * A reading of a member's wall clock.
+   *
+   * @param trusted whether the member acts on it. If not, the member is not ready
+   */
+  public record Clock(Instant time, boolean trusted) {}
 
   /**
    * The log that a cluster was recovered from.

@@ -35,6 +35,12 @@ import java.util.Optional;
  * partial commit. An engine that cannot guarantee this must report {@code STORE_CORRUPTED} when it
  * is opened after a crash, and the member rebuilds the store.
  *
+ * <h2>Memory</h2>
+ *
+ * <p>The memory that a commit needs may depend on the size of its changes, but not on the rows that
+ * they replace or lie next to. Only the former is limited, and every member must be able to apply
+ * every committed entry.
+ *
  * <h2>Concurrency and failures</h2>
  *
  * <p>One thread commits, while any number of threads read. Failures are reported as a {@link

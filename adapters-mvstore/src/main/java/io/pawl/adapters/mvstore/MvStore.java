@@ -10,6 +10,8 @@ import io.pawl.ports.support.ShutdownMarker;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import org.h2.mvstore.Cursor;
@@ -26,9 +28,14 @@ import org.h2.mvstore.type.ByteArrayDataType;
  * <p>MVStore does not detect corrupted data, and a crash may lose more than the most recent
  * commits. A file is therefore reopened only if it was closed cleanly and its checksum still
  * matches. Otherwise, the member rebuilds the store from its snapshot and log.
+ *
+ * <p>Changing a row copies its page, which may hold a large neighbor, so a small commit can produce
+ * more modified pages than fit in memory. They are therefore written even in the middle of a
+ * commit. It stays atomic, because readers see only the {@link Snapshot} of a complete commit, and
+ * a file that ends with a partial one has not been closed cleanly.
  */
 final class MvStore implements WriterRegistryStore {
-  /** Commits are buffered in memory up to this size, and then written together. */
+  /** Modified pages are buffered in memory up to this size, and then written together. */
   private static final int MAX_BUFFERED_BYTES = 4 << 20;
 
   /** While less of the file than this is live data, each write also compacts part of it. */
@@ -41,8 +48,8 @@ final class MvStore implements WriterRegistryStore {
   private final ResourceStack resources;
   private final MVMap<byte[], byte[]> rows;
 
-  /** The immutable root of the map as of the last commit. This is what readers see. */
-  private volatile RootReference<byte[], byte[]> committed;
+  /** What readers see. */
+  private volatile Snapshot committed;
 
   /** True during a commit, and after one has failed midway. */
   private boolean inCommit;
@@ -58,7 +65,35 @@ final class MvStore implements WriterRegistryStore {
             new MVMap.Builder<byte[], byte[]>()
                 .keyType(ByteArrayDataType.INSTANCE)
                 .valueType(ByteArrayDataType.INSTANCE));
-    this.committed = rows.flushAndGetRoot();
+    this.committed = new Snapshot(store, rows);
+  }
+
+  /**
+   * The map as of one commit. MVStore does not reuse its pages until every user has released it.
+   */
+  private static final class Snapshot {
+    private final MVStore store;
+    private final MVStore.TxCounter version;
+    private final RootReference<byte[], byte[]> root;
+    private final AtomicInteger users = new AtomicInteger(1);
+
+    /** The caller is the first user. */
+    Snapshot(MVStore store, MVMap<byte[], byte[]> rows) {
+      this.store = store;
+      this.version = store.registerVersionUsage();
+      this.root = rows.flushAndGetRoot();
+    }
+
+    /** Adds a user, unless the last one has already left. */
+    boolean tryRetain() {
+      return users.getAndUpdate(count -> count == 0 ? 0 : count + 1) > 0;
+    }
+
+    void release() {
+      if (users.decrementAndGet() == 0) {
+        store.deregisterVersionUsage(version);
+      }
+    }
   }
 
   @Override
@@ -79,15 +114,17 @@ final class MvStore implements WriterRegistryStore {
         });
   }
 
-  /** Pins the current version, so that MVStore does not reuse its pages during the read. */
   private <R> R read(Function<RootReference<byte[], byte[]>, R> reader) {
-    MVStore.TxCounter version = store.registerVersionUsage();
+    Snapshot snapshot = committed;
+    while (!snapshot.tryRetain()) {
+      snapshot = committed;
+    }
     try {
-      return reader.apply(committed);
+      return reader.apply(snapshot.root);
     } catch (MVStoreException e) {
       throw fault("read", e);
     } finally {
-      store.deregisterVersionUsage(version);
+      snapshot.release();
     }
   }
 
@@ -95,24 +132,28 @@ final class MvStore implements WriterRegistryStore {
   public void commit(Map<Bytes, Optional<Bytes>> changes) {
     inCommit = true;
     try {
-      changes.forEach(
-          (key, row) ->
-              row.ifPresentOrElse(
-                  present -> rows.put(key.toArray(), present.toArray()),
-                  () -> rows.remove(key.toArray())));
-      committed = rows.flushAndGetRoot();
-      if (store.getUnsavedMemory() > MAX_BUFFERED_BYTES) {
-        store.commit();
-        // Compaction would fail on an interrupted thread, and can wait for the next write.
-        if (!Thread.currentThread().isInterrupted()) {
-          store.compact(TARGET_FILL_PERCENT, MAX_COMPACTION_BYTES);
-          committed = rows.flushAndGetRoot();
-        }
+      long versionBefore = store.getCurrentVersion();
+      // In key order, a page that has been written is rarely modified again.
+      new TreeMap<>(changes).forEach(this::change);
+      // Compaction would fail on an interrupted thread, and can wait for the next write.
+      if (store.getCurrentVersion() != versionBefore && !Thread.currentThread().isInterrupted()) {
+        store.compact(TARGET_FILL_PERCENT, MAX_COMPACTION_BYTES);
       }
+      Snapshot previous = committed;
+      committed = new Snapshot(store, rows);
+      previous.release();
     } catch (MVStoreException e) {
       throw fault("write", e);
     }
     inCommit = false;
+  }
+
+  private void change(Bytes key, Optional<Bytes> row) {
+    row.ifPresentOrElse(
+        present -> rows.put(key.toArray(), present.toArray()), () -> rows.remove(key.toArray()));
+    if (store.getUnsavedMemory() > MAX_BUFFERED_BYTES) {
+      store.commit();
+    }
   }
 
   /** Does nothing, because the file is discarded after a crash anyway. */
@@ -123,6 +164,7 @@ final class MvStore implements WriterRegistryStore {
   public void close() {
     try (resources) {
       if (!inCommit) {
+        committed.release();
         store.close();
         marker.markClosed();
       }

@@ -15,16 +15,21 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.exceptions.LeaderNotReadyException;
 import org.apache.ratis.protocol.exceptions.LeaderSteppingDownException;
@@ -47,6 +52,7 @@ final class LocalLeader implements Leader {
   private final Function<Proposal, Optional<Result>> admission;
   private final MembershipChanges changes;
   private final LogCipher cipher;
+  private final Supplier<ClusterVersion> appliedVersion;
   private final ClientId clientId = ClientId.randomId();
 
   // Ratis logs messages, so keep the content out of toString().
@@ -58,6 +64,9 @@ final class LocalLeader implements Leader {
   private final ProposalBatcher prerequisites =
       new ProposalBatcher(entry -> append(new Prerequisites(entry)), ProposalBatcher.TIMEOUT);
 
+  /** When each follower last relayed a request, or was first expected to. */
+  private final Map<RaftPeerId, Long> relayedAtNanos = new ConcurrentHashMap<>();
+
   /** When the first write was refused for lack of a session, or null if none has been. */
   private volatile @Nullable Long firstRefusalNanos;
 
@@ -68,6 +77,7 @@ final class LocalLeader implements Leader {
       Function<Proposal, Optional<Result>> admission,
       Supplier<ClusterVersion> appliedVersion) {
     this.cipher = cipher;
+    this.appliedVersion = appliedVersion;
     this.division = division;
     this.confirmation = confirmation;
     this.admission = admission;
@@ -86,7 +96,7 @@ final class LocalLeader implements Leader {
   }
 
   /**
-   * Checks the sender of a relayed request.
+   * Checks the sender of a relayed request, and records that it can reach this member.
    *
    * @throws Fault {@code NO_LEADER} if this member is not the leader, or the sender is not a member
    */
@@ -97,6 +107,38 @@ final class LocalLeader implements Leader {
     if (division.getRaftConf().getPeer(RaftPeerId.valueOf(sender)) == null) {
       throw new Fault(Sentinel.NO_LEADER, "%s is not a member.".formatted(sender));
     }
+    relayedAtNanos.put(RaftPeerId.valueOf(sender), System.nanoTime());
+  }
+
+  /**
+   * Returns the ids of the followers that reply to this leader, but have relayed nothing lately.
+   */
+  Set<String> followersUnableToRelay(Duration timeout) {
+    List<RaftPeerId> responsive =
+        division.getRaftConf().getCurrentPeers().stream()
+            .map(RaftPeer::getId)
+            .filter(
+                id ->
+                    confirmation.millisSinceLastReply(id) < division.properties().maxRpcTimeoutMs())
+            .toList();
+    // A follower that was down gets the full timeout when it returns.
+    relayedAtNanos.keySet().retainAll(responsive);
+    long now = System.nanoTime();
+    responsive.forEach(id -> relayedAtNanos.putIfAbsent(id, now));
+    // A member of version 1 relays only what its clients send.
+    if (confirmation.millisAsLeader() < timeout.toMillis()
+        || ClusterVersion.V2.isAfter(appliedVersion.get())) {
+      return Set.of();
+    }
+    return responsive.stream()
+        .filter(id -> now - relayedAtNanos.getOrDefault(id, now) > timeout.toNanos())
+        .map(RaftPeerId::toString)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** Gives up the leadership without choosing a successor. Does not block. */
+  void stepDown() {
+    changes.stepDown();
   }
 
   private Fault notLeader() {

@@ -61,9 +61,9 @@ final class LogAuthenticator implements LogVisitor {
   }
 
   /**
-   * Discards a configuration under a key that this member lacks. It arrives with the first chunk of
-   * a snapshot, and the key with the last, so the leader will send both again. A forger gains
-   * nothing by this, because the file can just as well be deleted.
+   * Discards a configuration that is empty, or under a key that this member lacks. A snapshot's
+   * configuration is stored just before the snapshot, which has the key, so the leader will send
+   * both again. A forger gains nothing by this, because the file can just as well be deleted.
    */
   private void checkConfigurationFile() throws IOException {
     StoredLog log = new StoredLog(directory);
@@ -75,6 +75,8 @@ final class LogAuthenticator implements LogVisitor {
       } else if (entry.isPresent()) {
         var unused = entry.get().open(group, cipher);
         history.addConfiguration(entry.get());
+      } else {
+        Files.deleteIfExists(log.configurationFile());
       }
     } catch (InvalidProtocolBufferException e) {
       throw new Fault(Sentinel.LOG_DAMAGED, "%s is corrupt.".formatted(log.configurationFile()), e);

@@ -4,9 +4,11 @@ package io.pawl.adapters.ratis;
 import static com.google.common.base.Preconditions.checkState;
 
 import io.pawl.adapters.ratis.patched.LogHook;
+import io.pawl.adapters.ratis.patched.ReadConfirmation;
 import io.pawl.adapters.ratis.patched.SnapshotReload;
 import io.pawl.adapters.ratis.sealed.SealedLog;
 import io.pawl.adapters.ratis.stored.ConfigurationMac;
+import io.pawl.adapters.ratis.stored.StoredLog;
 import io.pawl.domain.LogPosition;
 import io.pawl.domain.Proposal;
 import io.pawl.domain.Result;
@@ -22,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -51,6 +54,7 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
   private final SealedLog sealedLog;
   private final Consumer<Fault> halt;
   private final boolean startsNewLog;
+  private final StoredLog storedLog;
   private final SnapshotDirectory snapshotDirectory;
   private final Snapshotter snapshotter;
   private final AppliedIndex appliedIndex = new AppliedIndex();
@@ -63,9 +67,6 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
    * waiting for the entry.
    */
   private final ReentrantLock applyLock = new ReentrantLock();
-
-  /** The latest snapshot that has been reported to Ratis, or null if there is none. */
-  private volatile @Nullable SnapshotInfo reportedSnapshot;
 
   /** The results of an entry. Ratis never sends them over the network, so they need no encoding. */
   record Results(List<Result> results) implements Message {
@@ -86,7 +87,12 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
   /**
    * @param halt halts this member. It must ignore calls during a normal shutdown
    */
-  LogStateMachine(RatisSettings settings, Applier applier, LogCipher cipher, Consumer<Fault> halt) {
+  LogStateMachine(
+      RatisSettings settings,
+      Applier applier,
+      LogCipher cipher,
+      ReadConfirmation followers,
+      Consumer<Fault> halt) {
     this.applier = applier;
     this.cipher = cipher;
     this.sealedLog = SealedLog.of(this, cipher, SealedLog.Mode.REQUIRING);
@@ -94,8 +100,9 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
     this.startsNewLog =
         settings.bootstrap()
             && RaftDirectory.of(settings.directory(), settings.cluster()).isLogEmpty();
+    this.storedLog = new StoredLog(settings.groupDirectory());
     this.snapshotDirectory = new SnapshotDirectory(settings.groupDirectory());
-    this.snapshotter = new Snapshotter(settings, applier, snapshotDirectory);
+    this.snapshotter = new Snapshotter(settings, applier, snapshotDirectory, followers);
     refreshAppliedIndex();
   }
 
@@ -105,6 +112,26 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
 
   AppliedIndex appliedIndex() {
     return appliedIndex;
+  }
+
+  /** Returns whether the store is applying an entry. */
+  boolean isApplying() {
+    return applyLock.isLocked();
+  }
+
+  /**
+   * Returns the last position that this member has stored. That counts a snapshot that has replaced
+   * the log, although it may take minutes to load.
+   *
+   * @param inLog the last entry of the log, or null if that is empty
+   */
+  LogPosition lastPosition(@Nullable TermIndex inLog) {
+    TermIndex last = inLog == null ? getLastAppliedTermIndex() : inLog;
+    SnapshotInfo snapshot = getLatestSnapshot();
+    if (snapshot != null && snapshot.getIndex() > last.getIndex()) {
+      last = snapshot.getTermIndex();
+    }
+    return new LogPosition(last.getTerm(), Math.max(0, last.getIndex()));
   }
 
   /** Returns this member's Ratis division, blocking until Ratis has opened the log. */
@@ -136,8 +163,8 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
   }
 
   /**
-   * Blocks until the current entry has been applied. Idempotent, because Ratis pauses again when it
-   * retries a failed snapshot installation.
+   * Waits until the current entry has been applied, and durably stores the leader's snapshot. Ratis
+   * calls this when it has verified the last chunk, before it discards the log and replies.
    *
    * @throws IllegalStateException if a {@link SnapshotReload} is pending. The leader then sends its
    *     snapshot again
@@ -148,10 +175,11 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
         !SnapshotReload.isPending(division()), "The previous snapshot is still being loaded.");
     applyLock.lock();
     try {
-      if (getLifeCycleState() != LifeCycle.State.PAUSED) {
-        getLifeCycle().transition(LifeCycle.State.PAUSING);
-        getLifeCycle().transition(LifeCycle.State.PAUSED);
-      }
+      getLifeCycle().transition(LifeCycle.State.PAUSING);
+      getLifeCycle().transition(LifeCycle.State.PAUSED);
+      snapshotter.acceptReceived();
+    } catch (IOException e) {
+      throw new Fault(Sentinel.LOG_FAILED, "Cannot store the leader's snapshot.", e);
     } finally {
       applyLock.unlock();
     }
@@ -161,8 +189,7 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
   @Override
   public void reinitialize() throws IOException {
     try {
-      snapshotDirectory.open();
-      RaftDirectory.syncAll(snapshotDirectory.path());
+      snapshotDirectory.deleteOldSnapshots();
       getLifeCycle().startAndTransition(this::loadLatestSnapshot);
     } catch (IOException | RuntimeException e) {
       halt.accept(
@@ -179,9 +206,8 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
    */
   private void loadLatestSnapshot() {
     SingleFileSnapshotInfo latest = snapshotDirectory.getLatestSnapshot();
-    reportedSnapshot = latest;
     if (latest != null) {
-      snapshotter.onSnapshot(latest.getIndex());
+      snapshotter.report(latest);
       if (latest.getIndex() > applier.applied().index()) {
         snapshotter.read(latest.getFile().getPath());
       }
@@ -293,6 +319,17 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
     }
   }
 
+  /** Halts the member unless the configuration is durable, because its entry may be purged next. */
+  @Override
+  public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto members) {
+    try {
+      storedLog.syncConfiguration(index);
+    } catch (IOException e) {
+      notifyLogFailed(e, null);
+      throw new UncheckedIOException(e);
+    }
+  }
+
   /** Halts the member, which can neither follow nor lead without its log. */
   @Override
   public void notifyLogFailed(Throwable cause, @Nullable LogEntryProto failedEntry) {
@@ -305,40 +342,22 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
   }
 
   /**
-   * Reports each finished snapshot once, so that Ratis purges the log up to it. If there is nothing
-   * to report, starts a snapshot in the background when one is due. Does nothing while Ratis is
+   * Returns the index up to which Ratis may now purge the log, or -1. Does nothing while Ratis is
    * replaying entries that the store already contains.
    */
   @Override
   public long takeSnapshot() {
-    if (delivered < getLastAppliedTermIndex().getIndex()) {
-      return RaftLog.INVALID_LOG_INDEX;
-    }
-    SnapshotInfo latest = snapshotDirectory.getLatestSnapshot();
-    if (latest != null && !isReported(latest)) {
-      reportedSnapshot = latest;
-      snapshotter.onSnapshot(latest.getIndex());
-      return latest.getIndex();
-    }
-    if (snapshotter.isDueAt(getLastAppliedTermIndex().getIndex())
-        && applier.applied().index() > 0) {
-      snapshotter.startIfIdle();
-    }
-    return RaftLog.INVALID_LOG_INDEX;
-  }
-
-  private boolean isReported(SnapshotInfo latest) {
-    SnapshotInfo reported = reportedSnapshot;
-    return reported != null && latest.getIndex() <= reported.getIndex();
+    long applied = getLastAppliedTermIndex().getIndex();
+    return delivered < applied ? RaftLog.INVALID_LOG_INDEX : snapshotter.poll(applied);
   }
 
   /**
-   * Returns the latest snapshot that {@link #takeSnapshot} has reported or that was found on disk.
-   * If Ratis saw a newer one here first, it would not call {@code takeSnapshot}, and so would not
-   * purge the log.
+   * Returns the latest snapshot that {@link #takeSnapshot} has reported, or that was received or
+   * found on disk. If Ratis saw a newer one here first, it would not call {@code takeSnapshot}, and
+   * so would not purge the log.
    */
   @Override
   public @Nullable SnapshotInfo getLatestSnapshot() {
-    return reportedSnapshot;
+    return snapshotter.reported();
   }
 }

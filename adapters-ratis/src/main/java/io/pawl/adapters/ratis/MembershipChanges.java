@@ -26,6 +26,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
@@ -316,19 +317,30 @@ final class MembershipChanges {
   private void submit(List<RaftPeer> current, List<RaftPeer> next) {
     try {
       pending =
-          server.setConfigurationAsync(
-              new SetConfigurationRequest(
-                  clientId,
-                  division.getId(),
-                  division.getMemberId().getGroupId(),
-                  CallId.getAndIncrement(),
-                  SetConfigurationRequest.Arguments.newBuilder()
-                      .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
-                      .setServersInCurrentConf(current)
-                      .setServersInNewConf(next)
-                      .build()));
+          server
+              .setConfigurationAsync(
+                  new SetConfigurationRequest(
+                      clientId,
+                      division.getId(),
+                      division.getMemberId().getGroupId(),
+                      CallId.getAndIncrement(),
+                      SetConfigurationRequest.Arguments.newBuilder()
+                          .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
+                          .setServersInCurrentConf(current)
+                          .setServersInNewConf(next)
+                          .build()))
+              .whenComplete(MembershipChanges::logFailure);
     } catch (IOException e) {
       LOG.info("Could not start the membership change.", e);
+    }
+  }
+
+  private static void logFailure(@Nullable RaftClientReply reply, @Nullable Throwable thrown) {
+    Throwable failure = reply == null ? thrown : reply.getException();
+    if (failure != null) {
+      LOG.warn(
+          "The membership change did not complete. Check that the leader can reach every node. {}",
+          failure.getMessage());
     }
   }
 

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis;
 
+import io.pawl.adapters.ratis.patched.SnapshotInbox;
 import io.pawl.adapters.ratis.stored.StoredLog;
+import io.pawl.adapters.ratis.stored.VoteFile;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
@@ -13,6 +15,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -93,8 +96,8 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
    *     without a log
    * @throws Fault {@code LOG_DAMAGED} if entries are missing from the log, the snapshots and the
    *     store alike, or if the log is corrupted at or before the last applied entry, {@code
-   *     LOG_ENTRY_ALTERED} if any entry is not authentic, or {@code LOG_FAILED} if a file cannot be
-   *     read or written
+   *     LOG_ENTRY_ALTERED} if any entry is not authentic, {@code VOTE_LOST} if only the term and
+   *     vote are missing, or {@code LOG_FAILED} if a file cannot be read or written
    */
   AuthenticatedHistory prepare(
       LogStateMachine machine, Applier applier, LogCipher cipher, boolean bootstrap) {
@@ -105,7 +108,9 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
       throw new Fault(Sentinel.LOG_DAMAGED, describe(applied));
     }
     try {
+      new SnapshotInbox(directory).clear();
       AuthenticatedHistory history = prepareLog(applier, cipher, applied);
+      prepareVote();
       if (firstIndex > snapshotIndex + 1) {
         LOG.warn("Writing a snapshot to cover the purged part of the log. {}", describe(applied));
         machine.writeSnapshot();
@@ -128,6 +133,19 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
       repairTail(Math.max(firstIndex - 1, history.lastIndex()), applied);
     }
     return history;
+  }
+
+  /** Without entries, a member has not been added to a cluster, and so has no vote to forget. */
+  private void prepareVote() throws IOException {
+    VoteFile vote = new StoredLog(directory).voteFile();
+    if (vote.isIntact()) {
+      return;
+    }
+    if (!isLogEmpty() || snapshotIndex != NONE) {
+      throw new Fault(Sentinel.VOTE_LOST, "%s is missing or incomplete.".formatted(vote.file()));
+    }
+    DurableFile.createDirectories(directory.resolve(StoredLog.SEGMENT_DIRECTORY));
+    vote.write(RaftStorageMetadata.getDefault());
   }
 
   private void repairTail(long last, long applied) throws IOException {
@@ -158,7 +176,7 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
    * Syncs a directory and the files in it. Ratis assumes that whatever it reads at startup is
    * durable, but after the process was killed, some of it may only be in the page cache.
    */
-  static void syncAll(Path directory) throws IOException {
+  private static void syncAll(Path directory) throws IOException {
     if (Files.isDirectory(directory)) {
       try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
         for (Path file : files) {

@@ -6,6 +6,8 @@ import com.google.common.primitives.Ints;
 import io.pawl.adapters.ratis.patched.LogHook;
 import io.pawl.adapters.ratis.patched.PatchedRpc;
 import io.pawl.adapters.ratis.patched.ReadConfirmation;
+import io.pawl.adapters.ratis.patched.Signal;
+import io.pawl.adapters.ratis.patched.SnapshotReload;
 import io.pawl.adapters.ratis.stored.StoredLog;
 import io.pawl.domain.ClusterVersion;
 import io.pawl.domain.LogPosition;
@@ -21,6 +23,7 @@ import io.pawl.ports.Member;
 import io.pawl.ports.ReplicatedLog;
 import io.pawl.ports.support.ResourceStack;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Comparator;
@@ -40,7 +43,6 @@ import org.apache.ratis.rpc.CallId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.util.ExitUtils;
 import org.jspecify.annotations.Nullable;
@@ -80,6 +82,8 @@ public final class RatisLog implements ReplicatedLog {
   private final LocalLeader local;
   private final RemoteLeader remote;
   private final ReadBarrier barrier;
+  private final LogHook logHook;
+  private final Watchdog watchdog;
   private final ClientId clientId = ClientId.randomId();
 
   /** Completes with the first fatal error, or is cancelled by a normal shutdown. */
@@ -88,7 +92,8 @@ public final class RatisLog implements ReplicatedLog {
   private RatisLog(RatisSettings settings, Applier applier, LogCipher cipher, InstantSource clock)
       throws IOException {
     groupDirectory = settings.groupDirectory();
-    stateMachine = new LogStateMachine(settings, applier, cipher, halted::complete);
+    ReadConfirmation confirmation = new ReadConfirmation();
+    stateMachine = new LogStateMachine(settings, applier, cipher, confirmation, halted::complete);
     history =
         RaftDirectory.of(settings.directory(), settings.cluster())
             .prepare(stateMachine, applier, cipher, settings.bootstrap() && isInitial(applier));
@@ -97,7 +102,6 @@ public final class RatisLog implements ReplicatedLog {
         history.isEmpty() && isInitial(applier)
             ? settings.group()
             : RaftGroup.valueOf(settings.group().getGroupId());
-    ReadConfirmation confirmation = new ReadConfirmation();
     server =
         RaftServer.newBuilder()
             .setServerId(settings.selfId())
@@ -106,7 +110,8 @@ public final class RatisLog implements ReplicatedLog {
             .setParameters(
                 new PatchedRpc.Dependencies(
                         confirmation,
-                        () -> settings.notReadyReason().get().or(this::outdatedConfiguration),
+                        () ->
+                            problem().or(settings.notReadyReason()).or(this::outdatedConfiguration),
                         settings.tls(),
                         clock,
                         new RelayService(settings, this::localLeader)::addTo)
@@ -116,13 +121,15 @@ public final class RatisLog implements ReplicatedLog {
             .build();
     division = server.getDivision(settings.group().getGroupId());
     RaftConfiguration fallback = division.getRaftConf();
-    LogHook.install(
-        division,
-        log ->
-            history.checkLoaded(
-                log.getLastEntryTermIndex(),
-                division.getRaftConf().equals(fallback) ? null : division.getRaftConf(),
-                applier.applied().term()));
+    Signal.installInUpdater(division);
+    logHook =
+        LogHook.install(
+            division,
+            log ->
+                history.checkLoaded(
+                    log.getLastEntryTermIndex(),
+                    division.getRaftConf().equals(fallback) ? null : division.getRaftConf(),
+                    applier.applied().term()));
     local =
         new LocalLeader(
             division, confirmation, cipher, settings.admission(), applier::clusterVersion);
@@ -130,6 +137,7 @@ public final class RatisLog implements ReplicatedLog {
     barrier =
         new ReadBarrier(
             () -> route().readIndex(), stateMachine.appliedIndex(), ReadBarrier.TIMEOUT);
+    watchdog = new Watchdog(stateMachine, division, logHook, local, remote::readIndex);
   }
 
   /** Returns whether the state is empty, or has just been restored from a backup. */
@@ -160,7 +168,7 @@ public final class RatisLog implements ReplicatedLog {
    *
    * @param halt must close the log or terminate the process. Called at most once, on a dedicated
    *     thread, if an entry cannot be applied, the log fails, the snapshot is corrupt, or Ratis
-   *     closes the log because this member was removed
+   *     closes the log
    * @throws Fault {@code ADDRESS_UNAVAILABLE}, {@code LOG_FAILED}, {@code LOG_DAMAGED} or {@code
    *     LOG_ENTRY_ALTERED}, or the applier's fault if it cannot install the latest snapshot
    */
@@ -169,7 +177,12 @@ public final class RatisLog implements ReplicatedLog {
     return start(settings, applier, cipher, halt, InstantSource.system());
   }
 
-  static RatisLog start(
+  /**
+   * Like the other overload.
+   *
+   * @param clock decides when the certificate of an established connection has expired
+   */
+  public static RatisLog start(
       RatisSettings settings,
       Applier applier,
       LogCipher cipher,
@@ -179,6 +192,7 @@ public final class RatisLog implements ReplicatedLog {
     try {
       log = new RatisLog(settings, applier, cipher, clock);
       log.server.start();
+      log.watchdog.start();
       // Halt on a dedicated thread, because shutdown waits for Ratis' own threads to finish.
       var unused = log.halted.thenAcceptAsync(halt, task -> new Thread(task, "pawl-halt").start());
       return log;
@@ -235,6 +249,15 @@ public final class RatisLog implements ReplicatedLog {
    */
   public static boolean canRebuildStore(Path directory, ClusterId cluster) {
     return RaftDirectory.of(directory, cluster).canRebuildStore();
+  }
+
+  /**
+   * Returns whether a stopped member has neither entries nor a vote. A member of a cluster must not
+   * start like that, because it would vote as if it had never acknowledged anything.
+   */
+  public static boolean isErased(Path directory, ClusterId cluster) {
+    RaftDirectory found = RaftDirectory.of(directory, cluster);
+    return found.isLogEmpty() && !Files.exists(new StoredLog(found.directory()).voteFile().file());
   }
 
   /**
@@ -312,14 +335,14 @@ public final class RatisLog implements ReplicatedLog {
         info.getCurrentTerm(),
         applied,
         isOpen ? Math.max(0, division.getRaftLog().getLastCommittedIndex()) : applied,
-        lastPosition(isOpen));
+        stateMachine.lastPosition(logHook.lastEntry()));
   }
 
-  /** The log is empty after a snapshot was installed, and cannot be read once it is closed. */
-  private LogPosition lastPosition(boolean isOpen) {
-    TermIndex inLog = isOpen ? division.getRaftLog().getLastEntryTermIndex() : null;
-    TermIndex last = inLog == null ? stateMachine.getLastAppliedTermIndex() : inLog;
-    return new LogPosition(last.getTerm(), Math.max(0, last.getIndex()));
+  @Override
+  public Optional<String> problem() {
+    return SnapshotReload.isPending(division)
+        ? Optional.of("This member is loading a snapshot.")
+        : watchdog.problem();
   }
 
   @Override
@@ -368,6 +391,7 @@ public final class RatisLog implements ReplicatedLog {
     resources.add(stateMachine.snapshotter());
     resources.add(server);
     resources.add(remote);
+    resources.add(watchdog);
     resources.close();
   }
 }

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.common.util.concurrent.MoreExecutors;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import io.pawl.adapters.ratis.patched.ReadConfirmation;
 import io.pawl.domain.LogPosition;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
@@ -14,12 +17,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Writes snapshots in the background, one at a time, while entries continue to be applied. A
  * snapshot is due after a configured number of entries, or sooner if the entries are large.
+ *
+ * <p>It also decides when to report a snapshot to Ratis, which then purges the log up to it.
  */
 final class Snapshotter implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Snapshotter.class);
@@ -29,7 +37,11 @@ final class Snapshotter implements AutoCloseable {
   /** Limits the log that accumulates after a snapshot, since startup reads all of it. */
   private static final long MAX_LOG_BYTES = 256L << 20;
 
+  /** No entries are kept for a follower that has not responded for this long. */
+  private static final Duration FOLLOWER_TIMEOUT = Duration.ofSeconds(5);
+
   private final Applier applier;
+  private final ReadConfirmation followers;
   private final SnapshotDirectory directory;
   private final Path tempFile;
   private final long maxEntries;
@@ -40,18 +52,25 @@ final class Snapshotter implements AutoCloseable {
   /** Held while a snapshot is written or read. */
   private final Object snapshotLock = new Object();
 
-  /** The index of the latest snapshot. Confined to the thread that applies entries. */
-  private long lastIndex;
+  private volatile @Nullable SingleFileSnapshotInfo reported;
 
-  /** The total size of the entries applied since the latest snapshot. */
+  /** The applied index when a snapshot was last requested, as opposed to being due. */
+  private volatile long requestedIndex;
+
+  /** The total size of the entries applied since a snapshot was last reported. */
   private final AtomicLong logBytes = new AtomicLong();
 
   private long notBefore = System.nanoTime();
   private CompletableFuture<LogPosition> running =
       CompletableFuture.failedFuture(new IllegalStateException("No snapshot has been started."));
 
-  Snapshotter(RatisSettings settings, Applier applier, SnapshotDirectory directory) {
+  Snapshotter(
+      RatisSettings settings,
+      Applier applier,
+      SnapshotDirectory directory,
+      ReadConfirmation followers) {
     this.applier = applier;
+    this.followers = followers;
     this.directory = directory;
     this.tempFile = settings.directory().resolve(".pawl-snapshot.new");
     this.maxEntries = settings.snapshotEvery();
@@ -71,14 +90,65 @@ final class Snapshotter implements AutoCloseable {
     logBytes.addAndGet(length);
   }
 
-  /** Records that a snapshot covers the log up to {@code index}. */
-  void onSnapshot(long index) {
-    lastIndex = index;
-    logBytes.set(0);
+  /** Returns the latest snapshot that Ratis knows of, or null if there is none. */
+  @Nullable SingleFileSnapshotInfo reported() {
+    return reported;
   }
 
-  boolean isDueAt(long index) {
-    return index - lastIndex >= maxEntries || logBytes.get() >= MAX_LOG_BYTES;
+  private long reportedIndex() {
+    SingleFileSnapshotInfo snapshot = reported;
+    return snapshot == null ? 0 : snapshot.getIndex();
+  }
+
+  /** Reports a snapshot, unless a later one has been reported. */
+  synchronized void report(SingleFileSnapshotInfo snapshot) {
+    if (reported == null || snapshot.getIndex() > reportedIndex()) {
+      reported = snapshot;
+      logBytes.set(0);
+    }
+  }
+
+  /**
+   * Durably stores the snapshot that has just been received, and reports it. Ratis is about to
+   * discard the log, and compares candidates with the reported snapshot while that is empty.
+   */
+  void acceptReceived() throws IOException {
+    directory.publishReceived();
+    report(requireNonNull(directory.getLatestSnapshot()));
+  }
+
+  /**
+   * Reports a finished snapshot once its entries may be purged. If there is none, starts one in the
+   * background when it is due.
+   *
+   * @return the index of the snapshot that this call has reported, or -1
+   */
+  long poll(long appliedIndex) {
+    SingleFileSnapshotInfo latest = directory.getLatestSnapshot();
+    if (latest == null || latest.getIndex() <= reportedIndex()) {
+      if (isDueAt(appliedIndex) && applier.applied().index() > 0) {
+        startIfIdle();
+      }
+    } else if (latest.getIndex() <= appliedIndex && mayPurge(latest)) {
+      report(latest);
+      return latest.getIndex();
+    }
+    return RaftLog.INVALID_LOG_INDEX;
+  }
+
+  private boolean isDueAt(long index) {
+    return index - reportedIndex() >= maxEntries || logBytes.get() >= MAX_LOG_BYTES;
+  }
+
+  /**
+   * A leader keeps the entries that a responsive follower lacks. Under write load, that follower
+   * would otherwise need another snapshot each time that it had received one. The exceptions are a
+   * requested snapshot, whose purpose is to purge, and a log that has outgrown the snapshot.
+   */
+  private boolean mayPurge(SingleFileSnapshotInfo snapshot) {
+    return followers.lowestMatchIndex(FOLLOWER_TIMEOUT) >= snapshot.getIndex()
+        || requestedIndex > reportedIndex()
+        || logBytes.get() >= MAX_LOG_BYTES + snapshot.getFile().getFileSize();
   }
 
   /**
@@ -89,12 +159,13 @@ final class Snapshotter implements AutoCloseable {
     if (applier.applied().index() == 0) {
       return CompletableFuture.failedFuture(new Fault(Sentinel.SNAPSHOT_EMPTY, ""));
     }
+    requestedIndex = applier.applied().index();
     startIfIdle();
     return running;
   }
 
   /** Starts a snapshot, unless one is in progress or the last one failed recently. */
-  synchronized void startIfIdle() {
+  private synchronized void startIfIdle() {
     if (running.isDone() && System.nanoTime() - notBefore >= 0) {
       running = CompletableFuture.supplyAsync(this::write, executor);
       var unused = running.exceptionally(this::onFailure);

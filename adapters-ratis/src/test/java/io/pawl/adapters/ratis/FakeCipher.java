@@ -31,6 +31,9 @@ final class FakeCipher implements LogCipher {
 
   final AtomicInteger failedOpens = new AtomicInteger();
 
+  /** Runs on the leader, just before it appends a configuration or sends one with a snapshot. */
+  volatile Runnable beforeConfiguration = () -> {};
+
   @Override
   public boolean isPrerequisite(Proposal proposal) {
     return proposal.command() instanceof Command.Register;
@@ -43,6 +46,7 @@ final class FakeCipher implements LogCipher {
 
   @Override
   public byte[] macConfiguration(byte[] context) {
+    beforeConfiguration.run();
     return seal(new byte[0], context);
   }
 

@@ -3,6 +3,7 @@ package io.pawl.adapters.ratis;
 
 import static java.util.Objects.requireNonNull;
 
+import io.pawl.ports.testing.Deadline;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Queue;
@@ -13,6 +14,8 @@ import java.util.function.Consumer;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
@@ -36,6 +39,7 @@ final class FakeFollower implements AutoCloseable {
   private final Queue<Long> received = new ConcurrentLinkedQueue<>();
   private final AtomicReference<Loss> loss = new AtomicReference<>(Loss.NONE);
   private final Queue<Runnable> delayedReplies = new ConcurrentLinkedQueue<>();
+  private final FakeSnapshotService snapshots = new FakeSnapshotService();
   private volatile Mode mode = Mode.FOLLOWING;
   private volatile int termOffset;
 
@@ -65,6 +69,10 @@ final class FakeFollower implements AutoCloseable {
 
   int port() {
     return server.getPort();
+  }
+
+  FakeSnapshotService snapshots() {
+    return snapshots;
   }
 
   void loseNextReply(Loss kind) {
@@ -125,10 +133,14 @@ final class FakeFollower implements AutoCloseable {
     return received;
   }
 
+  long heartbeats() {
+    return heartbeats.get();
+  }
+
   /** Waits for {@code count} more heartbeats, which tests use as a clock that the leader drives. */
   void awaitHeartbeats(int count) {
     long target = heartbeats.get() + count;
-    TestCluster.await(() -> heartbeats.get() >= target);
+    Deadline.await(() -> heartbeats.get() >= target);
   }
 
   @Override
@@ -218,6 +230,12 @@ final class FakeFollower implements AutoCloseable {
     public StreamObserver<AppendEntriesRequestProto> appendEntries(
         StreamObserver<AppendEntriesReplyProto> replies) {
       return new RequestObserver(request -> handle(request, replies));
+    }
+
+    @Override
+    public StreamObserver<InstallSnapshotRequestProto> installSnapshot(
+        StreamObserver<InstallSnapshotReplyProto> replies) {
+      return snapshots.open(replies);
     }
   }
 

@@ -2,9 +2,9 @@
 package io.pawl.adapters.ratis;
 
 import io.pawl.adapters.ratis.patched.MemberTls;
+import io.pawl.ports.testing.Deadline;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 import org.apache.ratis.grpc.util.StreamObserverWithTimeout;
@@ -12,6 +12,7 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
@@ -48,7 +49,22 @@ final class LeaderConnection implements AutoCloseable {
     requests.onNext(request);
   }
 
-  /** Sends a single-chunk snapshot and waits for the reply. */
+  /** Sends a snapshot chunk without waiting for the reply. */
+  void sendChunk(InstallSnapshotRequestProto chunk) {
+    RaftServerProtocolServiceGrpc.newStub(channel)
+        .installSnapshot(new ReplyObserver<>(reply -> {}))
+        .onNext(chunk);
+  }
+
+  /** Plays a candidate, and returns whether the follower grants its vote. */
+  boolean isGranted(RequestVoteRequestProto request) {
+    return RaftServerProtocolServiceGrpc.newBlockingStub(channel)
+        .requestVote(request)
+        .getServerReply()
+        .getSuccess();
+  }
+
+  /** Sends a snapshot chunk and waits for the reply. */
   InstallSnapshotReplyProto install(InstallSnapshotRequestProto request)
       throws InterruptedException {
     BlockingQueue<InstallSnapshotReplyProto> replies = new LinkedBlockingQueue<>();
@@ -63,16 +79,16 @@ final class LeaderConnection implements AutoCloseable {
                     .withInterceptors(interceptor)
                     .installSnapshot(new ReplyObserver<>(replies::add)))
         .onNext(request);
-    return next(replies, "snapshot reply");
+    return Deadline.take(replies, "snapshot reply");
   }
 
   /** Returns the next reply to a request with entries, waiting up to ten seconds. */
   AppendEntriesReplyProto acknowledgement() throws InterruptedException {
-    return next(acknowledgements, "acknowledgement");
+    return Deadline.take(acknowledgements, "acknowledgement");
   }
 
   Throwable failure() throws InterruptedException {
-    return next(failures, "failure");
+    return Deadline.take(failures, "failure");
   }
 
   /**
@@ -82,18 +98,9 @@ final class LeaderConnection implements AutoCloseable {
   boolean acknowledgesImmediately(AppendEntriesRequestProto heartbeat) throws InterruptedException {
     for (int i = 0; i < MAX_HEARTBEATS && acknowledgements.isEmpty(); i++) {
       send(heartbeat);
-      next(heartbeats, "heartbeat reply");
+      Deadline.take(heartbeats, "heartbeat reply");
     }
     return !acknowledgements.isEmpty();
-  }
-
-  private static <T> T next(BlockingQueue<T> queue, String description)
-      throws InterruptedException {
-    T next = queue.poll(10, TimeUnit.SECONDS);
-    if (next == null) {
-      throw new AssertionError("Timed out waiting for the next " + description + ".");
-    }
-    return next;
   }
 
   @Override

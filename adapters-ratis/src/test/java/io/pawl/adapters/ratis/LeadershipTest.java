@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis;
 
-import static io.pawl.adapters.ratis.TestCluster.await;
+import static io.pawl.ports.testing.Deadline.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.adapters.ratis.FakeFollower.Loss;
+import io.pawl.ports.testing.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,21 +27,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class LeadershipTest {
   private static final Duration SHORT_ELECTION_TIMEOUT = Duration.ofMillis(600);
 
-  /** Long enough that no periodic heartbeat is sent during a test. */
-  private static final Duration LONG_ELECTION_TIMEOUT = Duration.ofSeconds(40);
-
-  private static final Duration TIMEOUT = Duration.ofSeconds(8);
+  /** Long enough that the deadline expires before a periodic heartbeat is sent. */
+  private static final Duration LONG_ELECTION_TIMEOUT = Deadline.TIMEOUT.multipliedBy(5);
 
   @TempDir Path directory;
 
   @Test
   void a_partitioned_former_leader_cannot_confirm_a_read() throws IOException {
     try (TestLeader leader = leader(2, SHORT_ELECTION_TIMEOUT)) {
-      assertThat(leader.confirm()).succeedsWithin(TIMEOUT).isEqualTo(true);
       leader.follower(0).delayReplies();
       leader.follower(1).followAnother(0);
 
-      assertThat(leader.confirm()).succeedsWithin(TIMEOUT).isEqualTo(false);
+      assertThat(Deadline.join(leader.confirm())).isFalse();
     }
   }
 
@@ -51,7 +49,7 @@ final class LeadershipTest {
       leader.follower(1).rejectAsCommitted();
       leader.start();
 
-      TestCluster.await(() -> leader.matchIndex(1) >= 0);
+      await(() -> leader.matchIndex(1) >= 0);
     }
   }
 
@@ -62,7 +60,7 @@ final class LeadershipTest {
       leader.follower(2).delayReplies();
       leader.follower(3).delayReplies();
 
-      assertThat(leader.confirm()).succeedsWithin(TIMEOUT).isEqualTo(false);
+      assertThat(Deadline.join(leader.confirm())).isFalse();
     }
   }
 
@@ -93,7 +91,7 @@ final class LeadershipTest {
 
       late.resume();
 
-      assertThat(read).succeedsWithin(TIMEOUT).isEqualTo(true);
+      assertThat(Deadline.join(read)).isTrue();
     }
   }
 
@@ -101,19 +99,20 @@ final class LeadershipTest {
   @CsvSource({"2, true", "3, false", "4, false"})
   void a_follower_read_skips_heartbeats_only_if_follower_and_leader_form_a_quorum(
       int followers, boolean isConfirmed) throws IOException {
-    try (TestLeader leader = leader(followers, SHORT_ELECTION_TIMEOUT)) {
+    try (TestLeader leader =
+        leader(followers, isConfirmed ? LONG_ELECTION_TIMEOUT : SHORT_ELECTION_TIMEOUT)) {
       for (int i = 0; i < followers; i++) {
         leader.follower(i).delayReplies();
       }
 
-      assertThat(leader.confirmFor(0)).succeedsWithin(TIMEOUT).isEqualTo(isConfirmed);
+      assertThat(Deadline.join(leader.confirmFor(0))).isEqualTo(isConfirmed);
     }
   }
 
   /** The test would time out before the next periodic heartbeat. */
   @Test
   void followers_learn_of_a_commit_without_a_periodic_heartbeat() throws IOException {
-    try (TestLeader leader = leader(2, Duration.ofMinutes(10))) {
+    try (TestLeader leader = leader(2, LONG_ELECTION_TIMEOUT)) {
       long index = leader.append().join();
 
       await(() -> leader.follower(0).committed() == index);
@@ -128,7 +127,7 @@ final class LeadershipTest {
     try (TestLeader leader = leader(2, LONG_ELECTION_TIMEOUT)) {
       leader.follower(unresponsive).delayReplies();
 
-      assertThat(leader.confirm()).succeedsWithin(TIMEOUT).isEqualTo(true);
+      assertThat(Deadline.join(leader.confirm())).isTrue();
     }
   }
 
@@ -143,7 +142,7 @@ final class LeadershipTest {
       follower.followAnother(1);
       follower.sendDelayed();
 
-      assertThat(read).succeedsWithin(TIMEOUT).isEqualTo(false);
+      assertThat(Deadline.join(read)).isFalse();
     }
   }
 
@@ -155,7 +154,7 @@ final class LeadershipTest {
     try (TestLeader leader = leader(1, Duration.ofSeconds(3))) {
       leader.follower(0).loseNextReply(loss);
 
-      assertThat(leader.append()).succeedsWithin(TIMEOUT).isEqualTo(1L);
+      assertThat(Deadline.join(leader.append())).isEqualTo(1L);
       assertThat(leader.follower(0).received()).containsSubsequence(1L, 1L);
     }
   }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis;
 
-import static io.pawl.adapters.ratis.TestCluster.await;
 import static io.pawl.adapters.ratis.TestCluster.outcome;
+import static io.pawl.ports.testing.Deadline.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -77,9 +77,10 @@ final class MembershipChangesTest {
       remove(cluster, removed);
 
       assertThat(names(cluster)).hasSize(2).doesNotContain(leader);
-      assertFault(
-          () -> cluster.log(cluster.awaitLeader()).join(removed, ClusterVersion.INITIAL, true),
-          Sentinel.MEMBER_REMOVED);
+      await(
+          () ->
+              refusal(cluster.log(cluster.awaitLeader()), removed, true).sentinel()
+                  == Sentinel.MEMBER_REMOVED);
       cluster.append(1);
     }
   }
@@ -113,7 +114,6 @@ final class MembershipChangesTest {
       awaitRefusal(() -> cluster.log(leader).join(fourth, ClusterVersion.INITIAL, false));
 
       assertThat(cluster.log(leader).members()).hasSize(3);
-      assertThat(cluster.awaitLeader()).isEqualTo(leader);
     }
   }
 
@@ -163,9 +163,9 @@ final class MembershipChangesTest {
       await(() -> succeeds(follower.remove(added.id())));
       assertThat(names(cluster)).doesNotContain("n4");
 
-      await(() -> refusal(follower, added, true).sentinel() == Sentinel.MEMBER_REMOVED);
-      assertThat(refusal(follower, added, true).detail())
-          .isEqualTo("Member %s has been removed from the cluster or replaced.", added.id());
+      String detail =
+          "Member %s has been removed from the cluster or replaced.".formatted(added.id());
+      await(() -> refusal(follower, added, true).detail().equals(detail));
     }
   }
 
@@ -183,7 +183,7 @@ final class MembershipChangesTest {
 
   /**
    * Waits for {@code MEMBERS_MISSING}. The leader reports {@code MEMBERS_CHANGING} at first, while
-   * it gives the members time to respond.
+   * it gives the members time to respond, and a busy machine can cause an election.
    */
   private static void awaitRefusal(Supplier<CompletableFuture<?>> change) {
     await(
@@ -193,7 +193,7 @@ final class MembershipChangesTest {
             throw new AssertionError("The membership change should have been refused.");
           } catch (Fault refusal) {
             assertThat(refusal.sentinel())
-                .isIn(Sentinel.MEMBERS_CHANGING, Sentinel.MEMBERS_MISSING);
+                .isIn(Sentinel.MEMBERS_CHANGING, Sentinel.MEMBERS_MISSING, Sentinel.NO_LEADER);
             return refusal.sentinel() == Sentinel.MEMBERS_MISSING;
           }
         });

@@ -9,6 +9,7 @@ import io.pawl.domain.Result;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.Applier;
+import io.pawl.ports.testing.Deadline;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -16,7 +17,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /** A fake applier that records the number and log position of every proposal it applies. */
 final class MemoryApplier implements Applier {
@@ -28,7 +28,7 @@ final class MemoryApplier implements Applier {
   private int snapshotsRead;
   private volatile ClusterVersion version = ClusterVersion.INITIAL;
 
-  /** Blocks {@link #apply} while incomplete. */
+  /** Blocks {@link #apply} and {@link #readSnapshot} while incomplete. */
   private volatile CompletableFuture<Boolean> gate = CompletableFuture.completedFuture(true);
 
   /** Applying the proposal with this number throws. */
@@ -54,11 +54,14 @@ final class MemoryApplier implements Applier {
     return version;
   }
 
-  /**
-   * Blocks {@link #apply} until {@link #resume}, or for a minute so that a failed test cannot hang.
-   */
+  /** Blocks {@link #apply} and {@link #readSnapshot} until {@link #resume}. */
   void block() {
-    gate = new CompletableFuture<Boolean>().completeOnTimeout(true, 1, TimeUnit.MINUTES);
+    gate = new CompletableFuture<>();
+  }
+
+  /** Whether a call is blocked. */
+  boolean isWaiting() {
+    return gate.getNumberOfDependents() > 0;
   }
 
   void resume() {
@@ -67,7 +70,7 @@ final class MemoryApplier implements Applier {
 
   @Override
   public List<Result> apply(LogPosition position, List<Proposal> proposals) {
-    gate.join();
+    Deadline.join(gate);
     return applyNow(position, proposals);
   }
 
@@ -128,7 +131,12 @@ final class MemoryApplier implements Applier {
   public void verifySnapshot(Path file) {}
 
   @Override
-  public synchronized void readSnapshot(Path file) {
+  public void readSnapshot(Path file) {
+    gate.join();
+    readNow(file);
+  }
+
+  private synchronized void readNow(Path file) {
     snapshotsRead++;
     entries.clear();
     try {

@@ -1,18 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis;
 
+import io.pawl.ports.Member;
+import java.util.List;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.FileChunkProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.proto.RaftProtos.TermIndexProto;
 import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.util.MD5FileUtil;
 import org.apache.ratis.util.ProtoUtils;
 
 /** Requests that other members send to a {@link TestFollower}. */
@@ -71,12 +79,105 @@ final class RaftRequests {
         .build();
   }
 
+  /**
+   * The second chunk of a snapshot whose first chunk has not arrived. It covers no entry, so the
+   * patches leave it to Ratis.
+   */
+  static InstallSnapshotRequestProto unexpectedChunk() {
+    InstallSnapshotRequestProto.Builder request = snapshot().toBuilder();
+    request
+        .getSnapshotChunkBuilder()
+        .setRequestIndex(1)
+        .setDone(false)
+        .getTermIndexBuilder()
+        .setIndex(-1);
+    return request.build();
+  }
+
+  /** A new transfer of a snapshot that a {@link MemoryApplier} can load, one byte at a time. */
+  static List<InstallSnapshotRequestProto> snapshotChunks(long leaderTerm, TermIndex last) {
+    String transfer = UUID.randomUUID().toString();
+    ByteString content = ByteString.copyFromUtf8(last.getTerm() + " " + last.getIndex());
+    return IntStream.range(0, content.size())
+        .mapToObj(
+            index ->
+                InstallSnapshotRequestProto.newBuilder()
+                    .setServerRequest(header())
+                    .setLeaderTerm(leaderTerm)
+                    .setSnapshotChunk(chunk(last, content, index).setRequestId(transfer))
+                    .build())
+        .toList();
+  }
+
+  private static SnapshotChunkProto.Builder chunk(TermIndex last, ByteString content, int index) {
+    boolean isLast = index == content.size() - 1;
+    return SnapshotChunkProto.newBuilder()
+        .setRequestIndex(index)
+        .setTermIndex(last.toProto())
+        .setTotalSize(content.size())
+        .setDone(isLast)
+        .addFileChunks(
+            FileChunkProto.newBuilder()
+                .setFilename("sm/snapshot.%s_%s".formatted(last.getTerm(), last.getIndex()))
+                .setFileDigest(
+                    ByteString.copyFrom(MD5FileUtil.newMD5().digest(content.toByteArray())))
+                .setOffset(index)
+                .setData(content.substring(index, index + 1))
+                .setDone(isLast));
+  }
+
   /** A vote request from n3, whose log is empty. */
   static RequestVoteRequestProto voteRequest(long term) {
     return RequestVoteRequestProto.newBuilder()
         .setServerRequest(header().setRequestorId(ByteString.copyFromUtf8("n3-00000003")))
         .setCandidateTerm(term)
         .build();
+  }
+
+  /** A vote request from a candidate whose log ends with {@code last}. */
+  static RequestVoteRequestProto voteRequest(String candidate, long term, TermIndex last) {
+    return RequestVoteRequestProto.newBuilder()
+        .setServerRequest(header().setRequestorId(ByteString.copyFromUtf8(candidate)))
+        .setCandidateTerm(term)
+        .setCandidateLastEntry(last.toProto())
+        .build();
+  }
+
+  /** The first entry of the log: a joint configuration that adds n2 to n1 and n3. */
+  static AppendEntriesRequestProto jointConfiguration() {
+    return emptyAppend(OLD_TERM).addEntries(jointConfigurationEntry()).build();
+  }
+
+  /** A snapshot's chunk, which carries the {@link #jointConfiguration}. */
+  static InstallSnapshotRequestProto chunkWithConfiguration(boolean isLast) {
+    InstallSnapshotRequestProto.Builder request = snapshot().toBuilder();
+    request.getSnapshotChunkBuilder().setDone(isLast);
+    return request.setLastRaftConfigurationLogEntryProto(jointConfigurationEntry()).build();
+  }
+
+  private static LogEntryProto jointConfigurationEntry() {
+    RaftConfigurationProto.Builder members =
+        RaftConfigurationProto.newBuilder().addPeers(peer("n2-00000002"));
+    for (String old : List.of("n1-00000001", "n3-00000003")) {
+      members.addPeers(peer(old)).addOldPeers(peer(old));
+    }
+    return LogEntryProto.newBuilder().setTerm(OLD_TERM).setConfigurationEntry(members).build();
+  }
+
+  /** A joint configuration that removes n2, and leaves only n1. */
+  static AppendEntriesRequestProto removal(long index) {
+    RaftConfigurationProto.Builder members =
+        RaftConfigurationProto.newBuilder()
+            .addPeers(peer("n1-00000001"))
+            .addOldPeers(peer("n1-00000001"))
+            .addOldPeers(peer("n2-00000002"));
+    LogEntryProto.Builder entry =
+        LogEntryProto.newBuilder().setTerm(OLD_TERM).setIndex(index).setConfigurationEntry(members);
+    return withPrevious(emptyAppend(OLD_TERM).addEntries(entry), OLD_TERM, index);
+  }
+
+  private static RaftPeerProto peer(String id) {
+    return RatisSettings.peer(new Member(id, TestCluster.HOST + ":1", "http")).getRaftPeerProto();
   }
 
   private static RaftRpcRequestProto.Builder header() {

@@ -3,6 +3,7 @@ package io.pawl.adapters.ratis;
 
 import io.pawl.ports.ReplicatedLog;
 import io.pawl.ports.contract.ReplicatedLogContract;
+import io.pawl.ports.testing.Deadline;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -52,7 +53,7 @@ final class RatisLogContractTest extends ReplicatedLogContract {
 
     @Override
     public void await(BooleanSupplier condition) {
-      TestCluster.await(condition);
+      Deadline.await(condition);
     }
 
     @Override

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis;
 
-import static io.pawl.adapters.ratis.TestCluster.await;
+import static io.pawl.ports.testing.Deadline.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -20,6 +20,7 @@ import io.pawl.domain.writer.NodeId;
 import io.pawl.domain.writer.Registration;
 import io.pawl.ports.Member;
 import io.pawl.ports.ReplicatedLog;
+import io.pawl.ports.testing.Deadline;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -97,7 +98,7 @@ final class RatisLogTest {
       for (String name : List.of("n1", "n2")) {
         cluster.awaitFollowers();
         long applied = cluster.log(name).status().applied();
-        TestCluster.await(() -> compacts(cluster.log(name)));
+        Deadline.await(() -> compacts(cluster.log(name)));
         assertThat(RaftDirectory.of(cluster.directory(name), TestCluster.CLUSTER).firstIndex())
             .isGreaterThan(applied);
       }

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis;
 
-import static io.pawl.adapters.ratis.TestCluster.await;
+import static io.pawl.ports.testing.Deadline.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.adapters.ratis.patched.ReadConfirmation;
 import io.pawl.domain.LogPosition;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -88,6 +89,7 @@ final class ReadBarrierTest {
     machine(directory, ahead).writeSnapshot();
     assertThat(read).isNotDone();
 
+    ((SnapshotDirectory) follower.getStateMachineStorage()).open();
     follower.reinitialize();
 
     assertThat(read).isCompletedWithValue(true);
@@ -95,6 +97,10 @@ final class ReadBarrierTest {
 
   private static LogStateMachine machine(Path directory, MemoryApplier applier) {
     return new LogStateMachine(
-        new TestCluster(directory, 1).settings("n1", null), applier, new FakeCipher(), halt -> {});
+        new TestCluster(directory, 1).settings("n1", null),
+        applier,
+        new FakeCipher(),
+        new ReadConfirmation(),
+        halt -> {});
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import com.google.common.net.HostAndPort;
 import io.pawl.ports.support.ResourceStack;
+import io.pawl.ports.testing.Deadline;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -19,7 +20,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Tag("faults")
 @Execution(ExecutionMode.CONCURRENT)
 final class ReconnectTest {
-  private static final int TIMEOUT_MILLIS = 30_000;
 
   @TempDir Path directory;
 
@@ -45,7 +45,7 @@ final class ReconnectTest {
     int port = HostAndPort.fromString(cluster.member(name).address()).getPort();
     try (ServerSocket silent = new ServerSocket(port, 8, InetAddress.getLoopbackAddress());
         ResourceStack connections = new ResourceStack()) {
-      silent.setSoTimeout(TIMEOUT_MILLIS);
+      silent.setSoTimeout(Deadline.TIMEOUT_MILLIS);
       for (int i = 0; i < usualConnections; i++) {
         connections.add(silent.accept());
       }

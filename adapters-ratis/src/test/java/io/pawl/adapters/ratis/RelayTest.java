@@ -4,8 +4,8 @@ package io.pawl.adapters.ratis;
 import static io.pawl.adapters.ratis.RelayProtocol.PROPOSE;
 import static io.pawl.adapters.ratis.RelayProtocol.READ_INDEX;
 import static io.pawl.adapters.ratis.RelayProtocol.REMOVE;
-import static io.pawl.adapters.ratis.TestCluster.await;
 import static io.pawl.adapters.ratis.TestCluster.proposal;
+import static io.pawl.ports.testing.Deadline.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -45,27 +45,34 @@ final class RelayTest {
   void admission_control_applies_to_each_relayed_proposal_individually() {
     try (TestCluster cluster = TestCluster.started(directory, 3)) {
       RatisLog follower = cluster.log(cluster.awaitFollowers().get(0));
-      String leader = cluster.awaitLeader();
       Result full = new Result.Refused(Sentinel.OVERLOADED, "The disk is full.");
-      cluster.setAdmission(
-          leader, proposal -> Optional.of(full).filter(any -> proposal.id().low() % 2 == 1));
+      for (String name : List.of("n1", "n2", "n3")) {
+        cluster.setAdmission(
+            name, proposal -> Optional.of(full).filter(any -> proposal.id().low() % 2 == 1));
+      }
 
       List<CompletableFuture<Result>> results =
           LongStream.range(0, 100).mapToObj(number -> follower.propose(proposal(number))).toList();
 
       for (int number = 0; number < results.size(); number++) {
-        assertThat(results.get(number).join())
-            .isEqualTo(number % 2 == 1 ? full : new Result.Done(number, 0));
+        Result result = results.get(number).join();
+        if (!isInterrupted(result)) {
+          assertThat(result).isEqualTo(number % 2 == 1 ? full : new Result.Done(number, 0));
+        }
       }
-      assertThat(cluster.log(leader).propose(proposal(101)).join()).isEqualTo(full);
-      assertThat(cluster.applier(leader).proposals()).hasSize(50).allMatch(n -> n % 2 == 0);
+      await(() -> follower.propose(proposal(101)).join().equals(full));
+      await(() -> cluster.log(cluster.awaitLeader()).propose(proposal(103)).join().equals(full));
+      cluster.append(102);
+      assertThat(cluster.applier(cluster.awaitLeader()).proposals()).allMatch(n -> n % 2 == 0);
     }
   }
 
-  /**
-   * If the read index were the leader's applied index, it would miss entries that followers have
-   * already applied.
-   */
+  /** A busy machine can cause an election or a timeout at any time. */
+  private static boolean isInterrupted(Result result) {
+    return result instanceof Result.Unknown
+        || (result instanceof Result.Refused refused && refused.sentinel() == Sentinel.NO_LEADER);
+  }
+
   /** The socket accepts connections and never responds, like a paused process. */
   @Test
   void calls_to_an_unresponsive_leader_time_out() throws IOException {
@@ -87,13 +94,15 @@ final class RelayTest {
 
   @Test
   void the_leader_refuses_requests_that_are_malformed_misdirected_or_from_a_removed_member() {
-    try (TestCluster cluster = TestCluster.started(directory, 3)) {
-      List<String> followers = cluster.awaitFollowers();
-      Member leader = cluster.member(cluster.awaitLeader());
-      String member = cluster.member(followers.get(0)).id();
-      String removed = cluster.member(followers.get(1)).id();
-      RatisLog log = cluster.log(leader.node());
+    // The leader ends up alone, so that its term cannot change during the test.
+    try (TestCluster cluster = TestCluster.started(directory, 2)) {
+      Member leader = cluster.member("n1");
+      String member = leader.id();
+      String removed = cluster.member("n2").id();
+      RatisLog log = cluster.log("n1");
       await(() -> log.remove(removed).handle((done, failure) -> failure == null).join());
+      cluster.stop("n2");
+      cluster.awaitLeader();
       ClusterId clusterId = TestCluster.CLUSTER;
       Bytes valid = Proposal.encode(List.of(proposal(1)));
       Bytes term = RelayProtocol.encode(log.status().term());

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis;
 
+import io.pawl.ports.testing.Deadline;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -30,9 +30,15 @@ final class SlowDisk extends BaseStateMachine {
   private final BlockingQueue<CompletableFuture<@Nullable Void>> pendingSyncs =
       new LinkedBlockingQueue<>();
   private volatile boolean stalled;
+  private volatile CompletableFuture<Boolean> load = CompletableFuture.completedFuture(true);
 
   void stall() {
     stalled = true;
+  }
+
+  /** Stalls the loading of a snapshot until {@link #release}. */
+  void stallLoad() {
+    load = new CompletableFuture<>();
   }
 
   /** Waits for the next sync and lets it finish. */
@@ -46,15 +52,12 @@ final class SlowDisk extends BaseStateMachine {
   }
 
   private CompletableFuture<@Nullable Void> nextSync() throws InterruptedException {
-    CompletableFuture<@Nullable Void> sync = pendingSyncs.poll(10, TimeUnit.SECONDS);
-    if (sync == null) {
-      throw new AssertionError("Timed out waiting for the log to sync.");
-    }
-    return sync;
+    return Deadline.take(pendingSyncs, "sync of the log");
   }
 
   void release() {
     stalled = false;
+    load.complete(true);
     finishAllSyncs();
   }
 
@@ -79,6 +82,7 @@ final class SlowDisk extends BaseStateMachine {
 
   @Override
   public void reinitialize() {
+    load.join();
     getLifeCycle().startAndTransition(() -> setLastAppliedTermIndex(SNAPSHOT));
   }
 

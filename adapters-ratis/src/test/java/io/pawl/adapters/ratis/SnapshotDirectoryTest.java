@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.domain.LogPosition;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.ratis.util.MD5FileUtil;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +35,19 @@ final class SnapshotDirectoryTest {
     assertThat(requireNonNull(directory.getLatestSnapshot()).getFile().getFileDigest())
         .isEqualTo(MD5FileUtil.computeMd5ForFile(file.toFile()))
         .isEqualTo(MD5FileUtil.computeMd5ForFile(file.toFile()));
+  }
+
+  @Test
+  @Tag("faults")
+  void a_snapshot_may_exceed_two_gibibytes() throws IOException {
+    Path sparse = tempFile("");
+    try (RandomAccessFile file = new RandomAccessFile(sparse.toFile(), "rw")) {
+      file.setLength(Integer.MAX_VALUE + 2L);
+    }
+
+    directory.publish(sparse, new LogPosition(1, 7));
+
+    assertThat(names()).containsExactly("snapshot.1_7");
   }
 
   @Test

@@ -9,11 +9,11 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.FilterReply;
+import io.pawl.ports.testing.Deadline;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.apache.ratis.statemachine.StateMachine;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,7 +44,7 @@ final class SnapshotReloadTest {
       if (thread.matches("n3-.*StateMachineUpdater")
           && Arrays.toString(arguments).contains("appliedIndex: setUnconditionally")) {
         reached.complete(true);
-        released.completeOnTimeout(true, 1, TimeUnit.MINUTES).join();
+        Deadline.join(released);
       }
       return FilterReply.NEUTRAL;
     }
@@ -60,7 +60,7 @@ final class SnapshotReloadTest {
       purgeBeyondN3(cluster);
       cluster.start("n3");
       StateMachine machine = cluster.log("n3").division().getStateMachine();
-      TestCluster.await(breakpoint.reached::isDone);
+      Deadline.await(breakpoint.reached::isDone);
 
       // This is how Ratis starts to install a snapshot that has arrived.
       Throwable refusal = catchThrowable(machine::pause);
@@ -84,7 +84,7 @@ final class SnapshotReloadTest {
     cluster.append(2);
     for (String other : others) {
       cluster.log(other).takeSnapshot().join();
-      TestCluster.await(
+      Deadline.await(
           () -> RaftDirectory.of(cluster.directory(other), TestCluster.CLUSTER).firstIndex() > 1);
     }
   }

@@ -9,14 +9,13 @@ import static io.pawl.adapters.ratis.RaftRequests.heartbeat;
 import static io.pawl.adapters.ratis.RaftRequests.overwriting;
 import static io.pawl.adapters.ratis.RaftRequests.snapshot;
 import static io.pawl.adapters.ratis.RaftRequests.voteRequest;
-import static io.pawl.adapters.ratis.TestCluster.await;
+import static io.pawl.ports.testing.Deadline.await;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.net.HostAndPort;
 import io.pawl.adapters.ratis.FakeFollower.Loss;
 import java.io.IOException;
-import java.lang.ref.WeakReference;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
@@ -32,7 +31,6 @@ import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftPeer;
@@ -45,10 +43,10 @@ import org.apache.ratis.server.raftlog.RaftLogBase;
 import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.AwaitForSignal;
+import org.apache.ratis.util.PeerProxyMap;
 import org.apache.ratis.util.TimeDuration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -63,7 +61,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  */
 @Tag("faults")
 @Execution(ExecutionMode.CONCURRENT)
-@Timeout(value = 90, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class StockRatisTest {
   private static final Duration FREQUENT_HEARTBEATS = Duration.ofMillis(20);
   private static final Duration RARE_HEARTBEATS = Duration.ofMinutes(10);
@@ -268,35 +265,29 @@ final class StockRatisTest {
   }
 
   @Test
-  @Justifies("ResendingAppender.Signal")
+  @Justifies("Reconnector")
+  void a_connection_that_never_responds_is_kept() throws Exception {
+    try (TestLeader leader = leader(1, FREQUENT_HEARTBEATS)) {
+      GrpcLogAppender appender = rpc.appender(0);
+      PeerProxyMap<?> channels = appender.getServerRpc().getProxies();
+      Object channel = channels.getProxy(appender.getFollowerId());
+      long twoTimeouts = 2 * RaftServerConfigKeys.Rpc.REQUEST_TIMEOUT_DEFAULT.toLong(MILLISECONDS);
+
+      leader.follower(0).delayReplies();
+      await(() -> appender.getFollower().getLastRpcResponseTime().elapsedTimeMs() > twoTimeouts);
+
+      assertThat(channel).isSameAs(channels.getProxy(appender.getFollowerId()));
+    }
+  }
+
+  @Test
+  @Justifies("Signal")
   void a_signal_sent_just_before_the_appender_waits_is_lost() throws Exception {
     AwaitForSignal signal = new AwaitForSignal("appender");
 
     signal.signal();
 
     assertThat(signal.await(1, MILLISECONDS)).isFalse();
-  }
-
-  @Test
-  @Justifies("SnapshotRequests")
-  void a_snapshot_chunk_stays_in_memory_after_it_is_acknowledged() throws Exception {
-    try (TestFollower follower = follower();
-        LeaderConnection leader = follower.connect()) {
-      WeakReference<?> chunk = sendSnapshot(leader);
-      WeakReference<?> garbage = new WeakReference<>(snapshot());
-
-      System.gc();
-
-      assertThat(garbage.get()).isNull();
-      assertThat(chunk.get()).isNotNull();
-    }
-  }
-
-  private static WeakReference<?> sendSnapshot(LeaderConnection leader)
-      throws InterruptedException {
-    InstallSnapshotRequestProto chunk = snapshot();
-    assertThat(leader.install(chunk).getServerReply().getSuccess()).isTrue();
-    return new WeakReference<>(chunk);
   }
 
   @Test

@@ -19,6 +19,8 @@ import io.pawl.domain.value.ValueChange;
 import io.pawl.domain.value.ValueName;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.Member;
+import io.pawl.ports.testing.Deadline;
+import io.pawl.ports.testing.HangReport;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -36,9 +38,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
@@ -104,7 +104,7 @@ final class TestCluster implements AutoCloseable {
 
   /** Retries joining until the node is a member. */
   void join(String name) {
-    awaitOrReportStatus(() -> isMember(name));
+    Deadline.await(() -> isMember(name));
   }
 
   /**
@@ -133,7 +133,7 @@ final class TestCluster implements AutoCloseable {
   @CanIgnoreReturnValue
   static <T> T outcome(CompletableFuture<T> step) {
     try {
-      return step.join();
+      return Deadline.join(step);
     } catch (CompletionException e) {
       throw e.getCause() instanceof Fault fault ? fault : e;
     }
@@ -204,6 +204,7 @@ final class TestCluster implements AutoCloseable {
             cipher(name),
             halts::add,
             () -> Instant.now().plus(clockOffset)));
+    HangReport.watch(directory(name), log(name)::status);
   }
 
   /** Returns the member names, keyed by port. */
@@ -216,6 +217,7 @@ final class TestCluster implements AutoCloseable {
   }
 
   void stop(String name) {
+    HangReport.forget(directory(name));
     requireNonNull(logs.remove(name)).close();
   }
 
@@ -245,7 +247,7 @@ final class TestCluster implements AutoCloseable {
   /** Waits for a leader that can serve reads, and returns its name. */
   String awaitLeader() {
     List<String> found = new ArrayList<>();
-    awaitOrReportStatus(
+    Deadline.await(
         () -> {
           leader().ifPresent(found::add);
           return !found.isEmpty();
@@ -258,7 +260,7 @@ final class TestCluster implements AutoCloseable {
     String leader = awaitLeader();
     List<String> followers =
         logs.keySet().stream().filter(name -> !name.equals(leader)).sorted().toList();
-    awaitOrReportStatus(() -> followers.stream().allMatch(name -> log(name).readBarrier().join()));
+    Deadline.await(() -> followers.stream().allMatch(name -> log(name).readBarrier().join()));
     return followers;
   }
 
@@ -275,7 +277,7 @@ final class TestCluster implements AutoCloseable {
 
   /** Proposes through the leader, retrying until the proposal succeeds. */
   void append(long number) {
-    awaitOrReportStatus(
+    Deadline.await(
         () ->
             leader()
                 .map(leader -> log(leader).propose(proposal(number)).join())
@@ -294,36 +296,9 @@ final class TestCluster implements AutoCloseable {
 
   /** Waits until all running members have applied the same proposals. */
   void awaitSameState() {
-    awaitOrReportStatus(
+    Deadline.await(
         () ->
             logs.keySet().stream().map(name -> applier(name).proposals()).distinct().count() == 1);
-  }
-
-  /** Like {@link #await}, but reports the status of each member on timeout. */
-  private void awaitOrReportStatus(BooleanSupplier condition) {
-    try {
-      await(condition);
-    } catch (AssertionError timeout) {
-      String members =
-          logs.entrySet().stream()
-              .map(each -> each.getKey() + " " + each.getValue().status())
-              .collect(Collectors.joining("\n"));
-      throw new AssertionError(members, timeout);
-    }
-  }
-
-  static void await(BooleanSupplier condition) {
-    long start = System.nanoTime();
-    while (!condition.getAsBoolean()) {
-      if (System.nanoTime() - start > TimeUnit.SECONDS.toNanos(60)) {
-        throw new AssertionError("The condition was not met within a minute.");
-      }
-      try {
-        TimeUnit.MILLISECONDS.sleep(5);
-      } catch (InterruptedException e) {
-        throw new AssertionError(e);
-      }
-    }
   }
 
   @Override

@@ -4,12 +4,14 @@ package io.pawl.adapters.ratis;
 import io.pawl.adapters.ratis.patched.ReadConfirmation;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.util.TimeDuration;
 
 /** A real follower, n2 in a group of three. The test plays the other members. */
@@ -21,6 +23,21 @@ final class TestFollower implements AutoCloseable {
 
   /** Starts the follower with the production settings, as modified by {@code overrides}. */
   TestFollower(Path directory, SlowDisk disk, BiConsumer<RaftProperties, Parameters> overrides)
+      throws IOException {
+    this(directory, disk, overrides, /* isMember= */ true);
+  }
+
+  /** Starts a node that has no configuration, unless it finds one in its log. */
+  static TestFollower joining(Path directory, BiConsumer<RaftProperties, Parameters> overrides)
+      throws IOException {
+    return new TestFollower(directory, new SlowDisk(), overrides, /* isMember= */ false);
+  }
+
+  private TestFollower(
+      Path directory,
+      SlowDisk disk,
+      BiConsumer<RaftProperties, Parameters> overrides,
+      boolean isMember)
       throws IOException {
     TestCluster cluster = new TestCluster(directory, 3);
     RatisSettings settings = cluster.settings("n2", null);
@@ -36,7 +53,8 @@ final class TestFollower implements AutoCloseable {
             .setProperties(properties)
             .setParameters(parameters)
             .setStateMachine(disk)
-            .setGroup(cluster.group())
+            .setGroup(isMember ? cluster.group() : settings.group())
+            .setOption(RaftStorage.StartupOption.RECOVER)
             .build();
     this.division = server.getDivision(cluster.group().getGroupId());
     server.start();
@@ -48,6 +66,15 @@ final class TestFollower implements AutoCloseable {
     RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, never);
     RaftServerConfigKeys.Rpc.setTimeoutMin(properties, never);
     RaftServerConfigKeys.Rpc.setTimeoutMax(properties, never);
+  }
+
+  /** An override that makes the follower start an election as soon as it can. */
+  static void enableElections(RaftProperties properties) {
+    TimeDuration soon = TimeDuration.valueOf(50, TimeUnit.MILLISECONDS);
+    RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, soon);
+    RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, soon);
+    RaftServerConfigKeys.Rpc.setTimeoutMin(properties, soon);
+    RaftServerConfigKeys.Rpc.setTimeoutMax(properties, soon);
   }
 
   String address() {

@@ -6,6 +6,7 @@ import com.google.common.net.HostAndPort;
 import io.pawl.adapters.ratis.patched.PatchedRpc;
 import io.pawl.adapters.ratis.patched.ReadConfirmation;
 import io.pawl.ports.Member;
+import io.pawl.ports.testing.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -95,7 +96,11 @@ final class TestLeader implements AutoCloseable {
                 .setOption(RaftStorage.StartupOption.RECOVER)
                 .setStateMachine(
                     new LogStateMachine(
-                        settings, new MemoryApplier(), new FakeCipher(), ignored -> {}))
+                        settings,
+                        new MemoryApplier(),
+                        new FakeCipher(),
+                        confirmation,
+                        ignored -> {}))
                 .setGroup(RaftGroup.valueOf(settings.group().getGroupId(), members))
                 .build();
     server = newServer.get();
@@ -130,7 +135,7 @@ final class TestLeader implements AutoCloseable {
       division = server.getDivision(group);
       server.start();
     }
-    TestCluster.await(
+    Deadline.await(
         () ->
             division.getInfo().isLeader()
                 && division.getInfo().isLeaderReady()
@@ -142,11 +147,15 @@ final class TestLeader implements AutoCloseable {
 
   private boolean winsFirstElection() {
     Stopwatch elapsed = Stopwatch.createStarted();
-    TestCluster.await(
+    Deadline.await(
         () ->
             division.getInfo().isLeader()
                 || (division.getInfo().isFollower() && elapsed.elapsed().toSeconds() >= 3));
     return division.getInfo().isLeader();
+  }
+
+  RaftServer.Division division() {
+    return division;
   }
 
   FakeFollower follower(int index) {

@@ -2,7 +2,7 @@
 package io.pawl.adapters.ratis;
 
 import static io.pawl.adapters.ratis.PinnedCertificates.SHORT_LIVED;
-import static io.pawl.adapters.ratis.TestCluster.await;
+import static io.pawl.ports.testing.Deadline.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +10,7 @@ import com.google.common.net.HostAndPort;
 import io.pawl.domain.ClusterVersion;
 import io.pawl.domain.Result;
 import io.pawl.ports.Member;
+import io.pawl.ports.testing.Deadline;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;
@@ -109,7 +110,7 @@ final class TlsTest {
   private static int firstByteFrom(Member member) throws IOException {
     HostAndPort address = HostAndPort.fromString(member.address());
     try (Socket socket = new Socket(address.getHost(), address.getPort())) {
-      socket.setSoTimeout(30_000);
+      socket.setSoTimeout(Deadline.TIMEOUT_MILLIS);
       return socket.getInputStream().read();
     }
   }

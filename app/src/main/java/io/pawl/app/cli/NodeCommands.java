@@ -8,6 +8,8 @@ import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.demo.Demo;
 import io.pawl.app.demo.LocalCluster;
+import io.pawl.app.logging.ServerLog;
+import io.pawl.app.node.Node;
 import io.pawl.domain.fault.ExitClass;
 import io.pawl.domain.fault.Fault;
 import io.pawl.ports.support.ResourceStack;
@@ -18,16 +20,37 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Commands that run temporary clusters, and the process lifecycle that {@code serve} shares. */
 final class NodeCommands {
+  private static final Logger LOG = LoggerFactory.getLogger(Node.class);
+
   private NodeCommands() {}
+
+  /** Selects the format of the server log, and has uncaught exceptions reported there too. */
+  static void openLog(boolean isJson) {
+    ServerLog.installed()
+        .ifPresent(
+            log -> {
+              log.setJson(isJson);
+              Thread.setDefaultUncaughtExceptionHandler(
+                  (thread, e) -> LOG.error("Uncaught exception in {}.", thread.getName(), e));
+            });
+  }
+
+  /** Writes the lines that are still queued, which would be lost when the process exits. */
+  static void closeLog() {
+    ServerLog.installed().ifPresent(ServerLog::stop);
+  }
 
   /** Blocks until the process is terminated, then closes the node. */
   static void runUntilStopped(AutoCloseable node, Runnable startup) {
     ResourceStack resources = new ResourceStack();
+    resources.add(NodeCommands::closeLog);
     resources.add(node);
     Runtime.getRuntime().addShutdownHook(new Thread(resources::close, "pawl-stop"));
     try {
@@ -41,9 +64,12 @@ final class NodeCommands {
   }
 
   /** Exits without running shutdown hooks, because a halted node cannot shut down cleanly. */
-  static void halt(Console console, Fault reason) {
-    console.warn(String.valueOf(reason.getMessage()));
-    Runtime.getRuntime().halt(ExitClass.HALTED.code());
+  static void halt(Fault reason) {
+    LOG.error("{}", reason.getMessage());
+    closeLog();
+    // Service managers restart a node after a disk error, which often passes, but not after a halt.
+    boolean isDiskError = reason.sentinel().exitClass() == ExitClass.DISK;
+    Runtime.getRuntime().halt((isDiskError ? ExitClass.DISK : ExitClass.HALTED).code());
   }
 
   @Command(
@@ -76,8 +102,8 @@ final class NodeCommands {
 
     @Override
     protected Stream<Ready> run(Console console) throws IOException {
-      LocalCluster node =
-          new LocalCluster(Map.of("dev", "mvstore"), port, fault -> halt(console, fault));
+      openLog(isJson());
+      LocalCluster node = new LocalCluster(Map.of("dev", "mvstore"), port, NodeCommands::halt);
       runUntilStopped(
           node,
           () -> {

@@ -107,8 +107,17 @@ public final class Pawl extends PawlCommand {
   private record JsonError(String sentinel, String meaning, String detail, String remedy) {}
 
   public static void main(String[] args) {
-    configureJvm(args.length == 0 ? "" : args[0]);
-    System.exit(run(Console.system(), args));
+    String command = args.length == 0 ? "" : args[0];
+    configureJvm(command);
+    int exitCode = run(Console.system(), args);
+    if (isLogging(command)) {
+      NodeCommands.closeLog();
+    }
+    System.exit(exitCode);
+  }
+
+  private static boolean isLogging(String command) {
+    return NODE_COMMANDS.contains(command) || System.getenv("PAWL_LOG") != null;
   }
 
   /** Configures JVM-wide settings that are read only once, so it must run first. */
@@ -120,11 +129,11 @@ public final class Pawl extends PawlCommand {
       Security.setProperty("networkaddress.cache.ttl", "1");
       Security.setProperty("networkaddress.cache.negative.ttl", "1");
     }
-    if (command.equals("demo")) {
-      // Progress messages would interrupt the tour.
-      System.setProperty("pawl.log.background", "WARN");
+    if (command.equals("demo") || command.equals("dev")) {
+      // These share the terminal with their user, and the demo stops members on purpose.
+      System.setProperty("pawl.log.level", command.equals("demo") ? "ERROR" : "WARN");
     }
-    if (NODE_COMMANDS.contains(command) || System.getenv("PAWL_LOG") != null) {
+    if (isLogging(command)) {
       // Not named logback.xml, which would clash with that of an application embedding Pawl.
       System.setProperty("logback.configurationFile", "pawl-logback.xml");
       SLF4JBridgeHandler.removeHandlersForRootLogger();

@@ -171,7 +171,8 @@ final class ServeCommand extends PawlCommand {
   @Override
   protected Stream<Listening> run(Console console) {
     NodeSettings settings = parseArgument(this::settings);
-    Node running = Node.start(settings, fault -> NodeCommands.halt(console, fault));
+    NodeCommands.openLog(isJson());
+    Node running = Node.start(settings, NodeCommands::halt);
     NodeCommands.runUntilStopped(
         () -> running.stop(shutdownDelay),
         () ->

@@ -47,8 +47,11 @@ public final class HttpServer implements AutoCloseable {
   /** The socket's send buffer. By default, a client that stops reading would pin megabytes. */
   private static final int SEND_BUFFER_BYTES = 1 << 18;
 
-  /** An upload gives way to the other connections of its event loop after this many reads. */
-  private static final int READS_PER_TURN = 4;
+  /**
+   * An upload gives way to the other connections of its event loop after every read. A request
+   * needs several turns of the loop, and in each it waits while every upload is decrypted.
+   */
+  private static final int READS_PER_TURN = 1;
 
   private static final int BACKLOG = 1024;
   private static final int MAX_READ_BYTES = 32 << 10;

@@ -100,6 +100,7 @@ public record Response(
           KEK_UNAVAILABLE,
           KEK_MISMATCH,
           AUDIT_FAILED,
+          CLOCK_UNTRUSTED,
           STORE_CLOSED,
           STORE_CORRUPTED,
           STORED_VALUE_MALFORMED,

@@ -25,6 +25,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -67,9 +69,23 @@ public final class HttpPeers implements Peers {
    * @param addresses as {@code HOST:PORT}
    */
   public CompletableFuture<List<MemberStatus>> statuses(Collection<String> addresses) {
+    return statuses(addresses, (address, failure) -> {});
+  }
+
+  /** Like {@link #statuses(Collection)}, and reports each address that is left out. */
+  public CompletableFuture<List<MemberStatus>> statuses(
+      Collection<String> addresses, BiConsumer<String, Throwable> onFailure) {
     List<CompletableFuture<Stream<MemberStatus>>> responses =
         addresses.stream()
-            .map(it -> status(it).thenApply(Stream::of).exceptionally(down -> Stream.empty()))
+            .map(
+                address ->
+                    status(address)
+                        .thenApply(Stream::of)
+                        .exceptionally(
+                            failure -> {
+                              onFailure.accept(address, failure);
+                              return Stream.empty();
+                            }))
             .toList();
     return CompletableFuture.allOf(responses.toArray(CompletableFuture<?>[]::new))
         .thenApply(all -> responses.stream().flatMap(CompletableFuture::join).toList());
@@ -128,15 +144,21 @@ public final class HttpPeers implements Peers {
     return HttpRequest.newBuilder(URI.create(scheme + "://" + address + target)).timeout(timeout);
   }
 
-  /** Fails with the node's own {@link Fault} if it refuses. */
+  /**
+   * Fails with the node's own {@link Fault} if it refuses. Java 17 measures the request's timeout
+   * on the wall clock, so it is enforced again on the monotonic one.
+   */
   private <T extends Record> CompletableFuture<T> send(HttpRequest.Builder request, Class<T> type) {
-    return http.sendAsync(request.build(), BodyHandlers.ofByteArray())
+    HttpRequest built = request.build();
+    Duration backstop = built.timeout().orElseThrow().plus(CONNECT_TIMEOUT);
+    return http.sendAsync(built, BodyHandlers.ofByteArray())
         .thenApply(
             response -> {
               if (response.statusCode() != 200) {
                 throw Failures.fromResponse(response);
               }
               return Json.readResponse(response.body(), type);
-            });
+            })
+        .orTimeout(backstop.toNanos(), TimeUnit.NANOSECONDS);
   }
 }

@@ -3,6 +3,7 @@ package io.pawl.app.infra;
 
 import io.pawl.ports.AuditRecord;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,7 +25,19 @@ final class Rejections {
   private final Map<String, Long> bytesByPrincipal = new HashMap<>();
   private final Map<Source, Long> counts = new LinkedHashMap<>();
 
-  private record Source(String principal, String address, String outcome) {
+  private record Source(String principal, String address, String outcome)
+      implements Comparable<Source> {
+    private static final Comparator<Source> ORDER =
+        Comparator.comparing(Source::principal)
+            .thenComparing(Source::address)
+            .thenComparing(Source::outcome);
+
+    /** Lets the map search sources whose hash codes collide in logarithmic time. */
+    @Override
+    public int compareTo(Source other) {
+      return ORDER.compare(this, other);
+    }
+
     AuditRecord summary(Instant now, long count) {
       return AuditRecord.of(now, principal, address, "audit.summary", outcome).times(count);
     }
@@ -37,12 +50,21 @@ final class Rejections {
         && bytesByPrincipal.merge(principal, bytes, Long::sum) <= ALLOWANCE_BYTES) {
       return true;
     }
-    Source source = new Source(principal, record.address(), record.outcome());
-    if (counts.size() >= MAX_SUMMARIES_BY_ADDRESS && !counts.containsKey(source)) {
-      source = new Source(principal, OTHER_ADDRESSES, record.outcome());
-    }
-    counts.merge(source, 1L, Long::sum);
+    count(new Source(principal, record.address(), record.outcome()), 1);
     return false;
+  }
+
+  /** Adds the counts of an earlier interval whose summaries could not be written. */
+  void addCounts(Rejections earlier) {
+    earlier.counts.forEach(this::count);
+  }
+
+  private void count(Source source, long requests) {
+    boolean hasRoom = counts.size() < MAX_SUMMARIES_BY_ADDRESS || counts.containsKey(source);
+    counts.merge(
+        hasRoom ? source : new Source(source.principal(), OTHER_ADDRESSES, source.outcome()),
+        requests,
+        Long::sum);
   }
 
   List<AuditRecord> summaries(Instant now) {

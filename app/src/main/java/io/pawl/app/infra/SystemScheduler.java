@@ -4,6 +4,7 @@ package io.pawl.app.infra;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.ports.Scheduler;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -19,9 +20,15 @@ public final class SystemScheduler implements Scheduler, AutoCloseable {
   private final ScheduledExecutorService pool =
       Executors.newScheduledThreadPool(THREADS, task -> new Thread(task, "pawl-background"));
 
+  private final InstantSource wallClock;
+
+  public SystemScheduler(InstantSource wallClock) {
+    this.wallClock = wallClock;
+  }
+
   @Override
   public long millis() {
-    return System.currentTimeMillis();
+    return wallClock.millis();
   }
 
   @Override

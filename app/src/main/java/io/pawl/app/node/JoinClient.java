@@ -10,12 +10,16 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.ports.Member;
 import io.pawl.ports.MemberStatus;
+import java.net.ConnectException;
+import java.net.http.HttpTimeoutException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.BiConsumer;
+import javax.net.ssl.SSLException;
 
 /** The requests with which a node finds its cluster and joins it. All methods block. */
 record JoinClient(NodeResources node) {
@@ -28,8 +32,14 @@ record JoinClient(NodeResources node) {
           Sentinel.NOT_INITIALIZED,
           Sentinel.MEMBER_SUSPENDED,
           Sentinel.KEK_UNAVAILABLE,
+          Sentinel.CLOCK_UNTRUSTED,
+          Sentinel.AUDIT_FAILED,
           Sentinel.STORE_CLOSED,
           Sentinel.STATE_MISMATCH);
+
+  /** Anyone may read why a join fails, and would mistake these details for this node's own. */
+  private static final Set<Sentinel> ABOUT_OTHER_NODE =
+      Set.of(Sentinel.MEMBER_SUSPENDED, Sentinel.AUDIT_FAILED);
 
   /** Responses from a running member that cannot tell yet who belongs to the cluster. */
   private static final Set<Sentinel> UNDECIDED =
@@ -39,9 +49,34 @@ record JoinClient(NodeResources node) {
           Sentinel.OVERLOADED,
           Sentinel.MEMBERS_CHANGING);
 
-  /** Returns the status of the reachable {@code --join} nodes and former peers. */
-  List<MemberStatus> findPeers(Optional<SuspendedMember> suspended) {
-    return node.peers().statuses(node.addressesOf(formerPeers(suspended))).join();
+  /**
+   * Returns the status of the reachable {@code --join} nodes and former peers.
+   *
+   * @param onFailure receives the address of each other node, and why it has reported no status
+   */
+  List<MemberStatus> findPeers(
+      Optional<SuspendedMember> suspended, BiConsumer<String, String> onFailure) {
+    return node.peers()
+        .statuses(
+            node.addressesOf(formerPeers(suspended)),
+            (address, failure) -> onFailure.accept(address, describe(failure)))
+        .join();
+  }
+
+  /** Anyone may read the result, so it leaves out whatever the other node has sent. */
+  private static String describe(Throwable failure) {
+    for (Throwable cause : Throwables.getCausalChain(failure)) {
+      if (cause instanceof Fault refusal) {
+        return refusal.sentinel().name();
+      } else if (cause instanceof SSLException) {
+        return "TLS handshake failed";
+      } else if (cause instanceof HttpTimeoutException) {
+        return "timed out";
+      } else if (cause instanceof ConnectException) {
+        return "cannot connect";
+      }
+    }
+    return "no valid response";
   }
 
   /**
@@ -121,10 +156,13 @@ record JoinClient(NodeResources node) {
           if (!TRY_NEXT_NODE.contains(refusal.sentinel())) {
             throw refusal;
           }
-          // A suspended node's reason would be mistaken for this one's.
-          if (last.sentinel() != Sentinel.STATE_MISMATCH
-              && refusal.sentinel() != Sentinel.MEMBER_SUSPENDED) {
-            last = refusal;
+          if (last.sentinel() != Sentinel.STATE_MISMATCH) {
+            last =
+                ABOUT_OTHER_NODE.contains(refusal.sentinel())
+                    ? new Fault(
+                        Sentinel.NO_LEADER,
+                        "%s failed with %s.".formatted(address, refusal.sentinel()))
+                    : refusal;
           }
         }
       }

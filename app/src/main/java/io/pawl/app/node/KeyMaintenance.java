@@ -34,9 +34,6 @@ final class KeyMaintenance implements Runnable {
   private final WriterSessions sessions;
   private final Entropy entropy;
 
-  /** So that a persistent failure is logged only once. */
-  private volatile String lastFailure = "";
-
   KeyMaintenance(
       OrderedBytes rows,
       ReplicatedLog log,
@@ -59,8 +56,7 @@ final class KeyMaintenance implements Runnable {
     } catch (RuntimeException e) {
       Throwable cause = Throwables.getRootCause(e);
       boolean isRoutine = cause instanceof Fault fault && fault.sentinel() == Sentinel.NO_LEADER;
-      if (!isRoutine && !cause.toString().equals(lastFailure)) {
-        lastFailure = cause.toString();
+      if (!isRoutine) {
         LOG.warn("Cannot start using the cluster's latest keys. The node will retry.", e);
       }
     }
@@ -85,7 +81,6 @@ final class KeyMaintenance implements Runnable {
       if (ring.find(id).isEmpty() && state.keys().isRetired(id)) {
         keys.keystore().remove(id);
         sessions.forget(id);
-        LOG.info("Key {} has been retired, and is no longer in memory.", id);
       }
     }
   }

@@ -1,18 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.node;
 
-import com.google.common.util.concurrent.Uninterruptibles;
+import static java.util.stream.Collectors.joining;
+
 import io.pawl.app.http.Router;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.MemberStatus;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps this node in its cluster. While no member is running, it looks for a cluster to join. After
@@ -23,19 +24,12 @@ import org.slf4j.LoggerFactory;
  * Supervisor} carries it out.
  */
 final class Membership implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
   private static final Duration SETTLED_POLL_INTERVAL = Duration.ofSeconds(2);
   private static final Duration KEK_RETRY_INTERVAL = Duration.ofSeconds(1);
 
   /** How many times to retry a name conflict. The other member may be shutting down. */
   private static final int MAX_NAME_ATTEMPTS = 25;
-
-  /** How many times to ask whether this member was removed, after Ratis has closed its log. */
-  private static final int MAX_REMOVAL_CHECKS = 25;
-
-  /** Polls before logging that the node has not joined yet. A normal join takes fewer. */
-  private static final int QUIET_POLLS = 15;
 
   private final NodeResources node;
   private final Consumer<Fault> halt;
@@ -46,20 +40,22 @@ final class Membership implements AutoCloseable {
 
   // Confined to the polling thread.
   private int nameAttempts;
-  private int pollsWithoutMembership;
-  private String lastLogged = "";
 
   Membership(NodeResources node, Consumer<Fault> halt) {
     this.node = node;
     this.halt = halt;
     this.client = new JoinClient(node);
-    this.supervisor = new Supervisor(node, this::onFatal);
+    this.supervisor = new Supervisor(node, this::halt);
     thread.setDaemon(true);
   }
 
   /** Returns the current routes, which change when the member starts or stops. */
   Router router() {
     return supervisor.router();
+  }
+
+  NodeObserver.Observation observe() {
+    return supervisor.observe();
   }
 
   /** Starts the member stored in the data directory, if there is one and it may run. */
@@ -90,7 +86,6 @@ final class Membership implements AutoCloseable {
         } else if (!supervisor.hasGivenUp()) {
           findCluster();
         }
-        logProgress();
         Thread.sleep((isSettled ? SETTLED_POLL_INTERVAL : POLL_INTERVAL).toMillis());
       } catch (InterruptedException e) {
         return;
@@ -105,7 +100,8 @@ final class Membership implements AutoCloseable {
 
   private void findCluster() {
     Optional<SuspendedMember> suspended = supervisor.suspended();
-    List<MemberStatus> peers = client.findPeers(suspended);
+    Map<String, String> failures = new ConcurrentSkipListMap<>();
+    List<MemberStatus> peers = client.findPeers(suspended, failures::put);
     Optional<MemberStatus> peer;
     try {
       peer = client.chooseCluster(peers, suspended);
@@ -123,11 +119,17 @@ final class Membership implements AutoCloseable {
       Survey.earlierRecovery(suspended.get().status(), peers)
           .ifPresent(reason -> supervisor.updateReason(suspended.get(), reason));
     } else {
+      peers.stream()
+          .filter(it -> it.leader().isEmpty())
+          .forEach(it -> failures.put(it.member().http(), "no leader"));
       supervisor.setJoinProgress(
           node.settings().otherNodes().isEmpty()
               ? "Started without --join. To initialize a new cluster, run `pawl init`."
               : "None of the --join nodes is in a cluster with a leader. Check that --join"
-                  + " lists the --http addresses of members.");
+                  + " lists the --http addresses of members."
+                  + failures.entrySet().stream()
+                      .map(failure -> " %s: %s.".formatted(failure.getKey(), failure.getValue()))
+                      .collect(joining()));
     }
   }
 
@@ -158,7 +160,10 @@ final class Membership implements AutoCloseable {
 
   /** Rethrows a refusal that no retry can overcome. */
   private void onRefusal(Replica replica, MemberIdentity self, Fault refusal) {
-    supervisor.setJoinProgress(String.valueOf(refusal.getMessage()));
+    supervisor.setJoinProgress(
+        refusal.sentinel() == Sentinel.MEMBERS_CHANGING
+            ? "Waiting for the leader to add this node."
+            : String.valueOf(refusal.getMessage()));
     switch (refusal.sentinel()) {
       case MEMBER_REMOVED, RELEASE_TOO_OLD, SLOT_TAKEN, NOT_PERMITTED -> throw refusal;
       case NAME_IN_USE -> {
@@ -174,44 +179,6 @@ final class Membership implements AutoCloseable {
       }
       default -> {}
     }
-  }
-
-  /** Logs why this node is not a member yet, if joining takes unusually long. */
-  private void logProgress() {
-    boolean isMember =
-        supervisor.replica().isPresent()
-            && node.directory().identity().filter(MemberIdentity::accepted).isPresent();
-    pollsWithoutMembership = isMember ? 0 : pollsWithoutMembership + 1;
-    String reason = supervisor.refusal().detail();
-    if (pollsWithoutMembership >= QUIET_POLLS && !reason.equals(lastLogged)) {
-      lastLogged = reason;
-      LOG.info("This node is not a member yet. {}", reason);
-    }
-  }
-
-  /**
-   * Ratis closes the log of a removed member without saying why, so ask the cluster before
-   * reporting a log failure.
-   */
-  private void onFatal(RuntimeException failure) {
-    boolean isLogClosed = failure instanceof Fault fault && fault.sentinel() == Sentinel.LOG_FAILED;
-    halt(isLogClosed ? supervisor.replica().flatMap(this::removal).orElse(failure) : failure);
-  }
-
-  private Optional<RuntimeException> removal(Replica replica) {
-    MemberIdentity self = node.directory().identity().orElseThrow();
-    for (int i = 0; i < MAX_REMOVAL_CHECKS && !stopped.get(); i++) {
-      try {
-        var unused = client.requestJoin(replica, self, Optional.empty());
-        break;
-      } catch (Fault refusal) {
-        if (refusal.sentinel() == Sentinel.MEMBER_REMOVED) {
-          return Optional.of(refusal);
-        }
-        Uninterruptibles.sleepUninterruptibly(POLL_INTERVAL);
-      }
-    }
-    return Optional.empty();
   }
 
   private void halt(RuntimeException reason) {

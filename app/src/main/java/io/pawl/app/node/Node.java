@@ -10,6 +10,7 @@ import io.pawl.app.infra.SystemScheduler;
 import io.pawl.app.kek.KekSource;
 import io.pawl.app.pipeline.Authenticator;
 import io.pawl.app.pipeline.Environment;
+import io.pawl.app.pipeline.TrustedClock;
 import io.pawl.app.tls.Credentials;
 import io.pawl.app.tls.TlsFiles;
 import io.pawl.domain.OrderedBytes;
@@ -21,14 +22,18 @@ import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.support.SystemEntropy;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A running node. It accepts HTTP requests immediately, and becomes a member once it has joined or
  * initialized a cluster. See {@link Membership}.
  */
 public final class Node implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Node.class);
   private static final Duration AUDIT_CHECK_INTERVAL = Duration.ofMillis(250);
 
   private final NodeSettings settings;
@@ -49,9 +54,14 @@ public final class Node implements AutoCloseable {
    * @throws Fault if the node cannot start
    */
   public static Node start(NodeSettings settings, Consumer<Fault> halt) {
+    return start(settings, halt, InstantSource.system());
+  }
+
+  /** Like {@link #start(NodeSettings, Consumer)}, with another wall clock than the system's. */
+  public static Node start(NodeSettings settings, Consumer<Fault> halt, InstantSource wallClock) {
     Node node = new Node(settings);
     try {
-      node.open(halt);
+      node.open(halt, wallClock);
       return node;
     } catch (RuntimeException | Error e) {
       node.closeables.closeAfter(e);
@@ -59,7 +69,7 @@ public final class Node implements AutoCloseable {
     }
   }
 
-  private void open(Consumer<Fault> halt) {
+  private void open(Consumer<Fault> halt, InstantSource wallClock) {
     var engine = DataDirectory.engine(settings.engine());
     TlsFiles files = settings.security().tls();
     Path ca = settings.security().membersCa();
@@ -79,7 +89,7 @@ public final class Node implements AutoCloseable {
     }
     var kek = closeables.add(settings.kek().open());
     DataDirectory directory = closeables.add(DataDirectory.open(settings));
-    SystemScheduler scheduler = closeables.add(new SystemScheduler());
+    SystemScheduler scheduler = closeables.add(new SystemScheduler(wallClock));
     Environment environment =
         new Environment(
             Optional.empty(),
@@ -88,6 +98,7 @@ public final class Node implements AutoCloseable {
             openAuditLog(scheduler),
             new PrometheusMetrics(),
             scheduler,
+            new TrustedClock(scheduler),
             new SystemEntropy());
     HttpPeers peers = new HttpPeers(memberCredentials == null ? null : memberCredentials.context());
     NodeResources resources =
@@ -111,6 +122,7 @@ public final class Node implements AutoCloseable {
     HttpServer server =
         closeables.add(HttpServer.start(settings.http().socket(), tls, membership::router));
     membership.start();
+    closeables.add(new NodeObserver(membership::observe)).start();
     closeables.add(() -> withdraw(server, membership));
   }
 
@@ -118,6 +130,7 @@ public final class Node implements AutoCloseable {
    * Steers clients and leadership away from this node, which keeps serving meanwhile (ADR 0066).
    */
   private void withdraw(HttpServer server, Membership membership) {
+    LOG.info("Shutting down.");
     shutdownNotice = Optional.of("This member is shutting down.");
     membership.transferLeadership();
     server.disableKeepAlive();

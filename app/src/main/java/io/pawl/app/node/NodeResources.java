@@ -10,6 +10,7 @@ import io.pawl.app.service.keys.KeyGenerator;
 import io.pawl.app.service.keys.Keys;
 import io.pawl.app.tls.Credentials;
 import io.pawl.domain.ClusterVersion;
+import io.pawl.domain.fault.Fault;
 import io.pawl.ports.DiskSpace;
 import io.pawl.ports.Kek;
 import io.pawl.ports.Member;
@@ -18,6 +19,7 @@ import io.pawl.ports.ReplicatedLog;
 import io.pawl.ports.WriterRegistryStore;
 import io.pawl.ports.WriterRegistryStore.Engine;
 import java.io.File;
+import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -59,8 +61,14 @@ record NodeResources(
         configured >= 0 ? configured : DiskReserve.defaultFor(data.getTotalSpace()));
   }
 
+  /** Why this node's certificate cannot be used at the moment. Always empty without TLS. */
+  Optional<String> certificateProblem() {
+    return Optional.ofNullable(memberCredentials)
+        .flatMap(credentials -> credentials.problemAt(environment.clock().instant()));
+  }
+
   KeyGenerator keyGenerator(Keys keys) {
-    return new KeyGenerator(settings.name(), keys, environment.entropy(), scheduler);
+    return new KeyGenerator(settings.name(), keys, environment.entropy(), environment.clock());
   }
 
   /** Returns the client addresses of some members, followed by the {@code --join} addresses. */
@@ -79,6 +87,7 @@ record NodeResources(
       long revision,
       ClusterVersion clusterVersion,
       Optional<String> notReadyReason) {
+    Optional<String> clockProblem = environment.clock().problem().map(Fault::detail);
     return new MemberStatus(
         settings.self(member.id()),
         member.clusterId(),
@@ -89,8 +98,11 @@ record NodeResources(
         new MemberStatus.Versions(Node.version(), ClusterVersion.SUPPORTED, clusterVersion),
         kek.kind(),
         kek.all().stream().map(Kek::id).toList(),
-        shutdownNotice.get().or(() -> notReadyReason),
+        shutdownNotice.get().or(() -> notReadyReason).or(() -> clockProblem),
         Optional.ofNullable(memberCredentials).map(Credentials::expiry),
+        Optional.of(
+            new MemberStatus.Clock(
+                Instant.ofEpochMilli(scheduler.millis()), clockProblem.isEmpty())),
         diskSpace(),
         member.origin());
   }

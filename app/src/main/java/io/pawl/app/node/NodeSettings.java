@@ -10,6 +10,7 @@ import io.pawl.app.tls.TlsFiles;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.Member;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -61,15 +62,21 @@ public record NodeSettings(
   }
 
   /**
-   * Limits on disk usage.
+   * Limits on disk usage and on repairs.
    *
    * @param snapshotEvery the number of log entries between snapshots
    * @param reserve the free disk space in bytes below which the leader refuses new values; negative
    *     for the default
+   * @param probation how long a member must run undamaged before its repairs no longer count
    */
-  public record Limits(long snapshotEvery, long reserve) {
+  public record Limits(long snapshotEvery, long reserve, Duration probation) {
     public static final long DEFAULT_SNAPSHOT_EVERY = 200_000;
     public static final Limits DEFAULT = new Limits(DEFAULT_SNAPSHOT_EVERY, -1);
+
+    /** With a probation of one day. */
+    public Limits(long snapshotEvery, long reserve) {
+      this(snapshotEvery, reserve, Duration.ofDays(1));
+    }
   }
 
   public NodeSettings {

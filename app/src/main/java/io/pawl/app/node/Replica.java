@@ -18,6 +18,7 @@ import io.pawl.app.infra.NimbusJwtVerifier;
 import io.pawl.app.infra.ProviderClient;
 import io.pawl.app.pipeline.Environment;
 import io.pawl.app.pipeline.Pipeline;
+import io.pawl.app.pipeline.TrustedClock;
 import io.pawl.app.replica.CachedStore;
 import io.pawl.app.replica.MonitoredStore;
 import io.pawl.app.replica.StoreApplier;
@@ -37,11 +38,13 @@ import io.pawl.app.service.background.RingRotation;
 import io.pawl.app.service.background.Sweeper;
 import io.pawl.app.service.background.TransitRotation;
 import io.pawl.app.service.cluster.BackupService;
+import io.pawl.app.service.cluster.ClockMonitor;
 import io.pawl.app.service.cluster.ClusterView;
 import io.pawl.app.service.cluster.CompactionService;
 import io.pawl.app.service.cluster.DiskReserve;
 import io.pawl.app.service.cluster.InitService;
 import io.pawl.app.service.cluster.MembershipService;
+import io.pawl.app.service.cluster.PeriodicSurvey;
 import io.pawl.app.service.cluster.SingleFlight;
 import io.pawl.app.service.cluster.StatusService;
 import io.pawl.app.service.cluster.UpgradeService;
@@ -85,7 +88,6 @@ final class Replica implements AutoCloseable {
   private static final int LOGIN_THREADS = 2;
   private static final Duration KEY_CHECK_INTERVAL = Duration.ofMillis(100);
   private static final Duration DISK_CHECK_INTERVAL = Duration.ofMillis(100);
-  private static final Duration DISK_SURVEY_INTERVAL = Duration.ofMillis(500);
   private static final Duration JOB_INTERVAL = Duration.ofSeconds(1);
   private static final Duration TRANSIT_ROTATION_INTERVAL = Duration.ofMinutes(1);
   private static final Duration SPOOL_CHECK_INTERVAL = Duration.ofMinutes(1);
@@ -109,6 +111,8 @@ final class Replica implements AutoCloseable {
   private final ValueCipher cipher;
   private final TransitCipher transit;
   private final ClusterView cluster;
+  private final StatusService statusService;
+  private final PeriodicSurvey survey;
 
   /**
    * Starts the member stored in the data directory. If that fails, everything opened so far is
@@ -140,7 +144,7 @@ final class Replica implements AutoCloseable {
     self = settings.self(identity.id());
     monitored =
         new MonitoredStore(node.openStore(identity), failure::complete, node.scheduler()::nanos);
-    store = closeables.add(new CachedStore(monitored));
+    store = closeables.add(new CachedStore(monitored, node.environment().entropy()));
     keys = closeables.add(new Keys(node.kek(), new Keystore(identity.clusterId())));
     ring().ifPresent(keys::load);
     diskSpace = Suppliers.memoizeWithExpiration(node::diskSpace, DISK_CHECK_INTERVAL);
@@ -168,7 +172,10 @@ final class Replica implements AutoCloseable {
             this::notReadyReason,
             node.memberCredentials() == null ? null : node.memberCredentials().context(),
             proposal -> disk.admit(proposal, store));
-    log = closeables.add(RatisLog.start(ratis, applier, raftCipher, failure::complete));
+    TrustedClock clock = node.environment().clock();
+    log =
+        closeables.add(
+            RatisLog.start(ratis, applier, raftCipher, failure::complete, clock::instant));
     node.directory().deleteOtherStores(identity, node.engine());
     WriterSessions sessions =
         new WriterSessions(
@@ -180,10 +187,27 @@ final class Replica implements AutoCloseable {
     cipher = new ValueCipher(keys, sessions);
     transit = new TransitCipher(cipher, node.environment().entropy());
     cluster = new ClusterView(log, node.peers(), this::status, applier::digestAt);
+    // The raw store: probes must respond while a snapshot is being installed.
+    statusService =
+        new StatusService(
+            cluster,
+            new SingleFlight<>(),
+            store,
+            () -> keys.problem().isEmpty(),
+            raftCipher::canSeal,
+            node::certificateProblem,
+            node.environment().auditLog(),
+            node.environment().metrics());
     Runnable keyMaintenance =
         new KeyMaintenance(store, log, keys, raftCipher, sessions, node.environment().entropy());
     closeables.add(node.scheduler().repeat(keyMaintenance, KEY_CHECK_INTERVAL));
-    closeables.add(node.scheduler().repeat(this::surveyDisks, DISK_SURVEY_INTERVAL));
+    ClockMonitor clocks = new ClockMonitor(self, clock, node.scheduler(), cluster);
+    closeables.add(
+        node.scheduler().repeat(clocks::surveyIfUnchecked, ClockMonitor.STARTUP_INTERVAL));
+    survey =
+        new PeriodicSurvey(
+            cluster::memberStatuses, this::isLeader, List.of(disk::observe, clocks::observe));
+    closeables.add(node.scheduler().repeat(survey, PeriodicSurvey.INTERVAL));
     schedule(new Sweeper(), JOB_INTERVAL);
     schedule(new RingRotation(node.keyGenerator(keys)), JOB_INTERVAL);
     schedule(new Reencryption(cipher), JOB_INTERVAL);
@@ -211,13 +235,8 @@ final class Replica implements AutoCloseable {
         : Optional.of("It has no raft key yet.");
   }
 
-  /** Only the leader admits proposals, so only the leader needs to know the others' free space. */
-  private void surveyDisks() {
-    if (log.status().role().equals("leader")) {
-      var unused = cluster.memberStatuses().thenAccept(disk::observe);
-    } else {
-      disk.observe(List.of());
-    }
+  private boolean isLeader() {
+    return log.status().role().equals("leader");
   }
 
   /** Returns the routes that this member serves. */
@@ -242,7 +261,12 @@ final class Replica implements AutoCloseable {
     Environment environment = node.environment();
 
     ChangeHub changes =
-        new ChangeHub(applier.readableState(), applier::nextCommit, log, environment.scheduler());
+        new ChangeHub(
+            applier.readableState(),
+            applier::nextCommit,
+            log,
+            environment.scheduler(),
+            environment.entropy());
     ValueReads reads = new ValueReads(cipher, changes);
     TokenService tokens = new TokenService(environment.entropy());
     LoginService logins = new LoginService(tokens, environment.scheduler()::nanos);
@@ -270,15 +294,7 @@ final class Replica implements AutoCloseable {
             roles,
             reads,
             new HttpTokenReviewer(providers, loginThreads, LocalPod.of(System.getenv()))),
-        // The raw store: probes must respond while a snapshot is being installed.
-        new StatusService(
-            cluster,
-            new SingleFlight<>(),
-            store,
-            () -> keys.problem().isEmpty(),
-            raftCipher::canSeal,
-            environment.auditLog(),
-            environment.metrics()),
+        statusService,
         new MembershipService(keys.keystore().cluster(), log),
         new CompactionService(cluster),
         new UpgradeService(cluster),
@@ -318,7 +334,19 @@ final class Replica implements AutoCloseable {
         log.leader().map(Member::node),
         applier.revision(),
         applier.clusterVersion(),
-        keys.problem().map(Fault::getMessage).or(monitored::problem).or(() -> joining));
+        keys.problem()
+            .map(Fault::getMessage)
+            .or(log::problem)
+            .or(monitored::problem)
+            .or(() -> joining));
+  }
+
+  /** Blocks for as long as a readiness probe does. */
+  NodeObserver.Observation observe() {
+    List<String> problems = statusService.problems().join();
+    return new NodeObserver.Observation(
+        problems,
+        Optional.of(new ClusterObservation(status(), log.members(), survey.latest(), ring())));
   }
 
   private boolean isRetired(DekId id) {

@@ -12,11 +12,9 @@ import io.pawl.app.service.cluster.StandbyService;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.MemberStatus;
-import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -40,11 +38,6 @@ import org.slf4j.LoggerFactory;
 final class Supervisor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
 
-  /** Limits per process. A disk that keeps corrupting data needs an operator. */
-  private static final int MAX_LOCAL_REPAIRS = 3;
-
-  private static final int MAX_REJOINS = 2;
-
   /**
    * Faults that are specific to this member's files. An authentic entry or row that cannot be
    * decoded is not among them: every member has the same one, so no repair would help.
@@ -57,21 +50,21 @@ final class Supervisor implements AutoCloseable {
           Sentinel.LOG_DAMAGED,
           Sentinel.LOG_ENTRY_ALTERED,
           Sentinel.LOG_ENTRY_PLAIN,
-          Sentinel.MEMBER_LOST_DATA);
+          Sentinel.MEMBER_LOST_DATA,
+          Sentinel.VOTE_LOST);
 
   private final NodeResources node;
   private final DataDirectory directory;
   private final Consumer<RuntimeException> onFatal;
   private final InitService init;
   private final Router standbyRouter;
-  private final AtomicInteger suspensions = new AtomicInteger();
+  private final RepairLimits repairs;
 
   private volatile Router router;
   private volatile @Nullable Replica replica;
   private volatile @Nullable SuspendedMember suspended;
   private volatile @Nullable Fault kekOutage;
   private volatile String joinProgress = "";
-  private int localRepairs;
   private boolean closed;
 
   /**
@@ -81,6 +74,7 @@ final class Supervisor implements AutoCloseable {
     this.node = node;
     this.directory = node.directory();
     this.onFatal = onFatal;
+    this.repairs = new RepairLimits(node.settings().limits().probation(), node.scheduler()::nanos);
     this.init = new InitService(new ClusterSetup(node, this));
     StandbyService standby =
         new StandbyService(this::refusal, () -> Optional.ofNullable(suspended));
@@ -106,6 +100,15 @@ final class Supervisor implements AutoCloseable {
     return running != null && running.failure().isDone() ? standbyRouter : router;
   }
 
+  /** Observes whatever {@link #router} serves. */
+  NodeObserver.Observation observe() {
+    Replica running = replica;
+    return running == null || router().equals(standbyRouter)
+        ? new NodeObserver.Observation(
+            List.of(String.valueOf(refusal().getMessage())), Optional.empty())
+        : running.observe();
+  }
+
   Optional<Replica> replica() {
     return Optional.ofNullable(replica);
   }
@@ -116,7 +119,7 @@ final class Supervisor implements AutoCloseable {
 
   /** Whether the member was damaged so often that it must stay suspended. */
   boolean hasGivenUp() {
-    return suspensions.get() > MAX_REJOINS;
+    return repairs.isExhausted();
   }
 
   void setJoinProgress(String progress) {
@@ -216,6 +219,7 @@ final class Supervisor implements AutoCloseable {
     }
     MemberIdentity self = directory.identity().orElseThrow();
     directory.markAccepted(self);
+    repairs.onHealthy();
     joinProgress = "";
     if (suspended != null) {
       LOG.info("This node has rejoined as {}.", self.id());
@@ -230,8 +234,9 @@ final class Supervisor implements AutoCloseable {
   private void start(MemberIdentity self) {
     Replica started;
     try {
-      if (self.accepted() && !Files.exists(directory.log(self))) {
-        throw new Fault(Sentinel.LOG_DAMAGED, "%s is missing.".formatted(directory.log(self)));
+      if (self.accepted() && RatisLog.isErased(directory.log(self), self.clusterId())) {
+        throw new Fault(
+            Sentinel.LOG_DAMAGED, "%s is missing or empty.".formatted(directory.log(self)));
       }
       started = Replica.open(self, node, () -> joinProgress);
     } catch (Fault fault) {
@@ -261,11 +266,7 @@ final class Supervisor implements AutoCloseable {
   }
 
   private void awaitKek(Fault outage) {
-    Fault reason = new Fault(outage.sentinel(), "Waiting for the KEK. " + outage.detail());
-    if (!reason.detail().equals(refusal().detail())) {
-      LOG.warn("{}", reason.getMessage());
-    }
-    kekOutage = reason;
+    kekOutage = new Fault(outage.sentinel(), "Waiting for the KEK. " + outage.detail());
   }
 
   private void onFailure(Replica failed, Fault fault) {
@@ -311,9 +312,8 @@ final class Supervisor implements AutoCloseable {
   private void repair(MemberIdentity self, Fault damage, boolean mayRestart) {
     boolean isStore = damage.sentinel() == Sentinel.STORE_CORRUPTED;
     if (mayRestart
-        && localRepairs < MAX_LOCAL_REPAIRS
-        && (!isStore || RatisLog.canRebuildStore(directory.log(self), self.clusterId()))) {
-      localRepairs++;
+        && (!isStore || RatisLog.canRebuildStore(directory.log(self), self.clusterId()))
+        && repairs.tryLocalRepair()) {
       LOG.warn(
           "Repairing this member from its own files. {}: {}", damage.sentinel(), damage.detail());
       if (isStore) {
@@ -322,11 +322,11 @@ final class Supervisor implements AutoCloseable {
       start(self);
       return;
     }
-    suspensions.incrementAndGet();
+    repairs.onSuspended();
     joinProgress = "";
     if (suspended == null) {
       // The detail is for the server log only, because it may name a value.
-      suspended = SuspendedMember.damaged(node, self, damage.sentinel().description());
+      suspended = SuspendedMember.damaged(node, self, damage.sentinel());
     }
     LOG.error("{}: {} {}", damage.sentinel(), damage.detail(), refusal().detail());
   }

@@ -160,11 +160,17 @@ record Survey(MemberStatus self, List<Member> members, List<MemberStatus> others
   static void requireMajorityLost(List<Optional<MemberStatus>> members) {
     List<MemberStatus> running =
         members.stream().flatMap(Optional::stream).filter(it -> !it.isSuspended()).toList();
-    boolean hasCandidate = running.stream().anyMatch(member -> member.notReadyReason().isEmpty());
+    boolean hasCandidate = running.stream().anyMatch(Survey::mayBeElected);
     if (2 * running.size() > members.size() && hasCandidate) {
       String names = running.stream().map(it -> it.member().node()).collect(joining(", "));
       throw new Fault(
           Sentinel.RECOVERY_REFUSED, "A majority of the members is running: %s.".formatted(names));
     }
+  }
+
+  /** An untrusted clock makes a member not ready, but does not keep it from being elected. */
+  private static boolean mayBeElected(MemberStatus member) {
+    return member.notReadyReason().isEmpty()
+        || member.clock().filter(clock -> !clock.trusted()).isPresent();
   }
 }

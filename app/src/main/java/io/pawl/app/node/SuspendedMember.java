@@ -5,6 +5,7 @@ import io.pawl.adapters.ratis.LogSummary;
 import io.pawl.app.service.cluster.ClusterView.Report;
 import io.pawl.app.service.cluster.StandbyService;
 import io.pawl.domain.LogPosition;
+import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.MemberStatus;
 import io.pawl.ports.ReplicatedLog;
 import java.util.List;
@@ -28,26 +29,41 @@ record SuspendedMember(
 
   /** Suspends the member in a copied data directory. */
   static SuspendedMember copied(NodeResources node, MemberIdentity identity) {
-    LogSummary log = node.directory().summarizeLog(identity);
+    return withCompleteLog(
+        node,
+        identity,
+        node.directory().summarizeLog(identity),
+        "The data directory was copied, or the advertised Raft address has changed.");
+  }
+
+  /** Suspends a member whose votes cannot be trusted, but whose log can, if it is intact. */
+  private static SuspendedMember withCompleteLog(
+      NodeResources node, MemberIdentity identity, LogSummary log, String reason) {
     return new SuspendedMember(
         node,
         identity,
         log,
         log.isIntact() ? MemberStatus.COPIED : MemberStatus.DAMAGED,
-        "The data directory was copied, or the advertised Raft address has changed."
-            + (log.members().size() == 1 ? " To resume, run `pawl recover`." : REJOINS));
+        reason + (log.members().size() == 1 ? " To resume, run `pawl recover`." : REJOINS));
   }
 
   /** Suspends a member that cannot repair itself from its own files. */
-  static SuspendedMember damaged(NodeResources node, MemberIdentity identity, String damage) {
+  static SuspendedMember damaged(NodeResources node, MemberIdentity identity, Sentinel damage) {
     LogSummary log = node.directory().summarizeLog(identity);
+    if (damage == Sentinel.VOTE_LOST) {
+      return withCompleteLog(node, identity, log, damage.description());
+    }
     boolean hasNoPeers = log.members().size() == 1 || node.addressesOf(log.members()).isEmpty();
     String alone =
         " There is no other member to repair it from. Restore a backup with `pawl init --from` on"
             + " a node with an empty data directory, or salvage what is still readable with `pawl"
             + " recover --force`.";
     return new SuspendedMember(
-        node, identity, log, MemberStatus.DAMAGED, damage + (hasNoPeers ? alone : REJOINS));
+        node,
+        identity,
+        log,
+        MemberStatus.DAMAGED,
+        damage.description() + (hasNoPeers ? alone : REJOINS));
   }
 
   /** Suspends a member whose successor had not been accepted yet when the node was stopped. */

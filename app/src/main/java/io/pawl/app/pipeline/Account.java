@@ -5,6 +5,7 @@ import com.google.common.base.Splitter;
 import io.pawl.domain.access.Principal;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -13,7 +14,11 @@ import java.util.List;
  *
  * @param address tells anonymous callers apart, and is empty for all others
  */
-public record Account(Principal principal, String address) {
+public record Account(Principal principal, String address) implements Comparable<Account> {
+  private static final Comparator<Account> ORDER =
+      Comparator.comparing(Account::address)
+          .thenComparing(account -> account.principal().name())
+          .thenComparing(account -> account.principal().kind());
 
   public static Account of(Principal principal) {
     return new Account(principal, "");
@@ -38,6 +43,12 @@ public record Account(Principal principal, String address) {
 
   public boolean isAnonymous() {
     return principal.kind() == Principal.Kind.ANONYMOUS;
+  }
+
+  /** Lets a {@code HashMap} search accounts whose hash codes collide in logarithmic time. */
+  @Override
+  public int compareTo(Account other) {
+    return ORDER.compare(this, other);
   }
 
   @Override

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.pipeline;
 
+import io.pawl.domain.ClusterVersion;
 import io.pawl.domain.Guard;
+import io.pawl.domain.Premise;
 import io.pawl.domain.State;
 import io.pawl.domain.access.Acl;
 import io.pawl.domain.access.Identity;
@@ -10,8 +12,10 @@ import io.pawl.domain.access.Principal;
 import io.pawl.domain.access.Token;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** The principal and the permissions of one request, as of the last time they were checked. */
 final class Authorization {
@@ -28,7 +32,13 @@ final class Authorization {
   private Optional<Fault> denial = Optional.empty();
 
   /** No state has this version, so nothing is applied without a check. */
-  private Guard guard = new Guard.ByRules(-1);
+  private long rulesVersion = -1;
+
+  private ClusterVersion clusterVersion = ClusterVersion.INITIAL;
+  private long checkedAt;
+
+  /** The rules that the request has relied on, in the last check or since. */
+  private final Set<Premise> premises = new LinkedHashSet<>();
 
   private boolean hasSpentUse;
 
@@ -42,12 +52,15 @@ final class Authorization {
   void check(Operation<?> operation, State state, long now) {
     denial = Optional.empty();
     token = Optional.empty();
+    premises.clear();
+    checkedAt = now;
     try {
-      // Read before the rules: if they change in between, the guard is stale rather than wrong.
-      long rulesVersion = state.rulesVersion();
-      guard = new Guard.ByRules(rulesVersion);
+      if (operation.hasEffects()) {
+        // Read before the rules: if they change in between, the guard is stale rather than wrong.
+        rulesVersion = state.rulesVersion();
+        clusterVersion = state.clusterVersion();
+      }
       authenticate(callerOf(operation), state, now);
-      token.ifPresent(valid -> guard = new Guard.ByToken(rulesVersion, valid.digest(), now));
       operation.permissions().forEach(this::require);
     } catch (Fault fault) {
       // A public operation only wants the principal for the audit log.
@@ -116,7 +129,9 @@ final class Authorization {
   private void become(Identity client, State state) {
     identity = Optional.of(client);
     principal = client.principal();
-    acl = acls.get(client, state);
+    AclCache.Entry policies = acls.get(client, state);
+    acl = policies.acl();
+    premises.addAll(policies.premises());
   }
 
   boolean permits(Permission permission) {
@@ -167,9 +182,22 @@ final class Authorization {
     return identity;
   }
 
-  /** What the last successful check relied on. */
+  /** Adds to what the request's proposals are conditional on, until the next check. */
+  void relyOn(Premise premise) {
+    premises.add(premise);
+  }
+
+  /** What the request has relied on, as precisely as the cluster version can express it. */
   Guard guard() {
-    return guard;
+    if (clusterVersion.isAtLeast(ClusterVersion.V2)) {
+      return new Guard.ByPremises(
+          rulesVersion,
+          List.copyOf(premises),
+          token.map(valid -> new Guard.Bearer(valid.digest(), checkedAt)));
+    }
+    return token.isPresent()
+        ? new Guard.ByToken(rulesVersion, token.get().digest(), checkedAt)
+        : new Guard.ByRules(rulesVersion);
   }
 
   /** Why the last check failed, if it did. */

@@ -17,12 +17,12 @@ import io.pawl.domain.access.Principal;
 import io.pawl.domain.access.Token;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.mount.Mount;
 import io.pawl.ports.AuditRecord;
 import io.pawl.ports.ReplicatedLog;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -42,8 +42,8 @@ public final class Context {
 
   private Operation<?> operation;
 
-  /** Whether the mounts that the operation was selected for are those of a state. */
-  private Predicate<State> isRoutedFor = state -> true;
+  /** The mounts that the operation was selected for. */
+  private Optional<MountLookup> route = Optional.empty();
 
   Context(
       Environment environment,
@@ -63,9 +63,9 @@ public final class Context {
   }
 
   /** Continues the request with another operation. */
-  void select(Operation<?> selected, Predicate<State> routedFor) {
+  void select(Operation<?> selected, MountLookup mounts) {
     operation = selected;
-    isRoutedFor = routedFor;
+    route = Optional.of(mounts);
     audit.reset();
   }
 
@@ -115,18 +115,43 @@ public final class Context {
    * its intent. Fails if the principal is suspended.
    */
   public CompletableFuture<Void> loggedIn(Identity identity) {
-    authorization.logIn(identity, state());
-    return audit.start(operation);
+    authorization.logIn(identity, unguardedState());
+    return resume(audit.start(operation));
   }
 
-  /** This member's wall clock, in Unix milliseconds. */
+  /**
+   * This member's time, in Unix milliseconds. It can be trusted once the request is authorized,
+   * unless the operation works without a quorum.
+   */
   public long now() {
-    return environment.scheduler().millis();
+    return environment.clock().millis();
   }
 
-  /** What this member has applied. After a barrier, it includes every acknowledged write. */
+  /**
+   * What this member has applied. After a barrier, it includes every acknowledged write.
+   *
+   * <p>A proposal takes effect only if the policies, mounts, roles and login configurations that
+   * were looked up here since the last authorization are unchanged.
+   */
   public State state() {
+    State state = unguardedState();
+    return operation.hasEffects() ? state.observedBy(authorization::relyOn) : state;
+  }
+
+  /**
+   * Like {@link #state}, for lookups that the proposal does not depend on. A deletion checks here
+   * whether there is anything to delete, so that nobody can prevent it by rewriting its target.
+   */
+  public State unguardedState() {
     return new State(environment.state());
+  }
+
+  /**
+   * The request's mount, with its current settings. If it has been removed meanwhile, the request
+   * is routed again before it has any effect.
+   */
+  public Mount withSettings(Mount routed) {
+    return state().mounts().get(routed.path()).filter(it -> it.id() == routed.id()).orElse(routed);
   }
 
   /** Whether a refusal would be final. Otherwise, the pipeline passes a barrier and retries. */
@@ -218,20 +243,32 @@ public final class Context {
    * @throws Fault if it is denied
    */
   public void authorize() {
-    authorize(state());
+    authorize(unguardedState());
   }
 
   /** Authorizes the request against a state that this node does not serve. */
   public void authorize(State state) {
+    requireTrustedClock();
     requireRouted(state);
     authorization.check(operation, state, now());
     // The state keeps advancing, and the guard must not be newer than the mounts that it protects.
     requireRouted(state);
+    route.ifPresent(mounts -> mounts.premises().forEach(authorization::relyOn));
+  }
+
+  /** Monitoring must keep working, and a node without a log has nothing that expires. */
+  private void requireTrustedClock() {
+    if (!operation.is(Trait.LOCAL) && environment.log().isPresent()) {
+      Optional<Fault> problem = environment.clock().problem();
+      if (problem.isPresent()) {
+        throw problem.get();
+      }
+    }
   }
 
   private void requireRouted(State state) {
-    if (!isRoutedFor.test(state)) {
-      throw new Fault(Sentinel.MOUNT_CHANGED, "The mount was added, removed or changed.");
+    if (route.isPresent() && !route.get().isCurrentIn(state)) {
+      throw new Fault(Sentinel.MOUNT_CHANGED, "The mount was added, removed or upgraded.");
     }
   }
 
@@ -250,14 +287,17 @@ public final class Context {
    * alternative has its own id, because the cluster remembers refusals too.
    */
   public CompletableFuture<Result> propose(Command command, int alternative) {
-    RequestId id = requestId(attempts.idempotencyKey());
-    RequestId own = new RequestId(id.seenRevision(), id.high(), id.low() + alternative);
     // A revocation is exempt from the disk reserve, so a client must not be able to repeat one.
-    Optional<Result> settled =
-        operation.is(Trait.BARRIER_FIRST) && request.idempotencyKey().isPresent()
-            ? earlierResult(own)
-            : Optional.empty();
-    return settled.map(CompletableFuture::completedFuture).orElseGet(() -> propose(own, command));
+    return settledResult(alternative)
+        .map(CompletableFuture::completedFuture)
+        .orElseGet(() -> propose(idOfAlternative(alternative), command));
+  }
+
+  /** The result that the client's idempotency key already implies, whatever would be proposed. */
+  public Optional<Result> settledResult(int alternative) {
+    return operation.is(Trait.BARRIER_FIRST) && request.idempotencyKey().isPresent()
+        ? earlierResult(idOfAlternative(alternative))
+        : Optional.empty();
   }
 
   /** Proposes a command whose response cannot be replayed, ignoring the client's key. */
@@ -266,8 +306,8 @@ public final class Context {
   }
 
   /**
-   * Audits and commits a command that a read depends on, and waits until this member has applied
-   * it. Every attempt at the request may commit it again, so it must be idempotent.
+   * Audits and commits a command that the operation depends on, and waits until this member has
+   * applied it. Every attempt at the request may commit it again, so it must be idempotent.
    */
   public CompletableFuture<Result.Done> commitPrerequisite(Command command) {
     checkState(operation.is(Trait.MAY_WRITE), "%s may not propose.", operation.name());
@@ -282,7 +322,12 @@ public final class Context {
 
   /** The result of an earlier attempt at this request. Only meaningful after a barrier. */
   public Optional<Result> earlierResult() {
-    return earlierResult(requestId(attempts.idempotencyKey()));
+    return earlierResult(idOfAlternative(0));
+  }
+
+  private RequestId idOfAlternative(int alternative) {
+    RequestId id = requestId(attempts.idempotencyKey());
+    return new RequestId(id.seenRevision(), id.high(), id.low() + alternative);
   }
 
   private Optional<Result> earlierResult(RequestId id) {
@@ -325,11 +370,11 @@ public final class Context {
   }
 
   CompletableFuture<Void> auditIntent() {
-    return operation.is(Trait.LOGIN) ? completedFuture(null) : audit.start(operation);
+    return operation.is(Trait.LOGIN) ? completedFuture(null) : resume(audit.start(operation));
   }
 
   CompletableFuture<Void> audit(String outcome) {
-    return audit.append(operation, outcome);
+    return resume(audit.append(operation, outcome));
   }
 
   Authorization authorization() {

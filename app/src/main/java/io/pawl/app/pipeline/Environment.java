@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
  *
  * @param log empty while this node belongs to no cluster
  * @param state what this member has applied
+ * @param clock the time for everything that expires or is stored.
  */
 public record Environment(
     Optional<ReplicatedLog> log,
@@ -27,12 +28,20 @@ public record Environment(
     AuditLog auditLog,
     Metrics metrics,
     Scheduler scheduler,
+    TrustedClock clock,
     Entropy entropy) {
 
   /** The same environment on a member of a cluster. */
   public Environment with(ReplicatedLog memberLog, OrderedBytes memberState) {
     return new Environment(
-        Optional.of(memberLog), memberState, authenticator, auditLog, metrics, scheduler, entropy);
+        Optional.of(memberLog),
+        memberState,
+        authenticator,
+        auditLog,
+        metrics,
+        scheduler,
+        clock,
+        entropy);
   }
 
   /**
@@ -40,7 +49,7 @@ public record Environment(
    * that runs an older release could not decode it.
    */
   public CompletableFuture<Result> propose(Proposal proposal) {
-    return StateMachine.gate(new State(state), proposal.command())
+    return StateMachine.gate(new State(state), proposal)
         .map(CompletableFuture::completedFuture)
         .orElseGet(() -> log.orElseThrow().propose(proposal));
   }

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.pipeline;
 
+import io.pawl.domain.Premise;
 import io.pawl.domain.State;
 import io.pawl.domain.mount.Mount;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The only state that a route can see. The member may lag, so the pipeline repeats each lookup
@@ -13,24 +15,39 @@ import java.util.Optional;
  */
 public final class MountLookup {
   private final State state;
-  private final long rulesVersion;
   private final Map<String, Optional<Mount>> results = new HashMap<>();
+
+  /** As of the first lookup. Probes make none, and so work while the state cannot be read. */
+  private long rulesVersion;
 
   MountLookup(State state) {
     this.state = state;
-    this.rulesVersion = state.rulesVersion();
   }
 
-  /** The mount that serves a path, such as {@code secret/data/db}. */
+  /**
+   * The mount that serves a path, such as {@code secret/data/db}, without its settings. Only the
+   * operations that {@linkplain Context#withSettings ask for those} are affected when they change.
+   */
   public Optional<Mount> covering(String path) {
-    return results.computeIfAbsent(path, state.mounts()::covering);
+    if (results.isEmpty()) {
+      rulesVersion = state.rulesVersion();
+    }
+    return results.computeIfAbsent(path, unused -> find(path, state));
+  }
+
+  private static Optional<Mount> find(String path, State state) {
+    return state.mounts().covering(path).map(mount -> mount.with(Mount.Settings.UNSET));
+  }
+
+  /** A path without a mount needs no premise: only those that can never have one accept writes. */
+  Stream<Premise> premises() {
+    return results.values().stream().flatMap(Optional::stream).map(Premise.Mounted::of);
   }
 
   boolean isCurrentIn(State current) {
     return results.isEmpty()
         || current.rulesVersion() == rulesVersion
         || results.entrySet().stream()
-            .allMatch(
-                result -> current.mounts().covering(result.getKey()).equals(result.getValue()));
+            .allMatch(result -> find(result.getKey(), current).equals(result.getValue()));
   }
 }

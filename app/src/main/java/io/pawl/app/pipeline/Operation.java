@@ -147,7 +147,7 @@ public final class Operation<T> {
     return with(Trait.BARRIER_FIRST);
   }
 
-  /** Marks a read that may {@linkplain Context#commitPrerequisite commit a prerequisite}. */
+  /** Marks an operation that may {@linkplain Context#commitPrerequisite commit a prerequisite}. */
   public Operation<T> mayWrite() {
     return with(Trait.MAY_WRITE);
   }

@@ -55,17 +55,18 @@ public final class Pipeline {
 
   private final Environment environment;
   private final Queues queues = new Queues();
-  private final AclCache acls = new AclCache();
+  private final AclCache acls;
 
   public Pipeline(Environment environment) {
     this.environment = environment;
+    this.acls = new AclCache(environment.entropy());
   }
 
   /** Returns whom to charge for a request, before its body has been read. */
   public Account accountOf(Caller caller) {
     return environment
         .authenticator()
-        .accountOf(caller, new State(environment.state()), environment.scheduler().millis());
+        .accountOf(caller, new State(environment.state()), environment.clock().millis());
   }
 
   /**
@@ -104,9 +105,9 @@ public final class Pipeline {
 
   /** Audits and counts a request that the server rejected before it could be authorized. */
   public void rejected(String address, Sentinel reason) {
-    Instant now = Instant.ofEpochMilli(environment.scheduler().millis());
+    Instant now = RequestAudit.now(environment);
     AuditRecord record = AuditRecord.of(now, "", address, "refused", reason.name());
-    var unused = environment.auditLog().appendRejection(record, Runnable::run);
+    var unused = environment.auditLog().appendRejection(record);
     environment.metrics().record(record.operation(), reason.name(), 0);
   }
 
@@ -123,9 +124,9 @@ public final class Pipeline {
   /** Starts over if a mount that the parser relied on turns out to have changed. */
   private <T> CompletableFuture<T> execute(
       Context context, Function<MountLookup, Operation<T>> parser) {
-    MountLookup mounts = new MountLookup(context.state());
+    MountLookup mounts = new MountLookup(context.unguardedState());
     Operation<T> operation = parse(parser, mounts);
-    context.select(operation, mounts::isCurrentIn);
+    context.select(operation, mounts);
     return attempt(context, operation, operation.is(Trait.BARRIER_FIRST))
         .exceptionallyCompose(
             thrown ->
@@ -197,7 +198,12 @@ public final class Pipeline {
           context.attempts().mayHaveTakenEffect()
               ? retryLater(context, operation)
               : failedFuture(fault);
-      case MOUNT_CHANGED, AUDIT_FAILED, INTERNAL_ERROR, NOT_INITIALIZED, STORE_CORRUPTED ->
+      case MOUNT_CHANGED,
+          AUDIT_FAILED,
+          CLOCK_UNTRUSTED,
+          INTERNAL_ERROR,
+          NOT_INITIALIZED,
+          STORE_CORRUPTED ->
           failedFuture(fault);
       default ->
           context.attempts().isConfirmed()

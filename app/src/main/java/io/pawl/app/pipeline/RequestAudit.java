@@ -3,6 +3,7 @@ package io.pawl.app.pipeline;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.pawl.app.logging.AuditMarkers;
 import io.pawl.app.pipeline.Operation.Trait;
 import io.pawl.domain.access.Token;
 import io.pawl.ports.AuditRecord;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.Marker;
 
 /** Writes the audit records of one request. */
 final class RequestAudit {
@@ -27,6 +29,11 @@ final class RequestAudit {
     this.environment = environment;
     this.request = request;
     this.authorization = authorization;
+  }
+
+  /** The unchecked wall clock, so that records match the machine's other logs. */
+  static Instant now(Environment environment) {
+    return Instant.ofEpochMilli(environment.scheduler().millis());
   }
 
   /** Notes that the request continues with another operation, which is not authorized yet. */
@@ -53,7 +60,7 @@ final class RequestAudit {
     }
     AuditRecord record =
         new AuditRecord(
-            Instant.ofEpochMilli(environment.scheduler().millis()),
+            now(environment),
             authorization.principal().name(),
             authorization.token().map(Token::accessor),
             request.caller().address(),
@@ -64,15 +71,23 @@ final class RequestAudit {
             version,
             Optional.empty());
     if (!hasStarted || operation.is(Trait.REFUSES)) {
-      return environment.auditLog().appendRejection(record, request.executor());
+      return environment.auditLog().appendRejection(record);
     }
-    CompletableFuture<Void> written = environment.auditLog().append(record, request.executor());
+    CompletableFuture<Void> written = environment.auditLog().append(record);
     return operation.is(Trait.OUTLASTS_AUDIT_LOG)
         ? written.exceptionally(
             failure -> {
-              LOG.warn("The audit log cannot be written, so its record follows: {}", record);
+              LOG.warn(
+                  marker(), "The audit log cannot be written, so its record follows: {}", record);
               return null;
             })
         : written;
+  }
+
+  private Marker marker() {
+    return switch (authorization.principal().kind()) {
+      case OPERATOR, MEMBER, UNRESTRICTED -> AuditMarkers.OPERATOR;
+      case CLIENT, ANONYMOUS -> AuditMarkers.CLIENT;
+    };
   }
 }

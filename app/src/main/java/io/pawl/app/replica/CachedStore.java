@@ -7,7 +7,10 @@ import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import io.pawl.domain.State;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.Entropy;
 import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.support.KeyedHash;
+import io.pawl.ports.support.KeyedHash.Hashed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,16 +28,21 @@ import java.util.function.BiPredicate;
 public final class CachedStore implements WriterRegistryStore {
   private static final long MAX_BYTES = 16 << 20;
   private static final int MAX_ROW_BYTES = 64 << 10;
-  private static final int ENTRY_OVERHEAD = 160;
+  private static final int ENTRY_OVERHEAD = 184;
 
   private final WriterRegistryStore store;
   private final StampedLock commits = new StampedLock();
 
-  private final Cache<Bytes, Optional<Bytes>> rows =
-      CacheBuilder.newBuilder().maximumWeight(MAX_BYTES).weigher(CachedStore::weight).build();
+  private final KeyedHash<Bytes> hash;
+  private final Cache<Hashed<Bytes>, Optional<Bytes>> rows =
+      CacheBuilder.newBuilder()
+          .maximumWeight(MAX_BYTES)
+          .weigher((Hashed<Bytes> hashed, Optional<Bytes> row) -> weight(hashed.key(), row))
+          .build();
 
-  public CachedStore(WriterRegistryStore store) {
+  public CachedStore(WriterRegistryStore store, Entropy entropy) {
     this.store = store;
+    this.hash = new KeyedHash<>(entropy, (key, sink) -> sink.putBytes(key.toArray()));
   }
 
   @Override
@@ -42,7 +50,7 @@ public final class CachedStore implements WriterRegistryStore {
     if (State.isReadOnce(key)) {
       return store.get(key);
     }
-    Optional<Bytes> cached = rows.getIfPresent(key);
+    Optional<Bytes> cached = rows.getIfPresent(hash.of(key));
     if (cached != null) {
       return cached;
     }
@@ -66,7 +74,7 @@ public final class CachedStore implements WriterRegistryStore {
     try {
       List<Bytes> evicted = new ArrayList<>();
       for (Bytes key : changes.keySet()) {
-        if (rows.asMap().remove(key) != null) {
+        if (rows.asMap().remove(hash.of(key)) != null) {
           evicted.add(key);
         }
       }
@@ -79,7 +87,7 @@ public final class CachedStore implements WriterRegistryStore {
 
   private void cache(Bytes key, Optional<Bytes> row) {
     if (weight(key, row) <= MAX_ROW_BYTES) {
-      rows.put(key, row);
+      rows.put(hash.of(key), row);
     }
   }
 

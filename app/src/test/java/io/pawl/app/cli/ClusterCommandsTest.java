@@ -9,6 +9,7 @@ import io.pawl.app.client.PawlClient;
 import io.pawl.app.client.ValueApi;
 import io.pawl.app.demo.LocalCluster;
 import io.pawl.app.serve.TestHttpClient;
+import io.pawl.ports.testing.Deadline;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -51,7 +52,8 @@ final class ClusterCommandsTest {
   }
 
   private static String[] onCluster(String... command) {
-    return Stream.concat(Stream.of(command), Stream.of("--addr", cluster.addresses()))
+    return Stream.concat(
+            Stream.of(command), Stream.of("--addr", cluster.addresses(), Output.UNTIL_DEADLINE))
         .toArray(String[]::new);
   }
 
@@ -314,7 +316,7 @@ These rules also match, but do not count:
         .contains("KEY_ACTIVE", "`pawl rotate --purpose storage`");
 
     assertThat(pawl("rotate", "--purpose", "storage").out()).startsWith("rotated: new key ");
-    TestHttpClient.await(
+    Deadline.await(
         () -> pawl("keys").out(), () -> pawl("keys").out().contains("left to re-encrypt: 0\n"));
     assertThat(pawl("keys", "retire", old).out()).startsWith("retired: key " + old);
     assertThat(pawl("keys").out()).doesNotContain(old);
@@ -342,8 +344,7 @@ These rules also match, but do not count:
       two.start();
       two.stop("n3");
       String[] members = {"members", "--addr", two.addresses()};
-      TestHttpClient.await(
-          () -> "the cluster loses its quorum", () -> Output.of(members).code() == 10);
+      Deadline.await(() -> "the cluster loses its quorum", () -> Output.of(members).code() == 10);
       assertThat(Output.of(members).out()).contains("n3: Unreachable.");
     }
   }

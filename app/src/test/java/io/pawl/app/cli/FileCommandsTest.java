@@ -19,6 +19,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -67,7 +68,10 @@ final class FileCommandsTest {
   }
 
   private static Output pawl(String... command) {
-    return Output.of(ObjectArrays.concat(command, "--addr=" + node.http().url()));
+    return Output.of(
+        Stream.concat(
+                Stream.of(command), Stream.of("--addr", node.http().url(), Output.UNTIL_DEADLINE))
+            .toArray(String[]::new));
   }
 
   private Output decrypt(String... options) {

@@ -39,7 +39,7 @@ final class KekCommandTest {
       node.kek = TestNode.newKek(directory.resolve("next"));
       node.start();
 
-      String[] replace = {"kek", "replace", "--addr", node.http().url(), "--timeout", "60"};
+      String[] replace = {"kek", "replace", "--addr", node.http().url(), Output.UNTIL_DEADLINE};
       assertThat(Output.of(replace).out())
           .startsWith("rewrapped: 2 keys, revision ")
           .contains("The old KEK is no longer needed by n1.");

@@ -48,7 +48,7 @@ final class OfflineCommandsTest {
   @BeforeAll
   static void populateDataDirectory() throws IOException {
     try (TestNode node = new TestNode(home).start();
-        PawlClient pawl = PawlClient.connect(node.http().url())) {
+        PawlClient pawl = node.http().pawlClient()) {
       data = node.data;
       kek = node.kek;
       cluster = node.clusterId();
@@ -114,6 +114,7 @@ final class OfflineCommandsTest {
         .containsExactly(
             "!applied",
             "!change",
+            "!cluster-version",
             "!count",
             "!encryption",
             "!envelope",

@@ -42,7 +42,7 @@ final class OfflineTransitTest {
   static void createKey() throws IOException {
     backup = home.resolve("backup");
     try (TestNode node = new TestNode(home);
-        PawlClient pawl = PawlClient.connect(node.http().url())) {
+        PawlClient pawl = node.http().pawlClient()) {
       node.engine = "mvstore";
       kek = node.start().kek;
       node.http().send("POST", "/v1/sys/mounts/transit", "{\"type\":\"transit\"}");

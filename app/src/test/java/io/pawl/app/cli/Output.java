@@ -2,12 +2,16 @@
 package io.pawl.app.cli;
 
 import io.pawl.app.cli.command.Console;
+import io.pawl.ports.testing.Deadline;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 
 /** The exit code and output of a command that was run in-process. */
 public record Output(int code, String out, String err) {
+
+  /** Replaces the default timeout of a command, which a busy machine can exceed. */
+  public static final String UNTIL_DEADLINE = "--timeout=" + Deadline.TIMEOUT.toSeconds();
 
   public static Output of(String... command) {
     return withInput("", command);

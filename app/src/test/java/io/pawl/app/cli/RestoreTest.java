@@ -34,7 +34,7 @@ final class RestoreTest {
   static void takeBackup() throws IOException {
     backup = home.resolve("backup");
     try (TestNode original = new TestNode(home);
-        PawlClient pawl = PawlClient.connect(original.http().url())) {
+        PawlClient pawl = original.http().pawlClient()) {
       original.engine = "mvstore";
       kek = original.start().kek;
       pawl.put("app/db", "s3cret").orThrow();

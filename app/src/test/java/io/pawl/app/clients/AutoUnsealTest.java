@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.cli.Shell;
 import io.pawl.app.serve.TestHttpClient;
+import io.pawl.ports.testing.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -93,7 +94,7 @@ final class AutoUnsealTest {
   }
 
   private static void awaitOutput(Shell.Job job, String phrase) {
-    TestHttpClient.await(
+    Deadline.await(
         () -> "Vault prints '%s': %s".formatted(phrase, job.output()),
         () -> job.output().contains(phrase));
   }

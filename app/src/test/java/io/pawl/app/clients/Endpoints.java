@@ -5,6 +5,7 @@ import io.pawl.app.json.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The requests of {@link PolicyDifferentialTest}, grouped by the path that policies refer to. */
@@ -12,6 +13,7 @@ final class Endpoints {
   /** Besides ordinary names, one with characters that are wildcards elsewhere in a pattern. */
   private static final List<String> NAMES = List.of("a", "a/b", "a/b/c", "ab/+c/d*e");
 
+  private static final String MOUNT_LOOKUP = "sys/internal/ui/mounts/";
   private static final Map<String, ?> SECRET = Map.of("data", Map.of("key", "value"));
   private static final Map<String, ?> KV1 = Map.of("type", "kv");
   private static final Map<String, ?> KV2 = Map.of("type", "kv-v2");
@@ -39,6 +41,17 @@ final class Endpoints {
    * @param reset run as root, these establish the state that each of the requests starts from
    */
   record Endpoint(String path, List<Request> reset, List<Request> requests) {
+    boolean isMountLookup() {
+      return requests.get(0).path().startsWith(MOUNT_LOOKUP);
+    }
+
+    /** What the requests are authorized as a listing of, without its trailing slash. */
+    Optional<String> directory() {
+      return requests.get(0).method().equals("LIST") || isMountLookup()
+          ? Optional.of(path.substring(0, path.lastIndexOf('/')))
+          : Optional.empty();
+    }
+
     @Override
     public String toString() {
       return path + " after " + reset;
@@ -110,7 +123,7 @@ final class Endpoints {
     Stream.of("sys/mounts", "sys/auth", "sys/mounts/kv2", "sys/auth/roles")
         .forEach(path -> all.add(stateless(get(path))));
     for (String path : List.of("kv2/a", "team/kv1/a")) {
-      all.add(new Endpoint(path, List.of(), List.of(get("sys/internal/ui/mounts/" + path))));
+      all.add(new Endpoint(path, List.of(), List.of(get(MOUNT_LOOKUP + path))));
     }
     return all;
   }

@@ -11,6 +11,7 @@ import io.pawl.app.infra.TestIssuer;
 import io.pawl.app.infra.TestProvider;
 import io.pawl.app.serve.TestHttpClient;
 import io.pawl.app.serve.TestNode;
+import io.pawl.ports.testing.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -164,7 +165,7 @@ final class GuidesTest {
     Shell.Job vault =
         shell().start("vault server -dev -dev-root-token-id=root -dev-listen-address=" + address);
     servers.register(vault::close);
-    TestHttpClient.await(vault::output, () -> vault.output().contains("Root Token:"));
+    Deadline.await(vault::output, () -> vault.output().contains("Root Token:"));
     environment.putAll(Map.of("VAULT_ADDR", "http://" + address, "VAULT_TOKEN", "root"));
   }
 

@@ -11,6 +11,7 @@ import io.pawl.app.serve.TestHttpClient;
 import io.pawl.app.tls.Credentials;
 import io.pawl.app.tls.TestCa;
 import io.pawl.app.tls.TlsFiles;
+import io.pawl.ports.testing.Deadline;
 import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -57,7 +58,7 @@ final class Kubernetes implements AutoCloseable {
                     tls.key(),
                     ADMIN_TOKEN));
     try {
-      TestHttpClient.await(processes::output, this::isReady);
+      Deadline.await(processes::output, this::isReady);
     } catch (AssertionError e) {
       processes.close();
       throw e;

@@ -6,9 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.clients.Endpoints.Endpoint;
 import io.pawl.app.clients.Endpoints.Request;
+import io.pawl.app.http.vault.PolicyParser;
 import io.pawl.app.json.Json;
 import io.pawl.app.serve.TestHttpClient;
 import io.pawl.app.tls.Credentials;
+import io.pawl.domain.access.Capability;
+import io.pawl.domain.access.PolicyName;
+import io.pawl.domain.access.Rule;
+import io.pawl.ports.testing.Deadline;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpResponse;
@@ -18,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -39,10 +45,17 @@ final class PolicyDifferentialTest {
   private static Client vault;
 
   /** The policies of one token, and the requests that it sends. */
-  record Scenario(List<String> policies, boolean hasDefaultPolicy, Endpoint endpoint) {}
+  record Scenario(List<String> policies, boolean hasDefaultPolicy, Endpoint endpoint) {
+    Stream<Rule> rules() {
+      return policies.stream()
+          .flatMap(source -> PolicyParser.parse(PolicyName.DEFAULT, source).rules().stream());
+    }
+  }
 
   /** A response's status, and what a token that it issued can do. */
-  private record Outcome(int status, Optional<Grant> token) {}
+  private record Outcome(int status, Optional<Grant> token) {
+    static final Outcome DENIED = new Outcome(403, Optional.empty());
+  }
 
   private record Grant(List<String> policies, boolean orphan) {}
 
@@ -58,7 +71,7 @@ final class PolicyDifferentialTest {
     Endpoints.MOUNTS.forEach(pawl::asRoot);
     Endpoints.MOUNTS.forEach(vault::asRoot);
     // Vault mounts version 2 of KV asynchronously.
-    TestHttpClient.await(() -> "Vault's KV mount is ready", () -> vault.serves("kv2/config"));
+    Deadline.await(() -> "Vault's KV mount is ready", () -> vault.serves("kv2/config"));
   }
 
   @AfterContainer
@@ -70,7 +83,15 @@ final class PolicyDifferentialTest {
   void both_servers_give_every_request_the_same_status(@ForAll("scenarios") Scenario scenario) {
     Map<Request, Outcome> expected = vault.run(scenario);
 
-    assertThat(pawl.run(scenario)).containsExactlyEntriesOf(expected);
+    Map<Request, Outcome> actual = pawl.run(scenario);
+
+    if (deniesDirectoryByWildcard(scenario) || coversMountWithoutGrant(scenario)) {
+      actual.forEach(
+          (request, outcome) ->
+              assertThat(outcome).as("%s", request).isIn(expected.get(request), Outcome.DENIED));
+    } else {
+      assertThat(actual).containsExactlyEntriesOf(expected);
+    }
 
     expected
         .values()
@@ -80,6 +101,45 @@ final class PolicyDifferentialTest {
           coverage.check("allowed").percentage(share -> share > 20);
           coverage.check("denied").percentage(share -> share > 20);
         });
+  }
+
+  /**
+   * Whether a rule such as {@code a/b/*} denies a directory that is listed, or whose mount is
+   * looked up. Vault 2.0.1 lets {@code a/*} override that rule (CVE-2026-12624), so Pawl may be
+   * stricter.
+   */
+  private static boolean deniesDirectoryByWildcard(Scenario scenario) {
+    return scenario.endpoint().directory().stream()
+        .anyMatch(
+            directory ->
+                scenario
+                    .rules()
+                    .filter(PolicyDifferentialTest::denies)
+                    .map(Rule::pattern)
+                    .anyMatch(
+                        it ->
+                            !it.isExact()
+                                && it.matches(directory + "/")
+                                && !it.matches(directory)));
+  }
+
+  /**
+   * Whether a prefix such as {@code kv*} covers a mount that is looked up, and grants nothing.
+   * Vault 2.0.1 may reveal the mount to such a token, and Pawl does not.
+   */
+  private static boolean coversMountWithoutGrant(Scenario scenario) {
+    return scenario.endpoint().isMountLookup()
+        && scenario
+            .rules()
+            .filter(rule -> denies(rule) || rule.capabilities().isEmpty())
+            .map(Rule::pattern)
+            .filter(pattern -> !pattern.isExact() && !pattern.text().contains("+"))
+            .anyMatch(
+                prefix -> prefix.matches(scenario.endpoint().directory().orElseThrow() + "/"));
+  }
+
+  private static boolean denies(Rule rule) {
+    return rule.capabilities().contains(Capability.DENY);
   }
 
   @Provide

@@ -8,6 +8,7 @@ import io.pawl.app.json.Json;
 import io.pawl.app.serve.TestCluster;
 import io.pawl.app.serve.TestHttpClient;
 import io.pawl.app.tls.TestCa;
+import io.pawl.ports.testing.Deadline;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -73,7 +74,7 @@ final class Servers implements AutoCloseable {
                 "vault server -dev -dev-tls -dev-tls-cert-dir=. -dev-no-store-token"
                     + " -dev-root-token-id=%s -dev-listen-address=%s"
                         .formatted(vault.token(), address));
-    TestHttpClient.await(
+    Deadline.await(
         () -> "Vault is up: " + vaultProcess.output(),
         () -> vaultProcess.output().contains("Root Token:"));
   }

@@ -17,6 +17,7 @@ import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.ports.Kek;
 import io.pawl.ports.contract.KekContract;
+import io.pawl.ports.testing.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -118,7 +119,7 @@ final class VaultKekTest implements KekContract {
     String backup = home.resolve("backup").toString();
     try (Shell.Job node = shell.start(serve)) {
       awaitOutput(node, "is listening");
-      assertThat(Output.of("init", "--addr", http.url(), "--timeout", "60").code()).isZero();
+      assertThat(Output.of("init", "--addr", http.url(), Output.UNTIL_DEADLINE).code()).isZero();
       http.awaitReady();
 
       vault.signal("STOP");
@@ -180,12 +181,12 @@ final class VaultKekTest implements KekContract {
   }
 
   private static void awaitOutput(Shell.Job node, String text) {
-    TestHttpClient.await(node::output, () -> node.output().contains(text));
+    Deadline.await(node::output, () -> node.output().contains(text));
   }
 
   private static void terminate(Shell.Job node) {
     node.process().destroy();
-    TestHttpClient.await(node::output, () -> !node.process().isAlive());
+    Deadline.await(node::output, () -> !node.process().isAlive());
     assertThat(node.process().exitValue()).as(node::output).isEqualTo(128 + 15);
   }
 

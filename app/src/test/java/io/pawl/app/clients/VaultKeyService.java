@@ -9,6 +9,7 @@ import io.pawl.app.serve.PawlKeyService;
 import io.pawl.app.serve.TestHttpClient;
 import io.pawl.app.tls.TestCa;
 import io.pawl.app.tls.TlsFiles;
+import io.pawl.ports.testing.Deadline;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -62,7 +63,7 @@ final class VaultKeyService implements AutoCloseable {
 
   private static Shell.Job launch(Path home) {
     Shell.Job job = new Shell(home, Map.of()).start("exec vault server -config=vault.hcl");
-    TestHttpClient.await(job::output, () -> job.output().contains("Vault server started"));
+    Deadline.await(job::output, () -> job.output().contains("Vault server started"));
     return job;
   }
 

@@ -98,8 +98,12 @@ public record Guide(List<Step> steps) {
             .map(step -> step.commands() + "echo; echo '" + END_OF_STEP + "'\n")
             .collect(joining("", PROLOGUE, more));
 
-    List<String> outputs = Splitter.on(END_OF_STEP).splitToList(shell.run(script));
-    Files.delete(docs); // JUnit warns about links that lead out of a temporary directory.
+    List<String> outputs;
+    try {
+      outputs = Splitter.on(END_OF_STEP).splitToList(shell.run(script));
+    } finally {
+      Files.delete(docs); // JUnit warns about links that lead out of a temporary directory.
+    }
 
     assertThat(outputs).hasSize(steps.size() + 1);
     for (int i = 0; i < steps.size(); i++) {

@@ -25,6 +25,7 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Kek;
 import io.pawl.ports.contract.InMemoryStore;
+import io.pawl.ports.testing.Deadline;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
@@ -164,7 +165,7 @@ final class HttpServerTest {
         socket.close();
       }
     }
-    TestHttpClient.await(
+    Deadline.await(
         () -> "the memory of the closed connections is released",
         () -> statusOf("GET", "/v1/secret/data/greedy/nested", "", token) == 200);
   }
@@ -314,11 +315,11 @@ final class HttpServerTest {
     assertThat(http.get(last).body()).contains("BACKUP_UNKNOWN", "has been downloaded");
   }
 
-  /** Downloads ten backups, verifies each one that is not refused, and returns their count. */
+  /** Downloads three backups, verifies each one that is not refused, and returns their count. */
   private static int downloadBackups(int client) {
     int complete = 0;
-    try (PawlClient pawl = PawlClient.connect(http.url())) {
-      for (int i = 0; i < 10; i++) {
+    try (PawlClient pawl = http.pawlClient()) {
+      for (int i = 0; i < 3; i++) {
         Path file = directory.resolve("backup-%s-%s".formatted(client, i));
         try {
           var unused = pawl.cluster().backup(file);

@@ -24,6 +24,7 @@ import io.pawl.app.service.background.Job;
 import io.pawl.app.service.background.LeaderLoop;
 import io.pawl.app.service.cluster.BackupService;
 import io.pawl.app.service.cluster.InitService;
+import io.pawl.domain.ClusterVersion;
 import io.pawl.domain.Command;
 import io.pawl.domain.LogPosition;
 import io.pawl.domain.Proposal;
@@ -49,6 +50,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -69,6 +71,7 @@ public final class InMemoryApi {
   private final List<Node> nodes = new ArrayList<>();
   private final InMemoryCluster cluster = new InMemoryCluster(time, new Random(1), MEMBERS);
   private int requests;
+  private Optional<Runnable> rival = Optional.empty();
 
   private record Node(
       InMemoryLog log,
@@ -162,9 +165,17 @@ public final class InMemoryApi {
   }
 
   public InMemoryApi() {
+    this(ClusterVersion.SUPPORTED);
+  }
+
+  public InMemoryApi(ClusterVersion version) {
     MEMBERS.forEach(member -> nodes.add(start(member)));
     time.runUntil(() -> nodes.get(0).log().leader().isPresent());
-    time.await(nodes.get(0).member().bootstrap()).orThrow();
+    Command.Bootstrap keys = nodes.get(0).member().firstKeys();
+    commit(
+        List.of(
+            new Command.Bootstrap(
+                keys.createdAt(), keys.storage(), keys.raft(), keys.cohort(), version)));
   }
 
   private Node start(Member self) {
@@ -172,7 +183,7 @@ public final class InMemoryApi {
     StoreApplier applier = InMemoryMember.applier(store);
     InMemoryLog log = cluster.start(self, applier);
     Entropy entropy = new SystemEntropy();
-    InMemoryMember member = new InMemoryMember(self, log, applier, time, entropy);
+    InMemoryMember member = new InMemoryMember(self, withRival(log), applier, time, entropy);
     Services services =
         member.services(FuzzedMember.withoutDisk(BackupService.Spool.class), providers, providers);
     InitService init = new InitService(FuzzedMember.withoutDisk(InitService.Initializer.class));
@@ -183,6 +194,33 @@ public final class InMemoryApi {
             new OriginCheck(Optional.empty()),
             response -> {});
     return new Node(log, store, applier, member, router, loops(member.jobs, member.environment));
+  }
+
+  private ReplicatedLog withRival(ReplicatedLog log) {
+    return Reflection.newProxy(
+        ReplicatedLog.class,
+        (proxy, method, arguments) -> {
+          if (method.getName().equals("propose") || method.getName().equals("readBarrier")) {
+            Optional<Runnable> running = rival;
+            rival = Optional.empty();
+            running.ifPresent(Runnable::run);
+            rival = running;
+          }
+          return method.invoke(log, arguments);
+        });
+  }
+
+  /**
+   * Sends a request that loses every race: the rival's requests complete just before each of its
+   * proposals and read barriers.
+   */
+  public Reply against(Runnable rivalRequests, Supplier<Reply> request) {
+    rival = Optional.of(rivalRequests);
+    try {
+      return request.get();
+    } finally {
+      rival = Optional.empty();
+    }
   }
 
   private static List<LeaderLoop> loops(List<Job> jobs, Environment environment) {

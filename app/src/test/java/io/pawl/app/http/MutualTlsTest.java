@@ -33,6 +33,7 @@ import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,8 +58,7 @@ final class MutualTlsTest {
             nodeTls.withAuthorities(clientCa.file()), memberCa.file(), Set.of("ops"), false);
     node.start();
     TestHttpClient operator = clientFor("ops");
-    try (PawlClient admin =
-        PawlClient.connect(ClientSettings.of(operator.url(), files("ops").context()))) {
+    try (PawlClient admin = operator.pawlClient()) {
       admin.access().allow("billing", Level.WRITE, "billing/");
       admin.access().allow("jürgen", Level.WRITE, "jürgen/");
     }
@@ -215,6 +215,7 @@ final class MutualTlsTest {
   }
 
   @Test
+  @Tag("faults")
   void an_open_connection_does_not_outlive_its_certificate() throws IOException {
     TlsFiles expiring =
         clientCa.issue("billing", Duration.ofSeconds(6)).withAuthorities(memberCa.file());

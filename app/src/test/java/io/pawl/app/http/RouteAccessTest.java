@@ -29,6 +29,7 @@ import io.pawl.domain.mount.Level;
 import io.pawl.domain.mount.Mount;
 import io.pawl.ports.AuditRecord;
 import io.pawl.ports.Member;
+import io.pawl.ports.testing.Deadline;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.net.http.HttpResponse;
@@ -182,7 +183,7 @@ final class RouteAccessTest {
                       // denial.
                       checkDenials(expected);
                       checkAll(expected, true);
-                      TestHttpClient.await(
+                      Deadline.await(
                           () -> "re-encryption ends", () -> operator.keys().leftToReencrypt() == 0);
                     }));
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.json.Json;
 import io.pawl.ports.AuditRecord;
+import io.pawl.ports.testing.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,8 +37,7 @@ final class FileAuditLogTest {
   }
 
   private static void reject(FileAuditLog log, String principal, String address) {
-    log.appendRejection(request(principal, address, "GET /" + "é".repeat(500)), Runnable::run)
-        .join();
+    log.appendRejection(request(principal, address, "GET /" + "é".repeat(500))).join();
   }
 
   private static void endInterval(FileAuditLog log, int number) {
@@ -62,9 +62,9 @@ final class FileAuditLogTest {
       }
       assertThat(file).isEmptyFile();
       endInterval(log, 1);
-
-      assertThat(records(file)).hasSize(Rejections.MAX_SUMMARIES_BY_ADDRESS + 1);
+      Deadline.await(() -> file.toFile().length() > 0);
     }
+    assertThat(records(file)).hasSize(Rejections.MAX_SUMMARIES_BY_ADDRESS + 1);
     assertThat(requestsIn(file)).isEqualTo(REQUESTS);
   }
 
@@ -78,7 +78,7 @@ final class FileAuditLogTest {
       assertThat(Files.size(file)).isBetween(1L, (long) Rejections.ALLOWANCE_BYTES);
 
       reject(log, "bob", "10.0.0.2");
-      log.append(request("eve", "10.0.0.3", "GET /"), Runnable::run).join();
+      log.append(request("eve", "10.0.0.3", "GET /")).join();
       endInterval(log, 1);
       reject(log, "eve", "10.0.0.4");
     }
@@ -96,16 +96,31 @@ final class FileAuditLogTest {
     try (FileAuditLog log = new FileAuditLog(file)) {
       reject(log, "", "10.0.0.1");
       endInterval(log, 1);
-      assertThat(log.problem()).isPresent();
+      Deadline.await(() -> log.problem().isPresent());
 
       Files.delete(file);
-      log.maintain(System.nanoTime());
-      assertThat(log.problem()).isEmpty();
+      Deadline.await(
+          () -> {
+            log.maintain(System.nanoTime());
+            return log.problem().isEmpty();
+          });
     }
 
     assertThat(records(file))
         .map(AuditRecord::operation)
         .containsExactly("audit.resume", "audit.summary");
+  }
+
+  @Test
+  void a_torn_line_is_ended_by_the_next_record_so_that_opening_needs_no_space() throws IOException {
+    Path file = Files.writeString(directory.resolve("audit.log"), "torn");
+    try (FileAuditLog log = new FileAuditLog(file)) {
+      assertThat(Files.readString(file)).isEqualTo("torn");
+
+      log.append(request("eve", "10.0.0.1", "GET /")).join();
+      log.append(request("eve", "10.0.0.1", "GET /")).join();
+    }
+    assertThat(Files.readAllLines(file)).hasSize(3).startsWith("torn");
   }
 
   @Test

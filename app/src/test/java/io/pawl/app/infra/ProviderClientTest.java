@@ -5,9 +5,9 @@ import static io.pawl.app.infra.TestProvider.reply;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.util.concurrent.Uninterruptibles;
-import io.pawl.app.serve.TestHttpClient;
 import io.pawl.app.tls.TestCa;
 import io.pawl.domain.login.Endpoint;
+import io.pawl.ports.testing.Deadline;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.nio.file.Files;
@@ -70,7 +70,7 @@ class ProviderClientTest extends ProviderFixture {
         });
 
     assertUnavailable(get(provider.endpoint("/endless")), "more than 256 KiB");
-    assertThat(closed).succeedsWithin(Duration.ofMinutes(1));
+    assertThat(closed).succeedsWithin(Deadline.TIMEOUT);
   }
 
   @Test
@@ -111,7 +111,7 @@ class ProviderClientTest extends ProviderFixture {
     List<CompletableFuture<ProviderClient.Reply>> calls =
         Stream.generate(() -> get(provider.endpoint("/busy"))).limit(2L * limit).toList();
     try {
-      TestHttpClient.await(() -> "the limit is reached", () -> provider.requests.size() >= limit);
+      Deadline.await(() -> "the limit is reached", () -> provider.requests.size() >= limit);
       assertThat(get(provider.endpoint("/other")).join().status()).isEqualTo(404);
       assertThat(provider.requests).hasSize(limit + 1);
     } finally {

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.testing.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** One provider for each test class, and a client that waits for it as long as it takes. */
 @SuppressWarnings("NullAway.Init")
 abstract class ProviderFixture {
-  static final ProviderClient CLIENT = new ProviderClient(Runnable::run, Duration.ofMinutes(1));
+  static final ProviderClient CLIENT = new ProviderClient(Runnable::run, Deadline.TIMEOUT);
 
   static TestProvider provider;
 

@@ -8,7 +8,7 @@ import io.pawl.domain.login.ServiceAccount;
 import io.pawl.domain.login.SigningKeys;
 import io.pawl.ports.JwtVerifier;
 import io.pawl.ports.TokenReviewer;
-import java.time.Duration;
+import io.pawl.ports.testing.Deadline;
 import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** The real adapters, for members in virtual time: each call returns only when it is complete. */
 public final class SynchronousProviders implements JwtVerifier, TokenReviewer {
-  private final ProviderClient client = new ProviderClient(Runnable::run, Duration.ofMinutes(1));
+  private final ProviderClient client = new ProviderClient(Runnable::run, Deadline.TIMEOUT);
   private final JwtVerifier verifier =
       new NimbusJwtVerifier(client, Runnable::run, Ticker.systemTicker());
   private final TokenReviewer reviewer =

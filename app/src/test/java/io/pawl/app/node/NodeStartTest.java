@@ -84,6 +84,8 @@ final class NodeStartTest {
     node.engine = engine;
     node.start();
     put("a");
+    // Until then, a missing log can also mean that the first start was interrupted.
+    node.awaitAccepted();
     node.stop();
     Path store = node.memberDirectory().resolve("store-" + engine);
     try (var files = Files.newDirectoryStream(store, damaged)) {
@@ -145,7 +147,7 @@ final class NodeStartTest {
     node.engine = "mvstore";
     node.start();
     put("a");
-    try (PawlClient pawl = PawlClient.connect(node.http().url())) {
+    try (PawlClient pawl = node.http().pawlClient()) {
       String genuine = pawl.access().createToken("ops", true, Optional.empty()).token();
       node.stop();
       try (WriterRegistryStore store = node.openRawStore()) {

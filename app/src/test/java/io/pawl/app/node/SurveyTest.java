@@ -14,6 +14,7 @@ import io.pawl.ports.Member;
 import io.pawl.ports.MemberStatus;
 import io.pawl.ports.MemberStatus.Origin;
 import io.pawl.ports.ReplicatedLog;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -22,8 +23,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Each member is written as {@code STATE[:TERM:INDEX]}. It is up, down, up without usable keys, up
- * and remembering a dead leader, copied, damaged, in a foreign cluster, or in a cluster that was
- * recovered from that position.
+ * with a skewed clock, up and remembering a dead leader, copied, damaged, in a foreign cluster, or
+ * in a cluster that was recovered from that position.
  */
 final class SurveyTest {
   private static final ClusterId CLUSTER = new ClusterId(1, 2);
@@ -39,6 +40,7 @@ final class SurveyTest {
     "up down, false",
     "up up down down, false",
     "keyless keyless down, false",
+    "skewed skewed down, true",
   })
   void recovery_is_refused_while_a_majority_can_elect_a_leader(String members, boolean isRefused) {
     Fault refusal =
@@ -123,8 +125,9 @@ final class SurveyTest {
             new MemberStatus.Versions("", ClusterVersion.INITIAL, ClusterVersion.INITIAL),
             "file",
             List.of(),
-            state.equals("keyless") ? Optional.of("No KEK.") : Optional.empty(),
+            List.of("keyless", "skewed").contains(state) ? Optional.of(state) : Optional.empty(),
             Optional.empty(),
+            Optional.of(new MemberStatus.Clock(Instant.EPOCH, !state.equals("skewed"))),
             new DiskSpace(0, 0),
             state.equals("recovered")
                 ? Optional.of(new Origin(CLUSTER.toString(), last))

@@ -18,6 +18,7 @@ import io.pawl.domain.access.Policy;
 import io.pawl.domain.access.PolicyName;
 import io.pawl.domain.access.Rule;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.support.SystemEntropy;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,10 +64,28 @@ final class AclCacheTest {
         };
 
     Identity identity = new Identity("app", ImmutableSortedSet.of(GRANTING, DENYING));
-    Acl acl = new AclCache().get(identity, new State(store));
+    Acl acl = new AclCache(new SystemEntropy()).get(identity, new State(store)).acl();
 
     assertThat(acl.permits("x", Capability.READ)).isFalse();
     assertThat(acl.permits("y", Capability.READ)).isTrue();
+  }
+
+  @Test
+  void an_acl_is_loaded_and_kept_although_another_policy_changes_during_every_read() {
+    put(GRANTING, Rule.of("x", Capability.READ));
+    beforeRead =
+        key -> {
+          if (key.equals(Bytes.utf8("!policy|" + GRANTING))) {
+            assertThat(index).as("changes").isLessThan(10);
+            put(DENYING, Rule.of("y" + index, Capability.DENY));
+          }
+        };
+    Identity identity = new Identity("app", ImmutableSortedSet.of(GRANTING));
+    AclCache cache = new AclCache(new SystemEntropy());
+
+    Acl acl = cache.get(identity, new State(store)).acl();
+
+    assertThat(cache.get(identity, new State(store)).acl()).isSameAs(acl);
   }
 
   private void put(PolicyName name, Rule rule) {

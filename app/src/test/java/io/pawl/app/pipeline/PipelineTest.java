@@ -19,6 +19,7 @@ import io.pawl.app.service.cluster.MembershipService;
 import io.pawl.app.service.values.Edit;
 import io.pawl.app.service.values.ValuePath;
 import io.pawl.app.service.values.ValueWrites;
+import io.pawl.domain.OrderedBytes;
 import io.pawl.domain.Result;
 import io.pawl.domain.access.Identity;
 import io.pawl.domain.access.Permission;
@@ -33,6 +34,7 @@ import io.pawl.ports.AuditRecord;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -105,6 +107,42 @@ final class PipelineTest {
     return member.serve(request, () -> operation);
   }
 
+  /** An installation can take minutes, and a failing liveness probe would restart it forever. */
+  @Test
+  void probes_and_other_members_are_served_while_a_snapshot_is_being_installed() {
+    Caller peer =
+        new Caller(
+            "10.0.0.2",
+            Optional.of(new Caller.Certificate("n2", /* isMember= */ true, Long.MAX_VALUE)),
+            Optional.empty());
+
+    assertThat(resultOf(runWhileInstalling(ANONYMOUS, Permission.PUBLIC))).isEqualTo("served");
+    assertThat(resultOf(runWhileInstalling(peer, Permission.AUTHENTICATED))).isEqualTo("served");
+    assertFails(runWhileInstalling(APP, Permission.AUTHENTICATED), Sentinel.NO_LEADER);
+  }
+
+  private Outcome<String> runWhileInstalling(Caller caller, Permission permission) {
+    OrderedBytes unreadable =
+        new OrderedBytes() {
+          @Override
+          public Optional<Bytes> get(Bytes key) {
+            throw new Fault(Sentinel.NO_LEADER, "Installing a snapshot.");
+          }
+
+          @Override
+          public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
+            throw new Fault(Sentinel.NO_LEADER, "Installing a snapshot.");
+          }
+        };
+    Request request =
+        new Request(caller, "TEST /", Optional.empty(), 0, Runnable::run, member.lease(caller));
+    Operation<String> probe =
+        Operation.localRead(
+            "probe", permission, context -> CompletableFuture.completedFuture("served"));
+    return follower.await(
+        new Pipeline(member.environment.with(follower, unreadable)).run(request, mounts -> probe));
+  }
+
   @Test
   void a_read_sees_a_write_that_this_member_has_not_applied() {
     follower.succeed(put("second"));
@@ -155,10 +193,11 @@ final class PipelineTest {
   }
 
   @Test
-  void a_change_to_unrelated_rules_only_delays_a_write() {
+  void a_change_to_unrelated_rules_does_not_delay_a_write() {
     follower.commitElsewhere(AccessFixtures.deny("other"));
 
     assertThat(resultOf(follower.run(APP, put("second"))).version()).isEqualTo(2);
+    assertThat(follower.barriers).isZero();
     assertThat(outcomes()).containsExactly("started", "ok");
   }
 

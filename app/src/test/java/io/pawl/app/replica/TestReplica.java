@@ -19,6 +19,7 @@ import io.pawl.domain.model.SystemUnderTest;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore.Engine;
+import io.pawl.ports.support.SystemEntropy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -72,7 +73,7 @@ final class TestReplica implements SystemUnderTest {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    applier = new StoreApplier(cluster, new CachedStore(store), FAKE_KEYS);
+    applier = new StoreApplier(cluster, new CachedStore(store, new SystemEntropy()), FAKE_KEYS);
   }
 
   @Override
@@ -88,7 +89,7 @@ final class TestReplica implements SystemUnderTest {
     takeSnapshot();
     ClusterId origin = cluster;
     cluster = new ClusterId(origin.high(), origin.low() + 1);
-    applier = new StoreApplier(cluster, new CachedStore(store), FAKE_KEYS);
+    applier = new StoreApplier(cluster, new CachedStore(store, new SystemEntropy()), FAKE_KEYS);
     applier.restore(snapshot.orElseThrow(), keepTokens, () -> keys);
     lastIndex = 1;
     takeSnapshot();

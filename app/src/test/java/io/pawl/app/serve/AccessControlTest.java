@@ -4,7 +4,6 @@ package io.pawl.app.serve;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Timeout.ThreadMode.SEPARATE_THREAD;
 
 import io.pawl.app.client.AccessApi;
 import io.pawl.app.client.Api;
@@ -13,6 +12,7 @@ import io.pawl.app.http.InMemoryApi;
 import io.pawl.app.json.Json;
 import io.pawl.app.serve.TestCluster.Kind;
 import io.pawl.domain.mount.Level;
+import io.pawl.ports.testing.Deadline;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -29,12 +29,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every member enforces tokens and policies. */
 // Heartbeats keep a stream that should have ended from ever hitting the socket timeout.
-@Timeout(value = 60, threadMode = SEPARATE_THREAD)
 final class AccessControlTest {
   @TempDir static Path directory;
   private static TestCluster cluster;
@@ -158,7 +156,7 @@ final class AccessControlTest {
     AccessApi.CreateTokenResponse shortLived =
         operator.access().createToken("carol", false, Optional.of(Duration.ofSeconds(1)));
 
-    TestHttpClient.await(
+    Deadline.await(
         () -> "every member rejects the expired token",
         () -> read(shortLived, "/v1/values/carol/a").stream().allMatch(status -> status == 401));
 
@@ -168,7 +166,7 @@ final class AccessControlTest {
         .singleElement()
         .satisfies(listed -> assertThat(listed.expires()).isPresent());
     // The creation took one revision, and nothing else writes.
-    TestHttpClient.await(() -> "the leader sweeps", () -> revision() > before + 1);
+    Deadline.await(() -> "the leader sweeps", () -> revision() > before + 1);
     assertThatThrownBy(() -> operator.access().revokeToken(shortLived.id()))
         .hasMessageContaining("TOKEN_NOT_FOUND");
   }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.app.client.ClusterApi;
 import io.pawl.app.node.NodeSettings.Security;
+import io.pawl.ports.testing.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,7 +29,7 @@ final class AdvertisedAddressTest {
       node.setHost(UNRESOLVABLE);
       node.join = List.of(node.httpAddress());
       node.launch();
-      TestHttpClient.await(
+      Deadline.await(
           () -> "it ignores its own address in --join: " + node.http().notReadyReason(),
           () -> node.http().notReadyReason().contains("Started without --join"));
       node.initializeIfNeeded();

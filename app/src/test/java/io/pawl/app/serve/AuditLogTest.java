@@ -11,8 +11,11 @@ import ch.qos.logback.core.read.ListAppender;
 import com.google.common.base.Strings;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.json.Json;
+import io.pawl.app.logging.AuditMarkers;
 import io.pawl.ports.AuditRecord;
+import io.pawl.ports.testing.Deadline;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -28,6 +31,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -183,7 +187,7 @@ final class AuditLogTest {
           Files.createSymbolicLink(directory.resolve("full"), Path.of("/dev/full")),
           auditLog,
           StandardCopyOption.ATOMIC_MOVE);
-      TestHttpClient.await(
+      Deadline.await(
           () -> "the node reopens the audit log",
           () -> http.get("/v1/values/a").statusCode() != 200);
 
@@ -199,6 +203,7 @@ final class AuditLogTest {
       assertThat(http.send("DELETE", "/v1/access/eve", "").statusCode()).isEqualTo(200);
       assertThat(http.send("POST", "/v1/access/eve?restore=true", "").statusCode()).isEqualTo(503);
       assertThat(serverLog.list)
+          .filteredOn(event -> List.of(AuditMarkers.OPERATOR).equals(event.getMarkerList()))
           .map(ILoggingEvent::getFormattedMessage)
           .anyMatch(line -> line.endsWith("ok  ops  127.0.0.1  token.revoke-accessor  " + token))
           .anyMatch(line -> line.endsWith("ok  ops  127.0.0.1  access.deny  eve"));
@@ -212,6 +217,58 @@ final class AuditLogTest {
   }
 
   @Test
+  @Tag("faults")
+  void a_node_joins_although_the_leader_has_a_full_audit_disk() throws IOException {
+    try (TestCluster cluster =
+        new TestCluster(directory, TestCluster.Kind.AUDITED, "mvstore", "mvstore")) {
+      TestNode leader = cluster.node(cluster.leader());
+      Files.move(
+          Files.createSymbolicLink(directory.resolve("full"), Path.of("/dev/full")),
+          requireNonNull(leader.auditLog),
+          StandardCopyOption.ATOMIC_MOVE);
+      Deadline.await(
+          () -> "the leader reopens its audit log",
+          () -> leader.http().get("/v1/values/a").statusCode() == 503);
+
+      int joiner = cluster.add("mvstore");
+      cluster.start(joiner);
+
+      cluster.node(joiner).awaitAccepted();
+      Files.delete(leader.auditLog);
+    }
+  }
+
+  @Test
+  @Tag("faults")
+  void a_member_whose_audit_disk_hangs_says_so_and_still_revokes_access() throws IOException {
+    try (TestNode node = newNode()) {
+      TestHttpClient http = node.start().http();
+      String token = http.createToken("eve").id();
+      // Opening a pipe for writing blocks until it has a reader.
+      Path pipe = directory.resolve("pipe");
+      Deadline.join(new ProcessBuilder("mkfifo", pipe.toString()).start().onExit());
+      Path auditLog = requireNonNull(node.auditLog);
+      Files.move(
+          Files.createLink(directory.resolve("link"), pipe),
+          auditLog,
+          StandardCopyOption.ATOMIC_MOVE);
+
+      Deadline.await(
+          () -> "a read fails", () -> http.get("/v1/values/a").body().contains("AUDIT_FAILED"));
+
+      assertThat(http.notReadyReason()).contains("The audit log cannot be written");
+      assertThat(http.send("DELETE", "/v1/tokens/" + token, "").statusCode()).isEqualTo(200);
+      try (RandomAccessFile reader = new RandomAccessFile(pipe.toFile(), "rw")) {
+        Files.delete(auditLog);
+        http.awaitReady();
+        assertThat(reader.readLine()).as("the write that was stuck").contains("/v1/values/a");
+      }
+      assertThat(http.put("a", "one").statusCode()).isEqualTo(204);
+    }
+  }
+
+  @Test
+  @Tag("faults")
   void no_audit_record_is_lost_when_the_log_is_rotated_or_the_node_is_killed() throws IOException {
     Queue<String> served = new ConcurrentLinkedQueue<>();
     AtomicInteger next = new AtomicInteger();
@@ -224,12 +281,12 @@ final class AuditLogTest {
               .toList();
       for (int i = 1; i <= 3; i++) {
         int threshold = 100 * i;
-        TestHttpClient.await(() -> "more reads complete", () -> served.size() > threshold);
+        Deadline.await(() -> "more reads complete", () -> served.size() > threshold);
         Files.move(directory.resolve("audit.log"), directory.resolve("audit.log." + i));
-        TestHttpClient.await(
+        Deadline.await(
             () -> "the log is recreated", () -> Files.exists(directory.resolve("audit.log")));
       }
-      TestHttpClient.await(() -> "more reads complete", () -> served.size() > 400);
+      Deadline.await(() -> "more reads complete", () -> served.size() > 400);
       node.kill();
       readers.forEach(CompletableFuture::join);
     }

@@ -1,16 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.serve;
 
-import static io.pawl.app.serve.TestHttpClient.await;
+import static io.pawl.ports.testing.Deadline.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.io.MoreFiles;
 import io.pawl.app.client.PawlClient;
+import io.pawl.app.node.NodeSettings.Limits;
 import io.pawl.app.serve.TestCluster.Kind;
 import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -239,6 +241,30 @@ final class CorruptionTest {
       var unused = pawl.cluster().forceRecovery();
     }
     assertServesEverything(0);
+  }
+
+  @Test
+  void repairs_no_longer_count_once_a_member_has_stayed_healthy() throws IOException {
+    start(1);
+    takeSnapshot(0);
+    cluster.stop(0);
+    cluster.node(0).limits = new Limits(Limits.DEFAULT_SNAPSHOT_EVERY, -1, Duration.ZERO);
+    cluster.start(0);
+    cluster.node(0).awaitReady();
+    Path files = cluster.node(0).memberDirectory();
+
+    for (int repairs = 0; repairs <= 3; repairs++) {
+      TestDirectories.corrupt(TestDirectories.largestFile(files.resolve("store-rocksdb"), STORE));
+      assertThat(read(0).anyMatch(status -> status == 503)).isTrue();
+
+      await(
+          () -> "the member is repaired and confirmed",
+          () -> {
+            String reason = cluster.member(0).notReadyReason();
+            assertThat(reason).doesNotContain("Restore a backup");
+            return reason.isEmpty() && !Files.exists(files.resolve("corrupt-store"));
+          });
+    }
   }
 
   @Test

@@ -13,6 +13,7 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.testing.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,7 +71,7 @@ final class DisasterRecoveryTest {
         .extracting(KeyApi.Key::purpose)
         .containsExactlyInAnyOrder("storage", "raft");
     assertThat(pawl.put("a", SECRET + 3).orThrow().version()).isEqualTo(3);
-    TestHttpClient.await(
+    Deadline.await(
         () -> "no value is under a restored key", () -> pawl.keys().leftToReencrypt() == 0);
     assertThat(pawl.get("a", 1).orElseThrow().text()).isEqualTo(SECRET + 1);
   }
@@ -86,7 +87,7 @@ final class DisasterRecoveryTest {
       other.name = "m1";
       other.kek = cluster.node(0).kek;
       other.launch();
-      try (PawlClient restored = PawlClient.connect(other.http().url())) {
+      try (PawlClient restored = other.http().pawlClient()) {
         assertThat(restored.cluster().init(backup, false).cluster())
             .isNotEqualTo(old.keys().cluster());
         assertFullyRestored(restored);
@@ -103,7 +104,7 @@ final class DisasterRecoveryTest {
       throws IOException {
     assertThat(cluster.member(0).send("POST", "/v1/cluster?from=data", "").body())
         .contains("RECOVERY_REFUSED");
-    try (PawlClient pawl = PawlClient.connect(cluster.member(2).url())) {
+    try (PawlClient pawl = cluster.member(2).pawlClient()) {
       var unused = pawl.access().createToken("app", false, Optional.empty());
       assertThat(pawl.access().tokens()).hasSize(1);
     }
@@ -111,10 +112,10 @@ final class DisasterRecoveryTest {
     cluster.stop(1);
     TestDirectories.delete(cluster.node(0).data);
     cluster.start(0);
-    TestHttpClient.await(
+    Deadline.await(
         () -> "there is no leader", () -> cluster.member(2).status().leader().orElse("").isEmpty());
 
-    try (PawlClient survivor = PawlClient.connect(cluster.member(2).url())) {
+    try (PawlClient survivor = cluster.member(2).pawlClient()) {
       assertThatThrownBy(survivor.cluster()::recover).hasMessageContaining("RECOVERY_UNSAFE");
       assertThat(survivor.cluster().forceRecovery().cluster()).hasSize(32);
       assertFullyRestored(survivor);
@@ -125,7 +126,7 @@ final class DisasterRecoveryTest {
     }
     // This node still belongs to the old cluster, and must stay out of the new one.
     cluster.start(1);
-    TestHttpClient.await(
+    Deadline.await(
         () -> "the old member reports no leader: " + cluster.member(1).notReadyReason(),
         () -> cluster.member(1).notReadyReason().contains("No leader is known"));
     assertThat(cluster.member(2).members()).hasSize(2);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.pawl.app.node.NodeSettings.Limits;
+import io.pawl.ports.testing.Deadline;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -53,6 +54,45 @@ final class DiskSpaceTest {
   }
 
   @Test
+  void below_the_reserve_every_revocation_works_but_transit_cannot_register() throws IOException {
+    try (TestNode node = new TestNode(directory).start()) {
+      TestHttpClient http = node.http();
+      String role = "/v1/auth/approle/role/app";
+      String token = http.createToken("app").token();
+      succeed(http, "POST", "/v1/sys/mounts/transit", "{\"type\":\"transit\"}");
+      succeed(http, "POST", "/v1/transit/keys/key", "");
+      succeed(http, "POST", "/v1/sys/auth/approle", "{\"type\":\"approle\"}");
+      succeed(http, "POST", role, "");
+      String issued = http.send("POST", role + "/secret-id", "").body();
+      String secretId = issued.replaceAll("(?s).*(\"secret_id\":\"[^\"]*\").*", "{$1}");
+      succeed(http, "PUT", "/v1/sys/policies/acl/app", "{\"policy\":\"# No rules.\"}");
+      node.stop();
+      node.limits = belowReserve();
+      node.start();
+
+      assertThat(http.send("POST", "/v1/transit/encrypt/key", "{\"plaintext\":\"\"}").statusCode())
+          .isEqualTo(507);
+      long before = revision(http);
+      succeed(http, "POST", "/v1/auth/token/revoke-self", "", "X-Vault-Token", token);
+      succeed(http, "POST", role + "/secret-id/destroy", secretId);
+      succeed(http, "DELETE", role, "");
+      succeed(http, "DELETE", "/v1/sys/policies/acl/app", "");
+      succeed(http, "DELETE", "/v1/sys/mounts/transit", "");
+      assertThat(revision(http)).isGreaterThanOrEqualTo(before + 5);
+    }
+  }
+
+  private static void succeed(
+      TestHttpClient http, String method, String target, String body, String... headers) {
+    HttpResponse<String> response = http.send(method, target, body, headers);
+    assertThat(response.statusCode()).as("%s: %s", target, response.body()).isBetween(200, 204);
+  }
+
+  private static long revision(TestHttpClient http) {
+    return http.get("/v1/revision").headers().firstValueAsLong("Pawl-Revision").orElseThrow();
+  }
+
+  @Test
   @Tag("faults")
   void a_follower_below_its_reserve_stops_writes_until_it_has_space_again() throws IOException {
     try (TestCluster cluster =
@@ -61,12 +101,12 @@ final class DiskSpaceTest {
       TestNode follower = cluster.node((cluster.leader() + 1) % 3);
 
       restart(follower, belowReserve());
-      TestHttpClient.await(() -> "writes stop", () -> leader.put("a", "x").statusCode() == 507);
+      Deadline.await(() -> "writes stop", () -> leader.put("a", "x").statusCode() == 507);
       HttpResponse<String> refusal = leader.put("a", "x");
       assertThat(refusal.body()).contains(follower.name + " has");
 
       restart(follower, Limits.DEFAULT);
-      TestHttpClient.await(() -> "writes resume", () -> leader.put("a", "x").statusCode() == 204);
+      Deadline.await(() -> "writes resume", () -> leader.put("a", "x").statusCode() == 204);
     }
   }
 
@@ -95,7 +135,7 @@ final class DiskSpaceTest {
         assertThat(purge.statusCode()).as(purge.body()).isEqualTo(204);
       }
       assertThat(http.send("POST", "/v1/snapshot", "").statusCode()).isEqualTo(200);
-      TestHttpClient.await(() -> "writes resume", () -> http.put("a", "x").statusCode() == 204);
+      Deadline.await(() -> "writes resume", () -> http.put("a", "x").statusCode() == 204);
     } finally {
       assertThat(run("umount", "--lazy", disk.toString())).isTrue();
     }

@@ -9,6 +9,7 @@ import io.pawl.domain.key.Purpose;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
+import io.pawl.ports.testing.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -53,7 +54,7 @@ final class EncryptedLogTest {
         cluster.start(leader);
         cluster.awaitReady();
         int target = written.get() + 10;
-        TestHttpClient.await(() -> "writes continue", () -> written.get() > target);
+        Deadline.await(() -> "writes continue", () -> written.get() > target);
       }
       isDone.set(true);
       writer.join();

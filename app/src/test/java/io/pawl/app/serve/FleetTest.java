@@ -11,6 +11,7 @@ import io.pawl.app.node.NodeSettings.Security;
 import io.pawl.app.tls.Credentials;
 import io.pawl.app.tls.TestCa;
 import io.pawl.domain.mount.Level;
+import io.pawl.ports.testing.Deadline;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -140,7 +141,7 @@ final class FleetTest {
       SSLSocket socket = (SSLSocket) sockets.createSocket("127.0.0.1", node.port());
       watches.add(socket);
       socket.setTcpNoDelay(true);
-      socket.setSoTimeout(60_000);
+      socket.setSoTimeout(Deadline.TIMEOUT_MILLIS);
       String request =
           "GET /v1/changes?%s HTTP/1.1\r\nHost: 127.0.0.1\r\nX-Vault-Token: %s\r\n\r\n"
               .formatted(query, token);

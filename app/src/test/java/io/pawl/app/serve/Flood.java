@@ -76,8 +76,9 @@ final class Flood {
   }
 
   static Running launch(Path ca, String token, List<Integer> ports) throws IOException {
-    List<String> command = new ArrayList<>();
-
+    // An attacker has CPUs of its own. At equal priority, its hundreds of threads would take three
+    // quarters of the cluster's, and leave an event loop with 3% of a core.
+    List<String> command = new ArrayList<>(List.of("nice", "-n", "10"));
     command.add(Path.of(System.getProperty("java.home"), "bin/java").toString());
     command.addAll(List.of("-Xmx512m", "-XX:+UseSerialGC"));
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), Flood.class.getName()));

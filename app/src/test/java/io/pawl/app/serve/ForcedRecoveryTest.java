@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.tls.Credentials;
 import io.pawl.app.tls.TlsFiles;
+import io.pawl.ports.testing.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,7 +34,7 @@ final class ForcedRecoveryTest {
       // From the loss of the leader until the next one is known, including the election.
       String oldLeader = cluster.node(leader).name;
       cluster.stop(leader);
-      TestHttpClient.await(
+      Deadline.await(
           () -> "another member leads",
           () -> {
             assertThat(node.http().send("POST", RECOVER, "").body()).contains("RECOVERY_REFUSED");
@@ -41,7 +42,7 @@ final class ForcedRecoveryTest {
           });
 
       cluster.stop((leader + 2) % 3);
-      TestHttpClient.await(
+      Deadline.await(
           () -> "there is no leader", () -> node.http().status().leader().orElse("").isEmpty());
       assertThat(oscar.send("POST", RECOVER, "").statusCode()).isEqualTo(403);
 

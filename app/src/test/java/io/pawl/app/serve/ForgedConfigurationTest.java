@@ -9,8 +9,8 @@ import io.pawl.app.client.PawlClient;
 import io.pawl.app.serve.TestCluster.Kind;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.Purpose;
+import io.pawl.ports.testing.Deadline;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -40,18 +40,8 @@ final class ForgedConfigurationTest {
     cluster = new TestCluster(directory, Kind.IN_PROCESS, "mvstore", "mvstore", "mvstore");
     cluster.awaitMembers(0, 1, 2);
     // A node that has not recorded its acceptance yet would join again after a removal.
-    TestHttpClient.await(
-        () -> "n2 and n3 know that they are members",
-        () -> isAccepted(cluster.node(1)) && isAccepted(cluster.node(2)));
-  }
-
-  private static boolean isAccepted(TestNode node) {
-    try {
-      String identity = Files.readString(node.data.resolve("pawl.internal/node"));
-      return identity.replace(" ", "").contains("\"accepted\":true");
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    cluster.node(1).awaitAccepted();
+    cluster.node(2).awaitAccepted();
   }
 
   /** Also asserts that no node has halted unexpectedly. */
@@ -116,13 +106,13 @@ final class ForgedConfigurationTest {
     cluster.node(2).awaitReady();
     cluster.start(0);
 
-    TestHttpClient.await(
+    Deadline.await(
         () -> "the majority elects a leader in a later term",
         () -> hasLeaderAfterForgedTerm(1) && hasLeaderAfterForgedTerm(2));
     try (PawlClient pawl = cluster.client(1)) {
       pawl.put("after", SECRET).orThrow();
     }
-    TestHttpClient.await(
+    Deadline.await(
         () -> "the other healthy member has the write",
         () -> cluster.member(2).get("/v1/values/after").body().equals(SECRET));
   }
@@ -265,7 +255,9 @@ final class ForgedConfigurationTest {
         Path identity = node.data.resolve("pawl.internal/node");
         Files.writeString(
             identity,
-            Files.readString(identity).replaceAll("(\"bootstrapper\" *: *)false", "$1true"));
+            Files.readString(identity)
+                .replaceAll("(\"bootstrapper\" *: *)false", "$1true")
+                .replaceAll("(\"accepted\" *: *)true", "$1false"));
       }
     }
   }

@@ -12,7 +12,7 @@ import java.nio.file.Path;
  *
  * @param root the directory that contains them
  */
-record GoldenFiles(Path root) {
+public record GoldenFiles(int clusterVersion, Path root) {
   static final String VALUE = "app/db";
   static final String PLAINTEXT = "golden";
 
@@ -25,12 +25,12 @@ record GoldenFiles(Path root) {
    */
   record Expected(String cluster, String fingerprint, String token, String ciphertext) {}
 
-  static GoldenFiles of(int clusterVersion) {
-    return new GoldenFiles(Path.of("src/test/golden/v" + clusterVersion));
+  public static GoldenFiles of(int clusterVersion) {
+    return new GoldenFiles(clusterVersion, Path.of("src/test/golden/v" + clusterVersion));
   }
 
   /** A stopped node's data directory, without a snapshot, so that its log is complete. */
-  Path data() {
+  public Path data() {
     return root.resolve("data");
   }
 
@@ -38,11 +38,11 @@ record GoldenFiles(Path root) {
     return root.resolve("snapshot");
   }
 
-  Path backup() {
+  public Path backup() {
     return root.resolve("backup");
   }
 
-  Path kek() {
+  public Path kek() {
     return root.resolve("test-kek");
   }
 

@@ -14,6 +14,7 @@ import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.value.ValueChange.Condition;
 import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.testing.Deadline;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -37,11 +38,11 @@ final class GoldenFilesRecorderTest {
     GoldenFiles golden = GoldenFiles.of(ClusterVersion.SUPPORTED.value());
     Files.createDirectory(golden.root());
     try (TestNode node = new TestNode(directory);
-        PawlClient pawl = PawlClient.connect(node.http().url())) {
+        PawlClient pawl = node.http().pawlClient()) {
       node.engine = "mvstore";
       node.start();
-      assertThat(pawl.cluster().upgrade().clusterVersion())
-          .isEqualTo(ClusterVersion.SUPPORTED.value());
+      assertThat(pawl.cluster().status().clusterVersion())
+          .contains(ClusterVersion.SUPPORTED.value());
       writeEveryKindOfRow(node.http(), pawl);
       String token = node.http().createToken("app").token();
       String ciphertext = encrypt(node.http(), pawl, golden);
@@ -100,7 +101,7 @@ final class GoldenFilesRecorderTest {
     for (Purpose purpose : List.of(Purpose.STORAGE, Purpose.RAFT)) {
       var unused = pawl.rotateKey(purpose);
     }
-    TestHttpClient.await(
+    Deadline.await(
         () -> "everything is re-encrypted",
         () -> pawl.keys().leftToReencrypt() == 0 && http.notReadyReason().isEmpty());
     // Not through the client, which would compact the log.

@@ -11,7 +11,6 @@ import io.pawl.app.kek.KekSource;
 import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.service.keys.Keys;
 import io.pawl.app.service.keys.RaftCipher;
-import io.pawl.domain.ClusterVersion;
 import io.pawl.domain.GoldenHistories;
 import io.pawl.domain.KeyTable;
 import io.pawl.domain.State;
@@ -28,7 +27,6 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,7 +44,7 @@ final class GoldenFilesTest {
   @TempDir Path directory;
 
   static Stream<GoldenFiles> versions() {
-    return IntStream.rangeClosed(1, ClusterVersion.SUPPORTED.value()).mapToObj(GoldenFiles::of);
+    return GoldenHistories.frozenVersions().mapToObj(GoldenFiles::of);
   }
 
   @ParameterizedTest
@@ -84,12 +82,13 @@ final class GoldenFilesTest {
   @Tag("faults")
   void a_node_restores_the_backup_and_serves_its_data(GoldenFiles golden) throws IOException {
     try (TestNode node = nodeWithKekOf(golden);
-        PawlClient pawl = PawlClient.connect(node.http().url())) {
+        PawlClient pawl = node.http().pawlClient()) {
       node.engine = "rocksdb";
       node.launch();
 
       var unused = pawl.cluster().init(golden.backup(), /* keepTokens= */ true);
 
+      assertThat(pawl.cluster().status().clusterVersion()).contains(golden.clusterVersion());
       assertServes(golden, node, pawl);
     }
   }
@@ -101,7 +100,7 @@ final class GoldenFilesTest {
   void a_node_recovers_the_data_directory_and_serves_its_data(GoldenFiles golden)
       throws IOException {
     try (TestNode node = nodeWithKekOf(golden);
-        PawlClient pawl = PawlClient.connect(node.http().url())) {
+        PawlClient pawl = node.http().pawlClient()) {
       TestDirectories.copy(golden.data(), node.data);
       node.launch();
 

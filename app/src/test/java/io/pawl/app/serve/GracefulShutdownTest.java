@@ -6,6 +6,7 @@ import static java.util.concurrent.CompletableFuture.runAsync;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.pawl.ports.testing.Deadline;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.Socket;
@@ -57,7 +58,7 @@ final class GracefulShutdownTest {
 
       CompletableFuture<Void> stopped = stop(leader);
 
-      TestHttpClient.await(
+      Deadline.await(
           () -> "it follows another member",
           () ->
               http.status()

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.cli.Output;
 import io.pawl.app.kek.KekSource;
+import io.pawl.ports.testing.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -130,7 +131,7 @@ final class KekOutageTest {
 
   private void awaitReason(int member, String reason) {
     TestHttpClient http = cluster.member(member);
-    TestHttpClient.await(
+    Deadline.await(
         () -> "'%s' is in: %s".formatted(reason, http.notReadyReason()),
         () -> http.notReadyReason().contains(reason));
   }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pawl.app.cli.Output;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.serve.TestCluster.Kind;
+import io.pawl.ports.testing.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +50,7 @@ final class KekReplacementDrillTest {
     /** Waits for a few more writes, and returns how many have been acknowledged in all. */
     int awaitProgress() {
       int target = acknowledged.get() + 10;
-      TestHttpClient.await(
+      Deadline.await(
           () -> target + " writes", () -> writer.isDone() || acknowledged.get() >= target);
       assertThat(writer).isNotDone();
       return acknowledged.get();
@@ -151,7 +152,7 @@ final class KekReplacementDrillTest {
 
   private static String pawl(TestNode node, String... command) {
     List<String> arguments = new ArrayList<>(List.of(command));
-    arguments.addAll(List.of("--addr", node.http().url(), "--timeout", "60"));
+    arguments.addAll(List.of("--addr", node.http().url(), Output.UNTIL_DEADLINE));
     return run(arguments.toArray(String[]::new));
   }
 

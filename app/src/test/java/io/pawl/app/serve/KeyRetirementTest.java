@@ -15,6 +15,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
+import io.pawl.ports.testing.Deadline;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -115,7 +116,7 @@ final class KeyRetirementTest {
     compact();
     cluster.stop(2);
     assertThat(pawl.rotateKey(Purpose.RAFT).key()).isPositive();
-    TestHttpClient.await(
+    Deadline.await(
         () -> "the leader uses the new key",
         () -> {
           compactRunningMembers();
@@ -144,7 +145,7 @@ final class KeyRetirementTest {
                 .statusCode())
         .isEqualTo(200);
 
-    TestHttpClient.await(() -> "the key is rotated", () -> active(Purpose.RAFT).id() != raft.id());
+    Deadline.await(() -> "the key is rotated", () -> active(Purpose.RAFT).id() != raft.id());
     List<String> ids = memberIds();
     cluster.stopAll();
     TestDirectories.delete(cluster.node(1).memberDirectory().resolve("store-mvstore"));
@@ -170,12 +171,12 @@ final class KeyRetirementTest {
     for (Purpose purpose : Purpose.values()) {
       assertThat(pawl.rotateKey(purpose).key()).isPositive();
     }
-    TestHttpClient.await(() -> "re-encryption ends", () -> pawl.keys().leftToReencrypt() == 0);
+    Deadline.await(() -> "re-encryption ends", () -> pawl.keys().leftToReencrypt() == 0);
   }
 
   /** A member may switch to the new raft key only after the first compaction. */
   private void retireBoth() {
-    TestHttpClient.await(
+    Deadline.await(
         () -> "no log needs the first raft key",
         () -> {
           compact();
@@ -186,13 +187,13 @@ final class KeyRetirementTest {
   }
 
   private void compact() {
-    TestHttpClient.await(
+    Deadline.await(
         () -> "all members compact",
         () -> cluster.member(0).send("POST", "/v1/compaction", "").statusCode() == 200);
   }
 
   private void compactRunningMembers() {
-    TestHttpClient.await(
+    Deadline.await(
         () -> "n1 and n2 compact",
         () ->
             cluster

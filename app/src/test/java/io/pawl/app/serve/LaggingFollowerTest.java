@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pawl.app.client.AccessApi;
 import io.pawl.app.client.PawlClient;
 import io.pawl.domain.mount.Level;
+import io.pawl.ports.testing.Deadline;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
@@ -15,10 +16,12 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A follower that can reach the leader, but receives no log entries. */
+@Tag("faults")
 final class LaggingFollowerTest {
   @TempDir Path directory;
 
@@ -53,10 +56,10 @@ final class LaggingFollowerTest {
               () -> follower.send("GET", "/v1/values/app/a", "", "X-Vault-Token", revoked.token()));
       var revokedWrite =
           async(() -> follower.put("app/evil", "x", "X-Vault-Token", revoked.token()));
-      TestHttpClient.await(
+      Deadline.await(
           () -> "the follower has authorized the write against its stale state",
           () -> audited(cluster.node(lagging), "app/evil"));
-      TestHttpClient.await(
+      Deadline.await(
           () -> "the follower has lost the leader",
           () -> follower.status().leader().orElse("").isEmpty());
       assertThat(follower.status().revision().orElseThrow())

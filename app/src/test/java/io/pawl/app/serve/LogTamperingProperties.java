@@ -73,7 +73,7 @@ final class LogTamperingProperties {
     home = Files.createTempDirectory("pawl-log");
     try (TestNode node = new TestNode(home)) {
       for (int term = 1; term <= 2; term++) {
-        try (PawlClient pawl = PawlClient.connect(node.start().http().url())) {
+        try (PawlClient pawl = node.start().http().pawlClient()) {
           pawl.put("app/a", "before " + term).orThrow();
           assertThat(pawl.rotateKey(Purpose.RAFT).key()).isPositive();
           pawl.put("app/a", "after " + term).orThrow();

@@ -10,6 +10,7 @@ import io.pawl.app.client.ClusterApi;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.serve.TestCluster.Kind;
 import io.pawl.domain.Result;
+import io.pawl.ports.testing.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -134,19 +135,21 @@ final class MembershipTest {
     grow(5);
     awaitChange("From 3 to 5 members", 0, 1, 2, 3, 4);
     int leader = cluster.leader();
-    remove(leader);
+    removeAndAwaitExit(leader);
     int other = leader == 0 ? 1 : 0;
-    remove(other);
+    removeAndAwaitExit(other);
     Integer[] remaining =
         IntStream.range(0, 5)
             .filter(i -> i != leader && i != other)
             .boxed()
             .toArray(Integer[]::new);
     awaitChange("From 5 to 3 members, removing the leader", remaining);
-    for (int removed : new int[] {leader, other}) {
-      TestHttpClient.await(
-          () -> "the removed node exits", () -> !cluster.node(removed).isRunning());
-    }
+  }
+
+  /** Until it has exited, a removed node may do so in the middle of any request to it. */
+  private void removeAndAwaitExit(int i) {
+    remove(i);
+    Deadline.await(() -> "the removed node exits", () -> !cluster.node(i).isRunning());
   }
 
   @Test
@@ -185,7 +188,7 @@ final class MembershipTest {
     awaitChange("From 1 to 3 members", 0, 1, 2);
     cluster.kill(2);
     long stored = load.count();
-    TestHttpClient.await(() -> "more writes succeed", () -> load.count() > stored + 10);
+    Deadline.await(() -> "more writes succeed", () -> load.count() > stored + 10);
     cluster.kill(0);
     cluster.kill(1);
     int moved = cluster.add(cluster.node(1).engine, cluster.node(1).name);
@@ -197,7 +200,7 @@ final class MembershipTest {
     cluster.node(2).awaitReady();
 
     assertThat(cluster.leader()).isEqualTo(moved);
-    TestHttpClient.await(
+    Deadline.await(
         () -> "the follower serves reads",
         () -> cluster.member(2).get("/v1/values/load/000000").statusCode() == 200);
     cluster.start(0);
@@ -229,15 +232,14 @@ final class MembershipTest {
       int joining = cluster.add("rocksdb", "n4");
       int leader = cluster.leader();
       cluster.start(joining);
-      TestHttpClient.await(() -> "the new node is up", () -> cluster.node(joining).http().isUp());
+      Deadline.await(() -> "the new node is up", () -> cluster.node(joining).http().isUp());
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(millis));
       cluster.kill(leader);
       cluster.start(leader);
       awaitChange("Killing the leader %s ms into a join".formatted(millis), 0, 1, 2, joining);
       remove(joining);
       awaitChange("Removing the new member", 0, 1, 2);
-      TestHttpClient.await(
-          () -> "the removed node exits", () -> !cluster.node(joining).isRunning());
+      Deadline.await(() -> "the removed node exits", () -> !cluster.node(joining).isRunning());
     }
   }
 
@@ -253,7 +255,7 @@ final class MembershipTest {
 
     int dying = cluster.add("rocksdb");
     cluster.start(dying);
-    TestHttpClient.await(() -> "the new node is up", () -> cluster.node(dying).http().isUp());
+    Deadline.await(() -> "the new node is up", () -> cluster.node(dying).http().isUp());
     cluster.kill(dying);
     int sixth = cluster.add("rocksdb", cluster.node(dying).name);
     cluster.start(sixth);
@@ -262,7 +264,7 @@ final class MembershipTest {
     int clone = cluster.add("rocksdb", cluster.node(1).name);
     TestDirectories.copy(cluster.node(1).data, cluster.node(clone).data);
     cluster.start(clone);
-    TestHttpClient.await(() -> "the clone exits", () -> !cluster.node(clone).isRunning());
+    Deadline.await(() -> "the clone exits", () -> !cluster.node(clone).isRunning());
     awaitChange("Starting a clone of a running member", 0, 1, 2, fourth, fifth, sixth);
     assertThat(cluster.member(0).members()).extracting(ClusterApi.Member::state).containsOnly("up");
   }

@@ -23,7 +23,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("faults")
 @EnabledOnOs(OS.LINUX)
 final class OverloadTest {
-  private static final Duration FLOOD_TIME = Duration.ofSeconds(20);
+  /**
+   * Revocations are timed after this. On two cores, the JIT compiler needs about 35 seconds of the
+   * flood to reach AES-GCM. Until then, one turn of a flooded event loop can take a second.
+   */
+  private static final Duration FLOOD_TIME = Duration.ofSeconds(50);
+
   private static final Duration REVOCATION_TIME = Duration.ofSeconds(2);
 
   /** The launcher's options on four or more cores, which leave the smallest old generation. */

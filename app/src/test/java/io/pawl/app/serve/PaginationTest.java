@@ -27,7 +27,7 @@ final class PaginationTest {
   @Test
   void the_client_reads_every_page_of_tokens_rules_and_writers(@TempDir Path directory) {
     try (TestNode node = new TestNode(directory).start();
-        PawlClient pawl = PawlClient.connect(node.http().url())) {
+        PawlClient pawl = node.http().pawlClient()) {
       DekId key = new DekId(pawl.rotateKey(Purpose.STORAGE).key());
       Set<String> slots =
           new HashSet<>(Lists.transform(pawl.cluster().writers(key), KeyApi.Writer::slot));

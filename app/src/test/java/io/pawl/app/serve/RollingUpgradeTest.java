@@ -10,6 +10,7 @@ import io.pawl.app.client.ClusterApi;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.serve.TestCluster.Kind;
 import io.pawl.domain.ClusterVersion;
+import io.pawl.ports.testing.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -86,7 +87,7 @@ final class RollingUpgradeTest {
       node.jvmOptions = List.of();
       node.overlay = nextRelease;
       node.launch();
-      TestHttpClient.await(() -> "it is up", node.http()::isUp);
+      Deadline.await(() -> "it is up", node.http()::isUp);
 
       var unused = client.cluster().init();
 

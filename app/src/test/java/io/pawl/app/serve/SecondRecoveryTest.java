@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.cli.Output;
 import io.pawl.app.serve.TestCluster.Kind;
+import io.pawl.ports.testing.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -47,7 +48,7 @@ final class SecondRecoveryTest {
       for (String option : List.of("--timeout=10s", "--yes", "--force")) {
         assertThat(recover(cluster, 0, option).err()).contains("ALREADY_RECOVERED", ADVICE);
       }
-      TestHttpClient.await(
+      Deadline.await(
           () -> "n1 says why it is suspended",
           () -> cluster.member(0).notReadyReason().contains(ADVICE));
     }

@@ -10,6 +10,7 @@ import com.google.common.base.Splitter;
 import io.pawl.app.tls.Credentials;
 import io.pawl.app.tls.TestCa;
 import io.pawl.app.tls.TlsFiles;
+import io.pawl.ports.testing.Deadline;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -18,6 +19,7 @@ import java.security.KeyPair;
 import java.security.PublicKey;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
@@ -72,12 +74,12 @@ final class SystemdUnitTest {
   void a_node_serves_a_renewed_certificate_and_stops_cleanly() throws Exception {
     Process node = start("");
     TestHttpClient client = newClient();
-    TestHttpClient.await(() -> "the node is up: " + output(), client::isUp);
+    Deadline.await(() -> "the node is up: " + output(), client::isUp);
     assertThat(client.send("POST", "/v1/cluster?from=new", "").statusCode()).isEqualTo(200);
     client.awaitReady();
 
     PublicKey renewed = issueCertificate();
-    TestHttpClient.await(() -> "it serves the new certificate", () -> servedKey().equals(renewed));
+    Deadline.await(() -> "it serves the new certificate", () -> servedKey().equals(renewed));
 
     node.destroy();
     assertThat(setting("SuccessExitStatus")).contains(exitCode(node));
@@ -88,6 +90,25 @@ final class SystemdUnitTest {
     String code = exitCode(start("-XX:MaxMetaspaceSize=8m"));
 
     assertThat(output()).contains("Terminating due to java.lang.OutOfMemoryError");
+    assertThat(restartsAfter(code)).as("restart after exit code " + code).isTrue();
+  }
+
+  @Test
+  void a_node_that_cannot_write_to_its_disk_is_restarted() throws Exception {
+    Process node = start("");
+    TestHttpClient client = newClient();
+    Deadline.await(() -> "the node is up: " + output(), client::isUp);
+    assertThat(client.send("POST", "/v1/cluster?from=new", "").statusCode()).isEqualTo(200);
+    client.awaitReady();
+
+    // Like a full disk, a limit on the size of files makes writes fail.
+    String pid = Long.toString(node.pid());
+    assertThat(new ProcessBuilder("prlimit", "--fsize=65536", "--pid", pid).start().waitFor())
+        .isZero();
+    CompletableFuture.runAsync(() -> client.put("large", "x".repeat(100_000)));
+    String code = exitCode(node);
+
+    assertThat(output()).containsAnyOf("LOG_FAILED", "STORE_UNAVAILABLE");
     assertThat(restartsAfter(code)).as("restart after exit code " + code).isTrue();
   }
 

@@ -15,10 +15,10 @@ import io.pawl.app.kek.KekSource;
 import io.pawl.app.node.NodeSettings.Security;
 import io.pawl.app.tls.Credentials;
 import io.pawl.app.tls.TestCa;
+import io.pawl.ports.testing.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -85,7 +85,7 @@ public final class TestCluster implements AutoCloseable {
     for (String engine : engines) {
       add(engine);
     }
-    this.network = kind == Kind.NETWORK ? new Network(directory, nodes) : null;
+    this.network = kind == Kind.NETWORK ? Network.between(directory, nodes) : null;
     try {
       for (int i = 0; i < nodes.size(); i++) {
         start(i);
@@ -176,7 +176,7 @@ public final class TestCluster implements AutoCloseable {
   /** Moves the cluster from one KEK to another, as docs/how-to/kek.md describes. */
   public void replaceKek(KekSource old, IntFunction<KekSource> next) {
     restartWith(i -> new KekSource.Replacing(next.apply(i), old));
-    Output replaced = Output.of("kek", "replace", "--addr", member(0).url(), "--timeout", "60");
+    Output replaced = Output.of("kek", "replace", "--addr", member(0).url(), Output.UNTIL_DEADLINE);
     assertThat(replaced.out()).as(replaced.err()).startsWith("rewrapped: ");
     restartWith(next);
   }
@@ -200,7 +200,7 @@ public final class TestCluster implements AutoCloseable {
     for (int i : expected) {
       nodes.get(i).awaitReady();
     }
-    TestHttpClient.await(
+    Deadline.await(
         () -> "the members are " + names,
         () ->
             Stream.of(expected)
@@ -216,7 +216,7 @@ public final class TestCluster implements AutoCloseable {
   /** Waits until all running members agree on a leader, and returns its index. */
   public int leader() {
     List<String> leaders = new ArrayList<>();
-    TestHttpClient.await(
+    Deadline.await(
         () -> "all members agree on a leader: " + leaders,
         () -> {
           leaders.clear();
@@ -233,14 +233,14 @@ public final class TestCluster implements AutoCloseable {
         .orElseThrow();
   }
 
-  /** Returns a client that tries the given member first and retries for up to a minute. */
+  /** Returns a client that tries the given member first and retries until the deadline. */
   public PawlClient client(int first) {
     String urls = urls(first);
     return PawlClient.connect(
         Optional.ofNullable(operator)
             .map(credentials -> ClientSettings.of(urls, credentials.context()))
             .orElseGet(() -> ClientSettings.of(urls))
-            .withTimeout(Duration.ofMinutes(1)));
+            .withTimeout(Deadline.TIMEOUT));
   }
 
   /** Returns a client of a TLS cluster that has only a token, and the default timeout. */

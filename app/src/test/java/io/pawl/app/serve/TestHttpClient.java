@@ -4,9 +4,12 @@ package io.pawl.app.serve;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.client.AccessApi;
+import io.pawl.app.client.ClientSettings;
 import io.pawl.app.client.ClusterApi;
+import io.pawl.app.client.PawlClient;
 import io.pawl.app.json.Json;
 import io.pawl.domain.mount.Level;
+import io.pawl.ports.testing.Deadline;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -19,24 +22,17 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /** An HTTP client for a single node. Unlike {@code PawlClient}, it never retries or fails over. */
 public final class TestHttpClient {
-  private static final Duration TIMEOUT = Duration.ofSeconds(20);
-  private static final long AWAIT_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
-
   /** Stays below the ephemeral range, where a port could be taken while its node is stopped. */
   private static final int MIN_PORT = 10_000;
 
@@ -49,6 +45,7 @@ public final class TestHttpClient {
 
   private final int port;
   private final String url;
+  private final @Nullable SSLContext tls;
   private final HttpClient client;
 
   /**
@@ -56,6 +53,7 @@ public final class TestHttpClient {
    */
   public TestHttpClient(int port, @Nullable SSLContext tls) {
     this.port = port;
+    this.tls = tls;
     this.url = "%s://127.0.0.1:%s".formatted(tls == null ? "http" : "https", port);
     HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
     this.client = tls == null ? builder.build() : builder.sslContext(tls).build();
@@ -73,22 +71,18 @@ public final class TestHttpClient {
     }
   }
 
-  public static void await(Supplier<String> description, BooleanSupplier condition) {
-    long deadline = System.nanoTime() + AWAIT_TIMEOUT_NANOS;
-    while (!condition.getAsBoolean()) {
-      if (System.nanoTime() > deadline) {
-        throw new AssertionError("Timed out after one minute waiting until " + description.get());
-      }
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
-    }
-  }
-
   public int port() {
     return port;
   }
 
   public String url() {
     return url;
+  }
+
+  /** Returns a {@link PawlClient} for the same node, which keeps trying until the deadline. */
+  public PawlClient pawlClient() {
+    ClientSettings settings = tls == null ? ClientSettings.of(url) : ClientSettings.of(url, tls);
+    return PawlClient.connect(settings.withTimeout(Deadline.TIMEOUT));
   }
 
   /**
@@ -122,13 +116,15 @@ public final class TestHttpClient {
       String... headers) {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create(url + target))
-            .timeout(TIMEOUT)
+            .timeout(Deadline.TIMEOUT)
             .method(method, BodyPublishers.ofString(body));
     if (headers.length > 0) {
       request.headers(headers);
     }
     try {
       return client.send(request.build(), handler);
+    } catch (HttpTimeoutException e) {
+      throw Deadline.expired("%s responds to %s %s".formatted(url, method, target));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (InterruptedException e) {
@@ -187,12 +183,12 @@ public final class TestHttpClient {
   }
 
   public void awaitReady() {
-    await(() -> url + " is ready: " + notReadyReason(), () -> notReadyReason().isEmpty());
+    Deadline.await(() -> url + " is ready: " + notReadyReason(), () -> notReadyReason().isEmpty());
   }
 
   public Socket connect() throws IOException {
     Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
-    socket.setSoTimeout((int) TIMEOUT.toMillis());
+    socket.setSoTimeout(Deadline.TIMEOUT_MILLIS);
     return socket;
   }
 

@@ -23,18 +23,20 @@ import io.pawl.ports.Kek;
 import io.pawl.ports.WriterRegistryStore;
 import io.pawl.ports.WriterRegistryStore.Engine;
 import io.pawl.ports.support.SystemEntropy;
+import io.pawl.ports.testing.Deadline;
+import io.pawl.ports.testing.HangReport;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.ServiceLoader;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -63,6 +65,9 @@ public final class TestNode implements AutoCloseable {
   /** The value of {@code --shutdown-delay}. Supported only in this JVM. */
   Duration shutdownDelay = Duration.ZERO;
 
+  /** How far the wall clock is ahead. Takes effect at once. Supported only in this JVM. */
+  volatile Duration clockError = Duration.ZERO;
+
   /** Classes that take precedence in the child process, which makes it a different build. */
   List<Path> overlay = List.of();
 
@@ -78,6 +83,10 @@ public final class TestNode implements AutoCloseable {
   /** JVM options for the child process; null to run in this JVM. */
   @Nullable List<String> jvmOptions;
 
+  /** More arguments for {@code pawl serve} in a child process. */
+  List<String> arguments = List.of();
+
+  private final Path directory;
   private final Path output;
   private HostAndPort httpAddress = HostAndPort.fromParts("127.0.0.1", TestHttpClient.freePort());
   private final TestHttpClient http;
@@ -93,6 +102,7 @@ public final class TestNode implements AutoCloseable {
    * @param tls the client context for requests to the node; null for plain HTTP
    */
   public TestNode(Path directory, @Nullable SSLContext tls) {
+    this.directory = directory;
     data = directory.resolve("data");
     output = directory.resolve("output");
     kek = newKek(directory.resolve("kek"));
@@ -114,29 +124,38 @@ public final class TestNode implements AutoCloseable {
 
   /** Initializes a new cluster unless the node already belongs to one. */
   void initializeIfNeeded() {
-    TestHttpClient.await(() -> data + " is up: " + http.notReadyReason(), http::isUp);
+    Deadline.await(() -> data + " is up: " + http.notReadyReason(), http::isUp);
     if (http.get("/v1/status").body().contains("NOT_INITIALIZED")) {
       assertThat(http.send("POST", "/v1/cluster?from=new", "").statusCode()).isEqualTo(200);
     }
   }
 
   void awaitReady() {
-    TestHttpClient.await(
-        () ->
-            "%s is ready: %s%n%s%n%s"
-                .formatted(
-                    data,
-                    http.notReadyReason(),
-                    http.isUp() ? http.get("/v1/members").body() : "",
-                    process == null ? "" : output()),
+    Deadline.await(
+        () -> data + " is ready",
         () -> {
           assertThat(process == null || process.isAlive()).as(this::output).isTrue();
           return http.notReadyReason().isEmpty();
         });
   }
 
+  /** Waits until the node has recorded that it is a member, which may be after it is ready. */
+  public void awaitAccepted() {
+    Deadline.await(() -> data + " has recorded its acceptance", this::isAccepted);
+  }
+
+  private boolean isAccepted() {
+    Path identity = data.resolve("pawl.internal/node");
+    try {
+      return Files.exists(identity) && Files.readString(identity).contains("\"accepted\":true");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   /** Starts the node without waiting for it to become ready. */
   public void launch() {
+    HangReport.watch(directory, this::describe);
     if (jvmOptions != null) {
       process = startProcess(jvmOptions);
       return;
@@ -154,7 +173,16 @@ public final class TestNode implements AutoCloseable {
                 security,
                 limits,
                 auditLog),
-            halts::add);
+            halts::add,
+            () -> Instant.now().plus(clockError));
+  }
+
+  private String describe() {
+    return String.join(
+        "\n",
+        http.notReadyReason(),
+        http.isUp() ? http.get("/v1/status").body() : "",
+        process == null ? "" : output());
   }
 
   private HostAndPort bound(HostAndPort advertised) {
@@ -173,7 +201,6 @@ public final class TestNode implements AutoCloseable {
         new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin/java").toString()));
     command.addAll(
         List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xlog:disable"));
-    command.add("-Dlogback.configurationFile=pawl-logback.xml");
     command.addAll(options);
     command.addAll(List.of("-cp", classPath(), Pawl.class.getName()));
     command.addAll(List.of("serve", "--node", name, "--listen", bound(listen).toString()));
@@ -186,6 +213,7 @@ public final class TestNode implements AutoCloseable {
       command.add(join.stream().map(HostAndPort::toString).collect(joining(",")));
     }
     command.addAll(List.of("--kek", kek.toString(), "--snapshot-every", "500"));
+    command.addAll(arguments);
     if (auditLog != null) {
       command.addAll(List.of("--audit-log", auditLog.toString()));
     }
@@ -215,7 +243,7 @@ public final class TestNode implements AutoCloseable {
 
   /** Waits until the child process exits by itself, and returns its exit code. */
   int awaitExit() {
-    int code = requireNonNull(process).onExit().orTimeout(1, TimeUnit.MINUTES).join().exitValue();
+    int code = Deadline.join(requireNonNull(process).onExit()).exitValue();
     process = null;
     return code;
   }
@@ -287,15 +315,15 @@ public final class TestNode implements AutoCloseable {
       running = null;
     } else if (process != null) {
       process.destroy();
-      assertThat(process.onExit().join().exitValue()).as(this::output).isEqualTo(SIGTERM_EXIT_CODE);
-      process = null;
+      assertThat(awaitExit()).as(this::output).isEqualTo(SIGTERM_EXIT_CODE);
     }
+    HangReport.forget(directory);
     assertThat(halts).isEmpty();
   }
 
   /** Waits until the node halts, stops it, and returns the cause. */
   public Fault awaitHalt() {
-    TestHttpClient.await(() -> data + " halts", () -> !halts.isEmpty());
+    Deadline.await(() -> data + " halts", () -> !halts.isEmpty());
     Fault reason = halts.remove();
     stop();
     return reason;

@@ -10,6 +10,7 @@ import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.LocalEpoch;
 import io.pawl.domain.writer.NodeSlot;
+import io.pawl.ports.testing.Deadline;
 import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
@@ -92,7 +93,7 @@ final class TransitLoad implements AutoCloseable {
 
   /** Waits until a member has returned all that was requested. */
   void await(int member) {
-    TestHttpClient.await(
+    Deadline.await(
         () -> "member %s has finished %s: %s".formatted(member, phase, progress),
         () -> {
           clients.stream().filter(CompletableFuture::isDone).forEach(CompletableFuture::join);

@@ -15,6 +15,7 @@ import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.writer.NodeId;
 import io.pawl.domain.writer.NodeName;
+import io.pawl.ports.testing.Deadline;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -123,7 +124,7 @@ final class TransitNoncesTest {
   /** Starts a phase, and returns when a member is in the middle of it. */
   private void begin(String phase, int member) {
     load.request(phase, PER_PHASE);
-    TestHttpClient.await(
+    Deadline.await(
         () -> phase + " has begun",
         () -> !samples(each -> each.phase().equals(phase) && each.member() == member).isEmpty());
   }
@@ -164,7 +165,7 @@ final class TransitNoncesTest {
     TestDirectories.copy(image, cluster.node(clone).data);
     cluster.start(clone);
     var unused = encrypt("a clone next to its original");
-    TestHttpClient.await(() -> "the clone exits", () -> !cluster.node(clone).isRunning());
+    Deadline.await(() -> "the clone exits", () -> !cluster.node(clone).isRunning());
     assertThat(original.http().status().id()).isEqualTo(id);
 
     kill("a clone", member);
@@ -221,7 +222,7 @@ final class TransitNoncesTest {
     for (int member = 0; member < MEMBERS; member++) {
       cluster.start(member);
     }
-    TestHttpClient.await(() -> "the first node is up", cluster.member(0)::isUp);
+    Deadline.await(() -> "the first node is up", cluster.member(0)::isUp);
     try (PawlClient pawl = PawlClient.connect(cluster.member(0).url())) {
       assertThat(ClusterId.parse(pawl.cluster().init(backup, false).cluster())).isNotEqualTo(lost);
     }

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.Maps;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.client.ValueApi;
+import io.pawl.ports.testing.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +51,7 @@ final class WriteLoad implements AutoCloseable {
   /** Waits for more writes, and throws the failure of any client. */
   void awaitWrites(int count) {
     int target = acknowledged.size() + count;
-    TestHttpClient.await(
+    Deadline.await(
         () -> "there are more writes",
         () -> acknowledged.size() >= target || clients.stream().anyMatch(Future::isDone));
     clients.stream().filter(Future::isDone).forEach(CompletableFuture::join);

@@ -16,6 +16,7 @@ import io.pawl.domain.Proposal;
 import io.pawl.domain.RequestId;
 import io.pawl.domain.Result;
 import io.pawl.domain.Result.Refused;
+import io.pawl.domain.State;
 import io.pawl.domain.access.Policy;
 import io.pawl.domain.access.PolicyName;
 import io.pawl.domain.key.DekId;
@@ -99,10 +100,13 @@ final class DiskReserveTest {
     return proposed.get(0);
   }
 
-  private static Command registration() {
+  private Command registration() {
+    return registration(new State(cluster.leaderStore).keys().activeStorageKey().orElseThrow());
+  }
+
+  private static Command registration(DekId key) {
     return new Command.Register(
-        new Registration(
-            new DekId(1), new NodeId(1), new LocalEpoch(1), new Incarnation.Present(1, 1)));
+        new Registration(key, new NodeId(1), new LocalEpoch(1), new Incarnation.Present(1, 1)));
   }
 
   @Test
@@ -145,25 +149,45 @@ final class DiskReserveTest {
     cluster.commit(earlier);
 
     assertThat(outcome(new Proposal(earlier.id(), PURGE))).isEqualTo("replayed");
-    assertThat(outcome(new Proposal(new RequestId(999, 0, 0), PURGE))).isEqualTo("OVERLOADED");
+    assertThat(outcome(new Proposal(new RequestId(999, 0, 0), PURGE))).isEqualTo("NO_LEADER");
     assertThat(outcome(new Proposal(new RequestId(0, 0, 0), PURGE, new Guard.ByRules(9))))
         .isEqualTo("AUTHORIZATION_STALE");
+  }
+
+  @Test
+  void a_purge_is_judged_at_its_own_time_because_versions_expire() {
+    ValueSettings expiring = new ValueSettings(0, false, 1000);
+    Command.Write put = (Command.Write) commandOf(cluster.member.writes.put(edit()));
+    cluster.commitElsewhere(new Command.Write(put.at(), expiring, put.changes()));
+    long expiry = expiring.expiry(put.at());
+    Delete ifCurrent = new Delete(NAME, new Condition(cluster.leader.revision()), true);
+    Delete ifAbsent = new Delete(NAME, Condition.ABSENT, true);
+
+    assertThat(outcome(byClient(new Command.Write(expiry + 1, List.of(ifCurrent)))))
+        .isEqualTo("DISK_SPACE_LOW");
+    assertThat(outcome(byClient(new Command.Write(expiry - 1, List.of(ifAbsent)))))
+        .isEqualTo("DISK_SPACE_LOW");
+    assertThat(outcome(byClient(new Command.Write(expiry + 1, List.of(ifAbsent)))))
+        .isEqualTo("appended");
   }
 
   @Test
   void only_one_of_several_concurrent_purges_is_appended() {
     Proposal destroy = byClient(write(new Mark(NAME, Mark.Kind.DESTROY, List.of(1L))));
     assertThat(outcome(destroy)).isEqualTo("appended");
-    assertThat(outcome(byClient(destroy.command()))).isEqualTo("OVERLOADED");
+    assertThat(outcome(byClient(destroy.command()))).isEqualTo("NO_LEADER");
 
     cluster.commit(destroy);
     assertThat(outcome(byClient(PURGE))).isEqualTo("appended");
+    reserve.observe(List.of());
+    assertThat(outcome(byClient(PURGE))).as("while the first is in flight").isEqualTo("NO_LEADER");
     reserve.observe(List.of());
     assertThat(outcome(byClient(PURGE))).as("after the first was lost").isEqualTo("appended");
   }
 
   @Test
   void below_the_floor_only_revocations_and_the_registrations_of_members_are_appended() {
+    cluster.commitElsewhere(AccessFixtures.create(AccessFixtures.token("x", "app", false)));
     reserve.observe(List.of(report(EXHAUSTED)));
 
     assertThat(outcome(byClient(PURGE))).isEqualTo("DISK_SPACE_LOW");
@@ -176,6 +200,13 @@ final class DiskReserveTest {
                 new Proposal(new RequestId(0, 0, 0), registration())))
         .map(this::outcome)
         .containsOnly("appended");
+  }
+
+  @Test
+  void a_member_cannot_register_under_a_key_outside_the_ring() {
+    Proposal forTransit = new Proposal(new RequestId(0, 0, 0), registration(new DekId(1)));
+
+    assertThat(outcome(forTransit)).isEqualTo("DISK_SPACE_LOW");
   }
 
   @Test
@@ -209,6 +240,7 @@ final class DiskReserveTest {
                 new MemberStatus.Versions("", ClusterVersion.INITIAL, ClusterVersion.INITIAL),
                 "",
                 List.of(),
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 disk,

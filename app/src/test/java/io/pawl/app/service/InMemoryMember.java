@@ -4,6 +4,7 @@ package io.pawl.app.service;
 import com.google.common.reflect.Reflection;
 import io.pawl.app.pipeline.Authenticator;
 import io.pawl.app.pipeline.Caller;
+import io.pawl.app.pipeline.ClockComparison;
 import io.pawl.app.pipeline.Environment;
 import io.pawl.app.pipeline.MemoryBudget;
 import io.pawl.app.pipeline.MemoryBudget.Lease;
@@ -11,6 +12,7 @@ import io.pawl.app.pipeline.Operation;
 import io.pawl.app.pipeline.Outcome;
 import io.pawl.app.pipeline.Pipeline;
 import io.pawl.app.pipeline.Request;
+import io.pawl.app.pipeline.TrustedClock;
 import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.service.auth.AccessService;
 import io.pawl.app.service.auth.AppRoleService;
@@ -112,7 +114,9 @@ public final class InMemoryMember {
   public InMemoryMember(
       Member self, ReplicatedLog log, StoreApplier applier, Scheduler scheduler, Entropy entropy) {
     Keys unwrapped = new Keys(new InMemoryKek(1), new Keystore(CLUSTER));
-    generator = new KeyGenerator(self.name(), unwrapped, entropy, scheduler);
+    TrustedClock clock = new TrustedClock(scheduler);
+    clock.observe(new ClockComparison(List.of(), 0, 0), scheduler.millis());
+    generator = new KeyGenerator(self.name(), unwrapped, entropy, clock);
     this.log = log;
     this.entropy = entropy;
     WriterSessions sessions =
@@ -121,7 +125,8 @@ public final class InMemoryMember {
     ValueCipher cipher = new ValueCipher(unwrapped, sessions);
     reads =
         new ValueReads(
-            cipher, new ChangeHub(applier.readableState(), applier::nextCommit, log, scheduler));
+            cipher,
+            new ChangeHub(applier.readableState(), applier::nextCommit, log, scheduler, entropy));
     writes = new ValueWrites(cipher, reads);
     reencryption = new Reencryption(cipher);
     TransitCipher transitCipher = new TransitCipher(cipher, entropy);
@@ -140,9 +145,14 @@ public final class InMemoryMember {
             Optional.of(log),
             applier.readableState(),
             new Authenticator(true, Set.of("ops")),
-            (record, executor) -> CompletableFuture.runAsync(() -> auditLog.add(record), executor),
+            record -> {
+              auditLog.add(record);
+              // Other requests may run before this one continues.
+              return scheduler.blocking(() -> null);
+            },
             new NoMetrics(),
             scheduler,
+            clock,
             entropy);
     pipeline = new Pipeline(environment);
   }
@@ -162,6 +172,7 @@ public final class InMemoryMember {
         new MemberStatus.Versions("test", ClusterVersion.SUPPORTED, applier.clusterVersion()),
         "memory",
         List.of(),
+        Optional.empty(),
         Optional.empty(),
         Optional.empty(),
         new DiskSpace(Long.MAX_VALUE, 0),
@@ -195,6 +206,7 @@ public final class InMemoryMember {
             applier.readableState(),
             () -> true,
             () -> true,
+            Optional::empty,
             AuditLog.DISABLED,
             new NoMetrics()),
         new MembershipService(CLUSTER, log),

@@ -10,7 +10,9 @@ import io.pawl.app.service.auth.TokenRef;
 import io.pawl.app.service.values.Edit;
 import io.pawl.app.service.values.ValueReads;
 import io.pawl.domain.Page;
+import io.pawl.domain.access.Capability;
 import io.pawl.domain.access.Identity;
+import io.pawl.domain.access.Rule;
 import io.pawl.domain.access.Token;
 import io.pawl.domain.access.TokenSpec;
 import io.pawl.domain.mount.Mount;
@@ -59,6 +61,24 @@ final class ListingsTest {
     assertThat(follower.succeed(member.reads.list(prefix("dir/"), "599", after, 100)).entries())
         .extracting(entry -> entry.name().value())
         .containsExactly(names.get(599));
+  }
+
+  /** Otherwise, the time that a listing takes would confirm a guess at how a name starts. */
+  @Test
+  void a_prefix_that_may_not_be_completed_does_not_scan_the_names_that_complete_it() {
+    var unused = putLongNames(100);
+    List<Rule> rules = List.of(Rule.of("secret/data/*", Capability.READ));
+    follower.commitElsewhere(AccessFixtures.ownPolicy("bob", rules));
+    follower.catchUp();
+    follower.store.resetCounts();
+
+    ValueReads.Listing listing =
+        InMemoryMember.resultOf(
+            follower.run(
+                InMemoryMember.certificate("bob"), member.reads.list(prefix("di"), "", "", 100)));
+
+    assertThat(listing.entries()).isEmpty();
+    assertThat(follower.store.rowsScanned).isLessThan(10);
   }
 
   @Test

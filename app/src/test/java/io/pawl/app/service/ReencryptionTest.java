@@ -16,10 +16,13 @@ import io.pawl.domain.value.ValueChange.Condition;
 import io.pawl.domain.value.ValueChange.Delete;
 import io.pawl.domain.value.ValueChange.Put;
 import io.pawl.domain.value.ValueChange.Undo;
+import io.pawl.domain.value.ValueMetadata;
 import io.pawl.domain.value.ValueName;
+import io.pawl.domain.value.ValueSettings.Update;
 import io.pawl.domain.wire.Bytes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class ReencryptionTest {
@@ -85,6 +88,46 @@ final class ReencryptionTest {
 
     plan().forEach(this::run);
     assertThat(ciphertextsUnder(old)).isZero();
+  }
+
+  /** Each pair of undos evicts the versions that the scan has found, and leaves copies of them. */
+  @Test
+  void a_client_that_keeps_undoing_cannot_keep_an_old_key_in_use() {
+    Update twoVersions = new Update(Optional.of(2L), Optional.empty(), Optional.empty());
+    follower.succeed(
+        member.writes.configure(
+            path("value"), new ValueMetadata.Update(false, twoVersions, Optional.empty())));
+    put("value", 1);
+    put("value", 2);
+    DekId old = rotate();
+
+    for (int pass = 0; pass < 3; pass++) {
+      List<Job.Step> steps = plan();
+      undoTwiceConcurrently("value");
+      steps.forEach(this::run);
+    }
+
+    assertThat(ciphertextsUnder(old)).isZero();
+  }
+
+  /** The second undo stands for a request that has read the same history as the first. */
+  private void undoTwiceConcurrently(String name) {
+    follower.catchUp();
+    follower.succeed(member.writes.undo(path(name), Condition.NONE));
+    follower.commitElsewhere(
+        new Command.Write(0, List.of(new Undo(new ValueName(name), Condition.NONE))));
+  }
+
+  @Test
+  void a_damaged_version_under_an_old_key_can_be_undone() {
+    put("value", 9);
+    putCorrupt("value", 9);
+    DekId old = rotate();
+    follower.catchUp();
+
+    follower.succeed(member.writes.undo(path("value"), Condition.NONE));
+
+    assertThat(ciphertextsUnder(old)).isOne();
   }
 
   private List<Job.Step> plan() {

@@ -149,6 +149,11 @@ public final class ScriptedFollower implements ReplicatedLog {
   }
 
   @Override
+  public Optional<String> problem() {
+    return Optional.empty();
+  }
+
+  @Override
   public Status status() {
     LogPosition applied = applier.applied();
     return new Status("follower", 1, applied.index(), applied.index(), applied);

@@ -31,6 +31,7 @@ record Client(World world, SimulatedCluster cluster) {
       EnumSet.of(
           Sentinel.NO_LEADER,
           Sentinel.OVERLOADED,
+          Sentinel.CLOCK_UNTRUSTED,
           Sentinel.KEY_REPLACED,
           Sentinel.AUTHORIZATION_STALE);
 

@@ -12,6 +12,7 @@ enum Event {
   STORE_LOSS,
   CLONE,
   CLOCK_SKEW,
+  CLOCK_JUMP,
 
   // The operator's actions.
   KEY_ROTATED,

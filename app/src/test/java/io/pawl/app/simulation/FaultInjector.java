@@ -25,6 +25,8 @@ final class FaultInjector {
   /** Longer than the pipeline retries, so that some requests fail. */
   private static final Duration MAX_LONG_FAULT = Duration.ofSeconds(15);
 
+  private static final Duration CLOCK_JUMP = Duration.ofDays(60);
+
   private final World world;
   private final SimulatedCluster cluster;
   private final List<SimulatedProcess> clones = new ArrayList<>();
@@ -48,6 +50,7 @@ final class FaultInjector {
                 () -> switchOn(Event.RESPONSE_LOSS, InMemoryLog::setLosesResponses),
                 this::changeLeader,
                 this::skewClock,
+                this::jumpClock,
                 this::startClone,
                 // Twice, so that the cluster sometimes loses its quorum.
                 this::crash,
@@ -82,6 +85,14 @@ final class FaultInjector {
     world.record(Event.CLOCK_SKEW, process + " " + skew);
     process.setClockSkew(skew);
     return () -> process.setClockSkew(Duration.ZERO);
+  }
+
+  private Runnable jumpClock() {
+    SimulatedProcess process = world.pick(cluster.processes());
+    Duration jump = CLOCK_JUMP.multipliedBy(world.oneIn(2) ? 1 : -1);
+    world.record(Event.CLOCK_JUMP, process + " " + jump);
+    process.setClockJump(jump);
+    return () -> process.setClockJump(Duration.ZERO);
   }
 
   /** Copies a member's disk and boots both machines, which then race for the same epoch. */

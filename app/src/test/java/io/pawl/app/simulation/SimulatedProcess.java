@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 
 /** One process of a member, from its start to its crash. Only its store outlives it. */
 final class SimulatedProcess implements Scheduler, Entropy {
-  /** How far a wall clock may be from the true time, in either direction. */
+  /** How far a wall clock that has not jumped may be from the true time, in either direction. */
   static final Duration MAX_CLOCK_SKEW = Duration.ofMillis(100);
 
   /** What a correct wall clock shows when the simulation starts. */
@@ -39,6 +39,7 @@ final class SimulatedProcess implements Scheduler, Entropy {
   private final CompletableFuture<Void> crashed = new CompletableFuture<>();
 
   private Duration clockSkew = Duration.ZERO;
+  private Duration clockJump = Duration.ZERO;
 
   SimulatedProcess(World world, InMemoryCluster cluster, Member self, InMemoryStore store) {
     this.world = world;
@@ -69,6 +70,10 @@ final class SimulatedProcess implements Scheduler, Entropy {
 
   void setClockSkew(Duration clockSkew) {
     this.clockSkew = clockSkew;
+  }
+
+  void setClockJump(Duration clockJump) {
+    this.clockJump = clockJump;
   }
 
   InMemoryStore copyOfStore() {
@@ -109,7 +114,7 @@ final class SimulatedProcess implements Scheduler, Entropy {
 
   @Override
   public long millis() {
-    return START_MILLIS + world.now().plus(clockSkew).toMillis();
+    return START_MILLIS + world.now().plus(clockSkew).plus(clockJump).toMillis();
   }
 
   @Override

@@ -32,8 +32,11 @@ public final class Acl {
   /** The sum of all rules with one pattern, and the policies that they come from. */
   public record Match(Rule rule, Set<PolicyName> policies) {
     public boolean grants(Capability capability) {
-      return rule.capabilities().contains(capability)
-          && !rule.capabilities().contains(Capability.DENY);
+      return rule.capabilities().contains(capability) && !denies();
+    }
+
+    private boolean denies() {
+      return rule.capabilities().contains(Capability.DENY);
     }
 
     private Match plus(Match other) {
@@ -44,16 +47,17 @@ public final class Acl {
   }
 
   public Acl(List<Policy> policies) {
-    Map<PathPattern, Match> merged = new LinkedHashMap<>();
+    // A string is comparable, so patterns whose hash codes collide do not slow the map down.
+    Map<String, Match> merged = new LinkedHashMap<>();
     for (Policy policy : policies) {
       for (Rule rule : policy.rules()) {
-        merged.merge(rule.pattern(), new Match(rule, Set.of(policy.name())), Match::plus);
+        merged.merge(rule.pattern().text(), new Match(rule, Set.of(policy.name())), Match::plus);
       }
     }
     merged.forEach(
         (pattern, match) -> {
-          if (pattern.isExact()) {
-            exact.put(pattern.text(), match);
+          if (match.rule().pattern().isExact()) {
+            exact.put(pattern, match);
           } else {
             wildcards.add(match);
           }
@@ -78,21 +82,39 @@ public final class Acl {
    * The rules that match a request, in order of precedence. The first one decides it.
    *
    * <p>A listing is of a directory, and its rules may leave out the trailing slash. As in Vault
-   * 2.0.1, a wildcard that matches without the slash precedes every wildcard that needs it: {@code
-   * a/*} decides the listing of {@code a/b/}, whatever {@code a/b/*} says.
+   * 2.0.1, a wildcard that matches without the slash precedes the wildcards that need it, so {@code
+   * a/*} decides the listing of {@code a/b/}. The exception is a more specific denial, such as one
+   * of {@code a/b/*}.
    */
   public Stream<Match> matches(String path, Capability capability) {
     // A listing may also need sudo, which the same rule must grant.
     if (!path.endsWith("/") || (capability != Capability.LIST && capability != Capability.SUDO)) {
       return Stream.concat(exactMatch(path), wildcardMatches(path));
     }
-    String withoutSlash = path.substring(0, path.length() - 1);
+    return directoryMatches(path, overridingDenials(path, capability));
+  }
+
+  private Stream<Match> directoryMatches(String directory, Stream<Match> overrides) {
     return Streams.concat(
-            exactMatch(path),
-            exactMatch(withoutSlash),
-            wildcardMatches(withoutSlash),
-            wildcardMatches(path))
+            exactMatch(directory),
+            exactMatch(withoutSlash(directory)),
+            overrides,
+            wildcardMatches(withoutSlash(directory)),
+            wildcardMatches(directory))
         .distinct();
+  }
+
+  private static String withoutSlash(String directory) {
+    return directory.substring(0, directory.length() - 1);
+  }
+
+  /** The denials of a directory that outrank every grant, and every match without the slash. */
+  private Stream<Match> overridingDenials(String directory, Capability capability) {
+    return wildcards.stream()
+        .takeWhile(match -> !match.rule().pattern().matches(withoutSlash(directory)))
+        .filter(match -> match.rule().pattern().matches(directory))
+        .takeWhile(match -> !match.grants(capability))
+        .filter(Match::denies);
   }
 
   private Stream<Match> exactMatch(String path) {
@@ -104,13 +126,13 @@ public final class Acl {
   }
 
   /**
-   * Whether the ACL grants anything in a directory, whose name ends with a slash. This is Vault's
-   * test for revealing a mount. It is approximate, and never decides access to what is inside.
+   * Whether the ACL grants anything in a directory, whose name ends with a slash. This decides
+   * whether to reveal a mount. It is approximate, and never decides access to what is inside.
    */
   public boolean reachesInto(String directory) {
     return isRoot()
         || Stream.concat(
-                matches(directory, Capability.LIST).limit(1),
+                directoryMatches(directory, Stream.empty()).limit(1),
                 all().filter(match -> match.rule().pattern().reachesInto(directory)))
             .anyMatch(match -> match.rule().capabilities().stream().anyMatch(match::grants));
   }

@@ -15,6 +15,10 @@ public enum ExitClass {
   INTEGRITY(14),
   UNKNOWN_OUTCOME(15),
   HALTED(16),
+
+  /** An I/O error, such as a full disk. Unlike after a halt, a later start may succeed. */
+  DISK(17),
+
   BUG(70),
 
   /** The code that a shell reports for a process killed by SIGPIPE: 128 plus the signal number. */

@@ -168,6 +168,11 @@ public enum Sentinel {
       "The audit log cannot be written.",
       "Use another member: this one only revokes access until it can write its audit log. Check the"
           + " `pawl serve --audit-log` file and the free space on its disk."),
+  CLOCK_UNTRUSTED(
+      ExitClass.REFUSED,
+      "The member's clock may be wrong.",
+      "Use another member, and synchronize this one's clock. It recovers once a majority agrees with"
+          + " it. The only member of a cluster accepts a new time after 30 seconds."),
   REQUEST_MALFORMED(
       ExitClass.INTEGRITY,
       "The node does not support this request.",
@@ -219,9 +224,14 @@ public enum Sentinel {
       "Run the version of Pawl that wrote the entry, or a newer one, on every node."),
 
   LOG_FAILED(
-      ExitClass.HALTED,
+      ExitClass.DISK,
       "The replicated log could not be read or written.",
       "Check the disk, its free space and the file permissions, then restart the node."),
+  VOTE_LOST(
+      ExitClass.INTEGRITY,
+      "This member has lost its Raft term and vote, so it could vote twice in an election.",
+      "The member rejoins its cluster automatically. If a majority is affected, run `pawl"
+          + " recover`."),
   LOG_DAMAGED(
       ExitClass.INTEGRITY,
       "The Raft log is corrupt.",
@@ -255,8 +265,8 @@ public enum Sentinel {
   NOT_INITIALIZED(
       ExitClass.NO_QUORUM,
       "This node does not belong to a cluster yet.",
-      "Run `pawl init` on one node to create a cluster, or use `pawl serve --join` to join an"
-          + " existing one."),
+      "A node that was started with `--join` joins by itself. Only if there is no cluster yet, run"
+          + " `pawl init` on one node."),
   ALREADY_INITIALIZED(
       ExitClass.REFUSED,
       "The cluster is already initialized.",
@@ -372,7 +382,7 @@ public enum Sentinel {
       "The store is closed.",
       "Retry on another member, or after the node has restarted."),
   STORE_UNAVAILABLE(
-      ExitClass.HALTED,
+      ExitClass.DISK,
       "The store could not be read or written.",
       "Check the disk, its free space and the file permissions, then restart the node."),
   STORE_CORRUPTED(

@@ -10,8 +10,8 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Issues each nonce of a registered epoch once. Write counts run from 1 to 2^64 - 1, after which
- * the sequence stays exhausted. Only {@link Receipts} and {@link Sealer#withNewKey} create
- * instances. Thread-safe.
+ * the sequence stays exhausted. Only {@link Receipts}, {@link SharedCounter} and {@link
+ * Sealer#withNewKey} create instances. Thread-safe.
  */
 public final class NonceSequence {
   static final long FIRST = 1;
@@ -24,9 +24,14 @@ public final class NonceSequence {
   private final AtomicLong next;
 
   NonceSequence(ClusterId cluster, Registration registration, long first) {
+    this(cluster, registration, new AtomicLong(first));
+  }
+
+  /** Sequences that share a counter each skip the counts that the others have taken. */
+  NonceSequence(ClusterId cluster, Registration registration, AtomicLong next) {
     this.cluster = cluster;
     this.registration = registration;
-    this.next = new AtomicLong(first);
+    this.next = next;
   }
 
   ClusterId cluster() {

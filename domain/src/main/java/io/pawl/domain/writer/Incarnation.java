@@ -8,11 +8,11 @@ import java.util.HexFormat;
 /**
  * Distinguishes a retry from a clone. A process generates a random incarnation for each
  * registration and reuses it in retries. A cloned machine requests the same epoch with a different
- * incarnation.
+ * incarnation. Under transit keys, a process uses the one of its {@code SharedCounter} instead.
  */
 public sealed interface Incarnation {
 
-  /** Sixteen random bytes, big-endian in two halves. */
+  /** Sixteen bytes, big-endian in two halves. */
   record Present(long high, long low) implements Incarnation {
     /**
      * Parses the output of {@link #toString}.

@@ -90,12 +90,35 @@ class AclTest {
 
   /** Observed on Vault 2.0.1. */
   @ParameterizedTest
-  @CsvSource({"a/b/, a/b", "a/b, a/b*", "a/*, a/b/*", "*, a/+/", "a/b/+, a/b/*"})
+  @CsvSource({"a/b/, a/b", "a/b, a/b*", "a/b, a/b/*", "a/b/+, a/b/*"})
   void a_listing_prefers_exact_rules_and_then_wildcards_that_match_without_the_slash(
       String higher, String lower) {
     assertThat(acl(Rule.of(higher, LIST), Rule.of(lower, DENY)).permits("a/b/", LIST)).isTrue();
     assertThat(acl(Rule.of(higher, READ), Rule.of(lower, LIST)).permits("a/b/", LIST)).isFalse();
     assertThat(acl(Rule.of(lower, LIST)).permits("a/b/", LIST)).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"a/*, a/b/*", "a/b*, a/b/*", "a/+, a/b/*", "a/*, a/b/+", "*, a/+/", "*, a/+/*"})
+  void a_more_specific_pattern_that_needs_the_slash_decides_a_listing_only_if_it_denies(
+      String broad, String specific) {
+    Acl denying = acl(Rule.of(broad, LIST), Rule.of(specific, DENY));
+
+    assertThat(denying.permits("a/b/", LIST)).isFalse();
+    assertThat(denying.matches("a/b/", LIST).map(match -> match.rule().pattern().text()))
+        .containsExactly(specific, broad);
+    assertThat(acl(Rule.of(broad, LIST), Rule.of(specific, READ)).permits("a/b/", LIST)).isTrue();
+    assertThat(acl(Rule.of(broad, READ), Rule.of(specific, LIST)).permits("a/b/", LIST)).isFalse();
+  }
+
+  @Test
+  void a_denial_yields_only_to_a_more_specific_rule_that_grants_the_listing() {
+    Rule broad = Rule.of("a/*", LIST);
+    Rule denial = Rule.of("a/b/*", DENY);
+
+    assertThat(acl(broad, denial, Rule.of("a/b/+", LIST)).permits("a/b/", LIST)).isTrue();
+    assertThat(acl(broad, denial, Rule.of("a/b/+", READ)).permits("a/b/", LIST)).isFalse();
+    assertThat(acl(broad, Rule.of("+/b/*", DENY)).permits("a/b/", LIST)).isTrue();
   }
 
   @Test
@@ -158,7 +181,6 @@ class AclTest {
     assertThat(acl(Rule.of(pattern)).reachesInto("a/b/")).isFalse();
   }
 
-  /** Observed on Vault 2.0.1. */
   @ParameterizedTest
   @CsvSource({"*, a*, false", "a*, a/, false", "*, a/*, true", "a/b, *, true", "+, a/, true"})
   void a_denial_hides_a_directory_only_from_a_plain_prefix_that_it_overrides(

@@ -225,7 +225,11 @@ public class DomainArbitraries extends DomainContextBase {
   private Arbitrary<Bootstrap> bootstraps(
       Arbitrary<Incarnation> incarnations, Arbitrary<CreatedAt> times) {
     return Combinators.combine(
-            times, wrappedKeys(), wrappedKeys(), registrations(incarnations).list().ofMaxSize(3))
+            times,
+            wrappedKeys(),
+            wrappedKeys(),
+            registrations(incarnations).list().ofMaxSize(3),
+            Arbitraries.integers().between(1, 0xffff).map(ClusterVersion::new))
         .as(Bootstrap::new);
   }
 

@@ -3,6 +3,7 @@ package io.pawl.domain.model;
 
 import io.pawl.domain.Command;
 import io.pawl.domain.Guard;
+import io.pawl.domain.Premise;
 import io.pawl.domain.access.TokenChange;
 import io.pawl.domain.fault.RefusalCode;
 import io.pawl.domain.login.LoginChange;
@@ -37,6 +38,8 @@ final class Coverage {
     VALUE_SWEPT,
     REENCRYPTED_UNDER_NEW_KEY,
     STALE_GUARD,
+    STALE_PREMISE,
+    GUARD_NEWER_THAN_CLUSTER,
     EXPIRED_TOKEN,
     INVALID_ANCESTOR,
     RENEWAL_CAPPED,
@@ -94,6 +97,7 @@ final class Coverage {
             SecretIdChange.class,
             TransitChange.class,
             Guard.class,
+            Premise.class,
             RegistrationOutcome.Accepted.class)
         .forEach(type -> Collections.addAll(required, type.getPermittedSubclasses()));
     required.forEach(outcome -> coverage.check(outcome).count(count -> count > 0));

@@ -5,6 +5,7 @@ import static net.jqwik.api.Arbitraries.frequency;
 import static net.jqwik.api.Arbitraries.frequencyOf;
 import static net.jqwik.api.Combinators.combine;
 
+import io.pawl.domain.ClusterVersion;
 import io.pawl.domain.Command;
 import io.pawl.domain.Command.Bootstrap;
 import io.pawl.domain.Command.Register;
@@ -89,12 +90,19 @@ final class KeyCommands {
                 combine(
                         defects(),
                         Arbitraries.of(false, true),
-                        newWriters(time).list().ofMaxSize(2))
-                    .as((defect, inStorage, cohort) -> bootstrap(time, defect, inStorage, cohort)));
+                        newWriters(time).list().ofMaxSize(2),
+                        Arbitraries.of(ClusterVersion.INITIAL, ClusterVersion.SUPPORTED))
+                    .as(
+                        (defect, inStorage, cohort, version) ->
+                            bootstrap(time, defect, inStorage, cohort, version)));
   }
 
   private static Template<Command> bootstrap(
-      CreatedAt time, Defect defect, boolean inStorage, List<Template<Registration>> cohort) {
+      CreatedAt time,
+      Defect defect,
+      boolean inStorage,
+      List<Template<Registration>> cohort,
+      ClusterVersion version) {
     return model -> {
       WrappedKey storage = newKey(model, 1);
       WrappedKey raft = newKey(model, 2);
@@ -102,7 +110,8 @@ final class KeyCommands {
           time,
           inStorage ? defect.applyTo(storage, raft) : storage,
           inStorage ? raft : defect.applyTo(raft, storage),
-          Template.resolveAll(cohort, model));
+          Template.resolveAll(cohort, model),
+          version);
     };
   }
 

@@ -69,6 +69,10 @@ final class Model {
       Coverage.record(Scenario.STALE_GUARD);
       return new Refused(Sentinel.AUTHORIZATION_STALE, "");
     }
+    if (proposal.guard() instanceof Guard.ByPremises && clusterVersion < 2) {
+      Coverage.record(Scenario.GUARD_NEWER_THAN_CLUSTER);
+      return new Refused(Sentinel.UPGRADE_REQUIRED, "");
+    }
     Coverage.record(proposal.guard().getClass());
     if (id.seenRevision() > revision) {
       Coverage.record(Scenario.FUTURE_ID);
@@ -108,6 +112,9 @@ final class Model {
       return rules.rulesVersion() == rulesVersion;
     } else if (guard instanceof Guard.ByToken bearer) {
       return bearer.rulesVersion() == rulesVersion && tokens.isValid(bearer.digest(), bearer.at());
+    } else if (guard instanceof Guard.ByPremises relied) {
+      return relied.bearer().stream().allMatch(token -> tokens.isValid(token.digest(), token.at()))
+          && (relied.rulesVersion() == rulesVersion || Premises.allHold(relied.premises(), this));
     }
     throw new AssertionError("Add a rule to the model for " + guard.getClass());
   }
@@ -131,6 +138,7 @@ final class Model {
       return new Done(next, transit.change(change.change(), next));
     } else if (command instanceof Command.Bootstrap bootstrap) {
       keys.bootstrap(bootstrap, next);
+      clusterVersion = Math.max(clusterVersion, bootstrap.clusterVersion().value());
     } else if (command instanceof Command.Rotate rotate) {
       keys.rotate(rotate, next);
     } else if (command instanceof Command.Rewrap rewrap) {

@@ -10,12 +10,17 @@ import io.pawl.domain.access.Policy;
 import io.pawl.domain.access.PolicyName;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Specifies the stored policies. What they permit is not the state machine's concern. */
 final class PoliciesModel {
   private final SortedMap<String, Policy> policies = new TreeMap<>();
+
+  Optional<Policy> stored(String name) {
+    return Optional.ofNullable(policies.get(name));
+  }
 
   void put(Policy policy) {
     policies.put(policy.name().value(), policy);

@@ -121,8 +121,21 @@ final class Proposals {
             .as(
                 (version, token, time) ->
                     model -> new Guard.ByToken(version.resolve(model), token.resolve(model), time));
+    Arbitrary<Template<Guard.Bearer>> bearers =
+        combine(TokenCommands.targets(), TokenCommands.times())
+            .as((token, time) -> model -> new Guard.Bearer(token.resolve(model), time));
+    Arbitrary<Template<Guard>> byPremises =
+        combine(Arbitraries.of(0, 1, 2), Premises.any().list().ofMaxSize(3), bearers.optional(0.3))
+            .as(
+                (lag, premises, bearer) ->
+                    model ->
+                        new Guard.ByPremises(
+                            model.rulesVersion() - lag,
+                            Template.resolveAll(premises, model),
+                            bearer.map(token -> token.resolve(model))));
     return frequencyOf(
-        Tuple.of(8, Arbitraries.just(Template.constant(Guard.NONE))),
+        Tuple.of(16, Arbitraries.just(Template.constant(Guard.NONE))),
+        Tuple.of(2, byPremises),
         Tuple.of(1, byRules),
         Tuple.of(1, byToken));
   }

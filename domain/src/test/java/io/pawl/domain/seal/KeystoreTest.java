@@ -13,7 +13,6 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class KeystoreTest {
@@ -70,7 +69,7 @@ class KeystoreTest {
 
   /** Holds the keystore's monitor, as a concurrent {@link Keystore#add} would. */
   @Test
-  void sealing_and_opening_do_not_block_while_a_key_is_added() throws Exception {
+  void sealing_and_opening_do_not_block_while_a_key_is_added() {
     byte[] plaintext = {1, 2, 3};
     keys.add(BINDING, secret(1));
     Sealer sealer = new Sealer(keys, SealFixtures.sequence(), SealFixtures.SALTS);
@@ -81,7 +80,7 @@ class KeystoreTest {
               () -> new Opener(keys).open(sealer.seal(plaintext, plaintext), plaintext),
               task -> new Thread(task, "reader").start());
 
-      assertThat(opened.get(30, TimeUnit.SECONDS)).isEqualTo(plaintext);
+      assertThat(opened.join()).isEqualTo(plaintext);
     }
   }
 

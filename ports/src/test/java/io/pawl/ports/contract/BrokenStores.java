@@ -13,9 +13,11 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -60,6 +62,9 @@ final class BrokenStores {
     final WriterRegistryStore correct(Path directory) {
       return new GuardedStore(stores.computeIfAbsent(directory, missing -> new InMemoryStore()));
     }
+
+    @Override
+    void a_small_commit_needs_little_memory(Path scratch) {}
 
     @Override
     void only_one_process_can_open_a_store() {}
@@ -269,6 +274,23 @@ final class BrokenStores {
                 StandardOpenOption.CREATE,
                 StandardOpenOption.APPEND);
           }
+        }
+      };
+    }
+  }
+
+  @Breaks("a_small_commit_needs_little_memory")
+  static final class KeepsUndoLogInMemory extends Broken {
+    @Override
+    WriterRegistryStore broken(WriterRegistryStore correct, Path file) {
+      return new ForwardingStore(correct) {
+        private final List<byte[]> undoLog = new ArrayList<>();
+
+        @Override
+        public void commit(Map<Bytes, Optional<Bytes>> changes) {
+          changes.keySet().forEach(key -> get(key).map(Bytes::toArray).ifPresent(undoLog::add));
+          super.commit(changes);
+          undoLog.clear();
         }
       };
     }

@@ -202,6 +202,11 @@ public final class InMemoryLog implements ReplicatedLog {
   }
 
   @Override
+  public Optional<String> problem() {
+    return Optional.empty();
+  }
+
+  @Override
   public Status status() {
     String role = cluster.leader().equals(Optional.of(this)) ? "leader" : "follower";
     long committed = cluster.commitIndex();

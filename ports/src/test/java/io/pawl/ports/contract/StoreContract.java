@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports.contract;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
@@ -10,6 +10,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.testing.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,8 +21,6 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -117,8 +116,7 @@ public abstract class StoreContract extends StoreFilesContract {
   }
 
   @Test
-  void a_closed_store_rejects_further_use()
-      throws InterruptedException, ExecutionException, TimeoutException {
+  void a_closed_store_rejects_further_use() {
     WriterRegistryStore store = open();
     put(store, "a", "1");
     AtomicBoolean done = new AtomicBoolean();
@@ -137,7 +135,7 @@ public abstract class StoreContract extends StoreFilesContract {
       assertFault(Sentinel.STORE_CLOSED, () -> rows(store));
       assertFault(Sentinel.STORE_CLOSED, () -> put(store, "a", "2"));
       assertFault(Sentinel.STORE_CLOSED, store::sync);
-      assertThat(reader.handle((nothing, failure) -> failure).get(60, SECONDS))
+      assertThatThrownBy(() -> Deadline.join(reader))
           .hasCauseInstanceOf(Fault.class)
           .hasMessageContaining("STORE_CLOSED");
     } finally {

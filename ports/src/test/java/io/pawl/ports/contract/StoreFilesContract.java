@@ -25,11 +25,9 @@ import java.util.Optional;
 import java.util.Random;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The part of {@link StoreContract} that covers files, locking and crashes. */
-@Timeout(300)
 abstract class StoreFilesContract {
 
   @TempDir Path directory;
@@ -104,6 +102,22 @@ abstract class StoreFilesContract {
       size += Files.size(file);
     }
     return size;
+  }
+
+  @Test
+  void a_small_commit_needs_little_memory(@TempDir Path scratch)
+      throws IOException, InterruptedException {
+    Path output = scratch.resolve("output");
+    Process process =
+        StoreProcess.builder(LowMemoryProcess.class, getClass(), directory, scratch)
+            .redirectErrorStream(true)
+            .redirectOutput(output.toFile())
+            .start();
+    try {
+      assertThat(process.waitFor()).as("%s", Files.readString(output)).isZero();
+    } finally {
+      process.destroyForcibly();
+    }
   }
 
   @Test

@@ -41,22 +41,36 @@ final class StoreProcess implements AutoCloseable {
     // A killed process leaves its extracted native libraries behind.
     Path scratch = Files.createTempDirectory("pawl-process");
     Process process =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-Xmx128m",
-                "-Djava.io.tmpdir=" + scratch,
-                "-cp",
-                System.getProperty("java.class.path"),
-                StoreProcess.class.getName(),
-                contract.getName(),
-                directory.toString())
+        builder(StoreProcess.class, contract, directory, scratch)
             .redirectError(ProcessBuilder.Redirect.INHERIT)
             .start();
     StoreProcess started = new StoreProcess(process, scratch);
     started.awaitSync();
     return started;
+  }
+
+  /** Prepares a JVM whose {@code main} method receives a contract class name and a directory. */
+  static ProcessBuilder builder(Class<?> main, Class<?> contract, Path directory, Path scratch) {
+    return new ProcessBuilder(
+        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        "-XX:TieredStopAtLevel=1",
+        "-XX:+UseSerialGC",
+        "-Xmx192m",
+        "-Xmn16m",
+        "-Djava.io.tmpdir=" + scratch,
+        "-cp",
+        System.getProperty("java.class.path"),
+        main.getName(),
+        contract.getName(),
+        directory.toString());
+  }
+
+  /** Returns the engine that a contract class tests. */
+  static WriterRegistryStore.Engine engineOf(String contract) throws ReflectiveOperationException {
+    var constructor =
+        Class.forName(contract).asSubclass(StoreContract.class).getDeclaredConstructor();
+    constructor.setAccessible(true);
+    return constructor.newInstance().engine();
   }
 
   /** Waits for the process to report its next sync. */
@@ -105,12 +119,9 @@ final class StoreProcess implements AutoCloseable {
   /** Takes a contract class name and a directory. Prints the commit count after each sync. */
   @SuppressWarnings("SystemOut")
   public static void main(String[] args) throws ReflectiveOperationException {
-    var constructor =
-        Class.forName(args[0]).asSubclass(StoreContract.class).getDeclaredConstructor();
-    constructor.setAccessible(true);
-    StoreContract contract = constructor.newInstance();
+    WriterRegistryStore.Engine engine = engineOf(args[0]);
     System.out.println(0);
-    WriterRegistryStore store = contract.engine().open(Path.of(args[1]));
+    WriterRegistryStore store = engine.open(Path.of(args[1]));
     for (long n = commitsIn(store) + 1; true; n++) {
       store.commit(changes(n));
       if (n % COMMITS_PER_SYNC == 0) {

@@ -39,9 +39,11 @@ final class CandidateRpc {
   /**
    * Wraps the outgoing RPCs of a server.
    *
+   * @param server is started just before the port is opened
    * @param notReadyReason the reason why this member cannot lead, or empty if it can
    */
-  static GrpcServices wrap(GrpcServicesImpl services, Supplier<Optional<String>> notReadyReason) {
+  static GrpcServices wrap(
+      GrpcServicesImpl services, PatchedServer server, Supplier<Optional<String>> notReadyReason) {
     Reconnector reconnector = new Reconnector(services);
     Handler requestVote =
         invocation -> {
@@ -62,8 +64,15 @@ final class CandidateRpc {
             throw e;
           }
         };
+    Handler start =
+        invocation -> {
+          server.start();
+          return invocation.proceed();
+        };
     return new Interceptor<>(
-            GrpcServices.class, Map.of("requestVote", requestVote), Invocation::proceed)
+            GrpcServices.class,
+            Map.of("requestVote", requestVote, "start", start),
+            Invocation::proceed)
         .wrap(services);
   }
 

@@ -2,6 +2,7 @@
 package io.pawl.adapters.ratis.patched;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -39,6 +40,10 @@ final class Leadership {
   private static final Executor AFTER_FAN_OUT_DELAY =
       CompletableFuture.delayedExecutor(FAN_OUT_DELAY_MILLIS, TimeUnit.MILLISECONDS, Runnable::run);
 
+  /** Keeps an appender that fails at once from spinning. */
+  private static final Executor AFTER_RESTART_DELAY =
+      CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS);
+
   private final RaftServer.Division division;
   private final LeaderState state;
   private final Timestamp startedAt = Timestamp.currentTime();
@@ -69,14 +74,56 @@ final class Leadership {
   synchronized LogAppender appender(FollowerInfo follower) {
     ResendingAppender appender =
         new ResendingAppender(
-            division, new ObservedLeaderState(state, this::onReply), follower, this::onStop);
+            division,
+            new ObservedLeaderState(state, this::onReply, this::onFailure),
+            follower,
+            this::onStop);
     appenders.put(follower.getId(), appender);
     followers.put(follower.getId(), follower);
     return appender;
   }
 
+  /** Continues on another thread: Ratis may be waiting for this one under the server's lock. */
+  private void onFailure(LogAppender appender) {
+    AFTER_RESTART_DELAY.execute(() -> replace(appender));
+  }
+
+  /**
+   * Replaces an appender that has died. Ratis would not replace that of a joining node, and then
+   * add the node as if it had caught up. It would also treat a member as joining from then on, and
+   * stop replicating to it when any join fails.
+   */
+  private void replace(LogAppender failed) {
+    FollowerInfo follower = failed.getFollower();
+    synchronized (division) {
+      if (!appenderOf(follower).equals(Optional.of(failed))) {
+        return; // The term, the join or the membership has ended.
+      }
+      boolean isJoining = state.isFollowerBootstrapping(follower);
+      state.restart(failed);
+      try {
+        if (appenderOf(follower).isEmpty()) {
+          RaftState.startAppender(state, follower.getPeer());
+        }
+        if (!isJoining) {
+          RaftState.markCaughtUp(follower(follower.getId()).orElseThrow());
+        }
+      } catch (IOException | RuntimeException e) {
+        division.getStateMachine().event().notifyLogFailed(e, null);
+      }
+    }
+  }
+
+  private synchronized Optional<LogAppender> appenderOf(FollowerInfo follower) {
+    return Optional.ofNullable(appenders.get(follower.getId()));
+  }
+
   Optional<FollowerInfo> follower(RaftPeerId id) {
     return Optional.ofNullable(followers.get(id));
+  }
+
+  Collection<FollowerInfo> followers() {
+    return followers.values();
   }
 
   synchronized void announceCommit(RaftPeerId follower, long index) {

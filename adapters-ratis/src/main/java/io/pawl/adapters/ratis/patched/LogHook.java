@@ -1,26 +1,53 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.patched;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.adapters.ratis.patched.Interceptor.Handler;
+import io.pawl.adapters.ratis.patched.Interceptor.Invocation;
+import io.pawl.adapters.ratis.stored.StoredLog;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.support.ResourceStack;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.reflect.Field;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.LogProtoUtils;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.apache.ratis.util.JavaUtils;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lets a state machine authenticate the configuration entries that its leader writes, which Ratis
  * does without consulting it. Followers store them unchanged, both in the log and in {@code
  * raft-meta.conf}.
+ *
+ * <p>It also writes terms and votes itself. If the disk is full, Ratis replaces the file with an
+ * empty one, and carries on in a term that it would forget.
  */
 public final class LogHook {
-  private LogHook() {}
+  /** More elections than can fail in a row in a century, and too few to overflow the term. */
+  private static final long MAX_TERMS_WITHOUT_ENTRY = 1L << 33;
+
+  private final RaftServer.Division division;
+
+  /** The latest term that this process has written. Entries wait for the current one. */
+  private volatile long durableTerm;
+
+  private final AtomicInteger writers = new AtomicInteger();
+  private volatile @Nullable TermIndex lastEntry;
+
+  private LogHook(RaftServer.Division division) {
+    this.division = division;
+  }
 
   /** Implemented by the state machine. */
   public interface Authenticator {
@@ -34,54 +61,136 @@ public final class LogHook {
    * @param onOpen called once Ratis has read the log, and before it votes or stands for election.
    *     If it throws, the server does not start
    */
-  public static void install(RaftServer.Division division, Consumer<RaftLog> onOpen) {
+  public static LogHook install(RaftServer.Division division, Consumer<RaftLog> onOpen) {
+    LogHook hook = new LogHook(division);
     try {
       Object state = OpenSegment.field(division, "state").get(division);
       Field field = OpenSegment.field(state, "log");
       Supplier<?> original = (Supplier<?>) field.get(state);
-      field.set(state, JavaUtils.memoize(() -> wrap(division, (RaftLog) original.get(), onOpen)));
+      field.set(state, JavaUtils.memoize(() -> hook.wrap((RaftLog) original.get(), onOpen)));
+      return hook;
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException("Cannot intercept Ratis' log.", e);
     }
   }
 
-  private static RaftLog wrap(RaftServer.Division division, RaftLog log, Consumer<RaftLog> onOpen) {
+  /**
+   * Returns the last entry, or null if the log is empty. Unlike the log itself, this never waits
+   * for a writer that is blocked on the disk.
+   */
+  public @Nullable TermIndex lastEntry() {
+    return lastEntry;
+  }
+
+  /** Returns whether an entry or a vote is waiting for the disk. Never blocks. */
+  public boolean isWaitingForDisk() {
+    TermIndex last = lastEntry;
+    return writers.get() > 0
+        || (last != null && last.getIndex() > division.getRaftLog().getFlushIndex());
+  }
+
+  private RaftLog wrap(RaftLog log, Consumer<RaftLog> onOpen) {
     try {
       onOpen.accept(log);
     } catch (RuntimeException e) {
       ResourceStack.closeAfter(e, log);
       throw e;
     }
-    // Only one method takes a configuration. It is overloaded, so it cannot be selected by name.
-    Interceptor.Handler handler =
-        call ->
-            call.lastArgument() instanceof RaftConfiguration configuration
-                ? append(division, log, call.firstArgument(Long.class), configuration)
-                : call.proceed();
-    return new Interceptor<>(RaftLog.class, Map.of(), handler).wrap(log);
+    lastEntry = log.getLastEntryTermIndex();
+    Map<String, Handler> handlers =
+        Map.of(
+            "loadMetadata",
+            call -> readVote(log),
+            "persistMetadata",
+            writing(log, call -> writeVote()),
+            "onSnapshotInstalled",
+            writing(log, Invocation::proceed));
+    // The methods that append are overloaded, so they cannot be among the handlers.
+    Handler append = writing(log, call -> append(log, call));
+    Handler others =
+        call -> call.method().getName().equals("append") ? append.handle(call) : call.proceed();
+    return new Interceptor<>(RaftLog.class, handlers, others).wrap(log);
+  }
+
+  /** Tracks a call that changes the log. */
+  private Handler writing(RaftLog log, Handler handler) {
+    return call -> {
+      writers.incrementAndGet();
+      try {
+        Object result = handler.handle(call);
+        synchronized (this) {
+          lastEntry = log.getLastEntryTermIndex();
+        }
+        return result;
+      } finally {
+        writers.decrementAndGet();
+      }
+    };
+  }
+
+  /**
+   * The term is not authenticated, but every other member would adopt it. A forged one could make
+   * their terms overflow, after which no election succeeds.
+   */
+  private RaftStorageMetadata readVote(RaftLog log) throws IOException {
+    RaftStorageMetadata vote = log.loadMetadata();
+    TermIndex last = log.getLastEntryTermIndex();
+    long authenticTerm =
+        (last == null ? division.getStateMachine().getLastAppliedTermIndex() : last).getTerm();
+    if (vote.getTerm() > authenticTerm + MAX_TERMS_WITHOUT_ENTRY) {
+      throw new Fault(
+          Sentinel.VOTE_LOST,
+          "The stored term %s is corrupt: the last entry is from term %s."
+              .formatted(vote.getTerm(), authenticTerm));
+    }
+    return vote;
+  }
+
+  /**
+   * Writes the current term and vote, rather than those that Ratis passes. A candidate does not
+   * hold the server's lock, and could otherwise overwrite a later vote with its own.
+   */
+  @CanIgnoreReturnValue
+  private RaftStorageMetadata writeVote() throws IOException {
+    synchronized (division) {
+      RaftStorageMetadata vote = new RaftState(division).vote();
+      try {
+        storedLog(division).voteFile().write(vote);
+      } catch (IOException e) {
+        division.getStateMachine().event().notifyLogFailed(e, null);
+        throw e;
+      }
+      durableTerm = vote.getTerm();
+      return vote;
+    }
+  }
+
+  static StoredLog storedLog(RaftServer.Division division) {
+    return new StoredLog(division.getRaftStorage().getStorageDir().getRoot().toPath());
+  }
+
+  private @Nullable Object append(RaftLog log, Invocation call) throws Throwable {
+    if (durableTerm < division.getInfo().getCurrentTerm()) {
+      try {
+        writeVote();
+      } catch (IOException e) {
+        throw new UncheckedIOException("The current term is not durable.", e);
+      }
+    }
+    return call.lastArgument() instanceof RaftConfiguration configuration
+        ? appendConfiguration(log, call.firstArgument(Long.class), configuration)
+        : call.proceed();
   }
 
   /** Ratis holds the server's lock, so no other entry can take the index. */
-  private static long append(
-      RaftServer.Division division, RaftLog log, long term, RaftConfiguration configuration) {
+  private long appendConfiguration(RaftLog log, long term, RaftConfiguration configuration) {
     LogEntryProto entry = LogProtoUtils.toLogEntryProto(configuration, term, log.getNextIndex());
     var unused = log.appendEntry(withMac(division, entry));
     return entry.getIndex();
   }
 
-  /** Authenticates the configuration that accompanies a snapshot, as of the leader's term. */
-  static InstallSnapshotRequestProto withMac(
-      RaftServer.Division division, InstallSnapshotRequestProto request) {
-    LogEntryProto entry =
-        request.getLastRaftConfigurationLogEntryProto().toBuilder()
-            .setTerm(request.getLeaderTerm())
-            .build();
-    return request.toBuilder()
-        .setLastRaftConfigurationLogEntryProto(withMac(division, entry))
-        .build();
-  }
-
-  private static LogEntryProto withMac(RaftServer.Division division, LogEntryProto entry) {
+  /** Authenticates a configuration entry, for the log or to accompany a snapshot. */
+  static LogEntryProto withMac(RaftServer.Division division, LogEntryProto entry) {
     return ((Authenticator) division.getStateMachine()).withMac(entry);
   }
 }

@@ -3,6 +3,7 @@ package io.pawl.adapters.ratis.patched;
 
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -18,9 +19,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>It also makes Ratis notice that a joining node has died. Ratis checks for that only when the
  * node replies or the leader is idle, so under load a dead node blocks all membership changes.
+ *
+ * @param onFailure must replace an appender that has died, in place of Ratis
  */
 record ObservedLeaderState(
-    LeaderState delegate, BiConsumer<LogAppender, AppendEntriesReplyProto> listener)
+    LeaderState delegate,
+    BiConsumer<LogAppender, AppendEntriesReplyProto> listener,
+    Consumer<LogAppender> onFailure)
     implements LeaderState {
 
   @Override
@@ -31,7 +36,7 @@ record ObservedLeaderState(
 
   @Override
   public void restart(LogAppender appender) {
-    delegate.restart(appender);
+    onFailure.accept(appender);
   }
 
   @Override

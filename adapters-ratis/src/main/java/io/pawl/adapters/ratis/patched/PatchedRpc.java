@@ -77,12 +77,14 @@ public final class PatchedRpc implements RpcType {
     @Override
     public GrpcServices newRaftServerRpc(RaftServer server) {
       SSLContext tls = dependencies.tls();
+      PatchedServer patched = new PatchedServer(server);
       return CandidateRpc.wrap(
           GrpcServicesImpl.newBuilder()
-              .setServer(PatchedServer.wrap(server))
+              .setServer(patched.proxy())
               .setServerSslContextForClient(tls == null ? null : MemberTls.clientContext(tls))
               .setCustomizer((builder, types) -> customize(builder))
               .build(),
+          patched,
           dependencies.notReadyReason());
     }
 

@@ -1,20 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.patched;
 
+import io.pawl.adapters.ratis.patched.FollowerAcks.RatisCall;
 import io.pawl.adapters.ratis.patched.Interceptor.Handler;
 import io.pawl.adapters.ratis.patched.Interceptor.Invocation;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.exceptions.GroupMismatchException;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.ProtoUtils;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Guards the server against incoming RPCs:
@@ -27,45 +33,113 @@ import org.jspecify.annotations.Nullable;
  *       anyone who can connect could delete the log. An allowlist covers RPCs that future versions
  *       add.
  *   <li>It delays acknowledgements until the entries are durable: see {@link FollowerAcks}.
+ *   <li>It takes part in elections whatever its configuration: see {@link Elections}.
+ *   <li>It syncs incoming snapshots and deletes partial ones: see {@link SnapshotReceiver}.
  * </ul>
  */
 final class PatchedServer {
-  private final RaftServer server;
-  private @Nullable FollowerAcks acks;
+  private static final int MAX_CONCURRENT_CALLS = 32;
 
-  private PatchedServer(RaftServer server) {
+  private final RaftServer server;
+  private final Map<RaftGroupId, Group> groups = new ConcurrentHashMap<>();
+
+  /** Each RPC occupies a thread, and they would pile up behind one that waits for a hung disk. */
+  private final Semaphore calls = new Semaphore(MAX_CONCURRENT_CALLS);
+
+  private record Group(
+      RaftServer.Division division,
+      FollowerAcks acks,
+      Elections elections,
+      SnapshotReceiver snapshots) {}
+
+  PatchedServer(RaftServer server) {
     this.server = server;
   }
 
-  static RaftServer wrap(RaftServer server) {
-    PatchedServer patched = new PatchedServer(server);
+  /** Must be called once the divisions have started, and before the port is opened. */
+  void start() throws IOException {
+    for (RaftGroupId id : server.getGroupIds()) {
+      RaftServer.Division division = server.getDivision(id);
+      Elections elections = new Elections(division);
+      elections.start();
+      groups.put(
+          id,
+          new Group(
+              division,
+              new FollowerAcks(division::getRaftLog),
+              elections,
+              new SnapshotReceiver(division)));
+    }
+  }
+
+  /** Returns the server that Ratis' gRPC services call. */
+  RaftServer proxy() {
     Map<String, Handler> allowed =
         Map.of(
-            "appendEntriesAsync", patched::appendEntries,
-            "requestVote", patched::requestVote,
-            "installSnapshot", patched::installSnapshot,
-            "startLeaderElection", patched::startLeaderElection,
+            "appendEntriesAsync", limited(this::appendEntries),
+            "requestVote", limited(this::requestVote),
+            "installSnapshot", limited(this::installSnapshot),
+            "startLeaderElection", limited(this::startLeaderElection),
             // Ratis calls these two while it creates its gRPC services.
             "getId", Invocation::proceed,
             "getProperties", Invocation::proceed);
     return new Interceptor<>(RaftServer.class, allowed, PatchedServer::reject).wrap(server);
   }
 
+  private Handler limited(Handler handler) {
+    return invocation -> {
+      if (!calls.tryAcquire()) {
+        throw new IOException("%s has too many requests in progress.".formatted(server.getId()));
+      }
+      try {
+        return handler.handle(invocation);
+      } finally {
+        calls.release();
+      }
+    };
+  }
+
   private Object appendEntries(Invocation invocation) throws IOException {
     var request = invocation.firstArgument(AppendEntriesRequestProto.class);
-    return acks(request.getServerRequest())
-        .append(request, () -> server.appendEntriesAsync(request));
+    Group group = group(request.getServerRequest());
+    try {
+      return group.acks().append(request, () -> server.appendEntriesAsync(request));
+    } finally {
+      group.elections().followConfiguration();
+    }
   }
 
   private Object requestVote(Invocation invocation) throws IOException {
     var request = invocation.firstArgument(RequestVoteRequestProto.class);
-    return acks(request.getServerRequest())
-        .exclusively(request.getCandidateTerm(), () -> server.requestVote(request));
+    Group group = group(request.getServerRequest());
+    return group
+        .acks()
+        .exclusively(
+            request.getCandidateTerm(),
+            () -> group.elections().vote(request, () -> server.requestVote(request)));
   }
 
   private Object installSnapshot(Invocation invocation) throws IOException {
     var request = invocation.firstArgument(InstallSnapshotRequestProto.class);
-    return acks(request.getServerRequest()).install(request, () -> server.installSnapshot(request));
+    Group group = group(request.getServerRequest());
+    RatisCall<InstallSnapshotReplyProto> install =
+        () ->
+            group
+                .acks()
+                .install(request, () -> SnapshotConfiguration.install(group.division(), request));
+    boolean continues = false;
+    try {
+      InstallSnapshotReplyProto reply = group.snapshots().receive(request, install);
+      continues =
+          reply.getResult() == InstallSnapshotResult.SUCCESS
+              && !request.getSnapshotChunk().getDone();
+      return reply;
+    } finally {
+      group.elections().followConfiguration();
+      if (!continues) {
+        group.elections().restartTimer(request.getLeaderTerm());
+      }
+    }
   }
 
   private Object startLeaderElection(Invocation invocation) throws IOException {
@@ -83,14 +157,14 @@ final class PatchedServer {
   }
 
   /** Throws if the request is addressed to another member or cluster. */
-  private synchronized FollowerAcks acks(RaftRpcRequestProto request) throws IOException {
+  private Group group(RaftRpcRequestProto request) throws IOException {
     checkRecipient(request);
-    RaftServer.Division division =
-        server.getDivision(ProtoUtils.toRaftGroupId(request.getRaftGroupId()));
-    if (acks == null) {
-      acks = new FollowerAcks(division::getRaftLog);
+    RaftGroupId id = ProtoUtils.toRaftGroupId(request.getRaftGroupId());
+    Group group = groups.get(id);
+    if (group == null) {
+      throw new GroupMismatchException("%s is not in %s.".formatted(server.getId(), id));
     }
-    return acks;
+    return group;
   }
 
   private static CompletableFuture<?> reject(Invocation invocation) throws IOException {

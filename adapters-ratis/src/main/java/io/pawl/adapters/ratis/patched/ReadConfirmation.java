@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.patched;
 
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftConfiguration;
@@ -50,6 +52,19 @@ public final class ReadConfirmation {
   /** Returns the highest index known to be replicated on a follower. */
   public long matchIndex(RaftPeerId follower) {
     return follower(follower).map(FollowerInfo::getMatchIndex).orElse(RaftLog.INVALID_LOG_INDEX);
+  }
+
+  /**
+   * Returns the lowest match index among the followers that have replied recently, including a
+   * joining node, or {@code Long.MAX_VALUE} if there is none.
+   */
+  public long lowestMatchIndex(Duration recently) {
+    return Stream.ofNullable(latest)
+        .flatMap(leadership -> leadership.followers().stream())
+        .filter(info -> info.getLastRpcResponseTime().elapsedTimeMs() < recently.toMillis())
+        .mapToLong(FollowerInfo::getMatchIndex)
+        .min()
+        .orElse(Long.MAX_VALUE);
   }
 
   private Optional<FollowerInfo> follower(RaftPeerId id) {

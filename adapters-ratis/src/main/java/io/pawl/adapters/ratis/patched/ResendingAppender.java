@@ -1,19 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.patched;
 
-import com.google.common.collect.Iterables;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
@@ -37,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  *       fixed time between requests, which is too long for one entry and too short for many.
  *   <li>It does not busy-wait while an up-to-date follower is disconnected.
  *   <li>It never lets a follower commit an unmatched entry: see {@link #limitCommit}.
- *   <li>It sends a snapshot in bounded memory: see {@link SnapshotRequests}.
+ *   <li>It continues with heartbeats while it sends a snapshot: see {@link SnapshotSender}.
  *   <li>It reports a corrupt snapshot or segment: see {@link ReplicationSource}.
  *   <li>It reconnects to a follower that does not respond: see {@link Reconnector}.
  *   <li>It never misses a wakeup: see {@link Signal}.
@@ -57,11 +53,12 @@ final class ResendingAppender extends GrpcLogAppender {
   private final int replyTimeoutMillis;
   private final Consumer<LogAppender> onStop;
   private final ReplicationSource source;
-  private final Signal signal = new Signal();
+  private final Signal signal = new Signal("appender");
   private final Reconnector reconnector = new Reconnector(getServerRpc());
+  private final SnapshotSender snapshots;
 
-  /** Preparing a snapshot can take long, and sending it has a timeout of its own. */
-  private volatile boolean isSendingSnapshot;
+  /** Whether the follower needs a snapshot, and gets only heartbeats until it has installed it. */
+  private volatile boolean awaitsSnapshot;
 
   /** When entries were last sent. Heartbeats do not count, because every read may cause one. */
   private volatile Timestamp lastEntriesSentAt = Timestamp.currentTime();
@@ -94,6 +91,7 @@ final class ResendingAppender extends GrpcLogAppender {
     this.replyTimeoutMillis = server.properties().minRpcTimeoutMs();
     this.onStop = onStop;
     this.source = new ReplicationSource(server.getStateMachine());
+    this.snapshots = new SnapshotSender(this, source, reconnector);
   }
 
   /** Must not use the fields of this class, because the superclass constructor calls it. */
@@ -117,7 +115,21 @@ final class ResendingAppender extends GrpcLogAppender {
   @Override
   public void run() throws IOException {
     watchConnection();
-    super.run();
+    try (snapshots) {
+      super.run();
+    }
+  }
+
+  /** Ratis calls this before each request. It always returns null, so Ratis sends no snapshot. */
+  @Override
+  public @Nullable SnapshotInfo shouldInstallSnapshot() {
+    awaitsSnapshot = snapshots.advance();
+    return null;
+  }
+
+  @Override
+  public boolean hasAppendEntries() {
+    return !awaitsSnapshot && super.hasAppendEntries();
   }
 
   /** Runs on a timer, because a dead connection can block the appender's own thread. */
@@ -130,7 +142,7 @@ final class ResendingAppender extends GrpcLogAppender {
 
   private void reconnectIfUnresponsive() {
     long silenceMillis = getFollower().getLastRpcResponseTime().elapsedTimeMs();
-    if (!isSendingSnapshot && silenceMillis > TIMEOUTS_BEFORE_RECONNECT * replyTimeoutMillis) {
+    if (silenceMillis > TIMEOUTS_BEFORE_RECONNECT * replyTimeoutMillis) {
       reconnector.reconnect(getFollowerId());
     }
   }
@@ -203,6 +215,7 @@ final class ResendingAppender extends GrpcLogAppender {
    */
   private long announcementMillisLeft() {
     if (getRaftLog().getLastCommittedIndex() <= announcedCommit
+        || awaitsSnapshot
         || hasPendingDataRequests()
         || hasAppendEntries()) {
       return Long.MAX_VALUE;
@@ -243,19 +256,16 @@ final class ResendingAppender extends GrpcLogAppender {
   @Override
   public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
       throws RaftLogIOException {
-    // The timer can miss the moment between two failed attempts to send a snapshot.
-    isSendingSnapshot = false;
-    reconnectIfUnresponsive();
     resendUnacknowledged();
     // Ratis also calls this method when the follower lacks only the latest commit index.
-    if (!heartbeat && !isHeartbeatDue() && batchingMillisLeft() > 0) {
+    if (!heartbeat && !isHeartbeatDue() && (awaitsSnapshot || batchingMillisLeft() > 0)) {
       return null;
     }
     long committed = getRaftLog().getLastCommittedIndex();
     boolean isCaughtUp = !hasPendingDataRequests() && !hasAppendEntries();
     AppendEntriesRequestProto request;
     try {
-      request = super.newAppendEntriesRequest(callId, heartbeat);
+      request = super.newAppendEntriesRequest(callId, heartbeat || awaitsSnapshot);
     } catch (RaftLogIOException e) {
       source.onReadFailure(e);
       throw e;
@@ -275,21 +285,6 @@ final class ResendingAppender extends GrpcLogAppender {
     return limited;
   }
 
-  @Override
-  public Iterable<InstallSnapshotRequestProto> newInstallSnapshotRequests(
-      String requestId, SnapshotInfo snapshot) {
-    isSendingSnapshot = true;
-    source.verify(snapshot);
-    Iterable<InstallSnapshotRequestProto> requests =
-        Iterables.transform(
-            super.newInstallSnapshotRequests(requestId, snapshot),
-            request -> LogHook.withMac(getServer(), request));
-    int maxInFlight =
-        GrpcConfigKeys.Server.installSnapshotRequestElementLimit(
-            getServer().getRaftServer().getProperties());
-    return () -> new SnapshotRequests(requests.iterator(), maxInFlight);
-  }
-
   /**
    * Caps the commit index of a request that has no previous entry. Such a request shows only that
    * its own entries match the leader's log. A Ratis follower would commit one more, which may be
@@ -302,30 +297,5 @@ final class ResendingAppender extends GrpcLogAppender {
     return request.hasPreviousLog() || request.getLeaderCommit() <= lastMatched
         ? request
         : request.toBuilder().setLeaderCommit(lastMatched).build();
-  }
-
-  /**
-   * Wakes the appender. Ratis' implementation loses a signal sent just before the wait, which
-   * delays a read or write until the next periodic heartbeat.
-   */
-  static final class Signal extends AwaitForSignal {
-    private final Semaphore signals = new Semaphore(0);
-
-    Signal() {
-      super("appender");
-    }
-
-    @Override
-    public void signal() {
-      signals.release();
-    }
-
-    /** Returns whether a signal has arrived since the previous call. */
-    @Override
-    public boolean await(long time, TimeUnit unit) throws InterruptedException {
-      boolean signaled = signals.tryAcquire(time, unit);
-      signals.drainPermits();
-      return signaled;
-    }
   }
 }

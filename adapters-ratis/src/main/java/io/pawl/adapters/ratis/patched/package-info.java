@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
  * Workarounds for defects and missing features in Ratis 3.3.0. {@link PatchedRpc} installs them,
- * except for {@link LogHook}.
+ * except for {@link LogHook} and the updater's {@link Signal}.
  *
- * <p>{@code StockRatisTest} reproduces each defect without the patches. After upgrading Ratis, run
- * it with {@code -Pfaults}: each failure names a patch that may no longer be needed.
+ * <p>The tests named {@code Stock*Test} reproduce each defect without the patches. After upgrading
+ * Ratis, run them with {@code -Pfaults}: each failure names a patch that may no longer be needed.
  *
  * <table>
  *   <caption>Patches and the tests that justify them</caption>
@@ -20,6 +20,22 @@
  *     <td>{@link PatchedServer}: allowlist
  *     <td>The admin and client APIs cannot be disabled.
  *     <td>{@code anyone_who_can_connect_can_delete_the_log}
+ *   <tr>
+ *     <td>{@link Elections}: {@code start}
+ *     <td>A joining node neither votes nor stands, even if the configuration depends on it.
+ *     <td>{@code a_joining_node_refuses_to_vote}
+ *   <tr>
+ *     <td>{@link Elections}: {@code vote}
+ *     <td>Rejects a candidate that is missing from an outdated configuration.
+ *     <td>{@code a_candidate_that_the_voter_has_not_heard_of_is_rejected}
+ *   <tr>
+ *     <td>{@link Elections}: {@code followConfiguration}
+ *     <td>Shuts down a joining node that times out before it has received its configuration.
+ *     <td>{@code a_joining_node_shuts_down_when_it_loses_the_leader}
+ *   <tr>
+ *     <td>{@link Elections}: {@code restartTimer}
+ *     <td>Never times out again after rejecting a snapshot chunk.
+ *     <td>{@code a_rejected_snapshot_chunk_stays_outstanding}
  *   <tr>
  *     <td>{@link FollowerAcks}: wait for earlier appends
  *     <td>Acknowledges resent entries from memory.
@@ -57,13 +73,49 @@
  *     <td>Sends a new commit index only with the next entry or heartbeat.
  *     <td>{@code followers_do_not_learn_of_a_commit_until_the_next_heartbeat}
  *   <tr>
- *     <td>{@link ResendingAppender.Signal}
- *     <td>The appender can miss a wakeup.
+ *     <td>{@link Signal}
+ *     <td>The appender and the state machine updater can miss a wakeup.
  *     <td>{@code a_signal_sent_just_before_the_appender_waits_is_lost}
  *   <tr>
- *     <td>{@link SnapshotRequests}
+ *     <td>{@link SnapshotSender}
+ *     <td>Sends no heartbeats during a transfer, so a slow chunk fails a join.
+ *     <td>{@code a_follower_gets_no_heartbeats_while_a_chunk_is_in_flight}
+ *   <tr>
+ *     <td>{@link SnapshotStream}: errors
+ *     <td>Waits for replies on a stream that has failed.
+ *     <td>{@code a_failed_stream_blocks_the_appender_until_its_chunks_time_out}
+ *   <tr>
+ *     <td>{@link SnapshotStream}: timeout
+ *     <td>Waits forever for the replies to the last chunks.
+ *     <td>{@code the_last_chunks_of_a_snapshot_never_time_out}
+ *   <tr>
+ *     <td>{@link SnapshotStream}: replies
+ *     <td>Keeps sending after a chunk is declined, and leaves an expired one pending.
+ *     <td>{@code the_whole_snapshot_is_sent_to_a_follower_that_declines_every_chunk}
+ *   <tr>
+ *     <td>{@link SnapshotStream}: memory
  *     <td>Retains acknowledged snapshot chunks until their timeout expires.
  *     <td>{@code a_snapshot_chunk_stays_in_memory_after_it_is_acknowledged}
+ *   <tr>
+ *     <td>{@link SnapshotReceiver}, {@link SnapshotInbox}: {@code clear}
+ *     <td>Never deletes a partial snapshot.
+ *     <td>{@code an_interrupted_transfer_is_never_deleted}
+ *   <tr>
+ *     <td>{@link SnapshotReceiver}, {@link SnapshotInbox}: {@code received}
+ *     <td>Discards the log for a snapshot that it has not synced.
+ *     <td>{@code a_snapshot_is_acknowledged_before_it_is_synced}
+ *   <tr>
+ *     <td>{@link SnapshotInbox}: {@code scratchDirectory}
+ *     <td>Replaces the snapshot directory in two steps, between which there is none.
+ *     <td>{@code installing_a_snapshot_replaces_the_whole_snapshot_directory}
+ *   <tr>
+ *     <td>{@code Snapshotter.acceptReceived}
+ *     <td>Votes as if its log were empty while it loads a snapshot.
+ *     <td>{@code a_follower_that_is_loading_a_snapshot_votes_for_a_candidate_with_an_empty_log}
+ *   <tr>
+ *     <td>{@code SnapshotDirectory.digestOf}
+ *     <td>Cannot compute the digest of a file of more than 2 GiB.
+ *     <td>{@code the_digest_of_more_than_two_gibibytes_cannot_be_computed}
  *   <tr>
  *     <td>{@link ReplicationSource}
  *     <td>Resends a corrupt snapshot, or rereads a corrupt segment, forever.
@@ -75,7 +127,7 @@
  *   <tr>
  *     <td>{@link Reconnector}
  *     <td>Keeps using a dead connection to a peer that has a new IP address.
- *     <td>{@code ReconnectTest}, with the patch removed
+ *     <td>{@code a_connection_that_never_responds_is_kept}
  *   <tr>
  *     <td>{@link ReadConfirmation}, {@link Leadership}
  *     <td>Confirms leadership once per commit index rather than once per read.
@@ -96,6 +148,14 @@
  *     <td>{@link LogHook}
  *     <td>Writes and trusts configuration entries without consulting the state machine.
  *     <td>{@code ForgedConfigurationTest}, with the patch removed
+ *   <tr>
+ *     <td>{@link LogHook}: {@code writeVote}
+ *     <td>Replaces the term and vote with an empty file if it cannot write them.
+ *     <td>{@code a_failed_write_replaces_the_file_with_an_empty_one}
+ *   <tr>
+ *     <td>{@link SnapshotConfiguration}
+ *     <td>Adopts a snapshot's configuration before the snapshot, and even from a deposed leader.
+ *     <td>{@code a_deposed_leader_replaces_the_configuration_with_a_snapshot_chunk}
  *   <tr>
  *     <td>{@link MemberTls}
  *     <td>Cannot use an {@code SSLContext}.

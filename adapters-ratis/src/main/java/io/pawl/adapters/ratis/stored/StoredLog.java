@@ -8,6 +8,7 @@ import io.pawl.adapters.ratis.stored.SegmentReader.State;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.support.DurableFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -79,21 +80,44 @@ public record StoredLog(Path directory) {
     }
   }
 
+  public VoteFile voteFile() {
+    return new VoteFile(directory.resolve(SEGMENT_DIRECTORY).resolve("raft-meta"));
+  }
+
   /** The file in which Ratis keeps the configuration, because the log may be purged. */
   public Path configurationFile() {
     return directory.resolve(SEGMENT_DIRECTORY).resolve("raft-meta.conf");
   }
 
   /**
-   * Reads the {@link #configurationFile}, if there is one.
+   * Reads the {@link #configurationFile}, if there is one. Ratis leaves it empty if the disk is
+   * full, and the entry is then still in the log.
    *
    * @throws InvalidProtocolBufferException if it is malformed
    */
   public Optional<StoredEntry> readConfiguration() throws IOException {
     Path file = configurationFile();
-    return Files.exists(file)
+    return Files.exists(file) && Files.size(file) > 0
         ? Optional.of(new StoredEntry(LogEntryProto.parseFrom(Files.readAllBytes(file))))
         : Optional.empty();
+  }
+
+  /** Durably replaces the {@link #configurationFile}. */
+  public void writeConfiguration(LogEntryProto entry) throws IOException {
+    DurableFile.replace(configurationFile(), Bytes.wrap(entry.toByteArray()));
+  }
+
+  /**
+   * Makes the configuration that Ratis has just written durable. Ratis neither syncs the directory
+   * nor reports a failed write.
+   *
+   * @throws IOException if the file lacks the configuration at this index
+   */
+  public void syncConfiguration(long index) throws IOException {
+    if (readConfiguration().filter(entry -> entry.index() >= index).isEmpty()) {
+      throw new IOException("Cannot write %s.".formatted(configurationFile()));
+    }
+    DurableFile.sync(directory.resolve(SEGMENT_DIRECTORY));
   }
 
   /** Returns whether a segment file is the one that Ratis was appending to. */

@@ -42,7 +42,7 @@ final class PatchedServerTest {
             (proxy, reached, arguments) -> {
               throw new AssertionError(reached);
             });
-    RaftServer patched = PatchedServer.wrap(server);
+    RaftServer patched = new PatchedServer(server).proxy();
 
     assertThatThrownBy(
             () -> {
@@ -71,7 +71,8 @@ final class PatchedServerTest {
 
     assertThatThrownBy(
             () ->
-                PatchedServer.wrap(server)
+                new PatchedServer(server)
+                    .proxy()
                     .requestVote(
                         RequestVoteRequestProto.newBuilder()
                             .setServerRequest(misaddressed)
@@ -80,7 +81,8 @@ final class PatchedServerTest {
         .hasMessage("Request for member n1-1 reached member n1-2.");
     assertThatThrownBy(
             () ->
-                PatchedServer.wrap(server)
+                new PatchedServer(server)
+                    .proxy()
                     .appendEntriesAsync(
                         AppendEntriesRequestProto.newBuilder()
                             .setServerRequest(misaddressed)

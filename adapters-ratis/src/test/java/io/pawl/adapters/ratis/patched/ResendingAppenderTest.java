@@ -39,7 +39,7 @@ final class ResendingAppenderTest {
 
   @Test
   void a_signal_sent_just_before_the_wait_is_not_lost() throws InterruptedException {
-    ResendingAppender.Signal signal = new ResendingAppender.Signal();
+    Signal signal = new Signal("appender");
     signal.signal();
 
     assertThat(signal.await(1, TimeUnit.MINUTES)).isTrue();

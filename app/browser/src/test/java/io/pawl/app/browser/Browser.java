@@ -11,7 +11,7 @@ import com.google.common.base.Splitter;
 import com.google.common.io.Resources;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.app.json.Json;
-import io.pawl.app.serve.TestHttpClient;
+import io.pawl.ports.testing.Deadline;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -198,7 +198,7 @@ final class Browser implements AutoCloseable {
 
   /** Waits for a condition, which is also retried if its elements are missing or being replaced. */
   void await(String description, BooleanSupplier condition) {
-    TestHttpClient.await(
+    Deadline.await(
         () -> "%s. The page shows: %s".formatted(description, text()),
         () -> {
           try {

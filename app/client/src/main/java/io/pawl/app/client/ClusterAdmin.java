@@ -102,16 +102,11 @@ public final class ClusterAdmin {
   }
 
   /**
-   * Initializes a new cluster, with the node at the first address as its only member, and raises it
-   * to the cluster version that the node supports.
+   * Initializes a new cluster, with the node at the first address as its only member. It starts at
+   * the highest cluster version that the node supports.
    */
   public ClusterApi.InitResponse init() {
-    ClusterApi.InitResponse response = initialize("new");
-    ClusterApi.Member first = status();
-    if (!first.clusterVersion().equals(first.supportedVersion())) {
-      var unused = upgrade();
-    }
-    return response;
+    return initialize("new");
   }
 
   /**

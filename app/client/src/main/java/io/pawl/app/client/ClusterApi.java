@@ -63,6 +63,7 @@ public final class ClusterApi {
       Optional<KekInfo> kek,
       Optional<String> waiting,
       Optional<Instant> certificateExpiry,
+      Optional<MemberStatus.Clock> clock,
       Optional<String> cluster,
       Optional<DiskSpace> disk,
       Optional<MemberStatus.Origin> origin) {
@@ -89,6 +90,7 @@ public final class ClusterApi {
           Optional.of(new KekInfo(status.kekKind(), status.kekIds())),
           Optional.of(status.notReadyReason().orElse("")),
           status.certificateExpiry(),
+          status.clock(),
           Optional.of(status.cluster().toString()),
           Optional.of(status.disk()),
           status.origin());
@@ -102,6 +104,7 @@ public final class ClusterApi {
           member.address(),
           "down",
           Optional.of("Unreachable."),
+          Optional.empty(),
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
@@ -143,6 +146,7 @@ public final class ClusterApi {
           kek.orElseThrow().ids(),
           waiting.filter(text -> !text.isEmpty()),
           certificateExpiry,
+          clock,
           disk.orElseThrow(),
           origin);
     }

@@ -56,6 +56,7 @@ final class HttpTransport implements AutoCloseable {
           Sentinel.KEK_UNAVAILABLE,
           Sentinel.KEK_MISMATCH,
           Sentinel.AUDIT_FAILED,
+          Sentinel.CLOCK_UNTRUSTED,
           Sentinel.NOT_AUTHENTICATED,
           Sentinel.TLS_REQUIRED);
 

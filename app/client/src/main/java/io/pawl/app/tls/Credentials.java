@@ -30,6 +30,7 @@ public final class Credentials {
 
   private final TlsFiles files;
   private HashCode fingerprint;
+  private String lastFailure = "";
   private long lastCheckNanos = System.nanoTime();
   private volatile TlsIdentity identity;
 
@@ -53,9 +54,14 @@ public final class Credentials {
     return current().name();
   }
 
-  /** Returns the earliest expiry time in the certificate chain. */
+  /** Returns the earliest expiry time among the certificate chain and the CA that issued it. */
   public Instant expiry() {
     return current().expiry();
+  }
+
+  /** Returns why a member's certificate or its CA has expired or is not valid yet at a time. */
+  public Optional<String> problemAt(Instant now) {
+    return current().problemAt(now);
   }
 
   /**
@@ -144,16 +150,22 @@ public final class Credentials {
     return identity;
   }
 
+  /** Rejected files are tried again, because a wrong clock can make them look expired. */
   private void reload() {
     try {
       HashCode latest = TlsIdentity.fingerprint(files);
       if (!latest.equals(fingerprint)) {
-        fingerprint = latest;
         identity = TlsIdentity.read(files);
+        fingerprint = latest;
         LOG.log(
             Level.INFO, "Reloaded the TLS certificate, which expires at {0}.", identity.expiry());
       }
+      lastFailure = "";
     } catch (Fault unusable) {
+      if (unusable.detail().equals(lastFailure)) {
+        return;
+      }
+      lastFailure = unusable.detail();
       LOG.log(
           Level.WARNING,
           "Failed to reload the TLS files. Still using the previous certificate, which expires"

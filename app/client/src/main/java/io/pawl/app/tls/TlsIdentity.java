@@ -31,9 +31,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
+import javax.security.auth.x500.X500Principal;
 
 /** An immutable snapshot of the TLS files: certificate chain, private key and trusted CAs. */
 record TlsIdentity(
@@ -191,12 +193,47 @@ record TlsIdentity(
     }
   }
 
-  /** Returns the earliest expiry time in the chain. */
+  /** Returns the earliest expiry time among the chain and the CA that issued it. */
   Instant expiry() {
-    return chain.stream()
-        .map(certificate -> certificate.getNotAfter().toInstant())
+    Optional<Instant> ca = issuers().map(TlsIdentity::notAfter).max(Comparator.naturalOrder());
+    return Stream.concat(chain.stream().map(TlsIdentity::notAfter), ca.stream())
         .min(Comparator.naturalOrder())
         .orElseThrow();
+  }
+
+  /** Returns why the chain or the CA that issued it is not valid at a time, if it is not. */
+  Optional<String> problemAt(Instant now) {
+    Optional<String> own = firstViolation(chain.stream(), now);
+    if (own.isPresent() || issuers().anyMatch(ca -> violation(ca, now).isEmpty())) {
+      return own.map(reason -> "This member's certificate " + reason);
+    }
+    return firstViolation(issuers(), now)
+        .map(reason -> "The certificate of this member's CA " + reason);
+  }
+
+  /** While a CA is being renewed, its file may hold both its old and its new certificate. */
+  private Stream<X509Certificate> issuers() {
+    X500Principal issuer = chain.get(chain.size() - 1).getIssuerX500Principal();
+    return authorities.stream().filter(ca -> ca.getSubjectX500Principal().equals(issuer));
+  }
+
+  private static Optional<String> firstViolation(
+      Stream<X509Certificate> certificates, Instant now) {
+    return certificates.flatMap(certificate -> violation(certificate, now).stream()).findFirst();
+  }
+
+  private static Optional<String> violation(X509Certificate certificate, Instant now) {
+    Instant notBefore = certificate.getNotBefore().toInstant();
+    if (now.isBefore(notBefore)) {
+      return Optional.of("is not valid until %s. Check this machine's clock.".formatted(notBefore));
+    }
+    return now.isAfter(notAfter(certificate))
+        ? Optional.of("expired at %s. Renew it.".formatted(notAfter(certificate)))
+        : Optional.empty();
+  }
+
+  private static Instant notAfter(X509Certificate certificate) {
+    return certificate.getNotAfter().toInstant();
   }
 
   @Override

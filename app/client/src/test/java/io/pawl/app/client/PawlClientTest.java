@@ -92,8 +92,14 @@ class PawlClientTest {
   void a_write_that_gets_no_response_has_an_unknown_outcome() {
     try (ScriptedMember member = ScriptedMember.start(ScriptedMember::disconnect);
         PawlClient pawl = connect(member.address())) {
-      assertThat(pawl.put(NAME, "a")).isEqualTo(new Result.Unknown());
-      assertThat(member.requests()).hasSizeGreaterThan(1);
+      // On a busy machine, the short timeout can expire before the write has been sent.
+      while (member.requests().isEmpty()) {
+        try {
+          assertThat(pawl.put(NAME, "a")).isEqualTo(new Result.Unknown());
+        } catch (Fault unsent) {
+          assertThat(member.requests()).as("%s", unsent).isEmpty();
+        }
+      }
       assertFault(() -> pawl.get(NAME)).hasMessageContaining(Sentinel.NO_LEADER.name());
     }
   }

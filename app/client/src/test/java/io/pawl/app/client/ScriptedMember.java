@@ -12,17 +12,24 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 
 /** A fake member that records each request and responds according to a script. */
 public final class ScriptedMember implements AutoCloseable {
   static final long REVISION = 17;
+
+  private static final AtomicBoolean IS_JVM_COLD = new AtomicBoolean(true);
 
   private final HttpServer http;
   private final String address;
@@ -44,7 +51,11 @@ public final class ScriptedMember implements AutoCloseable {
 
   public static ScriptedMember start(Script script) {
     try {
-      return new ScriptedMember(HttpServer.create(anyPort(), 0), "http", script);
+      ScriptedMember member = new ScriptedMember(HttpServer.create(anyPort(), 0), "http", script);
+      if (IS_JVM_COLD.getAndSet(false)) {
+        member.warmUp();
+      }
+      return member;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -66,6 +77,12 @@ public final class ScriptedMember implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Loading the JDK's HTTP classes can take longer than a client waits for its first attempt. */
+  private void warmUp() {
+    HttpRequest request = HttpRequest.newBuilder(URI.create(address + "/v1/status")).build();
+    HttpClient.newHttpClient().sendAsync(request, BodyHandlers.ofByteArray()).join();
   }
 
   private static InetSocketAddress anyPort() {

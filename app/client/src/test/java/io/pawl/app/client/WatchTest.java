@@ -13,7 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 class WatchTest {
   private static final String FIRST =
@@ -73,7 +72,6 @@ class WatchTest {
 
   /** The second member's address has since been reused by a different cluster. */
   @Test
-  @Timeout(20)
   void a_watch_discovers_the_other_members() {
     try (ScriptedMember third = ScriptedMember.start(request -> stream(request, SECOND));
         ScriptedMember second =

@@ -162,6 +162,34 @@ class CredentialsTest {
     }
   }
 
+  @Test
+  void a_certificate_has_a_problem_outside_its_own_validity_and_that_of_its_ca() {
+    Instant now = Instant.now();
+    ca.reissue(Duration.ofDays(10));
+    Credentials shortLived = Credentials.of(ca.issue("alpha", Duration.ofDays(1)));
+    Credentials longLived = Credentials.of(ca.issue("beta"));
+
+    assertThat(shortLived.problemAt(now)).isEmpty();
+    assertThat(shortLived.problemAt(now.plus(Duration.ofDays(2))).orElseThrow())
+        .startsWith("This member's certificate expired at");
+    assertThat(shortLived.problemAt(now.minus(TestCa.YEAR.multipliedBy(2))).orElseThrow())
+        .startsWith("This member's certificate is not valid until");
+    assertThat(longLived.problemAt(now.plus(Duration.ofDays(11))).orElseThrow())
+        .startsWith("The certificate of this member's CA expired at");
+  }
+
+  @Test
+  void an_expired_ca_is_no_problem_next_to_its_renewal() throws IOException {
+    ca.reissue(Duration.ofDays(-1));
+    Path expired = Files.copy(ca.file(), directory.resolve("expired.pem"));
+    ca.reissue(TestCa.YEAR);
+
+    Credentials credentials = Credentials.of(ca.issue("alpha").withAuthorities(expired, ca.file()));
+
+    assertThat(credentials.problemAt(Instant.now())).isEmpty();
+    assertThat(credentials.expiry()).isAfter(Instant.now());
+  }
+
   /** Responds to each request with the common name in the client's certificate. */
   private static final class Server implements AutoCloseable {
     private final HttpsServer http;

@@ -42,6 +42,8 @@ public final class TestCa {
   private static final byte[] IS_CA = hex("300f0603551d130101ff040530030101ff");
   private static final byte[] IS_NOT_CA = hex("300c0603551d130101ff04023000");
   private static final byte[] SUBJECT_ALT_NAME = hex("0603551d11");
+  private static final byte[] LOOPBACK =
+      der(0x87, InetAddresses.forString("127.0.0.1").getAddress());
 
   private final Path directory;
   private final X500Principal name;
@@ -52,7 +54,16 @@ public final class TestCa {
     this.directory = directory;
     this.name = new X500Principal("CN=" + name);
     this.file = directory.resolve(name + ".pem");
-    write(file, "CERTIFICATE", signed(this.name, keys.getPublic(), YEAR, IS_CA));
+    reissue(YEAR);
+  }
+
+  /**
+   * Replaces the CA's own certificate, keeping its key.
+   *
+   * @param validity the remaining lifetime; negative for an expired certificate
+   */
+  public void reissue(Duration validity) {
+    write(file, "CERTIFICATE", signed(name, keys.getPublic(), validity, IS_CA));
   }
 
   /** Returns the file with the CA's own certificate. */
@@ -76,13 +87,22 @@ public final class TestCa {
   }
 
   public TlsFiles issueForServer(String commonName, KeyPair subjectKey) {
-    byte[] address = der(0x87, InetAddresses.forString("127.0.0.1").getAddress());
+    return issueForNames(commonName, subjectKey, LOOPBACK);
+  }
+
+  /** Issues a server certificate for 127.0.0.1 and a host name, which is also its common name. */
+  public TlsFiles issueForHost(String host) {
+    byte[] dnsName = der(0x82, host.getBytes(StandardCharsets.US_ASCII));
+    return issueForNames(host, keys("EC", 256), Bytes.concat(LOOPBACK, dnsName));
+  }
+
+  private TlsFiles issueForNames(String commonName, KeyPair subjectKey, byte[] names) {
     return issue(
         "CN=" + commonName,
         subjectKey,
         YEAR,
         Bytes.concat(
-            IS_NOT_CA, der(SEQUENCE, SUBJECT_ALT_NAME, der(OCTET_STRING, der(SEQUENCE, address)))));
+            IS_NOT_CA, der(SEQUENCE, SUBJECT_ALT_NAME, der(OCTET_STRING, der(SEQUENCE, names)))));
   }
 
   /**

@@ -3,7 +3,6 @@ package io.pawl.app.kek;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
@@ -16,14 +15,12 @@ import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Insecure and malformed KEK files are rejected, without blocking or creating any file. */
-@Timeout(60)
 final class KekFileValidationTest {
   @TempDir Path directory;
   private TestFiles files = new TestFiles(Path.of(""));
@@ -126,8 +123,9 @@ final class KekFileValidationTest {
 
   @Test
   void a_file_without_read_permission_is_unavailable() throws IOException {
-    Path file = TestFiles.withMode(files.file("kek", 32), "-w-------");
-    assumeFalse(Files.isReadable(file), "root can read everything");
+    Path writeOnly = TestFiles.withMode(files.file("kek", 32), "-w-------");
+    // Root can read any ordinary file, but not a write-only setting of the kernel.
+    Path file = Files.isReadable(writeOnly) ? Path.of("/proc/sys/vm/drop_caches") : writeOnly;
 
     assertRejected(file, Sentinel.KEK_UNAVAILABLE, "permission denied");
   }

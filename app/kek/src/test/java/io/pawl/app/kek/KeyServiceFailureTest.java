@@ -18,12 +18,16 @@ import io.pawl.ports.Kek;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,6 +50,14 @@ final class KeyServiceFailureTest {
                 "http://127.0.0.1:%s/v1/transit/keys/k?token-file=%s"
                     .formatted(server.getAddress().getPort(), token))
             .open();
+  }
+
+  /** Loading the JDK's HTTP classes can take longer than a KEK waits for its service. */
+  @BeforeEach
+  void warmUp() throws IOException, InterruptedException {
+    URI root = URI.create("http://127.0.0.1:%s/".formatted(server.getAddress().getPort()));
+    HttpClient.newHttpClient()
+        .send(HttpRequest.newBuilder(root).build(), BodyHandlers.discarding());
   }
 
   @AfterEach
@@ -116,7 +128,6 @@ final class KeyServiceFailureTest {
   }
 
   @Test
-  @Timeout(60)
   void a_refused_renewal_is_retried_once_the_token_has_proved_renewable()
       throws InterruptedException {
     CountDownLatch renewals = new CountDownLatch(3);

@@ -24,14 +24,12 @@ import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the KEK contract against a SoftHSM2 token. */
-@EnabledIf(
-    value = "io.pawl.app.kek.SoftToken#isInstalled",
-    disabledReason = "Requires Debian's softhsm2 package.")
+/** Runs the KEK contract against a token of SoftHSM2, which is Debian's package softhsm2. */
+@Tag("clients")
 final class Pkcs11KekTest implements KekContract {
   private static final SoftToken TOKEN = createTokenWithKeys();
   private static final KeyBinding BINDING =

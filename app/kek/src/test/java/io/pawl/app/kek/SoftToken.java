@@ -22,10 +22,6 @@ record SoftToken(long slot) {
   private static final String OFFICER_PIN = "8-PIN-of-officers-8";
   private static final Pattern SLOT = Pattern.compile("reassigned to slot (\\d+)");
 
-  static boolean isInstalled() {
-    return Files.exists(LIBRARY);
-  }
-
   /** Requires {@code SOFTHSM2_CONF}, which the build sets to the path of the configuration file. */
   static SoftToken create() throws IOException {
     Path config = Path.of(System.getenv("SOFTHSM2_CONF"));

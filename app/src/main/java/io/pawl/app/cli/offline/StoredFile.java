@@ -112,6 +112,7 @@ final class StoredFile {
           case "!token" -> tables.tokens().list(Bytes.EMPTY, 1).items();
           case "!transit-key" -> tables.transit().allKeys(Optional.empty()).items();
           case "!transit-version" -> tables.transit().allVersions(Optional.empty()).items().get(0);
+          case "!cluster-version" -> tables.clusterVersion();
           case "!revision" -> tables.revision();
           case "!envelope" -> ValueTable.decodeEnvelopeRow(key, row);
           case "!value" -> tables.values().listAll(Optional.empty(), 1).items();

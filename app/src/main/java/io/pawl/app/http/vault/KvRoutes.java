@@ -127,9 +127,7 @@ record KvRoutes(ValueReads reads, ValueWrites writes) {
   private Operation<Response> put(Call call) {
     ValuePath path = call.valuePath();
     Input input = Input.of(call);
-    return writes
-        .putIfVersion(path, input.cas(), JSON, input.data())
-        .map(stored -> stored(path, stored));
+    return writes.putIfVersion(path, input.cas(), JSON, input.data()).map(KvRoutes::stored);
   }
 
   private Operation<Response> patch(Call call) {
@@ -144,7 +142,7 @@ record KvRoutes(ValueReads reads, ValueWrites writes) {
               call.reserveForJson(plaintext);
               return VaultSecret.merge(plaintext, input.data());
             })
-        .map(stored -> stored(path, stored));
+        .map(KvRoutes::stored);
   }
 
   private Operation<Response> delete(Call call, boolean withHistory) {
@@ -160,10 +158,9 @@ record KvRoutes(ValueReads reads, ValueWrites writes) {
     return VaultApi.noContent(writes.mark(call.valuePath(), kind, versions));
   }
 
-  private static Response stored(ValuePath path, ValueWrites.Stored stored) {
+  private static Response stored(ValueWrites.Stored stored) {
     long at = stored.written().at();
-    long expiry =
-        stored.metadata().settings().combinedWith(path.mount().valueDefaults()).expiry(at);
+    long expiry = stored.metadata().settings().combinedWith(stored.defaults()).expiry(at);
     return VaultResponse.data(
         new Metadata(
             Instant.ofEpochMilli(at),

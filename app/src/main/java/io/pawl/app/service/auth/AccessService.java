@@ -199,7 +199,7 @@ public final class AccessService {
                         Sentinel.MOUNT_UNKNOWN,
                         "No login method is enabled at %s.".formatted(path)));
     RoleName name = RoleName.parse(principal.substring(nameStart));
-    return RoleService.existing(mount, name, context).identity(mount);
+    return RoleService.existing(mount, name, context.state()).identity(mount);
   }
 
   private static Explanation explain(Identity identity, String path, State state) {

@@ -120,7 +120,8 @@ public record AppRoleService(LoginService logins, Entropy entropy) {
     return Operation.read(
             "role-id.get",
             permission(mount, name, "role-id", Capability.READ),
-            context -> completedFuture(AppRoleBinding.of(existing(mount, name, context)).roleId()))
+            context ->
+                completedFuture(AppRoleBinding.of(existing(mount, name, context.state())).roleId()))
         .withResources(path(mount, name));
   }
 
@@ -130,7 +131,7 @@ public record AppRoleService(LoginService logins, Entropy entropy) {
             "role-id.put",
             permission(mount, name, "role-id", Capability.UPDATE),
             context -> {
-              Role role = existing(mount, name, context);
+              Role role = existing(mount, name, context.state());
               AppRoleBinding old = AppRoleBinding.of(role);
               Binding binding = new AppRoleBinding(roleId, old.secretIdTtl(), old.secretIdUses());
               return RoleService.propose(
@@ -147,7 +148,7 @@ public record AppRoleService(LoginService logins, Entropy entropy) {
             "secret-id.create",
             permission(mount, name, SECRET_ID, Capability.UPDATE),
             context -> {
-              AppRoleBinding role = AppRoleBinding.of(existing(mount, name, context));
+              AppRoleBinding role = AppRoleBinding.of(existing(mount, name, context.state()));
               SecretId secretId =
                   new SecretId(
                       digest,
@@ -223,7 +224,7 @@ public record AppRoleService(LoginService logins, Entropy entropy) {
 
   private static CompletableFuture<Optional<SecretId>> find(
       Mount mount, RoleName name, SecretIdRef ref, Context context) {
-    Role role = existing(mount, name, context);
+    Role role = existing(mount, name, context.unguardedState());
     return context.blocking(
         () -> context.state().secretIds().find(mount.id(), role.name(), ref.digestPrefix()));
   }

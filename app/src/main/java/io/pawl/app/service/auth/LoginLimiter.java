@@ -6,9 +6,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.common.base.Ascii;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.hash.Hashing;
+import com.google.common.hash.PrimitiveSink;
 import io.pawl.app.pipeline.Account;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.Entropy;
+import io.pawl.ports.support.KeyedHash;
+import io.pawl.ports.support.KeyedHash.Hashed;
 import java.util.List;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.TimeUnit;
@@ -46,16 +50,24 @@ final class LoginLimiter {
   }
 
   /** Identifies a bucket in constant space, and without retaining a credential. */
-  record Bucket(Account origin, Scope scope, long fingerprint) {}
+  record Bucket(Account origin, Scope scope, long fingerprint) {
+    private void writeTo(PrimitiveSink sink) {
+      sink.putUnencodedChars(origin.toString())
+          .putUnencodedChars(scope.name())
+          .putLong(fingerprint);
+    }
+  }
 
   private final LongSupplier nanos;
+  private final KeyedHash<Bucket> hash;
 
   /** When each bucket will have drained. */
-  private final ConcurrentMap<Bucket, Long> emptyAt =
-      CacheBuilder.newBuilder().maximumSize(MAX_BUCKETS).<Bucket, Long>build().asMap();
+  private final ConcurrentMap<Hashed<Bucket>, Long> emptyAt =
+      CacheBuilder.newBuilder().maximumSize(MAX_BUCKETS).<Hashed<Bucket>, Long>build().asMap();
 
-  LoginLimiter(LongSupplier nanos) {
+  LoginLimiter(LongSupplier nanos, Entropy entropy) {
     this.nanos = nanos;
+    this.hash = new KeyedHash<>(entropy, Bucket::writeTo);
   }
 
   /** The buckets do not depend on whether the role exists, so the limits do not reveal that. */
@@ -75,7 +87,7 @@ final class LoginLimiter {
   void admit(List<Bucket> buckets) {
     long now = nanos.getAsLong();
     for (Bucket bucket : buckets) {
-      if (level(emptyAt.get(bucket), now) + bucket.scope().nanosPerFailure > DRAIN_NANOS) {
+      if (level(emptyAt.get(hash.of(bucket)), now) + bucket.scope().nanosPerFailure > DRAIN_NANOS) {
         throw new Fault(
             Sentinel.LOGIN_RATE_LIMITED,
             "Logins %s keep failing for %s."
@@ -91,11 +103,11 @@ final class LoginLimiter {
   synchronized void recordFailure(List<Bucket> buckets) {
     long now = nanos.getAsLong();
     for (Bucket bucket : buckets) {
-      long level = level(emptyAt.get(bucket), now) + bucket.scope().nanosPerFailure;
+      long level = level(emptyAt.get(hash.of(bucket)), now) + bucket.scope().nanosPerFailure;
       if (level > DRAIN_NANOS) {
         return;
       }
-      emptyAt.put(bucket, now + level);
+      emptyAt.put(hash.of(bucket), now + level);
     }
   }
 

@@ -91,12 +91,12 @@ public final class LoginService {
 
   public LoginService(TokenService tokens, LongSupplier nanos) {
     this.tokens = tokens;
-    this.limiter = new LoginLimiter(nanos);
+    this.limiter = new LoginLimiter(nanos, tokens.entropy());
   }
 
   /**
-   * Logs in. The token is only stored if no role or configuration has changed since the verifier
-   * started. Otherwise, the verifier runs again.
+   * Logs in. The token is only stored if its role and configuration have not changed since the
+   * verifier started. Otherwise, the verifier runs again.
    *
    * @param verifier throws or fails with a {@link Fault} unless the credential is valid. It does
    *     not run while the client is rate-limited
@@ -144,7 +144,10 @@ public final class LoginService {
 
   private static CompletableFuture<Token> issue(
       Bytes digest, Mount mount, Verified verified, Context context) {
-    TokenSpec spec = verified.role().tokenSpec(mount, verified.displayName(), verified.metadata());
+    TokenSpec spec =
+        verified
+            .role()
+            .tokenSpec(context.withSettings(mount), verified.displayName(), verified.metadata());
     Token token = Token.issue(digest, spec, Optional.empty(), context.now());
     return context
         .loggedIn(spec.identity())

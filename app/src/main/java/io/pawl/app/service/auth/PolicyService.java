@@ -94,7 +94,8 @@ public final class PolicyService {
             "policy.delete",
             permissionToChange(endpoint, name, Capability.DELETE),
             context ->
-                context.state().policies().get(name).isEmpty() && context.earlierResult().isEmpty()
+                context.unguardedState().policies().get(name).isEmpty()
+                        && context.earlierResult().isEmpty()
                     ? completedFuture(null)
                     : context.propose(deletion).thenAccept(Result::orThrow))
         .withResources(name.value())

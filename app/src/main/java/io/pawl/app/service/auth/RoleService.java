@@ -8,6 +8,7 @@ import io.pawl.app.pipeline.Listings;
 import io.pawl.app.pipeline.Operation;
 import io.pawl.domain.Command;
 import io.pawl.domain.Result;
+import io.pawl.domain.State;
 import io.pawl.domain.access.Capability;
 import io.pawl.domain.access.Permission;
 import io.pawl.domain.access.PolicyName;
@@ -35,7 +36,7 @@ public final class RoleService {
     return Operation.read(
             "role.get",
             Permission.on(path(mount, name), Capability.READ),
-            context -> completedFuture(existing(mount, name, context)))
+            context -> completedFuture(existing(mount, name, context.state())))
         .withResources(path(mount, name));
   }
 
@@ -79,7 +80,7 @@ public final class RoleService {
             "role.delete",
             Permission.on(path(mount, name), Capability.DELETE),
             context ->
-                context.state().logins().role(mount.id(), name).isEmpty()
+                context.unguardedState().logins().role(mount.id(), name).isEmpty()
                     ? completedFuture(null)
                     : propose(new LoginChange.DeleteRole(mount.id(), name), context))
         .withResources(path(mount, name))
@@ -133,9 +134,8 @@ public final class RoleService {
     return mount.path() + ROLES + name;
   }
 
-  static Role existing(Mount mount, RoleName name, Context context) {
-    return context
-        .state()
+  static Role existing(Mount mount, RoleName name, State state) {
+    return state
         .logins()
         .role(mount.id(), name)
         .orElseThrow(

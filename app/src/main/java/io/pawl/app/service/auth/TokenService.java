@@ -249,7 +249,7 @@ public record TokenService(Entropy entropy) {
         .thenApply(
             found ->
                 found
-                    .filter(token -> isUsable(token, context.state(), context.now()))
+                    .filter(token -> isUsable(token, context.unguardedState(), context.now()))
                     .orElseThrow(
                         () ->
                             new Fault(Sentinel.TOKEN_NOT_FOUND, "There is no such valid token.")));

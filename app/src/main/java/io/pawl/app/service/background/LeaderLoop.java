@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a job while this member is the leader. Steps run one at a time, so a client's write never
- * queues behind more than one of them.
+ * Runs a job while this member is the leader and trusts its clock. Steps run one at a time, so a
+ * client's write never queues behind more than one of them.
  */
 public final class LeaderLoop {
   private static final Logger LOG = LoggerFactory.getLogger(LeaderLoop.class);
@@ -37,9 +37,6 @@ public final class LeaderLoop {
   private final ReplicatedLog log;
   private final SingleFlight<Void> running = new SingleFlight<>();
 
-  /** So that a persistent failure is logged only once. */
-  private volatile String lastFailure = "";
-
   public LeaderLoop(Job job, Environment environment) {
     this.job = job;
     this.environment = environment;
@@ -48,7 +45,7 @@ public final class LeaderLoop {
 
   /** Plans the job and runs it to completion, unless it is running. Call this periodically. */
   public void start() {
-    if (isLeader()) {
+    if (mayRun()) {
       var unused =
           running.run(
               () ->
@@ -61,7 +58,7 @@ public final class LeaderLoop {
   }
 
   private Iterator<Job.Step> plan() {
-    return job.plan(new State(environment.state()), environment.scheduler().millis()).iterator();
+    return job.plan(new State(environment.state()), environment.clock().millis()).iterator();
   }
 
   private CompletableFuture<Void> run(Iterator<Job.Step> steps) {
@@ -69,15 +66,14 @@ public final class LeaderLoop {
   }
 
   private CompletableFuture<Void> runNext(Iterator<Job.Step> steps) {
-    if (isLeader() && steps.hasNext()) {
+    if (mayRun() && steps.hasNext()) {
       return steps.next().run(this::propose).thenCompose(done -> run(steps));
     }
-    lastFailure = "";
     return completedFuture(null);
   }
 
-  private boolean isLeader() {
-    return log.status().role().equals("leader");
+  private boolean mayRun() {
+    return log.status().role().equals("leader") && environment.clock().problem().isEmpty();
   }
 
   private CompletableFuture<Result> propose(Command command) {
@@ -88,10 +84,7 @@ public final class LeaderLoop {
   private CompletableFuture<Void> postpone(Throwable failure) {
     Throwable cause = Throwables.getRootCause(failure);
     boolean isRoutine = cause instanceof Fault fault && ROUTINE.contains(fault.sentinel());
-    // A fault's detail may vary between attempts.
-    String kind = cause instanceof Fault fault ? fault.sentinel().name() : cause.toString();
-    if (!isRoutine && !kind.equals(lastFailure)) {
-      lastFailure = kind;
+    if (!isRoutine) {
       LOG.warn("{} failed, and will be retried.", job.getClass().getSimpleName(), failure);
     }
     return environment.scheduler().after(RETRY_DELAY);

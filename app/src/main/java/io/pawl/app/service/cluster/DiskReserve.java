@@ -14,8 +14,6 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.value.ValueChange;
 import io.pawl.domain.value.ValueChange.Delete;
 import io.pawl.domain.value.ValueChange.Mark;
-import io.pawl.domain.value.ValueHistory;
-import io.pawl.domain.value.ValueName;
 import io.pawl.ports.DiskSpace;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -23,14 +21,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
  * The leader's admission control, which keeps clients from filling any member's disk. Every entry
  * takes space, even one that is refused or changes nothing. So while a member is below its reserve,
- * the leader appends only revocations, and purges that it has tried out on its own state.
+ * the leader appends a client's proposal only if it revokes or purges something that no earlier
+ * proposal will. A client cannot create such things in the meantime, so it runs out of exemptions.
  * Thread-safe.
  */
 public final class DiskReserve {
@@ -48,12 +46,9 @@ public final class DiskReserve {
   /** The members that were below their reserve when they last reported, by id. */
   private volatile Map<String, Shortage> shortages = Map.of();
 
-  /** The purges admitted since the last survey. Their duplicates would pass the trial too. */
-  private final Set<Purge> admitted = ConcurrentHashMap.newKeySet();
+  private final Forecast forecast = new Forecast();
 
   private record Shortage(String node, DiskSpace space, int missedSurveys) {}
-
-  private record Purge(ValueName name, Optional<ValueHistory> before) {}
 
   /**
    * @param self this member's node name
@@ -83,7 +78,7 @@ public final class DiskReserve {
           .ifPresent(shortage -> current.put(report.member().id(), shortage));
     }
     shortages = current;
-    admitted.clear();
+    forecast.expire();
   }
 
   private Optional<Shortage> lastReported(String member) {
@@ -94,8 +89,8 @@ public final class DiskReserve {
   /** Runs on the leader, for every proposal. Returns a result if it must not be appended. */
   public Optional<Result> admit(Proposal proposal, OrderedBytes rows) {
     return worstShortage()
-        .filter(shortage -> !isAlwaysAdmitted(proposal))
-        .flatMap(shortage -> admit(proposal, new State(rows), shortage));
+        .filter(shortage -> !isAlwaysAdmitted(proposal, new State(rows)))
+        .flatMap(shortage -> admit(proposal, rows, shortage));
   }
 
   private Optional<Shortage> worstShortage() {
@@ -110,49 +105,64 @@ public final class DiskReserve {
     return all.stream().max(Comparator.comparing(shortage -> shortage.space().isBelowFloor()));
   }
 
-  /**
-   * Only operators and members can repeat these. A client's revocation is only proposed while there
-   * is something to revoke, and its registrations carry a guard.
-   */
-  private static boolean isAlwaysAdmitted(Proposal proposal) {
+  /** What no client can repeat. */
+  private static boolean isAlwaysAdmitted(Proposal proposal, State state) {
     Command command = proposal.command();
-    return proposal.isRevocation()
+    if (command instanceof Command.Register register) {
+      // A process registers once per key, and clients can add transit keys but not keys of the
+      // ring.
+      return proposal.guard().equals(Guard.NONE)
+          && state.keys().get(register.registration().dek()).isPresent();
+    }
+    // Only operators can change a principal's own policy.
+    return (command instanceof Command.PutPolicy put && put.policy().name().isOwnedByPrincipal())
+        || (command instanceof Command.DeletePolicy delete && delete.name().isOwnedByPrincipal())
         || command instanceof Command.Bootstrap
-        || command instanceof Command.Noop
-        || (command instanceof Command.Register && proposal.guard().equals(Guard.NONE));
+        || command instanceof Command.Noop;
   }
 
-  private Optional<Result> admit(Proposal proposal, State state, Shortage shortage) {
+  private Optional<Result> admit(Proposal proposal, OrderedBytes rows, Shortage shortage) {
+    State state = new State(rows);
     if (proposal.id().seenRevision() > state.revision()) {
       // The key may be valid, because a follower can apply an entry before the leader does.
-      return refusal(Sentinel.OVERLOADED, "The leader has not reached the revision in the key.");
+      return retryLater("The leader has not reached the revision in the key.");
     }
     // An earlier attempt may have taken effect while there was more space.
     Optional<Result> settled = StateMachine.resultWithoutDeciding(state, proposal);
     if (settled.isPresent()) {
       return settled;
     }
-    if (proposal.command() instanceof Command.SweepMount && !shortage.space().isBelowFloor()) {
-      return Optional.empty();
+    if (proposal.isRevocation()) {
+      return admitOnce(proposal, proposal::revokesSomethingIn, rows);
     }
-    Optional<ValueName> purged = purgedValue(proposal.command(), state);
-    if (purged.isEmpty() || shortage.space().isBelowFloor()) {
-      return refusal(Sentinel.DISK_SPACE_LOW, explain(shortage));
+    Command command = proposal.command();
+    if (!shortage.space().isBelowFloor()) {
+      if (command instanceof Command.SweepMount) {
+        return Optional.empty();
+      }
+      if (purges(command, state)) {
+        return admitOnce(proposal, expected -> purges(command, expected), rows);
+      }
     }
-    return admitted.add(new Purge(purged.get(), state.values().history(purged.get())))
-        ? Optional.empty()
-        : refusal(Sentinel.OVERLOADED, "%s is already being purged.".formatted(purged.get()));
+    return Optional.of(new Refused(Sentinel.DISK_SPACE_LOW, explain(shortage)));
   }
 
-  /** The value from which a command would remove versions for good, without storing any. */
-  private static Optional<ValueName> purgedValue(Command command, State state) {
+  /** A retry reads the state again, and so finds out whether anything is left to remove. */
+  private Optional<Result> admitOnce(
+      Proposal proposal, Predicate<State> hasEffect, OrderedBytes rows) {
+    return forecast.addIf(hasEffect, proposal, rows)
+        ? Optional.empty()
+        : retryLater("Disk space is low, and the leader is waiting for a conflicting change.");
+  }
+
+  /** Whether a command would remove versions of a value for good, without storing any. */
+  private static boolean purges(Command command, State state) {
     if (!(command instanceof Command.Write write) || write.changes().size() > 1) {
-      return Optional.empty();
+      return false;
     }
-    return Optional.of(write.changes().get(0))
-        .filter(change -> change instanceof Delete || change instanceof Mark)
-        .filter(change -> StateMachine.removesRows(state, change))
-        .map(ValueChange::name);
+    ValueChange change = write.changes().get(0);
+    return (change instanceof Delete || change instanceof Mark)
+        && StateMachine.removesRows(state, write);
   }
 
   private static String explain(Shortage shortage) {
@@ -165,7 +175,8 @@ public final class DiskReserve {
             space.isBelowFloor() ? "revocations" : "revocations, and purges of existing values");
   }
 
-  private static Optional<Result> refusal(Sentinel sentinel, String detail) {
-    return Optional.of(new Refused(sentinel, detail));
+  /** Members of every version retry after this refusal, so a client sees it only if it persists. */
+  private static Optional<Result> retryLater(String reason) {
+    return Optional.of(new Refused(Sentinel.NO_LEADER, reason));
   }
 }

@@ -29,6 +29,7 @@ public record StatusService(
     OrderedBytes state,
     BooleanSupplier canUnwrapKeys,
     BooleanSupplier canEncryptLog,
+    Supplier<Optional<String>> certificateProblem,
     AuditLog auditLog,
     Metrics metrics) {
 
@@ -59,18 +60,19 @@ public record StatusService(
    * barrier confirms that the member can reach a quorum and keeps up with it.
    */
   public Operation<List<String>> readiness() {
-    return Operation.localRead(
-            "health",
-            Permission.PUBLIC,
-            context -> {
-              List<String> problems = check().problems();
-              return problems.isEmpty()
-                  ? context
-                      .resume(cluster.log().readBarrier())
-                      .thenApply(isCurrent -> isCurrent ? problems : List.of(NO_QUORUM))
-                  : completedFuture(problems);
-            })
+    return Operation.localRead("health", Permission.PUBLIC, context -> context.resume(problems()))
         .auditOnlyIfDenied();
+  }
+
+  /** The result of {@link #readiness}, for this node's own use. */
+  public CompletableFuture<List<String>> problems() {
+    List<String> problems = check().problems();
+    return problems.isEmpty()
+        ? cluster
+            .log()
+            .readBarrier()
+            .thenApply(isCurrent -> isCurrent ? problems : List.of(NO_QUORUM))
+        : completedFuture(problems);
   }
 
   public Operation<MemberStatus> status() {
@@ -125,21 +127,30 @@ public record StatusService(
     MemberStatus status = cluster.self().get();
     ReplicatedLog.Status log = status.log();
     List<String> problems = new ArrayList<>();
+    certificateProblem.get().ifPresent(problems::add);
     status.notReadyReason().ifPresent(problems::add);
     // Without the detail, because anyone may ask.
     auditLog.problem().ifPresent(fault -> problems.add(fault.sentinel().description()));
     if (status.leader().isEmpty()) {
       problems.add("No leader is known: see `pawl members`.");
     }
-    if (new State(state).keys().activeStorageKey().isEmpty()) {
-      problems.add("The cluster has no keys yet.");
-    } else if (!canEncryptLog.getAsBoolean()) {
-      problems.add("This member has not registered an epoch under the raft key yet.");
+    if (status.notReadyReason().isEmpty()) {
+      // Otherwise, a missing key may be a mere consequence, for example of loading a snapshot.
+      missingKey().ifPresent(problems::add);
     }
     if (log.applied() + MAX_LAG < log.committed()) {
       problems.add("Applied %s of %s log entries.".formatted(log.applied(), log.committed()));
     }
     return new Health(status, cluster.log().leader(), canUnwrapKeys.getAsBoolean(), problems);
+  }
+
+  private Optional<String> missingKey() {
+    if (new State(state).keys().activeStorageKey().isEmpty()) {
+      return Optional.of("The cluster has no keys yet.");
+    }
+    return canEncryptLog.getAsBoolean()
+        ? Optional.empty()
+        : Optional.of("This member cannot encrypt log entries yet.");
   }
 
   private List<Gauge> gauges() {
@@ -164,12 +175,19 @@ public record StatusService(
     DiskSpace disk = health.status().disk();
     gauges.add(gauge("disk_free_bytes", "Free space for data.", disk.free()));
     gauges.add(gauge("disk_reserve_bytes", "Writes stop below this free space.", disk.reserve()));
+    health.status().clock().map(StatusService::clockGauges).ifPresent(gauges::addAll);
     health
         .status()
         .certificateExpiry()
         .map(at -> gauge("certificate_expiry", "In Unix seconds.", at.getEpochSecond()))
         .ifPresent(gauges::add);
     return gauges;
+  }
+
+  private static List<Gauge> clockGauges(MemberStatus.Clock clock) {
+    return List.of(
+        gauge("clock_seconds", "The wall clock, in Unix seconds.", clock.time().getEpochSecond()),
+        gauge("clock_trusted", "1 if this member trusts its clock.", clock.trusted() ? 1 : 0));
   }
 
   private static Gauge gauge(String name, String help, long value) {

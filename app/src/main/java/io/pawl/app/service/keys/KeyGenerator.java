@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.service.keys;
 
+import io.pawl.app.pipeline.TrustedClock;
+import io.pawl.domain.ClusterVersion;
 import io.pawl.domain.Command.Bootstrap;
 import io.pawl.domain.Command.Rewrap;
 import io.pawl.domain.Command.Rotate;
@@ -22,17 +24,20 @@ import io.pawl.domain.writer.NodeName;
 import io.pawl.domain.writer.Registration;
 import io.pawl.ports.Entropy;
 import io.pawl.ports.Kek;
-import io.pawl.ports.Scheduler;
 import java.util.List;
 import java.util.Optional;
 
 /** Prepares the commands that change the key ring. Every method may block on the KEK. */
-public record KeyGenerator(NodeName self, Keys keys, Entropy entropy, Scheduler scheduler) {
+public record KeyGenerator(NodeName self, Keys keys, Entropy entropy, TrustedClock clock) {
 
   /** The first keys of a cluster. The state may already hold others, from a backup. */
   public Bootstrap bootstrap(State state) {
     return new Bootstrap(
-        now(), generate(Purpose.STORAGE, state), generate(Purpose.RAFT, state), List.of());
+        now(),
+        generate(Purpose.STORAGE, state),
+        generate(Purpose.RAFT, state),
+        List.of(),
+        ClusterVersion.SUPPORTED);
   }
 
   public Rotate rotate(Purpose purpose, State state) {
@@ -85,6 +90,6 @@ public record KeyGenerator(NodeName self, Keys keys, Entropy entropy, Scheduler 
   }
 
   private CreatedAt.Recorded now() {
-    return new CreatedAt.Recorded(scheduler.millis());
+    return new CreatedAt.Recorded(clock.millis());
   }
 }

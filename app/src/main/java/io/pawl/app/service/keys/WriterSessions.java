@@ -4,7 +4,6 @@ package io.pawl.app.service.keys;
 import io.pawl.domain.Command;
 import io.pawl.domain.OrderedBytes;
 import io.pawl.domain.Proposal;
-import io.pawl.domain.RequestId;
 import io.pawl.domain.Result;
 import io.pawl.domain.State;
 import io.pawl.domain.fault.Fault;
@@ -14,6 +13,8 @@ import io.pawl.domain.seal.Keystore;
 import io.pawl.domain.seal.NonceSequence;
 import io.pawl.domain.seal.Receipts;
 import io.pawl.domain.seal.Sealer;
+import io.pawl.domain.seal.SharedCounter;
+import io.pawl.domain.writer.Incarnation;
 import io.pawl.domain.writer.LocalEpoch;
 import io.pawl.domain.writer.NodeId;
 import io.pawl.domain.writer.NodeName;
@@ -27,6 +28,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The encryption sessions of this process, one per key. Thread-safe.
@@ -52,6 +55,17 @@ public final class WriterSessions {
   private final Entropy entropy;
   private final Map<DekId, CompletableFuture<Sealer>> sealers = new ConcurrentHashMap<>();
 
+  /** The registrations under transit keys that are in progress. */
+  private final Map<DekId, CompletableFuture<?>> registering = new ConcurrentHashMap<>();
+
+  /** Null until this process first registers under a transit key. */
+  private volatile @Nullable SharedCounter transitCounter;
+
+  /** The id that this writer has under a key, and its row unless it has yet to register. */
+  private record Slot(NodeId node, Optional<WriterRow> row) {}
+
+  private record Receipt(Registration registration, long revision) {}
+
   /**
    * @param writer the writer name of this process, which other processes may share
    * @param keys the unwrapped keys. A key must be loaded before its session is opened
@@ -75,20 +89,54 @@ public final class WriterSessions {
     return existing != null && !existing.isCompletedExceptionally()
         ? existing
         : sealers.compute(
-            key,
-            (id, last) ->
-                last == null || last.isCompletedExceptionally()
-                    ? open(key, receipts, 0, 0)
-                        .thenApply(nonces -> new Sealer(keys, nonces, entropy))
-                    : last);
+            key, (id, last) -> last == null || last.isCompletedExceptionally() ? open(key) : last);
+  }
+
+  private CompletableFuture<Sealer> open(DekId key) {
+    return register(key, revision -> entropy.incarnation(), 0)
+        .thenApply(receipt -> receipts.redeem(receipt.registration(), receipt.revision()))
+        .thenApply(nonces -> new Sealer(keys, nonces, entropy));
   }
 
   /**
-   * Registers a new epoch under a key that may not last as long as this process, and keeps no
-   * record of it. The future fails as that of {@link #sealer} does.
+   * Returns nonces under a version of a transit key, and registers an epoch if this process has
+   * none. Clients decide how many versions exist, so the epoch is looked up in the registry rather
+   * than kept in memory. The future fails as that of {@link #sealer} does.
    */
-  public CompletableFuture<NonceSequence> registerEpoch(DekId key) {
-    return open(key, new Receipts(keys.cluster()), 0, 0);
+  public CompletableFuture<NonceSequence> transitNonces(DekId key) {
+    return registeredNonces(key)
+        .map(CompletableFuture::completedFuture)
+        .orElseGet(
+            () ->
+                registerForTransit(key)
+                    .thenApply(
+                        applied -> registeredNonces(key).orElseThrow(WriterSessions::unavailable)));
+  }
+
+  private Optional<NonceSequence> registeredNonces(DekId key) {
+    SharedCounter counter = transitCounter;
+    return counter == null
+        ? Optional.empty()
+        : slotUnder(key, new State(state)).row().flatMap(row -> counter.nonces(key, row));
+  }
+
+  /** Concurrent callers share one registration, until this member has applied it. */
+  private CompletableFuture<?> registerForTransit(DekId key) {
+    CompletableFuture<?> applied =
+        registering.computeIfAbsent(
+            key,
+            id -> register(id, this::transitIncarnation, 0).thenCompose(done -> log.readBarrier()));
+    return applied.whenComplete((value, failure) -> registering.remove(key, applied));
+  }
+
+  private synchronized Incarnation transitIncarnation(long revision) {
+    SharedCounter counter = transitCounter;
+    if (counter == null) {
+      counter =
+          new SharedCounter(keys.cluster(), revision, entropy.nextBytes(Long.BYTES).getLong());
+      transitCounter = counter;
+    }
+    return counter.incarnation();
   }
 
   /** Drops the session of a retired key, with the last key that it derived. */
@@ -97,13 +145,13 @@ public final class WriterSessions {
   }
 
   /**
-   * Opens a session by registering the next epoch.
+   * Registers the next epoch.
    *
-   * @param collisions how many of this writer's names have collided with another writer's slot
+   * @param incarnation receives the current revision. It is called as late as possible, so that a
+   *     clone made before that point gets its own
    */
-  private CompletableFuture<NonceSequence> open(
-      DekId key, Receipts redeemer, int collisions, int races) {
-    NodeId node = NodeId.of(writer.afterCollisions(collisions));
+  private CompletableFuture<Receipt> register(
+      DekId key, LongFunction<Incarnation> incarnation, int races) {
     return log.readBarrier()
         .thenCompose(
             isCurrent -> {
@@ -111,24 +159,33 @@ public final class WriterSessions {
                 throw unavailable();
               }
               State current = new State(state);
-              Optional<WriterRow> row = current.writers().get(new WriterKey(key, node.slot()));
-              if (row.isPresent() && !row.get().owner().equals(node)) {
-                if (collisions + 1 == NodeName.MAX_NAMES) {
-                  throw new Fault(
-                      Sentinel.SLOT_TAKEN,
-                      "The slots of %s and all its fallback names are taken."
-                          .formatted(writer.value()));
-                }
-                return open(key, redeemer, collisions + 1, races);
-              }
-              // Generate the incarnation as late as possible: a clone made before this point gets
-              // its own.
+              long revision = current.revision();
+              Slot slot = slotUnder(key, current);
               Registration next =
-                  new Registration(key, node, nextEpoch(row), entropy.incarnation());
-              RequestId id = entropy.requestId(current.revision());
-              return log.propose(new Proposal(id, new Command.Register(next)))
-                  .thenCompose(result -> onRegistered(next, result, redeemer, collisions, races));
+                  new Registration(
+                      key, slot.node(), nextEpoch(slot.row()), incarnation.apply(revision));
+              return log.propose(
+                      new Proposal(entropy.requestId(revision), new Command.Register(next)))
+                  .thenCompose(
+                      result ->
+                          isLostRace(result) && races < MAX_RACES
+                              ? register(key, incarnation, races + 1)
+                              : CompletableFuture.completedFuture(receipt(next, result)));
             });
+  }
+
+  /** Finds the first of this writer's names whose slot no other writer owns. */
+  private Slot slotUnder(DekId key, State current) {
+    for (int collisions = 0; collisions < NodeName.MAX_NAMES; collisions++) {
+      NodeId node = NodeId.of(writer.afterCollisions(collisions));
+      Optional<WriterRow> row = current.writers().get(new WriterKey(key, node.slot()));
+      if (row.isEmpty() || row.get().owner().equals(node)) {
+        return new Slot(node, row);
+      }
+    }
+    throw new Fault(
+        Sentinel.SLOT_TAKEN,
+        "The slots of %s and all its fallback names are taken.".formatted(writer.value()));
   }
 
   private static LocalEpoch nextEpoch(Optional<WriterRow> row) {
@@ -141,20 +198,17 @@ public final class WriterSessions {
     return new LocalEpoch(last + 1);
   }
 
-  private CompletableFuture<NonceSequence> onRegistered(
-      Registration registration, Result result, Receipts redeemer, int collisions, int races) {
-    if (result instanceof Result.Refused refused
-        && LOST_RACES.contains(refused.sentinel())
-        && races < MAX_RACES) {
-      return open(registration.dek(), redeemer, collisions, races + 1);
-    }
+  private static boolean isLostRace(Result result) {
+    return result instanceof Result.Refused refused && LOST_RACES.contains(refused.sentinel());
+  }
+
+  private static Receipt receipt(Registration registration, Result result) {
     // The write that waits for this epoch has not been proposed, so its own outcome is certain. Its
     // retry rereads the row, and moves on to a later epoch if this one was registered after all.
     if (result instanceof Result.Unknown) {
       throw unavailable();
     }
-    long revision = result.orThrow().revision();
-    return CompletableFuture.completedFuture(redeemer.redeem(registration, revision));
+    return new Receipt(registration, result.orThrow().revision());
   }
 
   private static Fault unavailable() {

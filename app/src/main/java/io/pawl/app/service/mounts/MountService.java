@@ -167,19 +167,24 @@ public final class MountService {
     return Operation.read(
             "mount.config",
             Permission.on(mount.path() + "config", Capability.READ),
-            context -> completedFuture(mount.settings().values()))
+            context -> completedFuture(context.withSettings(mount).settings().values()))
         .withResources(mount.path());
   }
 
   public Operation<Void> configureValues(Mount mount, ValueSettings.Update update) {
-    Mount.Settings old = mount.settings();
-    Mount.Settings changed =
-        new Mount.Settings(
-            old.description(), old.defaultTtl(), old.maxTtl(), update.applyTo(old.values()));
     return Operation.write(
             "mount.configure",
             Permission.on(mount.path() + "config", Capability.UPDATE),
-            context -> propose(new Command.TuneMount(mount.with(changed)), context))
+            context -> {
+              Mount.Settings old = context.withSettings(mount).settings();
+              Mount.Settings changed =
+                  new Mount.Settings(
+                      old.description(),
+                      old.defaultTtl(),
+                      old.maxTtl(),
+                      update.applyTo(old.values()));
+              return propose(new Command.TuneMount(mount.with(changed)), context);
+            })
         .withResources(mount.path());
   }
 
@@ -191,7 +196,7 @@ public final class MountService {
             "mount.remove",
             target.permission("", Capability.DELETE),
             context ->
-                context.state().mounts().get(target.path()).isEmpty()
+                context.unguardedState().mounts().get(target.path()).isEmpty()
                         && context.earlierResult().isEmpty()
                     ? completedFuture(null)
                     : propose(new Command.RemoveMount(target.path()), context));

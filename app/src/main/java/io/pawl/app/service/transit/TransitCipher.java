@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.service.transit;
 
-import com.google.common.cache.CacheBuilder;
 import io.pawl.app.pipeline.Context;
 import io.pawl.app.service.keys.KeyGenerator;
 import io.pawl.app.service.values.ValueCipher;
@@ -9,7 +8,6 @@ import io.pawl.domain.State;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.Keystore;
-import io.pawl.domain.seal.NonceSequence;
 import io.pawl.domain.seal.Sealer;
 import io.pawl.domain.seal.SecretAccess;
 import io.pawl.domain.seal.SecretBytes;
@@ -20,25 +18,14 @@ import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Entropy;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentMap;
 
 /**
- * Generates and decrypts the material of transit keys, and holds this member's epochs under them.
- * Decrypted material is not cached, so it leaves memory with the request that used it. Thread-safe.
+ * Generates and decrypts the material of transit keys. Decrypted material is not cached, so it
+ * leaves memory with the request that used it. Thread-safe.
  */
 public final class TransitCipher {
-  /** About 400 bytes each. An evicted version costs a new epoch when it is next used. */
-  private static final int MAX_EPOCHS = 50_000;
-
   private final ValueCipher storage;
   private final Entropy entropy;
-
-  /** Keyed by the version's revision, because its number and its id can be reused. */
-  private final ConcurrentMap<Long, CompletableFuture<NonceSequence>> epochs =
-      CacheBuilder.newBuilder()
-          .maximumSize(MAX_EPOCHS)
-          .<Long, CompletableFuture<NonceSequence>>build()
-          .asMap();
 
   public TransitCipher(ValueCipher storage, Entropy entropy) {
     this.storage = storage;
@@ -91,16 +78,8 @@ public final class TransitCipher {
 
   /** Returns a sealer for one request. Only the first one for a version writes to the log. */
   CompletableFuture<Sealer> sealer(Unlocked unlocked, Context context) {
-    TransitVersion version = unlocked.version();
-    CompletableFuture<NonceSequence> epoch =
-        epochs.compute(
-            version.revision(),
-            (revision, last) ->
-                last == null || last.isCompletedExceptionally()
-                    ? storage.sessions().registerEpoch(version.id())
-                    : last);
     return context
-        .resume(epoch)
+        .resume(storage.sessions().transitNonces(unlocked.version().id()))
         .thenApply(nonces -> new Sealer(unlocked.keystore(), nonces, entropy));
   }
 }

@@ -10,6 +10,9 @@ import io.pawl.domain.Page;
 import io.pawl.domain.State;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.Entropy;
+import io.pawl.ports.support.KeyedHash;
+import io.pawl.ports.support.KeyedHash.Hashed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,11 +27,12 @@ final class ChangeCache {
   private static final int SEGMENT_OVERHEAD = 200;
 
   private final OrderedBytes store;
-  private final Cache<Long, Segment> segments =
+  private final KeyedHash<Long> hash;
+  private final Cache<Hashed<Long>, Segment> segments =
       CacheBuilder.newBuilder()
           .concurrencyLevel(1)
           .maximumWeight(MAX_BYTES)
-          .weigher((Long after, Segment segment) -> segment.heapBytes())
+          .weigher((Hashed<Long> after, Segment segment) -> segment.heapBytes())
           .build();
 
   /** Every change after some revision, up to and including another. */
@@ -39,12 +43,13 @@ final class ChangeCache {
     }
   }
 
-  ChangeCache(OrderedBytes store) {
+  ChangeCache(OrderedBytes store, Entropy entropy) {
     this.store = store;
+    this.hash = new KeyedHash<>(entropy, (revision, sink) -> sink.putLong(revision));
   }
 
   Optional<Segment> getIfPresent(long after) {
-    return Optional.ofNullable(segments.getIfPresent(after));
+    return Optional.ofNullable(segments.getIfPresent(hash.of(after)));
   }
 
   /**
@@ -58,10 +63,10 @@ final class ChangeCache {
   }
 
   private synchronized Segment load(long after, LongSupplier limit) {
-    Segment segment = segments.getIfPresent(after);
+    Segment segment = segments.getIfPresent(hash.of(after));
     if (segment == null) {
       segment = scan(after, limit.getAsLong());
-      segments.put(after, segment);
+      segments.put(hash.of(after), segment);
     }
     return segment;
   }

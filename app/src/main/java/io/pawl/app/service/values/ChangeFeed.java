@@ -7,7 +7,6 @@ import com.google.common.base.Utf8;
 import io.pawl.app.pipeline.Context;
 import io.pawl.app.service.values.ChangeCache.Segment;
 import io.pawl.domain.value.ChangedValue;
-import io.pawl.domain.value.ValueName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +17,7 @@ import java.util.function.Function;
  * The changes of the values under a prefix, as this member applies them. A feed is only a cursor:
  * between batches it holds no changes, however far behind its client is. The caller is authorized
  * again for every batch, which only has the events that its current policies reveal. The feed ends
- * if this member loses the quorum, or if the mount is changed or removed.
+ * if this member loses the quorum, or if the mount is upgraded or removed.
  */
 public final class ChangeFeed {
   /** A batch ends with the event that brings it to this size, even within a revision. */
@@ -43,8 +42,9 @@ public final class ChangeFeed {
   public record Event(long revision, ChangedValue value) {
     private static final int OVERHEAD = 80;
 
+    /** Ends with a slash, so that one prefix can select a value and the directory of its name. */
     String key() {
-      return ChangeFeed.key(value.name().mount(), value.name().value());
+      return ChangeFeed.key(value.name().mount(), value.name().value() + "/");
     }
 
     /** Roughly what it takes to send, in bytes. */
@@ -65,7 +65,9 @@ public final class ChangeFeed {
     this.context = context;
     this.hub = hub;
     this.prefix = prefix;
-    this.keyPrefix = key(prefix.mount().id(), prefix.text());
+    // Hiding other names is not enough: the heartbeats that they cause would confirm a guess.
+    String followed = prefix.mayBeCompleted(context) ? prefix.text() : prefix.text() + "/";
+    this.keyPrefix = key(prefix.mount().id(), followed);
     this.outage = hub.nextOutage();
     this.after = after;
   }
@@ -139,8 +141,8 @@ public final class ChangeFeed {
           return new Batch(batch, after);
         }
         Event event = events.get(offset++);
-        ValueName name = event.value().name();
-        if (name.mount() == prefix.mount().id() && name.value().startsWith(prefix.text())) {
+        if (event.value().name().value().startsWith(prefix.text())
+            && event.key().startsWith(keyPrefix)) {
           batch.add(event);
           bytes += event.size();
         }

@@ -10,6 +10,7 @@ import io.pawl.domain.OrderedBytes;
 import io.pawl.domain.State;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.Entropy;
 import io.pawl.ports.ReplicatedLog;
 import io.pawl.ports.Scheduler;
 import io.pawl.ports.support.AsyncSemaphore;
@@ -58,12 +59,13 @@ public final class ChangeHub {
       OrderedBytes store,
       Supplier<CompletableFuture<?>> nextCommit,
       ReplicatedLog log,
-      Scheduler scheduler) {
+      Scheduler scheduler,
+      Entropy entropy) {
     this.store = store;
     this.nextCommit = nextCommit;
     this.log = log;
     this.scheduler = scheduler;
-    this.cache = new ChangeCache(store);
+    this.cache = new ChangeCache(store, entropy);
   }
 
   /** Fails when this member next loses the quorum, or cannot read its changes. */

@@ -22,8 +22,9 @@ public sealed interface Edit {
     public Store {
       checkArgument(type.equals(type.strip()), "A media type must not start or end with a space.");
       if (plaintext.length() > Put.MAX_LENGTH) {
+        // Not its length: after a patch, that includes fields which the caller may not read.
         throw new Fault(
-            Sentinel.VALUE_TOO_LARGE, "The value is %s bytes long.".formatted(plaintext.length()));
+            Sentinel.VALUE_TOO_LARGE, "The value would exceed %s bytes.".formatted(Put.MAX_LENGTH));
       }
     }
   }

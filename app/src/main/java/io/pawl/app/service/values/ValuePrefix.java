@@ -35,13 +35,32 @@ public record ValuePrefix(Mount mount, String text) {
     if (!context.permits(readPermission(name))) {
       return false;
     }
-    int directory = name.lastIndexOf('/') + 1;
-    for (int end = text.length() + 1; end < directory; end++) {
-      if (name.charAt(end - 1) == '/' && !context.permits(listPermission(name.substring(0, end)))) {
-        return false;
-      }
+    if (name.equals(text)) {
+      return true;
     }
-    return name.equals(text) || context.permits(listPermission(name.substring(0, directory)));
+    // The caller already knows a directory that the prefix names in full.
+    int end = name.startsWith("/", text.length()) ? text.length() + 1 : directory().length();
+    while (context.permits(listPermission(name.substring(0, end)))) {
+      int slash = name.indexOf('/', end);
+      if (slash < 0) {
+        return true;
+      }
+      end = slash + 1;
+    }
+    return false;
+  }
+
+  /**
+   * Whether the caller may learn how the prefix's last segment continues. If not, the prefix covers
+   * only the value and the directory that it names in full.
+   */
+  boolean mayBeCompleted(Context context) {
+    return context.permits(listPermission(directory()));
+  }
+
+  /** The directory in which the prefix ends. */
+  private String directory() {
+    return text.substring(0, text.lastIndexOf('/') + 1);
   }
 
   private Permission listPermission(String directory) {

@@ -173,8 +173,13 @@ public record ValueReads(ValueCipher cipher, ChangeHub changes) {
           }
           return false;
         };
+    ValueTable values = context.state().values();
+    long mount = prefix.mount().id();
+    // Hiding other names is not enough: the time to scan them would confirm a guess.
     Page<ValueTable.Listed> scanned =
-        context.state().values().list(prefix.mount().id(), prefix.text(), after, limit, takesSlot);
+        prefix.mayBeCompleted(context)
+            ? values.list(mount, prefix.text(), after, limit, takesSlot)
+            : values.listTree(mount, prefix.text(), after, limit, takesSlot);
     long now = context.now();
     return new Listing(
         scanned.items().stream()

@@ -34,6 +34,7 @@ import io.pawl.domain.value.ValueChange.Undo;
 import io.pawl.domain.value.ValueHistory;
 import io.pawl.domain.value.ValueMetadata;
 import io.pawl.domain.value.ValueName;
+import io.pawl.domain.value.ValueSettings;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
 import java.util.Optional;
@@ -51,8 +52,8 @@ public record ValueWrites(ValueCipher cipher, ValueReads reads) {
    */
   public record Written(long revision, long version, long at) {}
 
-  /** A new version, and the metadata that this member has for its value. */
-  public record Stored(Written written, ValueMetadata metadata) {}
+  /** A new version, and the settings that this member has for its value and its mount. */
+  public record Stored(Written written, ValueMetadata metadata, ValueSettings defaults) {}
 
   public Operation<Written> put(Edit.Store edit) {
     return Operation.write("value.put", permission(edit), context -> write(List.of(edit), context))
@@ -108,6 +109,7 @@ public record ValueWrites(ValueCipher cipher, ValueReads reads) {
    * Vault's API, that takes undeleting it, reading it and writing it, so all three must be granted.
    */
   public Operation<Written> undo(ValuePath path, Condition condition) {
+    Undo undo = new Undo(path.name(), condition);
     return Operation.write(
             "value.undo",
             List.of(
@@ -115,7 +117,10 @@ public record ValueWrites(ValueCipher cipher, ValueReads reads) {
                 path.permission(Section.DATA, READ),
                 path.permission(Section.DATA, UPDATE)),
             context ->
-                propose(List.of(path), List.of(new Undo(path.name(), condition)), 0, context))
+                new UndoSources(cipher)
+                    .reencrypt(path.name(), context)
+                    .thenCompose(done -> propose(List.of(path), List.of(undo), 0, context)))
+        .mayWrite()
         .withResources(path.toString());
   }
 
@@ -229,6 +234,12 @@ public record ValueWrites(ValueCipher cipher, ValueReads reads) {
   private CompletableFuture<Written> update(
       Update work, Condition required, int conflicts, Context context) {
     ValuePath path = work.path();
+    // First, or a request that cannot take effect could still probe the value's length.
+    Optional<Result> earlier = context.settledResult(conflicts);
+    if (earlier.isPresent()) {
+      return completedFuture(redacted(earlier.get(), List.of(path), context))
+          .thenApply(result -> written(result, context.now(), context));
+    }
     return reads
         .read(path.name(), ValueReads.LATEST, context)
         .thenCompose(
@@ -238,7 +249,7 @@ public record ValueWrites(ValueCipher cipher, ValueReads reads) {
                       .filter(value -> value.plaintext().isPresent())
                       .orElseThrow(() -> ValueReads.notFound(path.name(), ValueReads.LATEST));
               Condition condition =
-                  required.equals(Condition.NONE) ? implied(path, current) : required;
+                  required.equals(Condition.NONE) ? implied(path, current, context) : required;
               Bytes updated = work.function().apply(current.plaintext().orElseThrow());
               Edit.Store edit = new Edit.Store(path, condition, work.type(), updated);
               return cipher
@@ -251,8 +262,8 @@ public record ValueWrites(ValueCipher cipher, ValueReads reads) {
   /**
    * Apply would take this condition for the client's own, so {@code cas_required} is checked here.
    */
-  private static Condition implied(ValuePath path, ValueReads.Value current) {
-    if (current.metadata().settings().combinedWith(path.mount().valueDefaults()).casRequired()) {
+  private static Condition implied(ValuePath path, ValueReads.Value current, Context context) {
+    if (current.metadata().settings().combinedWith(defaults(path, context)).casRequired()) {
       throw new Fault(
           Sentinel.CONDITION_REQUIRED,
           "cas_required is set for %s.".formatted(path.name().value()));
@@ -318,7 +329,7 @@ public record ValueWrites(ValueCipher cipher, ValueReads reads) {
   private static CompletableFuture<Void> proposeIfPresent(
       ValuePath path, ValueChange change, Context context) {
     return context
-        .propose(new Write(context.now(), path.mount().valueDefaults(), List.of(change)))
+        .propose(new Write(context.now(), defaults(path, context), List.of(change)))
         .thenAccept(
             result -> {
               if (!isRefused(result, Sentinel.VALUE_UNKNOWN)) {
@@ -331,8 +342,12 @@ public record ValueWrites(ValueCipher cipher, ValueReads reads) {
       List<ValuePath> paths, List<ValueChange> changes, int alternative, Context context) {
     long at = context.now();
     return context
-        .propose(new Write(at, paths.get(0).mount().valueDefaults(), changes), alternative)
+        .propose(new Write(at, defaults(paths.get(0), context), changes), alternative)
         .thenApply(result -> written(redacted(result, paths, context), at, context));
+  }
+
+  private static ValueSettings defaults(ValuePath path, Context context) {
+    return context.withSettings(path.mount()).valueDefaults();
   }
 
   /** A conflict names the current ETag, which only a reader may learn. */
@@ -359,7 +374,8 @@ public record ValueWrites(ValueCipher cipher, ValueReads reads) {
                     .values()
                     .history(path.name())
                     .orElseGet(() -> ValueHistory.empty(written.at()))
-                    .metadata()));
+                    .metadata(),
+                defaults(path, context)));
   }
 
   private static Written written(Result result, long at, Context context) {

@@ -13,9 +13,12 @@ import io.pawl.app.http.InMemoryApi.Reply;
 import io.pawl.domain.access.Capability;
 import io.pawl.domain.access.PathPattern;
 import io.pawl.domain.access.Rule;
+import io.pawl.domain.value.ValueChange.Put;
 import io.pawl.ports.AuditRecord;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -146,6 +149,49 @@ final class ValueAccessTest {
   }
 
   @Test
+  void a_prefix_that_ends_in_an_unlisted_directory_shows_only_the_entry_that_it_names() {
+    api.putPolicy(
+        "test",
+        Rule.of("secret/data/tenants/*", Capability.READ),
+        Rule.of("secret/metadata/tenants/+/*", Capability.LIST),
+        Rule.of("secret/metadata/tenants/", Capability.DENY));
+    put("tenants/key", "tenants/key/db", "tenants/key-acme/db", "tenants/key2");
+
+    client.get("values?prefix=tenants/k").expect(200, "[]");
+    client.get("values?prefix=tenants/k&search=db").expect(200, "[]");
+    assertThat((List<?>) client.get("values?prefix=tenants/key").field("values"))
+        .map(value -> String.valueOf(((Map<?, ?>) value).get("name")))
+        .containsExactly("tenants/key", "tenants/key/db");
+  }
+
+  @Test
+  void the_refusal_of_a_patch_does_not_depend_on_the_length_of_the_secret() {
+    api.putPolicy("test", Rule.of("secret/data/*", Capability.PATCH));
+    Client replaying = client.withHeader("Idempotency-Key", "1-0123456789");
+    Client premature = client.withHeader("Idempotency-Key", "999999-0123456789");
+    String almostTooLarge = patchOfLength(Put.MAX_LENGTH - 100);
+    List<List<Object>> observations = new ArrayList<>();
+
+    for (int length : List.of(1, 200)) {
+      String path = "secret/data/" + length;
+      operator.post(path, "data", Map.of("password", "x".repeat(length))).expect(200);
+      replaying.send("PATCH", path, patchOfLength(0)).expect(200);
+      observations.add(
+          List.of(
+              client.send("PATCH", path, patchOfLength(Put.MAX_LENGTH)).expect(413),
+              // Neither of these can take effect, so the limit could be probed without a trace.
+              replaying.send("PATCH", path, almostTooLarge).status(),
+              premature.send("PATCH", path, almostTooLarge).status()));
+    }
+
+    assertThat(observations.get(1)).isEqualTo(observations.get(0));
+  }
+
+  private static String patchOfLength(int length) {
+    return "{\"data\": {\"padding\": \"%s\"}}".formatted("x".repeat(length));
+  }
+
+  @Test
   void a_search_matches_the_rest_of_a_name_in_either_case_and_is_paginated() {
     put("db/a", "db/b/DB", "db/c", "db/d-db", "other/db");
 
@@ -162,7 +208,6 @@ final class ValueAccessTest {
         "test",
         Rule.of("secret/*", Capability.READ, Capability.LIST),
         Rule.of("secret/data/app/private/*", Capability.DENY),
-        Rule.of("secret/metadata/app/private", Capability.DENY),
         Rule.of("secret/metadata/app/private/*", Capability.DENY));
     put("app/private/a", "app/private/sub/b");
 

@@ -8,6 +8,7 @@ import io.pawl.app.service.auth.LoginLimiter.Bucket;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.mount.Mount;
+import io.pawl.ports.support.SystemEntropy;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 final class LoginLimiterTest {
   private long now = Long.MAX_VALUE - 1000; // The nanosecond clock may wrap around.
-  private final LoginLimiter limiter = new LoginLimiter(() -> now);
+  private final LoginLimiter limiter = new LoginLimiter(() -> now, new SystemEntropy());
 
   private static List<Bucket> buckets(String address, String role, String credential) {
     return LoginLimiter.bucketsOf(

@@ -3,6 +3,7 @@ package io.pawl.app.service.keys;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.pawl.app.pipeline.TrustedClock;
 import io.pawl.app.replica.LossyKek;
 import io.pawl.app.replica.TestStates;
 import io.pawl.domain.State;
@@ -25,7 +26,8 @@ final class KeyGeneratorTest {
     var unused = TestStates.bootstrap(store, old);
     Keys keys = new Keys(new KekReplacement(new LossyKek(), old), new Keystore(TestStates.CLUSTER));
     KeyGenerator generator =
-        new KeyGenerator(new NodeName("n1"), keys, new SystemEntropy(), new VirtualTime());
+        new KeyGenerator(
+            new NodeName("n1"), keys, new SystemEntropy(), new TrustedClock(new VirtualTime()));
 
     assertThatThrownBy(() -> generator.rewrap(new State(store)))
         .hasMessageContaining("just wrapped");

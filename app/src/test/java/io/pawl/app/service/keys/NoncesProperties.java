@@ -9,6 +9,7 @@ import io.pawl.app.service.ScriptedFollower;
 import io.pawl.domain.Result;
 import io.pawl.domain.State;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.seal.Keystore;
@@ -59,8 +60,8 @@ final class NoncesProperties {
   }
 
   @Property
-  void no_two_values_share_a_nonce(@ForAll("steps") List<Step> steps) {
-    Machines machines = new Machines();
+  void no_two_values_share_a_nonce(@ForAll("steps") List<Step> steps, @ForAll boolean isTransit) {
+    Machines machines = new Machines(isTransit);
     steps.forEach(step -> step.action().on(machines));
     for (int machine = 0; machine < MACHINES; machine++) {
       machines.cluster.script.clear();
@@ -96,6 +97,11 @@ final class NoncesProperties {
     private final Keys keys = new Keys(new InMemoryKek(1), new Keystore(InMemoryMember.CLUSTER));
     private final Auditor auditor = new Auditor();
     private final Map<Integer, WriterSessions> running = new HashMap<>();
+    private final boolean isTransit;
+
+    Machines(boolean isTransit) {
+      this.isTransit = isTransit;
+    }
 
     void seal(int machine) {
       KeyRing ring = new State(cluster.leaderStore).keys().ring().orElseThrow();
@@ -107,13 +113,20 @@ final class NoncesProperties {
               started ->
                   new WriterSessions(name, keys.keystore(), cluster, cluster.leaderStore, entropy));
       try {
-        Sealer sealer = sessions.sealer(ring.activeStorage()).join();
-        auditor.see(sealer.seal(new byte[1], new byte[1]));
-        auditor.see(sealer.seal(new byte[1], new byte[1]));
+        for (int value = 0; value < 2; value++) {
+          auditor.see(sealer(sessions, ring.activeStorage()).seal(new byte[1], new byte[1]));
+        }
       } catch (CompletionException e) {
         assertThat(Pipeline.faultOf(e).sentinel())
             .isIn(Sentinel.NO_LEADER, Sentinel.WRITER_CLONED, Sentinel.EPOCH_ROLLBACK);
       }
+    }
+
+    /** The registry treats all keys alike, so the storage key stands in for a transit key. */
+    private Sealer sealer(WriterSessions sessions, DekId key) {
+      return isTransit
+          ? new Sealer(keys.keystore(), sessions.transitNonces(key).join(), entropy)
+          : sessions.sealer(key).join();
     }
 
     void restart(int machine) {

@@ -17,6 +17,7 @@ import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Kek;
 import io.pawl.ports.contract.InMemoryKek;
+import io.pawl.ports.testing.Deadline;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -112,7 +113,7 @@ final class KekCipherTest {
             });
     CompletableFuture<byte[]> opened =
         CompletableFuture.supplyAsync(() -> waiting.open(unseen, CONTEXT));
-    TestGroup.await(responses::hasQueuedThreads);
+    Deadline.await(responses::hasQueuedThreads);
 
     assertThat(cipher.open(waiting.seal(PLAINTEXT, CONTEXT), CONTEXT)).isEqualTo(PLAINTEXT);
 

@@ -2,7 +2,7 @@
 package io.pawl.adapters.ratis.sealed;
 
 import static io.pawl.adapters.ratis.sealed.Faults.assertFault;
-import static io.pawl.adapters.ratis.sealed.TestGroup.await;
+import static io.pawl.ports.testing.Deadline.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -118,6 +118,8 @@ final class SealedLogTest {
 
     group.awaitApplied(last);
     assertThat(application.applied).isEqualTo(applied);
+    // A running member renames files while they are being searched.
+    group.close();
     assertThat(TestGroup.filesContaining(SECRET, directory)).isEmpty();
   }
 

@@ -4,6 +4,7 @@ package io.pawl.adapters.ratis.sealed;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.ports.testing.Deadline;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -18,8 +19,6 @@ import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.apache.ratis.client.RaftClient;
 import org.apache.ratis.conf.RaftProperties;
@@ -72,7 +71,7 @@ final class TestGroup implements AutoCloseable {
         RaftClient.newBuilder()
             .setRaftGroup(group)
             .setProperties(new RaftProperties())
-            .setRetryPolicy(RetryPolicies.retryUpToMaximumCountWithFixedSleep(1_200, delay))
+            .setRetryPolicy(RetryPolicies.retryForeverWithSleep(delay))
             .build();
   }
 
@@ -141,15 +140,7 @@ final class TestGroup implements AutoCloseable {
 
   void awaitApplied(long index) {
     for (RaftPeerId member : members()) {
-      await(() -> division(member).getInfo().getLastAppliedIndex() >= index);
-    }
-  }
-
-  static void await(BooleanSupplier condition) {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-    while (!condition.getAsBoolean()) {
-      assertThat(deadline - System.nanoTime()).as("time left").isPositive();
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
+      Deadline.await(() -> division(member).getInfo().getLastAppliedIndex() >= index);
     }
   }
 

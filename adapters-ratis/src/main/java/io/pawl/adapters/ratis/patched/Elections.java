@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.patched;
+
+import io.pawl.adapters.ratis.patched.FollowerAcks.RatisCall;
+import java.io.IOException;
+import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.util.LifeCycle;
+
+/**
+ * Makes a server take part in elections as Raft requires (ADR 0068): it votes whatever its own
+ * configuration says, and stands for election exactly when that configuration includes it.
+ *
+ * <p>A configuration is out of date whenever a server has missed a membership change. Ratis then
+ * refuses to vote, refuses to stand, or shuts down, and a running majority can be left without a
+ * leader for good.
+ */
+final class Elections {
+  private final RaftServer.Division division;
+  private final RaftState state;
+
+  /** Whether elections are paused, because this server is not in its own configuration. */
+  private volatile boolean isPaused;
+
+  Elections(RaftServer.Division division) {
+    this.division = division;
+    this.state = new RaftState(division);
+  }
+
+  /** Must be called once the division has started, and before it receives a request. */
+  void start() throws IOException {
+    synchronized (division) {
+      followConfiguration();
+      if (division.getInfo().getLifeCycleState() == LifeCycle.State.STARTING) {
+        state.finishStarting();
+      }
+    }
+  }
+
+  /** Must be called after every request that may have changed the configuration. */
+  void followConfiguration() throws IOException {
+    boolean mustPause = !isMember(division.getId());
+    if (isPaused == mustPause) {
+      return;
+    }
+    synchronized (division) {
+      isPaused = !isMember(division.getId());
+      state.pauseElections(isPaused);
+      DivisionInfo info = division.getInfo();
+      if (info.isCandidate()) {
+        // An idle candidate would never start the election that it may now hold.
+        state.follow(info.getCurrentTerm());
+      }
+    }
+  }
+
+  /**
+   * Must be called when a snapshot transfer ends or fails. Ratis suspends the election timer while
+   * a request is outstanding, and never ends a chunk that it rejects, or the appends that a
+   * snapshot replaces.
+   */
+  void restartTimer(long leaderTerm) throws IOException {
+    synchronized (division) {
+      DivisionInfo info = division.getInfo();
+      if (info.isAlive() && info.isFollower() && info.getCurrentTerm() == leaderTerm) {
+        state.restartFollower();
+      }
+    }
+  }
+
+  /**
+   * Decides a vote.
+   *
+   * @param ratis decides instead if the configuration includes both the voter and the candidate
+   */
+  RequestVoteReplyProto vote(
+      RequestVoteRequestProto request, RatisCall<RequestVoteReplyProto> ratis) throws IOException {
+    RaftPeerId candidate = RaftPeerId.valueOf(request.getServerRequest().getRequestorId());
+    if (isMember(candidate) && isMember(division.getId())) {
+      return ratis.run();
+    }
+    synchronized (division) {
+      boolean isGranted = !hasLeader() && qualifies(candidate, request);
+      if (isGranted && !request.getPreVote()) {
+        state.follow(request.getCandidateTerm());
+        state.voteFor(candidate);
+      }
+      return reply(request.getServerRequest(), isGranted);
+    }
+  }
+
+  private boolean isMember(RaftPeerId id) {
+    return division.getRaftConf().getCurrentPeers().stream()
+        .anyMatch(member -> member.getId().equals(id));
+  }
+
+  /** Disregarding candidates while there is a leader keeps a removed member from deposing it. */
+  private boolean hasLeader() {
+    DivisionInfo info = division.getInfo();
+    return info.isLeader() || (info.isFollower() && info.getLeaderId() != null);
+  }
+
+  /** Raft's two conditions: a log that is at least as up to date, and one vote per term. */
+  private boolean qualifies(RaftPeerId candidate, RequestVoteRequestProto request)
+      throws IOException {
+    long term = division.getInfo().getCurrentTerm();
+    boolean mayVote =
+        request.getPreVote()
+            || request.getCandidateTerm() > term
+            || (request.getCandidateTerm() == term && !state.hasVotedForOtherThan(candidate));
+    return mayVote
+        && TermIndex.valueOf(request.getCandidateLastEntry()).compareTo(lastProtectedEntry()) >= 0;
+  }
+
+  /**
+   * Returns the last entry that a candidate must have. A member that is being removed cannot stand,
+   * so it must not insist on the entries from its removal on. Those commit only with a majority of
+   * the remaining members, one of which the candidate needs as well.
+   */
+  private TermIndex lastProtectedEntry() throws IOException {
+    TermIndex last = state.lastEntry();
+    RaftConfiguration members = division.getRaftConf();
+    boolean isBeingRemoved =
+        members.getPeer(division.getId()) != null && !isMember(division.getId());
+    // Every term starts with a configuration, so the entries around the latest one share its term.
+    return isBeingRemoved && members.getLogEntryIndex() <= last.getIndex()
+        ? TermIndex.valueOf(last.getTerm(), members.getLogEntryIndex() - 1)
+        : last;
+  }
+
+  private RequestVoteReplyProto reply(RaftRpcRequestProto request, boolean isGranted)
+      throws IOException {
+    return RequestVoteReplyProto.newBuilder()
+        .setServerReply(
+            RaftRpcReplyProto.newBuilder()
+                .setRequestorId(request.getRequestorId())
+                .setReplyId(request.getReplyId())
+                .setRaftGroupId(request.getRaftGroupId())
+                .setCallId(request.getCallId())
+                .setSuccess(isGranted))
+        .setTerm(division.getInfo().getCurrentTerm())
+        .setLastEntry(state.lastEntry().toProto())
+        .build();
+  }
+}

@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis;
+
+import static io.pawl.adapters.ratis.RaftRequests.NEW_TERM;
+import static io.pawl.adapters.ratis.RaftRequests.chunkWithConfiguration;
+import static io.pawl.adapters.ratis.RaftRequests.entries;
+import static io.pawl.ports.testing.Deadline.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
+import io.pawl.adapters.ratis.stored.StoredLog;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.apache.ratis.server.storage.RaftStorageMetadata;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** A member never loses its term, vote or configuration, and notices if it has lost a vote. */
+@Execution(ExecutionMode.CONCURRENT)
+final class DurableMetadataTest {
+  @TempDir Path directory;
+
+  private static StoredLog storedLog(TestCluster cluster) {
+    return new StoredLog(cluster.settings("n1", null).groupDirectory());
+  }
+
+  /** A directory in place of its temporary file makes every write of a file fail. */
+  private static Path obstruct(Path temporaryFile) throws IOException {
+    Files.createDirectories(temporaryFile.resolve("obstacle"));
+    return temporaryFile;
+  }
+
+  private static void clear(Path obstacle) throws IOException {
+    MoreFiles.deleteRecursively(obstacle, RecursiveDeleteOption.ALLOW_INSECURE);
+  }
+
+  private static void assertHaltsOnItsLog(TestCluster cluster) {
+    await(() -> !cluster.halts().isEmpty());
+    assertThat(cluster.halts().remove().sentinel()).isEqualTo(Sentinel.LOG_FAILED);
+  }
+
+  @Test
+  void a_member_that_cannot_write_its_vote_halts_and_keeps_the_previous_one() throws IOException {
+    try (TestCluster cluster = TestCluster.started(directory, 1)) {
+      cluster.stop("n1");
+      Path vote = storedLog(cluster).voteFile().file();
+      String previous = Files.readString(vote);
+      Path obstacle = obstruct(vote.resolveSibling("raft-meta.pawl-tmp"));
+
+      cluster.start("n1");
+
+      assertHaltsOnItsLog(cluster);
+      assertThat(vote).hasContent(previous);
+      cluster.stop("n1");
+      clear(obstacle);
+      cluster.start("n1");
+      cluster.append(1);
+    }
+  }
+
+  @Test
+  void a_member_that_cannot_write_its_configuration_halts_and_finds_it_in_its_log()
+      throws IOException {
+    try (TestCluster cluster = TestCluster.started(directory, 1)) {
+      cluster.stop("n1");
+      Path configuration = storedLog(cluster).configurationFile();
+      Path obstacle = obstruct(configuration.resolveSibling("raft-meta.conf.tmp"));
+
+      cluster.start("n1");
+
+      assertHaltsOnItsLog(cluster);
+      cluster.stop("n1");
+      clear(obstacle);
+      // This is what a full disk leaves behind.
+      Files.write(configuration, new byte[0]);
+      cluster.start("n1");
+      cluster.append(1);
+    }
+  }
+
+  /** Ratis' candidate can be overtaken between choosing its term and writing it. */
+  @Test
+  void a_late_write_does_not_replace_a_later_vote() throws IOException {
+    try (TestCluster cluster = TestCluster.started(directory, 1)) {
+      RatisLog log = cluster.log("n1");
+
+      log.division().getRaftLog().persistMetadata(RaftStorageMetadata.getDefault());
+
+      assertThat(storedLog(cluster).voteFile().file())
+          .content()
+          .contains("term=" + log.status().term(), cluster.member("n1").id());
+    }
+  }
+
+  @Test
+  void a_member_that_has_lost_its_vote_does_not_start() throws IOException {
+    try (TestCluster cluster = TestCluster.started(directory, 1)) {
+      cluster.stop("n1");
+      Files.write(storedLog(cluster).voteFile().file(), new byte[0]);
+
+      assertThatThrownBy(() -> cluster.start("n1"))
+          .isInstanceOfSatisfying(
+              Fault.class, fault -> assertThat(fault.sentinel()).isEqualTo(Sentinel.VOTE_LOST));
+    }
+  }
+
+  /** The others would adopt the term, and overflow it in their next election. */
+  @Test
+  void a_member_whose_term_was_raised_implausibly_does_not_start() throws IOException {
+    try (TestCluster cluster = TestCluster.started(directory, 1)) {
+      cluster.stop("n1");
+      storedLog(cluster).voteFile().write(RaftStorageMetadata.valueOf(Long.MAX_VALUE, null));
+
+      assertThatThrownBy(() -> cluster.start("n1"))
+          .isInstanceOfSatisfying(
+              Fault.class, fault -> assertThat(fault.sentinel()).isEqualTo(Sentinel.VOTE_LOST));
+    }
+  }
+
+  @Test
+  void a_node_whose_disk_was_full_when_it_first_started_has_no_vote_to_lose() throws IOException {
+    try (TestCluster cluster = new TestCluster(directory, 1)) {
+      Path vote = storedLog(cluster).voteFile().file();
+      Files.createDirectories(vote.getParent());
+      Files.createFile(vote);
+
+      cluster.start("n1");
+
+      cluster.append(1);
+    }
+  }
+
+  @Test
+  void a_snapshots_configuration_is_stored_only_with_its_last_chunk() throws Exception {
+    try (TestFollower follower = TestFollower.joining(directory, (properties, parameters) -> {});
+        LeaderConnection leader = follower.connect()) {
+      StoredLog log =
+          new StoredLog(follower.division().getRaftStorage().getStorageDir().getRoot().toPath());
+
+      var unused = leader.install(chunkWithConfiguration(/* isLast= */ false));
+      assertThat(log.readConfiguration()).isEmpty();
+
+      unused = leader.install(chunkWithConfiguration(/* isLast= */ true));
+      assertThat(log.readConfiguration()).isPresent();
+      assertThat(follower.division().getRaftConf().getCurrentPeers()).hasSize(3);
+    }
+  }
+
+  @Test
+  void a_deposed_leaders_snapshot_does_not_change_the_configuration() throws Exception {
+    try (TestFollower follower = TestFollower.joining(directory, (properties, parameters) -> {});
+        LeaderConnection leaders = follower.connect()) {
+      leaders.send(entries(NEW_TERM, 0, 0));
+      leaders.acknowledgement();
+
+      var unused = leaders.install(chunkWithConfiguration(/* isLast= */ true));
+
+      assertThat(follower.division().getRaftConf().getCurrentPeers()).isEmpty();
+    }
+  }
+}

@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.infra;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.SeekableByteChannel;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The file of an audit log. Another program may rotate it by moving it: a new one is created within
+ * moments. Not thread-safe.
+ */
+final class AuditFile implements Closeable {
+  private static final long ROTATION_CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+  private static final FileAttribute<?> OWNER_ONLY =
+      PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
+
+  private final Path file;
+  private @Nullable FileChannel channel;
+  private Optional<Object> fileKey = Optional.empty();
+  private long checkedNanos;
+
+  /** Repaired by the next append rather than on opening, so that a node starts on a full disk. */
+  private boolean isTorn;
+
+  /** Opens the file, creating it if necessary. */
+  AuditFile(Path file) throws IOException {
+    this.file = file;
+    var unused = channel();
+  }
+
+  /** Appends complete lines, without syncing them. */
+  void append(String lines) throws IOException {
+    try {
+      FileChannel open = channel();
+      writeFully(open, isTorn ? "\n" + lines : lines);
+      isTorn = false;
+    } catch (IOException e) {
+      // Reopening ends a torn line, and finds the file that an operator may have put in its place.
+      try {
+        close();
+      } catch (IOException alsoFailed) {
+        e.addSuppressed(alsoFailed);
+      }
+      throw e;
+    }
+  }
+
+  private static void writeFully(FileChannel channel, String text) throws IOException {
+    ByteBuffer bytes = ByteBuffer.wrap(text.getBytes(UTF_8));
+    while (bytes.hasRemaining()) {
+      channel.write(bytes);
+    }
+  }
+
+  private FileChannel channel() throws IOException {
+    long now = System.nanoTime();
+    if (channel != null && now - checkedNanos >= ROTATION_CHECK_NANOS) {
+      checkedNanos = now;
+      if (fileKey.isEmpty() || !fileKey.equals(currentFileKey())) {
+        close();
+      }
+    }
+    if (channel == null) {
+      // Read first: a rotation in between then causes a needless reopening, not a missed one.
+      fileKey = currentFileKey();
+      checkedNanos = now;
+      channel =
+          FileChannel.open(
+              file, Set.of(StandardOpenOption.CREATE, StandardOpenOption.APPEND), OWNER_ONLY);
+      isTorn = endsInTornLine();
+    }
+    return requireNonNull(channel);
+  }
+
+  /** A full disk can tear the last line, even that of an earlier process. */
+  private boolean endsInTornLine() throws IOException {
+    try (SeekableByteChannel written = Files.newByteChannel(file)) {
+      ByteBuffer last = ByteBuffer.allocate(1);
+      long size = written.size();
+      return size > 0 && written.position(size - 1).read(last) == 1 && last.get(0) != '\n';
+    } catch (NoSuchFileException rotated) {
+      return false;
+    }
+  }
+
+  /** The identity of the file at this path, which changes on rotation. Empty if it is missing. */
+  private Optional<Object> currentFileKey() throws IOException {
+    try {
+      return Optional.ofNullable(Files.readAttributes(file, BasicFileAttributes.class).fileKey());
+    } catch (NoSuchFileException rotated) {
+      return Optional.empty();
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    FileChannel open = channel;
+    channel = null;
+    if (open != null) {
+      open.close();
+    }
+  }
+}

@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.campaign;
+
+import io.pawl.app.campaign.check.LiveTokens;
+import io.pawl.app.campaign.cluster.Disk;
+import io.pawl.app.campaign.cluster.Member;
+import io.pawl.app.campaign.cluster.WallClock;
+import io.pawl.app.serve.Network;
+import java.time.Duration;
+
+/** What can go wrong with one member. */
+enum FaultKind {
+  /** SIGKILL. The page cache survives. */
+  KILL,
+  /** SIGSTOP, like a long garbage collection or a suspended virtual machine. */
+  PAUSE,
+  /** All traffic between the member and the others stalls. */
+  PARTITION,
+  /** The connections that the others open stall, but the member's own ones work. */
+  INBOUND_PARTITION,
+  /** The connections that the member opens stall, but the others' ones work. */
+  OUTBOUND_PARTITION,
+  /** The member receives everything, but nothing that it sends arrives. */
+  MUTE,
+  /** Every connection between the member and the others is reset. */
+  RESET,
+  /** Another program takes every free block. */
+  FULL_DISK,
+  /** Writes and syncs block. */
+  FROZEN_DISK,
+  /** All I/O fails while the process keeps running, until the machine reboots. */
+  FAILING_DISK,
+  /** The process dies, and everything that it has not synced is lost. */
+  POWER_CUT,
+  CLOCK_AHEAD,
+  CLOCK_BEHIND;
+
+  /** Ends a fault. */
+  interface Remedy {
+    void apply();
+  }
+
+  /**
+   * Injects this fault.
+   *
+   * @param inMinority whether a majority of the members is unaffected
+   */
+  Remedy inject(Member member, Network network, boolean inMinority) {
+    int index = member.index();
+    return switch (this) {
+      case KILL -> kill(member);
+      case PAUSE -> pause(member);
+      case PARTITION -> network.stall(flow -> flow.involves(index))::remove;
+      case INBOUND_PARTITION ->
+          network.stall(flow -> flow.involves(index) && flow.initiator() != index)::remove;
+      case OUTBOUND_PARTITION -> network.stall(flow -> flow.initiator() == index)::remove;
+      case MUTE -> network.stall(flow -> flow.sender() == index)::remove;
+      case RESET -> network.reset(flow -> flow.involves(index))::remove;
+      case FULL_DISK -> fill(member.disk());
+      case FROZEN_DISK -> freeze(member.disk());
+      case FAILING_DISK -> failDisk(member);
+      case POWER_CUT -> cutPower(member);
+      case CLOCK_AHEAD -> shift(member.clock(), clockError(inMinority));
+      case CLOCK_BEHIND -> shift(member.clock(), clockError(inMinority).negated());
+    };
+  }
+
+  boolean needsPeers() {
+    return switch (this) {
+      case PARTITION, INBOUND_PARTITION, OUTBOUND_PARTITION, MUTE, RESET -> true;
+      default -> false;
+    };
+  }
+
+  /** Whether a healthy majority must accept writes. One full disk stops them by design. */
+  boolean isTolerated() {
+    return this != FULL_DISK;
+  }
+
+  /** The time that a majority agrees on is the cluster's time, and rightly expires tokens. */
+  private static Duration clockError(boolean inMinority) {
+    return inMinority ? LiveTokens.TTL.multipliedBy(2) : LiveTokens.TTL.dividedBy(3);
+  }
+
+  private static Remedy kill(Member member) {
+    member.service().kill();
+    return member.service()::start;
+  }
+
+  private static Remedy pause(Member member) {
+    member.service().signal("STOP");
+    return () -> member.service().signal("CONT");
+  }
+
+  private static Remedy fill(Disk disk) {
+    disk.fill();
+    return disk::free;
+  }
+
+  private static Remedy freeze(Disk disk) {
+    disk.freeze();
+    return disk::thaw;
+  }
+
+  private static Remedy failDisk(Member member) {
+    member.disk().fail();
+    return () -> {
+      member.service().kill();
+      member.disk().remount();
+      member.service().start();
+    };
+  }
+
+  private static Remedy cutPower(Member member) {
+    member.service().kill();
+    return failDisk(member);
+  }
+
+  private static Remedy shift(WallClock clock, Duration offset) {
+    clock.setOffset(offset);
+    return () -> clock.setOffset(Duration.ZERO);
+  }
+}

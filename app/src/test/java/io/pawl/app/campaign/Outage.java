@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.campaign;
+
+import com.google.common.base.Stopwatch;
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.pawl.app.campaign.check.Recovery;
+import io.pawl.app.campaign.cluster.Await;
+import io.pawl.app.campaign.cluster.Member;
+import io.pawl.app.serve.Network;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/** The faults of one round. */
+final class Outage {
+  private final Round round;
+  private final List<Member> members;
+  private final Map<Member, FaultKind> victims = new LinkedHashMap<>();
+  private final Queue<FaultKind.Remedy> remedies = new ConcurrentLinkedQueue<>();
+
+  /**
+   * @param members all of them, starting with the leader
+   */
+  Outage(Round round, List<Member> members) {
+    this.round = round;
+    this.members = members;
+    for (Round.Fault fault : round.faults()) {
+      fault.target().select(members).forEach(victim -> victims.put(victim, fault.kind()));
+    }
+  }
+
+  /** Injects all faults at once. */
+  void begin(Network network) {
+    Await.inParallel(
+        List.copyOf(victims.entrySet()),
+        victim -> remedies.add(victim.getValue().inject(victim.getKey(), network, isMinority())));
+  }
+
+  /**
+   * Lets the faults last for the round's duration. If the cluster must tolerate them, they also
+   * last until the other members accept a write.
+   *
+   * @return how long that took, if it was required
+   */
+  Optional<Duration> endure() {
+    Stopwatch elapsed = Stopwatch.createStarted();
+    Optional<Duration> failover = Optional.empty();
+    if (isMinority() && victims.values().stream().allMatch(FaultKind::isTolerated)) {
+      List<Member> healthy = members.stream().filter(it -> !victims.containsKey(it)).toList();
+      failover = Optional.of(Recovery.awaitWrite(healthy));
+    }
+    Uninterruptibles.sleepUninterruptibly(round.duration().minus(elapsed.elapsed()));
+    return failover;
+  }
+
+  /** Ends all faults at once. */
+  void end() {
+    Await.inParallel(List.copyOf(remedies), FaultKind.Remedy::apply);
+  }
+
+  private boolean isMinority() {
+    return 2 * victims.size() < members.size();
+  }
+
+  @Override
+  public String toString() {
+    return "%s leads, and %s fail".formatted(members.get(0), victims.keySet());
+  }
+}

@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.campaign;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** An endless sequence of plans, which depends only on the seed and the scenario. */
+final class Schedule {
+  /** Starting a cluster is expensive, so each one goes through many rounds. */
+  private static final int ROUNDS_PER_CLUSTER = 10;
+
+  private static final int MAX_FAULT_SECONDS = 8;
+
+  private final Scenario scenario;
+  private final Random random;
+  private final Deck<Integer> sizes;
+  private final Deck<String> engines;
+  private final Deck<Boolean> tls;
+  private final Deck<Boolean> upgrades;
+  private final Deck<TransitionKind> transitions;
+  private final Deck<FaultKind> faults;
+  private final Deck<Target> targets;
+  private int clusters;
+
+  Schedule(long seed, Scenario scenario) {
+    this.scenario = scenario;
+    // The first values of java.util.Random are alike for small seeds.
+    this.random = new Random(new SplittableRandom(seed).nextLong());
+    this.sizes = new Deck<>(scenario.sizes(), random);
+    this.engines = new Deck<>(List.of("rocksdb", "mvstore"), random);
+    this.tls = new Deck<>(List.of(false, true), random);
+    this.upgrades = new Deck<>(List.of(false, true), random);
+    this.transitions = new Deck<>(scenario.transitions(), random);
+    this.faults = new Deck<>(scenario.faults(), random);
+    this.targets = new Deck<>(scenario.targets(), random);
+  }
+
+  Plan next() {
+    int size = sizes.draw();
+    List<TransitionKind> possible =
+        scenario.transitions().stream().filter(kind -> size > 1 || !kind.needsPeers()).toList();
+    List<Round> rounds = new ArrayList<>();
+    if (possible.contains(TransitionKind.FIRST_JOIN)) {
+      rounds.add(round(TransitionKind.FIRST_JOIN, size));
+    }
+    // A cluster that is upgraded starts from a backup. Some must start empty instead.
+    if (possible.contains(TransitionKind.UPGRADE) && (possible.size() == 1 || upgrades.draw())) {
+      rounds.add(round(TransitionKind.UPGRADE, size));
+    }
+    Predicate<TransitionKind> isRepeatable = kind -> possible.contains(kind) && !kind.happensOnce();
+    while (rounds.size() < ROUNDS_PER_CLUSTER && possible.stream().anyMatch(isRepeatable)) {
+      rounds.add(round(transitions.draw(isRepeatable), size));
+    }
+    List<String> members = Stream.generate(engines::draw).limit(size).toList();
+    return new Plan(++clusters, members, tls.draw(), rounds);
+  }
+
+  private Round round(TransitionKind transition, int size) {
+    Target target = size == 1 ? Target.ALL : targets.draw();
+    List<Round.Fault> chosen = new ArrayList<>();
+    chosen.add(new Round.Fault(faults.draw(kind -> size > 1 || !kind.needsPeers()), target));
+    boolean hasBystander =
+        (target == Target.LEADER || target == Target.FOLLOWER)
+            && transition != TransitionKind.FIRST_JOIN;
+    if (hasBystander && scenario.allowsBystanders() && random.nextBoolean()) {
+      chosen.add(new Round.Fault(faults.draw(), Target.BYSTANDER));
+    }
+    Duration duration = Duration.ofSeconds(1 + random.nextInt(MAX_FAULT_SECONDS));
+    return new Round(transition, chosen, random.nextDouble(), duration);
+  }
+}

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.campaign;
+
+import io.pawl.app.campaign.cluster.Cluster;
+import io.pawl.app.campaign.cluster.Member;
+import io.pawl.app.campaign.transition.Election;
+import io.pawl.app.campaign.transition.FirstJoin;
+import io.pawl.app.campaign.transition.KekReplacement;
+import io.pawl.app.campaign.transition.KeyRetirement;
+import io.pawl.app.campaign.transition.KeyRotation;
+import io.pawl.app.campaign.transition.SnapshotTransfer;
+import io.pawl.app.campaign.transition.SteadyState;
+import io.pawl.app.campaign.transition.Transition;
+import io.pawl.app.campaign.transition.Upgrade;
+import java.util.List;
+
+/** What the cluster is doing when the faults strike. */
+enum TransitionKind {
+  STEADY_STATE,
+  FIRST_JOIN,
+  ELECTION,
+  SNAPSHOT_TRANSFER,
+  ROTATION,
+  RETIREMENT,
+  KEK_REPLACEMENT,
+  UPGRADE;
+
+  boolean needsPeers() {
+    return this == FIRST_JOIN || this == ELECTION || this == SNAPSHOT_TRANSFER;
+  }
+
+  /** Whether a cluster goes through this only once, at the start of its life. */
+  boolean happensOnce() {
+    return this == FIRST_JOIN || this == UPGRADE;
+  }
+
+  /**
+   * Creates the transition.
+   *
+   * @param members all of them, starting with the leader
+   */
+  Transition create(Cluster cluster, List<Member> members) {
+    return switch (this) {
+      case STEADY_STATE -> new SteadyState();
+      case FIRST_JOIN -> new FirstJoin(cluster, members.get(0), members.get(1));
+      case ELECTION -> new Election(cluster, members.get(0));
+      case SNAPSHOT_TRANSFER -> new SnapshotTransfer(cluster, members.get(1));
+      case ROTATION -> new KeyRotation(cluster.operator());
+      case RETIREMENT -> new KeyRetirement(cluster.operator());
+      case KEK_REPLACEMENT -> new KekReplacement(cluster);
+      case UPGRADE -> new Upgrade(cluster);
+    };
+  }
+}

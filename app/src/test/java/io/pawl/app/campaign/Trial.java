@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.campaign;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.app.campaign.check.AcknowledgedWrites;
+import io.pawl.app.campaign.check.DataFiles;
+import io.pawl.app.campaign.check.Linearizability;
+import io.pawl.app.campaign.check.LiveTokens;
+import io.pawl.app.campaign.check.Load;
+import io.pawl.app.campaign.check.Recovery;
+import io.pawl.app.campaign.check.UniqueNonces;
+import io.pawl.app.campaign.check.Workload;
+import io.pawl.app.campaign.cluster.Await;
+import io.pawl.app.campaign.cluster.Cluster;
+import io.pawl.app.campaign.cluster.Endpoint.Response;
+import io.pawl.app.campaign.cluster.Member;
+import io.pawl.app.campaign.transition.Transition;
+import io.pawl.app.campaign.transition.Trigger;
+import io.pawl.app.client.ClusterApi;
+import io.pawl.app.serve.GoldenFiles;
+import io.pawl.domain.ClusterVersion;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Takes one cluster through the rounds of its plan, and checks it after each. */
+final class Trial {
+  private final Cluster cluster;
+  private final Figures figures;
+  private final List<Workload> workloads;
+  private final Map<Member, String> ids = new HashMap<>();
+
+  /** Starts a cluster with one member. */
+  Trial(Plan plan, Cluster cluster, Figures figures) throws IOException {
+    this.cluster = cluster;
+    this.figures = figures;
+    if (plan.includes(TransitionKind.UPGRADE)) {
+      cluster.restore(GoldenFiles.of(ClusterVersion.INITIAL.value()));
+    } else {
+      cluster.initialize();
+    }
+    this.workloads =
+        List.of(
+            new Linearizability(cluster.operator()),
+            new AcknowledgedWrites(),
+            new LiveTokens(),
+            new UniqueNonces(cluster.operator()));
+  }
+
+  /** Runs a round under load, and returns how the cluster recovered. */
+  Recovery run(Round round) {
+    List<Member> members = cast(round);
+    Transition transition = round.transition().create(cluster, members);
+    Outage outage = new Outage(round, members);
+    long operationsBefore = operations();
+    int restartsBefore = restarts();
+    Optional<Duration> failover;
+    Recovery recovery;
+    transition.prepare();
+    try (Load load = new Load(workloads, members.stream().map(Member::endpoint).toList())) {
+      load.awaitWarmUp();
+      Trigger trigger = new Trigger(round.aim());
+      CompletableFuture<Void> performed =
+          Await.inBackground("transition", () -> transition.perform(trigger));
+      trigger.onFire(performed, () -> outage.begin(cluster.network()));
+      members.forEach(member -> member.service().note(round + "; " + outage));
+      failover = outage.endure();
+      outage.end();
+      members.forEach(member -> member.service().note("the faults have ended"));
+      recovery = Recovery.await(members);
+      performed.join();
+    }
+    transition.conclude();
+    verify();
+    figures.add(
+        new Figures.Result(
+            round,
+            failover,
+            recovery,
+            operations() - operationsBefore,
+            restarts() - restartsBefore));
+    return recovery;
+  }
+
+  /** Returns the members that take part in a round, starting with the leader. */
+  private List<Member> cast(Round round) {
+    if (round.transition() == TransitionKind.FIRST_JOIN) {
+      return List.of(cluster.leader(), cluster.nextMember());
+    }
+    cluster.growToFullSize();
+    verifyIdentities();
+    List<Member> members = new ArrayList<>(cluster.members());
+    Collections.rotate(members, -cluster.leader().index());
+    return members;
+  }
+
+  private void verify() {
+    workloads.forEach(workload -> workload.verify(cluster.endpoints()));
+    verifyIdentities();
+    cluster.members().forEach(member -> DataFiles.awaitNoLeftovers(member.data()));
+  }
+
+  /** No fault loses synced data, so no member has a reason to rejoin under a new id. */
+  private void verifyIdentities() {
+    for (Member member : cluster.members()) {
+      Response status = member.endpoint().sendUntilServed("GET", "/v1/status", "");
+      String id = status.as(ClusterApi.Member.class).id();
+      assertThat(id).as("The id of %s", member).isEqualTo(ids.computeIfAbsent(member, first -> id));
+    }
+  }
+
+  /** Stops the members, and checks what they have left on their disks. */
+  void finish() throws IOException {
+    Await.inParallel(cluster.members(), member -> member.service().stop());
+    DataFiles.assertUniqueNonces(
+        cluster.members().stream().map(Member::data).toList(), cluster.kek());
+    for (Member member : cluster.members()) {
+      DataFiles.assertNoPlaintext(member.data());
+      DataFiles.assertNoPlaintext(member.service().log());
+    }
+  }
+
+  private long operations() {
+    return workloads.stream().mapToLong(Workload::operations).sum();
+  }
+
+  private int restarts() {
+    return cluster.members().stream().mapToInt(member -> member.service().restarts()).sum();
+  }
+}

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.campaign.check;
+
+import com.google.common.base.Stopwatch;
+import io.pawl.app.campaign.cluster.Await;
+import io.pawl.app.campaign.cluster.Member;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * How long a cluster took to recover by itself, from the end of a fault.
+ *
+ * @param writable until a member acknowledged a write
+ * @param ready until all members were ready as well
+ */
+public record Recovery(Duration writable, Duration ready) {
+
+  /** Waits for a cluster whose faults have just ended. */
+  public static Recovery await(List<Member> members) {
+    Stopwatch elapsed = Stopwatch.createStarted();
+    Duration writable = awaitWrite(members);
+    members.forEach(Member::awaitReady);
+    return new Recovery(writable, elapsed.elapsed());
+  }
+
+  /** Waits until one of the members acknowledges a new write, and returns how long that took. */
+  public static Duration awaitWrite(List<Member> members) {
+    Stopwatch elapsed = Stopwatch.createStarted();
+    CompletableFuture<Duration> acknowledged = new CompletableFuture<>();
+    Await.until(
+        () -> "one of %s acknowledges a write".formatted(members),
+        () -> {
+          for (Member member : members) {
+            member.assertNotHalted();
+            // Does not wait for the response: a request that is stuck must not delay the next one.
+            member
+                .endpoint()
+                .withTimeout(Duration.ofSeconds(5))
+                .sendAsync("PUT", "/v1/values/probe", "")
+                .thenAccept(
+                    response -> {
+                      if (response.isSuccess()) {
+                        acknowledged.complete(elapsed.elapsed());
+                      }
+                    });
+          }
+          return acknowledged.isDone();
+        });
+    return acknowledged.join();
+  }
+}

@@ -1,0 +1,10 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * The fault campaign. A seeded {@link io.pawl.app.campaign.Schedule} decides which faults strike
+ * which members during which transitions. Start at {@link io.pawl.app.campaign.Trial}, which runs
+ * one round.
+ */
+@NullMarked
+package io.pawl.app.campaign;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.campaign.transition;
+
+import io.pawl.app.campaign.cluster.Await;
+import io.pawl.app.campaign.cluster.Operator;
+import io.pawl.app.client.KeyApi;
+import io.pawl.domain.key.Purpose;
+import java.time.Duration;
+import java.util.List;
+
+/** All old keys are retired, as docs/how-to/rotate-keys.md describes. */
+public record KeyRetirement(Operator operator) implements Transition {
+
+  @Override
+  public void prepare() {
+    operator.rotate(Purpose.RAFT);
+    operator.rotate(Purpose.STORAGE);
+    operator.awaitReencryption();
+  }
+
+  @Override
+  public void perform(Trigger trigger) {
+    trigger.fireWithin(Duration.ofSeconds(1));
+    Await.until(() -> "these keys are retired: " + oldKeys(), this::retireOldKeys);
+    operator.compact();
+  }
+
+  private boolean retireOldKeys() {
+    operator.compact();
+    oldKeys().forEach(key -> operator.attempt("POST", "/v1/keys/retire?key=" + key.id(), ""));
+    return oldKeys().isEmpty();
+  }
+
+  private List<KeyApi.Key> oldKeys() {
+    return operator.keys().keys().stream().filter(key -> key.state().equals("old")).toList();
+  }
+}

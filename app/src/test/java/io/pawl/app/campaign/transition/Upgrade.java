@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.campaign.transition;
+
+import io.pawl.app.campaign.cluster.Await;
+import io.pawl.app.campaign.cluster.Cluster;
+import io.pawl.app.campaign.cluster.Endpoint;
+import io.pawl.app.client.ClusterApi;
+import io.pawl.domain.ClusterVersion;
+import java.time.Duration;
+import java.util.Optional;
+
+/** The cluster version is raised from 1 to the highest that this build supports. */
+public record Upgrade(Cluster cluster) implements Transition {
+
+  @Override
+  public void prepare() {
+    awaitVersion(ClusterVersion.INITIAL);
+  }
+
+  @Override
+  public void perform(Trigger trigger) {
+    trigger.fireWithin(Duration.ofMillis(100));
+    cluster.operator().run("POST", "/v1/cluster/upgrade", "");
+  }
+
+  @Override
+  public void conclude() {
+    awaitVersion(ClusterVersion.SUPPORTED);
+  }
+
+  private void awaitVersion(ClusterVersion version) {
+    Optional<Integer> expected = Optional.of(version.value());
+    for (Endpoint member : cluster.endpoints()) {
+      Await.until(
+          () -> "%s is at cluster version %s".formatted(member, version.value()),
+          () -> member.status().flatMap(ClusterApi.Member::clusterVersion).equals(expected));
+    }
+  }
+}

@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.pipeline;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.Lists;
+import io.pawl.domain.Command;
+import io.pawl.domain.access.Acl;
+import io.pawl.domain.access.Capability;
+import io.pawl.domain.access.Policy;
+import io.pawl.domain.access.PolicyName;
+import io.pawl.domain.access.Principal;
+import io.pawl.domain.access.Rule;
+import io.pawl.domain.value.ValueChange;
+import io.pawl.domain.value.ValueName;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.util.HashSet;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Tables that are not caches must not take quadratic time for colliding keys. */
+@Tag("faults")
+final class CollidingKeysTest {
+  private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
+
+  @Test
+  void the_names_in_a_transaction() {
+    assertCollisionsAreCheap(
+        Command.Write.MAX_CHANGES,
+        names -> {
+          List<ValueChange> changes = names.stream().map(CollidingKeysTest::deletion).toList();
+          return () -> new Command.Write(0, changes);
+        });
+  }
+
+  private static ValueChange deletion(String name) {
+    return new ValueChange.Delete(new ValueName(name), ValueChange.Condition.NONE, false);
+  }
+
+  @Test
+  void the_paths_in_the_policies_of_a_token() {
+    assertCollisionsAreCheap(
+        4000,
+        paths -> {
+          List<Policy> policies =
+              Lists.partition(paths, 500).stream().map(CollidingKeysTest::policy).toList();
+          return () -> new Acl(policies);
+        });
+  }
+
+  private static Policy policy(List<String> paths) {
+    return Policy.of(
+        new PolicyName("app"), Lists.transform(paths, path -> Rule.of(path, Capability.READ)));
+  }
+
+  @Test
+  void the_accounts_that_share_memory_queues_and_connections() {
+    assertCollisionsAreCheap(
+        4000,
+        names -> {
+          List<Account> accounts =
+              names.stream().map(name -> Account.of(Principal.client(name, false))).toList();
+          return () -> new HashSet<>(accounts);
+        });
+  }
+
+  /** Eight times the keys cost about 11 times as much in a search tree, and 64 times in a list. */
+  private static void assertCollisionsAreCheap(
+      int keys, Function<List<String>, Supplier<?>> workload) {
+    long all = cpuNanos(workload.apply(Collisions.strings(keys)));
+    long anEighth = cpuNanos(workload.apply(Collisions.strings(keys / 8)));
+
+    assertThat(all).isLessThan(32 * anEighth);
+  }
+
+  /** The fastest of several runs, which leaves out the warm-up. */
+  private static long cpuNanos(Supplier<?> work) {
+    long fastest = Long.MAX_VALUE;
+    for (int run = 0; run < 20; run++) {
+      long start = THREADS.getCurrentThreadCpuTime();
+      assertThat(work.get()).isNotNull();
+      fastest = Math.min(fastest, THREADS.getCurrentThreadCpuTime() - start);
+    }
+    return fastest;
+  }
+}

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.serve;
+
+import io.pawl.ports.testing.Deadline;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The leader's heartbeats arrive, so only the leader can end its term. */
+@Tag("faults")
+final class UnreachableLeaderTest {
+  @TempDir Path directory;
+
+  @Test
+  void a_leader_that_nobody_can_connect_to_transfers_leadership() throws IOException {
+    try (TestCluster cluster =
+        new TestCluster(directory, TestCluster.Kind.NETWORK, "mvstore", "mvstore", "mvstore")) {
+      int leader = cluster.leader();
+      TestHttpClient follower = cluster.member((leader + 1) % 3);
+
+      Network.Rule firewall =
+          cluster.network().stall(flow -> flow.initiator() != leader && flow.involves(leader));
+
+      Deadline.await(
+          () -> "a follower accepts a write",
+          () -> follower.send("PUT", "/v1/values/a", "1").statusCode() == 204);
+      firewall.remove();
+      cluster.awaitReady();
+    }
+  }
+}
