@@ -136,7 +136,7 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
   }
 
   /** Without entries, a member has not been added to a cluster, and so has no vote to forget. */
-  private void prepareVote() throws IOException {
+  void prepareVote() throws IOException {
     VoteFile vote = new StoredLog(directory).voteFile();
     if (vote.isIntact()) {
       return;

@@ -252,6 +252,20 @@ public final class RatisLog implements ReplicatedLog {
   }
 
   /**
+   * Durably creates the empty log of a new member, which does not count as {@linkplain #isErased
+   * erased}.
+   *
+   * @throws Fault {@code LOG_FAILED}
+   */
+  public static void create(Path directory, ClusterId cluster) {
+    try {
+      RaftDirectory.of(directory, cluster).prepareVote();
+    } catch (IOException e) {
+      throw new Fault(Sentinel.LOG_FAILED, "Cannot create a log in %s.".formatted(directory), e);
+    }
+  }
+
+  /**
    * Returns whether a stopped member has neither entries nor a vote. A member of a cluster must not
    * start like that, because it would vote as if it had never acknowledged anything.
    */

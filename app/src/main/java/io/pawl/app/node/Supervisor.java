@@ -170,7 +170,7 @@ final class Supervisor implements AutoCloseable {
 
   /** Starts the first member of a new cluster, in place of any other. */
   synchronized void bootstrap(MemberIdentity first) {
-    directory.adopt(first);
+    adopt(first);
     suspended = null;
     start(first);
   }
@@ -190,7 +190,7 @@ final class Supervisor implements AutoCloseable {
             .allocateMember(peer.cluster(), false)
             .withOrigin(peer.origin())
             .succeeding(predecessor.map(SuspendedMember::identity));
-    directory.adopt(next);
+    adopt(next);
     joinProgress = "Joining cluster %s.".formatted(peer.cluster());
     start(next);
   }
@@ -231,10 +231,16 @@ final class Supervisor implements AutoCloseable {
     }
   }
 
+  /** The log comes first, so that a member without one has always lost it. */
+  private void adopt(MemberIdentity member) {
+    RatisLog.create(directory.log(member), member.clusterId());
+    directory.adopt(member);
+  }
+
   private void start(MemberIdentity self) {
     Replica started;
     try {
-      if (self.accepted() && RatisLog.isErased(directory.log(self), self.clusterId())) {
+      if (RatisLog.isErased(directory.log(self), self.clusterId())) {
         throw new Fault(
             Sentinel.LOG_DAMAGED, "%s is missing or empty.".formatted(directory.log(self)));
       }

@@ -13,6 +13,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Pawl 1.0 emptied the files with a member's vote and configuration if its disk was full. */
 @Tag("faults")
@@ -47,10 +49,18 @@ final class LostVoteTest {
     }
   }
 
-  @Test
-  void a_member_whose_files_were_erased_does_not_start_under_its_id() throws IOException {
+  /** A member acknowledges entries before it has recorded that the cluster accepted it. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void a_member_whose_files_were_erased_does_not_start_under_its_id(boolean accepted)
+      throws IOException {
     try (TestNode node = new TestNode(directory).start()) {
+      node.awaitAccepted();
       node.stop();
+      Path identity = node.data.resolve("pawl.internal/node");
+      Files.writeString(
+          identity,
+          Files.readString(identity).replace("\"accepted\":true", "\"accepted\":" + accepted));
       for (Path logOrStore : MoreFiles.listFiles(node.memberDirectory())) {
         MoreFiles.deleteDirectoryContents(logOrStore, RecursiveDeleteOption.ALLOW_INSECURE);
       }
