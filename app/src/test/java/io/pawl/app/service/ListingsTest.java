@@ -25,6 +25,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Neither the size of a result nor the work to produce it grows with what is stored. */
 final class ListingsTest {
@@ -79,6 +81,34 @@ final class ListingsTest {
 
     assertThat(listing.entries()).isEmpty();
     assertThat(follower.store.rowsScanned).isLessThan(10);
+  }
+
+  /** Otherwise, timing a binary search over cursors would spell out the hidden names. */
+  @ParameterizedTest
+  @ValueSource(strings = {"", "di", "dir"})
+  void every_cursor_in_a_directory_that_may_not_be_listed_costs_the_same(String text) {
+    var unused = putLongNames(100);
+    List<Rule> rules =
+        List.of(
+            Rule.of("secret/data/*", Capability.READ),
+            Rule.of("secret/metadata/", Capability.LIST));
+    follower.commitElsewhere(AccessFixtures.ownPolicy("bob", rules));
+    follower.catchUp();
+
+    assertThat(rowsScannedForBob(text, "dir/0"))
+        .isEqualTo(rowsScannedForBob(text, "dir/005"))
+        .isEqualTo(rowsScannedForBob(text, "dir/1" + "/x".repeat(1000)));
+  }
+
+  private long rowsScannedForBob(String text, String after) {
+    follower.store.resetCounts();
+    ValueReads.Listing listing =
+        InMemoryMember.resultOf(
+            follower.run(
+                InMemoryMember.certificate("bob"),
+                member.reads.list(prefix(text), "", after, 100)));
+    assertThat(listing.entries()).isEmpty();
+    return follower.store.rowsScanned;
   }
 
   @Test

@@ -10,6 +10,7 @@ import io.pawl.domain.access.Capability;
 import io.pawl.domain.access.Permission;
 import io.pawl.domain.mount.Mount;
 import io.pawl.domain.value.ValueName;
+import java.util.Optional;
 
 /** The values of a KV mount whose names start with some text, at any depth. */
 public record ValuePrefix(Mount mount, String text) {
@@ -32,22 +33,35 @@ public record ValuePrefix(Mount mount, String text) {
    */
   boolean reveals(ValueName value, Context context) {
     String name = value.value();
-    if (!context.permits(readPermission(name))) {
-      return false;
+    return context.permits(readPermission(name))
+        && (name.equals(text) || firstUnlistable(name, context).isEmpty());
+  }
+
+  /**
+   * Moves a cursor within a directory that the caller may not list to the start of that directory.
+   * The page is the same, but its timing no longer reveals which hidden names follow the cursor.
+   */
+  String coarsen(String cursor, Context context) {
+    if (!cursor.startsWith(text)) {
+      return cursor;
     }
-    if (name.equals(text)) {
-      return true;
-    }
+    // No name is longer, and each directory costs a permission check.
+    String name = cursor.substring(0, Math.min(cursor.length(), ValueName.MAX_LENGTH));
+    return firstUnlistable(name, context).filter(it -> it.startsWith(text)).orElse(cursor);
+  }
+
+  /** The first directory on the way from the prefix to a name that the caller may not list. */
+  private Optional<String> firstUnlistable(String name, Context context) {
     // The caller already knows a directory that the prefix names in full.
     int end = name.startsWith("/", text.length()) ? text.length() + 1 : directory().length();
     while (context.permits(listPermission(name.substring(0, end)))) {
       int slash = name.indexOf('/', end);
       if (slash < 0) {
-        return true;
+        return Optional.empty();
       }
       end = slash + 1;
     }
-    return false;
+    return Optional.of(name.substring(0, end));
   }
 
   /**

@@ -176,10 +176,11 @@ public record ValueReads(ValueCipher cipher, ChangeHub changes) {
     ValueTable values = context.state().values();
     long mount = prefix.mount().id();
     // Hiding other names is not enough: the time to scan them would confirm a guess.
+    String cursor = prefix.coarsen(after, context);
     Page<ValueTable.Listed> scanned =
         prefix.mayBeCompleted(context)
-            ? values.list(mount, prefix.text(), after, limit, takesSlot)
-            : values.listTree(mount, prefix.text(), after, limit, takesSlot);
+            ? values.list(mount, prefix.text(), cursor, limit, takesSlot)
+            : values.listTree(mount, prefix.text(), cursor, limit, takesSlot);
     long now = context.now();
     return new Listing(
         scanned.items().stream()
