@@ -3,8 +3,9 @@
  * Workarounds for defects and missing features in Ratis 3.3.0. {@link PatchedRpc} installs them,
  * except for {@link LogHook} and the updater's {@link Signal}.
  *
- * <p>The tests named {@code Stock*Test} reproduce each defect without the patches. After upgrading
- * Ratis, run them with {@code -Pfaults}: each failure names a patch that may no longer be needed.
+ * <p>The tests named {@code Stock*Test} and {@code AppenderFailureTest} reproduce the defects
+ * without the patches. After upgrading Ratis, run them with {@code -Pfaults}: each failure names a
+ * patch that may no longer be needed.
  *
  * <table>
  *   <caption>Patches and the tests that justify them</caption>
@@ -136,6 +137,14 @@
  *     <td>{@link ObservedLeaderState}: {@code checkHealth}
  *     <td>A dead joining node blocks membership changes under load.
  *     <td>{@code adding_a_dead_node_does_not_time_out_while_the_leader_is_busy}
+ *   <tr>
+ *     <td>{@link Leadership}: {@code replace}, for a joining node
+ *     <td>Adds a node whose appender has died as if it had caught up.
+ *     <td>{@code ratis_adds_a_node_that_has_received_nothing}
+ *   <tr>
+ *     <td>{@link Leadership}: {@code replace}, for a member
+ *     <td>Removes a restarted appender when a later join fails.
+ *     <td>{@code ratis_stops_replicating_to_a_member_after_a_failed_join}
  *   <tr>
  *     <td>{@link OpenSegment}
  *     <td>Cannot close a segment on demand, and purges only closed ones.
