@@ -82,7 +82,7 @@ final class LeaderConnection implements AutoCloseable {
     return Deadline.take(replies, "snapshot reply");
   }
 
-  /** Returns the next reply to a request with entries, waiting up to ten seconds. */
+  /** Waits for the next reply to a request with entries. */
   AppendEntriesReplyProto acknowledgement() throws InterruptedException {
     return Deadline.take(acknowledgements, "acknowledgement");
   }

@@ -32,7 +32,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every member enforces tokens and policies. */
-// Heartbeats keep a stream that should have ended from ever hitting the socket timeout.
 final class AccessControlTest {
   @TempDir static Path directory;
   private static TestCluster cluster;
