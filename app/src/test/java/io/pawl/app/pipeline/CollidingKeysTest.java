@@ -71,20 +71,22 @@ final class CollidingKeysTest {
   /** Eight times the keys cost about 11 times as much in a search tree, and 64 times in a list. */
   private static void assertCollisionsAreCheap(
       int keys, Function<List<String>, Supplier<?>> workload) {
-    long all = cpuNanos(workload.apply(Collisions.strings(keys)));
-    long anEighth = cpuNanos(workload.apply(Collisions.strings(keys / 8)));
+    Supplier<?> small = workload.apply(Collisions.strings(keys / 8));
+    Supplier<?> large = workload.apply(Collisions.strings(keys));
+    long anEighth = Long.MAX_VALUE;
+    long all = Long.MAX_VALUE;
+    // The runs alternate, so that a late JIT compilation cannot speed up only the small ones.
+    for (int run = 0; run < 20; run++) {
+      anEighth = Math.min(anEighth, cpuNanos(small));
+      all = Math.min(all, cpuNanos(large));
+    }
 
     assertThat(all).isLessThan(32 * anEighth);
   }
 
-  /** The fastest of several runs, which leaves out the warm-up. */
   private static long cpuNanos(Supplier<?> work) {
-    long fastest = Long.MAX_VALUE;
-    for (int run = 0; run < 20; run++) {
-      long start = THREADS.getCurrentThreadCpuTime();
-      assertThat(work.get()).isNotNull();
-      fastest = Math.min(fastest, THREADS.getCurrentThreadCpuTime() - start);
-    }
-    return fastest;
+    long start = THREADS.getCurrentThreadCpuTime();
+    assertThat(work.get()).isNotNull();
+    return THREADS.getCurrentThreadCpuTime() - start;
   }
 }

@@ -90,8 +90,8 @@ final class MovedDataTest {
     for (int i = 0; i < 3; i++) {
       cluster.start(i);
     }
-    try (PawlClient stale = PawlClient.connect(cluster.member(2).url());
-        PawlClient newer = PawlClient.connect(cluster.member(0).url())) {
+    try (PawlClient stale = cluster.member(2).pawlClient();
+        PawlClient newer = cluster.member(0).pawlClient()) {
       assertThatThrownBy(stale.cluster()::recover).hasMessageContaining("RECOVERY_UNSAFE");
       assertThat(Output.of("recover", "--force", "--addr", cluster.member(2).url()).out())
           .contains("n3 is the first member");

@@ -39,7 +39,8 @@ final class OperatorLogTest {
 
       String before = survivor.output();
       cluster.kill(leader);
-      await(survivor, before, "Member %s is unreachable".formatted(id), "is the leader in term");
+      awaitUnreachable(survivor, id);
+      await(survivor, before, "is the leader in term");
 
       int replacement = cluster.add("mvstore", name);
       cluster.start(replacement);
@@ -94,6 +95,16 @@ final class OperatorLogTest {
   private static void assertIsRecent(String timestamp) {
     Instant now = Instant.now();
     assertThat(Instant.parse(timestamp)).isBetween(now.minus(Duration.ofHours(1)), now);
+  }
+
+  /** A slow member may have been reported before it was killed, and is not reported twice. */
+  private static void awaitUnreachable(TestNode node, String id) {
+    Deadline.await(
+        () -> "%s logs that %s is unreachable".formatted(node.name, id),
+        () -> {
+          String log = node.output();
+          return log.lastIndexOf(id + " is unreachable") > log.lastIndexOf(id + " is reachable");
+        });
   }
 
   /** Waits until a node has logged all the phrases, in any order, after some earlier output. */

@@ -83,7 +83,7 @@ final class RollingUpgradeTest {
   @Tag("faults")
   void a_new_cluster_starts_at_the_version_of_its_release() {
     try (TestNode node = new TestNode(directory);
-        PawlClient client = PawlClient.connect(node.http().url())) {
+        PawlClient client = node.http().pawlClient()) {
       node.jvmOptions = List.of();
       node.overlay = nextRelease;
       node.launch();

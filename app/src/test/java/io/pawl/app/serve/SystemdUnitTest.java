@@ -153,7 +153,9 @@ final class SystemdUnitTest {
   }
 
   private String exitCode(Process process) throws InterruptedException {
-    assertThat(process.waitFor(1, TimeUnit.MINUTES)).as(this::output).isTrue();
+    assertThat(process.waitFor(Deadline.TIMEOUT_MILLIS, TimeUnit.MILLISECONDS))
+        .as(this::output)
+        .isTrue();
     return Integer.toString(process.exitValue());
   }
 

@@ -223,7 +223,7 @@ final class TransitNoncesTest {
       cluster.start(member);
     }
     Deadline.await(() -> "the first node is up", cluster.member(0)::isUp);
-    try (PawlClient pawl = PawlClient.connect(cluster.member(0).url())) {
+    try (PawlClient pawl = cluster.member(0).pawlClient()) {
       assertThat(ClusterId.parse(pawl.cluster().init(backup, false).cluster())).isNotEqualTo(lost);
     }
     cluster.awaitMembers(0, 1, 2);

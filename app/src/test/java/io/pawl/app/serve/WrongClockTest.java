@@ -67,6 +67,10 @@ final class WrongClockTest {
 
       wrong.clockError = Duration.ofDays(-1);
       cluster.start(2);
+      // Until it has compared its clock, it refuses requests with NO_LEADER instead.
+      Deadline.await(
+          () -> "the member has compared its clock",
+          () -> wrong.http().notReadyReason().contains("seconds behind"));
       assertRefuses(wrong, token, "seconds behind");
       assertServes(cluster.node(0), token);
 
