@@ -88,18 +88,22 @@ class PawlClientTest {
     return request.getRequestHeaders().getFirst("Idempotency-Key");
   }
 
+  /** The write lasts for the whole timeout, which leaves a busy machine time to send it twice. */
   @Test
   void a_write_that_gets_no_response_has_an_unknown_outcome() {
+    Duration timeout = Duration.ofSeconds(8);
+    try (ScriptedMember member = ScriptedMember.start(ScriptedMember::disconnect);
+        PawlClient pawl =
+            PawlClient.connect(ClientSettings.of(member.address()).withTimeout(timeout))) {
+      assertThat(pawl.put(NAME, "a")).isEqualTo(new Result.Unknown());
+      assertThat(member.requests()).hasSizeGreaterThan(1);
+    }
+  }
+
+  @Test
+  void a_read_that_gets_no_response_fails_definitively() {
     try (ScriptedMember member = ScriptedMember.start(ScriptedMember::disconnect);
         PawlClient pawl = connect(member.address())) {
-      // On a busy machine, the short timeout can expire before the write has been sent.
-      while (member.requests().isEmpty()) {
-        try {
-          assertThat(pawl.put(NAME, "a")).isEqualTo(new Result.Unknown());
-        } catch (Fault unsent) {
-          assertThat(member.requests()).as("%s", unsent).isEmpty();
-        }
-      }
       assertFault(() -> pawl.get(NAME)).hasMessageContaining(Sentinel.NO_LEADER.name());
     }
   }
