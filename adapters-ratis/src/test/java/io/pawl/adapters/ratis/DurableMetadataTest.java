@@ -21,6 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A member never loses its term, vote or configuration, and notices if it has lost a vote. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -111,12 +113,13 @@ final class DurableMetadataTest {
     }
   }
 
-  /** The others would adopt the term, and overflow it in their next election. */
-  @Test
-  void a_member_whose_term_was_raised_implausibly_does_not_start() throws IOException {
+  /** It would vote twice in a term, or make the others overflow theirs in the next election. */
+  @ParameterizedTest
+  @ValueSource(longs = {0, Long.MAX_VALUE})
+  void a_member_whose_term_does_not_fit_its_log_does_not_start(long term) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory, 1)) {
       cluster.stop("n1");
-      storedLog(cluster).voteFile().write(RaftStorageMetadata.valueOf(Long.MAX_VALUE, null));
+      storedLog(cluster).voteFile().write(RaftStorageMetadata.valueOf(term, null));
 
       assertThatThrownBy(() -> cluster.start("n1"))
           .isInstanceOfSatisfying(

@@ -130,14 +130,16 @@ public final class LogHook {
 
   /**
    * The term is not authenticated, but every other member would adopt it. A forged one could make
-   * their terms overflow, after which no election succeeds.
+   * their terms overflow, after which no election succeeds. A term before that of the last entry
+   * means that a later vote was lost.
    */
   private RaftStorageMetadata readVote(RaftLog log) throws IOException {
     RaftStorageMetadata vote = log.loadMetadata();
     TermIndex last = log.getLastEntryTermIndex();
     long authenticTerm =
         (last == null ? division.getStateMachine().getLastAppliedTermIndex() : last).getTerm();
-    if (vote.getTerm() > authenticTerm + MAX_TERMS_WITHOUT_ENTRY) {
+    boolean isRolledBack = last != null && vote.getTerm() < last.getTerm();
+    if (isRolledBack || vote.getTerm() > authenticTerm + MAX_TERMS_WITHOUT_ENTRY) {
       throw new Fault(
           Sentinel.VOTE_LOST,
           "The stored term %s is corrupt: the last entry is from term %s."
