@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.serve;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.pawl.ports.testing.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,6 +28,21 @@ final class UnreachableLeaderTest {
       Deadline.await(
           () -> "a follower accepts a write",
           () -> follower.send("PUT", "/v1/values/a", "1").statusCode() == 204);
+      firewall.remove();
+      cluster.awaitReady();
+    }
+  }
+
+  @Test
+  void a_follower_that_can_open_no_connection_reports_that_it_is_not_ready() throws IOException {
+    try (TestCluster cluster =
+        new TestCluster(directory, TestCluster.Kind.NETWORK, "mvstore", "mvstore", "mvstore")) {
+      int follower = (cluster.leader() + 1) % 3;
+
+      Network.Rule firewall = cluster.network().stall(flow -> flow.initiator() == follower);
+
+      assertThat(cluster.member(follower).notReadyReason()).isNotEmpty();
+      assertThat(cluster.member(follower).get("/metrics").body()).contains("pawl_ready 0");
       firewall.remove();
       cluster.awaitReady();
     }

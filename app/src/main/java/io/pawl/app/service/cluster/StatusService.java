@@ -100,7 +100,13 @@ public record StatusService(
 
   /** All metrics, in Prometheus' text format. */
   public Operation<String> export() {
-    return monitor("metrics", context -> context.blocking(() -> metrics.export(gauges())));
+    return monitor(
+        "metrics",
+        context ->
+            context
+                .resume(problems())
+                .thenApply(List::isEmpty)
+                .thenCompose(isReady -> context.blocking(() -> metrics.export(gauges(isReady)))));
   }
 
   /** The newest revision of the cluster. */
@@ -153,11 +159,11 @@ public record StatusService(
         : Optional.of("This member cannot encrypt log entries yet.");
   }
 
-  private List<Gauge> gauges() {
+  private List<Gauge> gauges(boolean isReady) {
     Health health = check();
     ReplicatedLog.Status log = health.status().log();
     List<Gauge> gauges = new ArrayList<>();
-    gauges.add(gauge("ready", "1 if this member is ready.", health.problems().isEmpty() ? 1 : 0));
+    gauges.add(gauge("ready", "1 if this member is ready.", isReady ? 1 : 0));
     gauges.add(gauge("revision", "The last applied revision.", health.status().revision()));
     gauges.add(gauge("raft_leader", "1 if this member leads.", health.isLeader() ? 1 : 0));
     gauges.add(gauge("raft_members", "The number of members.", cluster.log().members().size()));
