@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.pawl.adapters.ratis.patched.MemberTls;
 import io.pawl.ports.testing.Deadline;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
@@ -12,6 +15,7 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
@@ -80,6 +84,13 @@ final class LeaderConnection implements AutoCloseable {
                     .installSnapshot(new ReplyObserver<>(replies::add)))
         .onNext(request);
     return Deadline.take(replies, "snapshot reply");
+  }
+
+  /** Sends snapshot chunks one by one, and asserts that the follower accepts each. */
+  void installAll(List<InstallSnapshotRequestProto> chunks) throws InterruptedException {
+    for (InstallSnapshotRequestProto chunk : chunks) {
+      assertThat(install(chunk).getResult()).isEqualTo(InstallSnapshotResult.SUCCESS);
+    }
   }
 
   /** Waits for the next reply to a request with entries. */

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis;
 
+import static io.pawl.adapters.ratis.RaftRequests.OLD_TERM;
+import static io.pawl.adapters.ratis.RaftRequests.snapshotChunks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -9,12 +11,15 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.FilterReply;
+import io.pawl.adapters.ratis.patched.SnapshotReload;
 import io.pawl.ports.testing.Deadline;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.statemachine.StateMachine;
+import org.apache.ratis.util.LifeCycle;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +36,11 @@ final class SnapshotReloadTest {
   private static final class Breakpoint extends TurboFilter {
     private final CompletableFuture<Boolean> reached = new CompletableFuture<>();
     private final CompletableFuture<Boolean> released = new CompletableFuture<>();
+    private final String node;
+
+    Breakpoint(String node) {
+      this.node = node;
+    }
 
     @Override
     public FilterReply decide(
@@ -41,7 +51,7 @@ final class SnapshotReloadTest {
         Object[] arguments,
         Throwable cause) {
       String thread = Thread.currentThread().getName();
-      if (thread.matches("n3-.*StateMachineUpdater")
+      if (thread.matches(node + "-.*StateMachineUpdater")
           && Arrays.toString(arguments).contains("appliedIndex: setUnconditionally")) {
         reached.complete(true);
         Deadline.join(released);
@@ -52,9 +62,32 @@ final class SnapshotReloadTest {
 
   @Test
   @Tag("faults")
+  @Justifies("SnapshotReload")
+  void ratis_never_loads_a_snapshot_that_arrives_as_the_previous_reload_ends() throws Exception {
+    LoggerContext logging = (LoggerContext) LoggerFactory.getILoggerFactory();
+    Breakpoint breakpoint = new Breakpoint("n2");
+    logging.addTurboFilter(breakpoint);
+    SlowDisk machine = new SlowDisk();
+    try (TestFollower follower = new TestFollower(directory, machine, new StockRpc()::install);
+        LeaderConnection leader = follower.connect()) {
+      leader.installAll(snapshotChunks(OLD_TERM, SlowDisk.SNAPSHOT));
+      Deadline.join(breakpoint.reached);
+
+      leader.installAll(snapshotChunks(OLD_TERM, TermIndex.valueOf(OLD_TERM, 20)));
+      breakpoint.released.complete(true);
+
+      Deadline.await(() -> !SnapshotReload.isPending(follower.division()));
+      assertThat(machine.getLifeCycleState()).isEqualTo(LifeCycle.State.PAUSED);
+    } finally {
+      logging.getTurboFilterList().remove(breakpoint);
+    }
+  }
+
+  @Test
+  @Tag("faults")
   void a_snapshot_is_refused_until_ratis_has_finished_loading_the_previous_one() {
     LoggerContext logging = (LoggerContext) LoggerFactory.getILoggerFactory();
-    Breakpoint breakpoint = new Breakpoint();
+    Breakpoint breakpoint = new Breakpoint("n3");
     logging.addTurboFilter(breakpoint);
     try (TestCluster cluster = TestCluster.started(directory, 3)) {
       purgeBeyondN3(cluster);

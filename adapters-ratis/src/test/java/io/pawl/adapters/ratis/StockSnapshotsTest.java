@@ -118,6 +118,19 @@ final class StockSnapshotsTest {
   }
 
   @Test
+  @Justifies("ReplicationSource")
+  void a_snapshot_that_does_not_match_its_stored_digest_is_sent() throws IOException {
+    try (SnapshotLeader leader = new SnapshotLeader(directory, rpc::install)) {
+      Path file = leader.snapshot().getFiles().get(0).getPath();
+      Files.write(file, new byte[(int) Files.size(file)]);
+
+      var unused = leader.startJoin();
+
+      await(leader.joiner().snapshots()::hasLastChunk);
+    }
+  }
+
+  @Test
   @Justifies("the direct use of gRPC in SnapshotStream")
   void a_snapshot_chunk_stays_in_memory_after_it_is_acknowledged() throws Exception {
     try (TestFollower follower = follower();
@@ -135,7 +148,7 @@ final class StockSnapshotsTest {
   private static WeakReference<?> sendSnapshot(LeaderConnection leader)
       throws InterruptedException {
     InstallSnapshotRequestProto chunk = snapshot();
-    send(leader, List.of(chunk));
+    leader.installAll(List.of(chunk));
     return new WeakReference<>(chunk);
   }
 
@@ -145,7 +158,7 @@ final class StockSnapshotsTest {
     try (TestFollower follower = follower();
         LeaderConnection leader = follower.connect();
         SyncRecorder syncs = new SyncRecorder(directory)) {
-      send(leader, snapshotChunks(OLD_TERM, SlowDisk.SNAPSHOT));
+      leader.installAll(snapshotChunks(OLD_TERM, SlowDisk.SNAPSHOT));
 
       assertThat(syncs.stop())
           .isNotEmpty()
@@ -162,7 +175,7 @@ final class StockSnapshotsTest {
       Path snapshots = storage(follower).getStateMachineDir().toPath();
       Object before = Files.getAttribute(snapshots, "fileKey");
 
-      send(leader, snapshotChunks(OLD_TERM, SlowDisk.SNAPSHOT));
+      leader.installAll(snapshotChunks(OLD_TERM, SlowDisk.SNAPSHOT));
 
       assertThat(Files.getAttribute(snapshots, "fileKey")).isNotEqualTo(before);
     }
@@ -173,9 +186,9 @@ final class StockSnapshotsTest {
   void an_interrupted_transfer_is_never_deleted() throws Exception {
     try (TestFollower follower = follower();
         LeaderConnection leader = follower.connect()) {
-      send(leader, snapshotChunks(OLD_TERM, SlowDisk.SNAPSHOT).subList(0, 2));
+      leader.installAll(snapshotChunks(OLD_TERM, SlowDisk.SNAPSHOT).subList(0, 2));
 
-      send(leader, snapshotChunks(OLD_TERM, SlowDisk.SNAPSHOT));
+      leader.installAll(snapshotChunks(OLD_TERM, SlowDisk.SNAPSHOT));
 
       assertThat(storage(follower).getTmpDir().listFiles(File::isDirectory)).hasSize(1);
     }
@@ -191,7 +204,7 @@ final class StockSnapshotsTest {
       leader.send(entries(OLD_TERM, 0, 2));
       assertThat(leader.acknowledgement().getMatchIndex()).isEqualTo(2);
       disk.stallLoad();
-      send(leader, snapshotChunks(OLD_TERM, SlowDisk.SNAPSHOT));
+      leader.installAll(snapshotChunks(OLD_TERM, SlowDisk.SNAPSHOT));
 
       var vote = follower.division().getRaftServer().requestVote(voteRequest(NEW_TERM));
 
@@ -208,13 +221,6 @@ final class StockSnapshotsTest {
     }
 
     assertThatThrownBy(() -> MD5FileUtil.computeMd5ForFile(sparse)).hasMessage("Negative position");
-  }
-
-  private static void send(LeaderConnection leader, List<InstallSnapshotRequestProto> chunks)
-      throws InterruptedException {
-    for (InstallSnapshotRequestProto chunk : chunks) {
-      assertThat(leader.install(chunk).getResult()).isEqualTo(InstallSnapshotResult.SUCCESS);
-    }
   }
 
   private static RaftStorageDirectory storage(TestFollower follower) {
