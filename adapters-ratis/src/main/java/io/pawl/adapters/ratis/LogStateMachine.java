@@ -62,6 +62,8 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
   /** The highest index that Ratis has delivered. Ratis rejects a snapshot beyond it. */
   private volatile long delivered = RaftLog.INVALID_LOG_INDEX;
 
+  private volatile boolean isDecrypting;
+
   /**
    * Held while applying an entry, because Ratis calls {@link #pause} from another thread without
    * waiting for the entry.
@@ -114,9 +116,21 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
     return appliedIndex;
   }
 
-  /** Returns whether the store is applying an entry. */
-  boolean isApplying() {
-    return applyLock.isLocked();
+  /**
+   * Returns whether an entry is being applied, as opposed to waiting for a key or for a snapshot to
+   * load. Ratis reads entries and stores configurations without calling this class, so only the
+   * commit index reveals that it is doing so.
+   */
+  boolean isApplying(long commitIndex) {
+    return applyLock.isLocked()
+        || (commitIndex > getLastAppliedTermIndex().getIndex()
+            && !isDecrypting
+            && getLifeCycleState() == LifeCycle.State.RUNNING);
+  }
+
+  /** Unlike the applied index, this also advances while the log is replayed after a restart. */
+  long deliveredIndex() {
+    return delivered;
   }
 
   /**
@@ -278,11 +292,20 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
     LogPosition position = new LogPosition(entry.getTerm(), entry.getIndex());
     try {
       // Not under the lock, because this may wait for a key.
-      ByteString data = sealedLog.opened(transaction).getStateMachineLogEntry().getLogData();
+      ByteString data = decrypt(transaction);
       return CompletableFuture.completedFuture(new Results(apply(position, data)));
     } catch (RuntimeException | Error failure) {
       halt.accept(applyFailure(position, failure));
       throw failure;
+    }
+  }
+
+  private ByteString decrypt(TransactionContext transaction) {
+    isDecrypting = true;
+    try {
+      return sealedLog.opened(transaction).getStateMachineLogEntry().getLogData();
+    } finally {
+      isDecrypting = false;
     }
   }
 

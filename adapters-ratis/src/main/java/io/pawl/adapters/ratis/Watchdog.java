@@ -54,10 +54,10 @@ final class Watchdog implements AutoCloseable {
     this.relay = relay;
     this.disk =
         new DiskMonitor(
-            () -> log.isWaitingForDisk() || stateMachine.isApplying(),
             () ->
-                division.getRaftLog().getFlushIndex()
-                    + stateMachine.getLastAppliedTermIndex().getIndex(),
+                log.isWaitingForDisk()
+                    || stateMachine.isApplying(division.getRaftLog().getLastCommittedIndex()),
+            () -> division.getRaftLog().getFlushIndex() + stateMachine.deliveredIndex(),
             TIMEOUT.dividedBy(POLL_INTERVAL));
   }
 

@@ -5,7 +5,12 @@ import static io.pawl.adapters.ratis.TestCluster.proposal;
 import static io.pawl.ports.testing.Deadline.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.adapters.ratis.stored.StoredLog;
+import io.pawl.ports.testing.Deadline;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
@@ -37,6 +42,37 @@ final class WatchdogTest {
       cluster.applier(stalled).resume();
       await(() -> log.problem().isEmpty());
       cluster.awaitSameState();
+    }
+  }
+
+  /** Such a leader accepts no proposal, so no later write would reveal the stall. */
+  @Test
+  @Tag("faults")
+  void a_new_leader_that_hangs_while_storing_its_configuration_is_replaced() throws IOException {
+    try (TestCluster cluster = TestCluster.started(directory, 3)) {
+      cluster.append(1);
+      cluster.awaitSameState();
+      String stalled = cluster.awaitFollowers().get(0);
+      RatisLog log = cluster.log(stalled);
+      RatisLog previous = cluster.log(cluster.awaitLeader());
+      Path pipe =
+          new StoredLog(cluster.settings(stalled, null).groupDirectory())
+              .configurationFile()
+              .resolveSibling("raft-meta.conf.tmp");
+      // Opening a pipe blocks until it has a reader.
+      Deadline.join(new ProcessBuilder("mkfifo", pipe.toString()).start().onExit());
+      long term = log.status().term();
+      while (log.status().term() == term) {
+        Deadline.join(previous.transferLeadership(Set.of(cluster.member(stalled).id())));
+      }
+
+      try {
+        await(() -> log.problem().isPresent());
+        cluster.append(2);
+        assertThat(log.status().role()).isNotEqualTo("leader");
+      } finally {
+        var unused = Files.readAllBytes(pipe);
+      }
     }
   }
 
