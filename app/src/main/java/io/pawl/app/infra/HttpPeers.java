@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -92,14 +93,16 @@ public final class HttpPeers implements Peers {
   }
 
   private CompletableFuture<MemberStatus> status(String address) {
-    return send(to(address, "/v1/status?suspended=true", STATUS_TIMEOUT), ClusterApi.Member.class)
+    return send(
+            () -> to(address, "/v1/status?suspended=true", STATUS_TIMEOUT), ClusterApi.Member.class)
         .thenApply(ClusterApi.Member::toStatus);
   }
 
   @Override
   public CompletableFuture<Optional<Long>> digest(Member member, long index) {
     return send(
-            to(member.http(), "/v1/digest?index=" + index, STATUS_TIMEOUT), ClusterApi.Digest.class)
+            () -> to(member.http(), "/v1/digest?index=" + index, STATUS_TIMEOUT),
+            ClusterApi.Digest.class)
         .thenApply(ClusterApi.Digest::digest);
   }
 
@@ -107,7 +110,7 @@ public final class HttpPeers implements Peers {
   public CompletableFuture<?> compact(Member member) {
     String target = "/v1/compaction?member=" + URLEncoder.encode(member.id(), UTF_8);
     return send(
-        to(member.http(), target, COMPACTION_TIMEOUT).POST(BodyPublishers.noBody()),
+        () -> to(member.http(), target, COMPACTION_TIMEOUT).POST(BodyPublishers.noBody()),
         ClusterApi.Compacted.class);
   }
 
@@ -115,23 +118,25 @@ public final class HttpPeers implements Peers {
   public CompletableFuture<Boolean> needsKey(Member member, DekId key) {
     String target =
         "/v1/keys/needed?key=" + key + "&member=" + URLEncoder.encode(member.id(), UTF_8);
-    return send(to(member.http(), target, LOG_SCAN_TIMEOUT), KeyApi.Needed.class)
+    return send(() -> to(member.http(), target, LOG_SCAN_TIMEOUT), KeyApi.Needed.class)
         .thenApply(KeyApi.Needed::needed);
   }
 
   public CompletableFuture<ClusterApi.MemberList> members(String address) {
-    return send(to(address, "/v1/members", CLUSTER_TIMEOUT), ClusterApi.MemberList.class);
+    return send(() -> to(address, "/v1/members", CLUSTER_TIMEOUT), ClusterApi.MemberList.class);
   }
 
   public CompletableFuture<Optional<KeyRing>> keyRing(String address) {
-    return send(to(address, "/v1/keys/ring", CLUSTER_TIMEOUT), KeyApi.Ring.class)
+    return send(() -> to(address, "/v1/keys/ring", CLUSTER_TIMEOUT), KeyApi.Ring.class)
         .thenApply(response -> response.ring().map(it -> KeyRingCodec.decode(it).orElseThrow()));
   }
 
   public CompletableFuture<ClusterApi.JoinResponse> join(
       String address, ClusterApi.JoinRequest node) {
     return send(
-        to(address, "/v1/members", CLUSTER_TIMEOUT).POST(BodyPublishers.ofString(Json.write(node))),
+        () ->
+            to(address, "/v1/members", CLUSTER_TIMEOUT)
+                .POST(BodyPublishers.ofString(Json.write(node))),
         ClusterApi.JoinResponse.class);
   }
 
@@ -148,8 +153,15 @@ public final class HttpPeers implements Peers {
    * Fails with the node's own {@link Fault} if it refuses. Java 17 measures the request's timeout
    * on the wall clock, so it is enforced again on the monotonic one.
    */
-  private <T extends Record> CompletableFuture<T> send(HttpRequest.Builder request, Class<T> type) {
-    HttpRequest built = request.build();
+  private <T extends Record> CompletableFuture<T> send(
+      Supplier<HttpRequest.Builder> request, Class<T> type) {
+    HttpRequest built;
+    try {
+      built = request.get().build();
+    } catch (IllegalArgumentException invalidAddress) {
+      // Another member's address must not halt this one.
+      return CompletableFuture.failedFuture(invalidAddress);
+    }
     Duration backstop = built.timeout().orElseThrow().plus(CONNECT_TIMEOUT);
     return http.sendAsync(built, BodyHandlers.ofByteArray())
         .thenApply(

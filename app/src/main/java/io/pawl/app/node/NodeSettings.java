@@ -9,6 +9,7 @@ import io.pawl.app.kek.KekSource;
 import io.pawl.app.tls.TlsFiles;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.Member;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -81,6 +82,15 @@ public record NodeSettings(
 
   public NodeSettings {
     join = List.copyOf(join);
+    requireUrlHost(http.advertised());
+    join.forEach(NodeSettings::requireUrlHost);
+  }
+
+  private static void requireUrlHost(HostAndPort address) {
+    checkArgument(
+        URI.create("//" + address).getHost() != null,
+        "'%s' is not a valid host name. Use only letters, digits, hyphens and dots.",
+        address.getHost());
   }
 
   /** Returns this node as the other members know it. */

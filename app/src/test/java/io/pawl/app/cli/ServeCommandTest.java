@@ -163,6 +163,14 @@ final class ServeCommandTest {
         .withMessageStartingWith("Cannot advertise the wildcard address");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"--advertise-http=pawl_1:8001", "--join=[::1]:8001,pawl_1:8001"})
+  void a_client_address_must_be_valid_in_a_url(String option) {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> settings(serve(REQUIRED, option)))
+        .withMessageStartingWith("'pawl_1' is not a valid host name.");
+  }
+
   @Test
   void the_example_in_the_reference_advertises_one_host_for_both_wildcards() throws IOException {
     NodeSettings settings =
