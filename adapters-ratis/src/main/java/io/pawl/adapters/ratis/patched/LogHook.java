@@ -64,8 +64,8 @@ public final class LogHook {
   public static LogHook install(RaftServer.Division division, Consumer<RaftLog> onOpen) {
     LogHook hook = new LogHook(division);
     try {
-      Object state = OpenSegment.field(division, "state").get(division);
-      Field field = OpenSegment.field(state, "log");
+      Object state = Internals.field(division, "state").get(division);
+      Field field = Internals.field(state, "log");
       Supplier<?> original = (Supplier<?>) field.get(state);
       field.set(state, JavaUtils.memoize(() -> hook.wrap((RaftLog) original.get(), onOpen)));
       return hook;

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.patched;
 
-import java.lang.reflect.Field;
+import static io.pawl.adapters.ratis.patched.Internals.field;
+import static io.pawl.adapters.ratis.patched.Internals.method;
+
 import java.lang.reflect.Method;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.segmented.LogSegment;
@@ -38,18 +40,5 @@ public final class OpenSegment {
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException("Cannot close the log's open segment.", e);
     }
-  }
-
-  static Field field(Object owner, String name) throws ReflectiveOperationException {
-    Field field = owner.getClass().getDeclaredField(name);
-    field.setAccessible(true);
-    return field;
-  }
-
-  private static Method method(Object owner, String name, Class<?>... parameters)
-      throws NoSuchMethodException {
-    Method method = owner.getClass().getDeclaredMethod(name, parameters);
-    method.setAccessible(true);
-    return method;
   }
 }

@@ -34,8 +34,8 @@ final class RaftState {
   RaftState(RaftServer.Division division) {
     this.division = division;
     try {
-      state = OpenSegment.field(division, "state").get(division);
-      role = OpenSegment.field(division, "role").get(division);
+      state = Internals.field(division, "state").get(division);
+      role = Internals.field(division, "role").get(division);
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException("Cannot access Ratis' state.", e);
     }

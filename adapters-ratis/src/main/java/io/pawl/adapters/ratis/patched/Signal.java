@@ -23,8 +23,8 @@ public final class Signal extends AwaitForSignal {
   /** Replaces the signal that announces commits, in a division that has not started yet. */
   public static void installInUpdater(RaftServer.Division division) {
     try {
-      Object state = OpenSegment.field(division, "state").get(division);
-      Field field = OpenSegment.field(state, "stateMachineUpdater");
+      Object state = Internals.field(division, "state").get(division);
+      Field field = Internals.field(state, "stateMachineUpdater");
       Supplier<?> original = (Supplier<?>) field.get(state);
       field.set(state, JavaUtils.memoize(() -> withSignal(original.get())));
     } catch (ReflectiveOperationException e) {
@@ -34,7 +34,7 @@ public final class Signal extends AwaitForSignal {
 
   private static Object withSignal(Object updater) {
     try {
-      OpenSegment.field(updater, "awaitForSignal").set(updater, new Signal("updater"));
+      Internals.field(updater, "awaitForSignal").set(updater, new Signal("updater"));
       return updater;
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException("Cannot replace the state machine updater's signal.", e);

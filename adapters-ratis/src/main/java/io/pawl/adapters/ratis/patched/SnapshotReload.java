@@ -15,10 +15,10 @@ public final class SnapshotReload {
   /** Whether Ratis has yet to finish loading the last snapshot that it installed. */
   public static boolean isPending(RaftServer.Division division) {
     try {
-      Object state = OpenSegment.field(division, "state").get(division);
+      Object state = Internals.field(division, "state").get(division);
       Object updater =
-          ((Supplier<?>) OpenSegment.field(state, "stateMachineUpdater").get(state)).get();
-      return ((Enum<?>) OpenSegment.field(updater, "state").get(updater)).name().equals("RELOAD");
+          ((Supplier<?>) Internals.field(state, "stateMachineUpdater").get(state)).get();
+      return ((Enum<?>) Internals.field(updater, "state").get(updater)).name().equals("RELOAD");
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException("Cannot inspect Ratis' state machine updater.", e);
     }

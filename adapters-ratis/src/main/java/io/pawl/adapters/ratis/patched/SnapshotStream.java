@@ -46,7 +46,7 @@ final class SnapshotStream implements AutoCloseable {
   /** Shares Ratis' channel, with its TLS settings, so that a {@link Reconnector} covers both. */
   private static RaftServerProtocolServiceStub stub(Object client) {
     try {
-      return (RaftServerProtocolServiceStub) OpenSegment.field(client, "asyncStub").get(client);
+      return (RaftServerProtocolServiceStub) Internals.field(client, "asyncStub").get(client);
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException("Cannot use Ratis' gRPC channel.", e);
     }
