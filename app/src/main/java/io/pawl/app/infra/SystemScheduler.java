@@ -10,10 +10,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The system's clocks, and a small pool for tasks that block. */
 public final class SystemScheduler implements Scheduler, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(SystemScheduler.class);
   private static final int THREADS = 4;
   private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(5);
 
@@ -48,11 +52,29 @@ public final class SystemScheduler implements Scheduler, AutoCloseable {
     return CompletableFuture.supplyAsync(task, pool);
   }
 
-  /** Runs a task that may block, now and then periodically, until the result is closed. */
+  /**
+   * Runs a task that may block, now and then periodically, until the result is closed. A failure is
+   * logged, and does not prevent the next run.
+   */
   public AutoCloseable repeat(Runnable task, Duration delay) {
+    AtomicBoolean isClosed = new AtomicBoolean();
+    Runnable guarded =
+        () -> {
+          try {
+            task.run();
+          } catch (RuntimeException e) {
+            // The last run may find its resources closed.
+            if (!isClosed.get()) {
+              LOG.error("A background task failed, and will run again.", e);
+            }
+          }
+        };
     ScheduledFuture<?> scheduled =
-        pool.scheduleWithFixedDelay(task, 0, delay.toNanos(), TimeUnit.NANOSECONDS);
-    return () -> scheduled.cancel(false);
+        pool.scheduleWithFixedDelay(guarded, 0, delay.toNanos(), TimeUnit.NANOSECONDS);
+    return () -> {
+      isClosed.set(true);
+      scheduled.cancel(false);
+    };
   }
 
   @Override
