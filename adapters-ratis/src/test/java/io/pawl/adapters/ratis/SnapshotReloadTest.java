@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.util.LifeCycle;
@@ -36,6 +37,7 @@ final class SnapshotReloadTest {
   private static final class Breakpoint extends TurboFilter {
     private final CompletableFuture<Boolean> reached = new CompletableFuture<>();
     private final CompletableFuture<Boolean> released = new CompletableFuture<>();
+    private final AtomicBoolean shouldKill = new AtomicBoolean();
     private final String node;
 
     Breakpoint(String node) {
@@ -50,9 +52,13 @@ final class SnapshotReloadTest {
         String format,
         Object[] arguments,
         Throwable cause) {
-      String thread = Thread.currentThread().getName();
-      if (thread.matches(node + "-.*StateMachineUpdater")
-          && Arrays.toString(arguments).contains("appliedIndex: setUnconditionally")) {
+      if (!Thread.currentThread().getName().matches(node + "-.*StateMachineUpdater")) {
+        return FilterReply.NEUTRAL;
+      }
+      if (shouldKill.getAndSet(false)) {
+        throw new IllegalStateException("Injected failure.");
+      }
+      if (Arrays.toString(arguments).contains("appliedIndex: setUnconditionally")) {
         reached.complete(true);
         Deadline.join(released);
       }
@@ -78,6 +84,10 @@ final class SnapshotReloadTest {
 
       Deadline.await(() -> !SnapshotReload.isPending(follower.division()));
       assertThat(machine.getLifeCycleState()).isEqualTo(LifeCycle.State.PAUSED);
+      // The updater now looks for a purged entry forever, and would keep the server from closing.
+      breakpoint.shouldKill.set(true);
+      Deadline.await(
+          () -> follower.division().getInfo().getLifeCycleState() == LifeCycle.State.CLOSED);
     } finally {
       logging.getTurboFilterList().remove(breakpoint);
     }
