@@ -18,13 +18,16 @@ import java.lang.ref.WeakReference;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
+import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.storage.RaftStorageDirectory;
 import org.apache.ratis.util.MD5FileUtil;
+import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -77,26 +80,30 @@ final class StockSnapshotsTest {
   @Test
   @Justifies("the timeout in SnapshotStream")
   void the_last_chunks_of_a_snapshot_never_time_out() throws IOException {
-    TimeDuration timeout = TimeDuration.valueOf(200, TimeUnit.MILLISECONDS);
+    TimeDuration timeout = TimeDuration.ONE_SECOND;
     try (SnapshotLeader leader =
         new SnapshotLeader(
             directory,
             (properties, parameters) -> {
-              rpc.install(properties, parameters);
+              sendInOneChunk(properties, parameters);
               GrpcConfigKeys.Server.setInstallSnapshotRequestTimeout(properties, timeout);
             })) {
       FakeSnapshotService joiner = leader.joiner().snapshots();
       joiner.ignore(SnapshotChunkProto::getDone);
       var unused = leader.startJoin();
       await(joiner::hasLastChunk);
-      // On a busy machine, an earlier chunk can time out first. The transfers still come to a halt.
-      await(
-          () -> {
-            int transfers = joiner.transfers();
-            leader.awaitHeartbeats(40);
-            return joiner.transfers() == transfers;
-          });
+
+      leader.awaitHeartbeats(60);
+
+      assertThat(joiner.transfers()).isOne();
+      assertThat(leader.joiner().heartbeats()).isZero();
     }
+  }
+
+  /** With more chunks, a reply that arrives before its chunk is queued could end the transfer. */
+  private void sendInOneChunk(RaftProperties properties, Parameters parameters) {
+    rpc.install(properties, parameters);
+    RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(properties, SizeInBytes.ONE_KB);
   }
 
   /**
@@ -120,7 +127,7 @@ final class StockSnapshotsTest {
   @Test
   @Justifies("ReplicationSource")
   void a_snapshot_that_does_not_match_its_stored_digest_is_sent() throws IOException {
-    try (SnapshotLeader leader = new SnapshotLeader(directory, rpc::install)) {
+    try (SnapshotLeader leader = new SnapshotLeader(directory, this::sendInOneChunk)) {
       Path file = leader.snapshot().getFiles().get(0).getPath();
       Files.write(file, new byte[(int) Files.size(file)]);
 
