@@ -20,7 +20,6 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every known flood at once, against three processes with TLS and 512 MB heaps. */
-@Tag("faults")
 @EnabledOnOs(OS.LINUX)
 final class OverloadTest {
   /**
@@ -42,7 +41,20 @@ final class OverloadTest {
   @TempDir Path directory;
 
   @Test
+  @Tag("faults")
   void a_client_is_served_and_a_token_is_revoked_during_every_flood_at_once() throws IOException {
+    var unused = surviveFlood();
+  }
+
+  /** A timing assertion, which needs an idle machine. */
+  @Test
+  @Tag("throughput")
+  void a_revocation_during_the_floods_takes_less_than_two_seconds() throws IOException {
+    assertThat(surviveFlood()).isLessThan(REVOCATION_TIME);
+  }
+
+  /** Returns the median duration of a revocation. */
+  private Duration surviveFlood() throws IOException {
     try (TestCluster cluster =
         new TestCluster(
             directory, TestCluster.Kind.TLS, JVM_OPTIONS, "rocksdb", "rocksdb", "rocksdb")) {
@@ -57,6 +69,7 @@ final class OverloadTest {
       Path ca = cluster.memberCa().file();
       SSLContext noCertificate = Credentials.trusting(ca);
       List<Integer> ports = List.of(cluster.node(leader).port(), cluster.node(follower).port());
+      List<Duration> revocations;
       try (Flood.Running flood = Flood.launch(ca, attacker.token(), ports)) {
         List<TestHttpClient> clients =
             ports.stream().map(port -> new TestHttpClient(port, noCertificate)).toList();
@@ -68,7 +81,7 @@ final class OverloadTest {
         }
 
         // The attacker's own token comes last, because revoking it ends most of the flood.
-        List<Duration> revocations =
+        revocations =
             Stream.concat(decoys.stream(), Stream.of(attacker.id()))
                 .map(id -> revoke(cluster.newClient(leader), id))
                 .sorted()
@@ -76,7 +89,6 @@ final class OverloadTest {
         List<String> outcomes = flood.stop();
         System.out.printf("Served %s, revoked in %s, %s%n", served, revocations, outcomes);
 
-        assertThat(revocations.get(revocations.size() / 2)).isLessThan(REVOCATION_TIME);
         assertThat(served).isGreaterThan(10);
         assertThat(outcomes).contains("json 429", "upload 429").noneMatch(it -> it.endsWith("500"));
       }
@@ -86,6 +98,7 @@ final class OverloadTest {
             .content()
             .doesNotContain("OutOfMemory", "OutOfDirectMemory");
       }
+      return revocations.get(revocations.size() / 2);
     }
   }
 
