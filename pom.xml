@@ -69,7 +69,7 @@
     <pawl.app.forks>2</pawl.app.forks>
     <pawl.test.timeout>5m</pawl.test.timeout>
     <!-- Tests with these tags are slow, and run only in the profile of the same name. -->
-    <pawl.excluded.tags>campaign,clients,faults,fuzz,golden,throughput</pawl.excluded.tags>
+    <pawl.excluded.tags>campaign,clients,faults,fuzz,golden,models,throughput</pawl.excluded.tags>
     <pawl.included.tags/>
     <pawl.jit.level>1</pawl.jit.level>
     <pawl.jqwik.tries>100</pawl.jqwik.tries>
@@ -513,6 +513,16 @@
         <pawl.excluded.tags/>
         <pawl.included.tags>faults</pawl.included.tags>
         <pawl.test.timeout>30m</pawl.test.timeout>
+      </properties>
+    </profile>
+
+    <!-- Runs only the largest TLA+ models, which do not depend on the code. -->
+    <profile>
+      <id>models</id>
+      <properties>
+        <pawl.excluded.tags/>
+        <pawl.included.tags>models</pawl.included.tags>
+        <pawl.test.timeout>1h</pawl.test.timeout>
       </properties>
     </profile>
 

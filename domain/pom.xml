@@ -75,6 +75,7 @@
               <!-- PIT reruns the tests for every mutant, so the slow ones are left out. -->
               <excludedGroups>
                 <excludedGroup>faults</excludedGroup>
+                <excludedGroup>models</excludedGroup>
               </excludedGroups>
               <excludedTestClasses>
                 <excludedTestClass>io.pawl.domain.exploration.*</excludedTestClass>

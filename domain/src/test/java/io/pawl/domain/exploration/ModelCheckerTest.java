@@ -14,7 +14,6 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,7 +21,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tlc2.TLC;
 
 /** Runs TLC on the TLA+ models, and compares its results with those of {@link Exploration}. */
-@Tag("faults")
 class ModelCheckerTest {
   private static final Pattern RESULT =
       Pattern.compile(
@@ -32,6 +30,7 @@ class ModelCheckerTest {
   @TempDir private Path workDirectory;
 
   @ParameterizedTest
+  @Tag("faults")
   @ValueSource(strings = {"safe", "safe_collision", "safe_forgetting"})
   void tlc_and_the_java_checker_find_the_same_number_of_states(String configuration) {
     Report report = explore(configuration);
@@ -44,6 +43,7 @@ class ModelCheckerTest {
   }
 
   @ParameterizedTest
+  @Tag("faults")
   @ValueSource(strings = {"gap_clone", "gap_apply", "gap_forgetting", "limit_memory"})
   void tlc_and_the_java_checker_find_counterexamples_of_the_same_length(String configuration) {
     int steps = explore(configuration).violation().orElseThrow().steps().size();
@@ -52,6 +52,7 @@ class ModelCheckerTest {
   }
 
   @ParameterizedTest
+  @Tag("faults")
   @CsvSource({
     "joining_gap_init, OneLeaderPerTerm, 2",
     "joining_gap_id, AcknowledgedIsNeverLost, 5",
@@ -63,14 +64,18 @@ class ModelCheckerTest {
     assertViolated("Joining", configuration, invariant, steps);
   }
 
-  @Test
-  void with_all_rules_no_acknowledged_entry_is_lost() {
-    assertThat(checkAllStates("joining_safe")).hasSize(2);
+  @ParameterizedTest
+  @Tag("faults")
+  @ValueSource(strings = {"joining_safe", "joining_safe_grow"})
+  void with_all_rules_no_acknowledged_entry_is_lost(String configuration) {
+    assertThat(checkAllStates(configuration)).hasSize(2);
   }
 
+  /** These take minutes, and their result can change only with the specification. */
   @ParameterizedTest
-  @ValueSource(strings = {"joining_safe_init", "joining_safe_grow", "joining_safe_writes"})
-  void the_membership_invariants_hold_in_other_scenarios(String configuration) {
+  @Tag("models")
+  @ValueSource(strings = {"joining_safe_init", "joining_safe_writes"})
+  void the_membership_invariants_hold_in_the_largest_models(String configuration) {
     assertThat(checkAllStates(configuration)).hasSize(2);
   }
 
