@@ -33,12 +33,15 @@ final class ElectionsTest {
       cluster.start("n2");
       cluster.append(1);
       FakeCipher cipher = cluster.cipher("n1");
+      RatisLog first = cluster.log("n1");
       cipher.beforeConfiguration =
           () -> {
-            cipher.beforeConfiguration = () -> {};
-            cluster.stop("n2");
+            // A leader that is not ready yet is starting a term, as it does after a long pause.
+            if (first.leader().isPresent()) {
+              cipher.beforeConfiguration = () -> {};
+              cluster.stop("n2");
+            }
           };
-      RatisLog first = cluster.log("n1");
       await(
           () -> {
             var unused = first.join(cluster.member("n2"), ClusterVersion.INITIAL, false);
