@@ -252,6 +252,8 @@ final class ForgedConfigurationTest {
       }
       case BOOTSTRAP_FLAG -> {
         TestDirectories.delete(log);
+        // Without a vote, the log would count as erased whatever the flag says.
+        Files.writeString(Files.createDirectory(log).resolve("raft-meta"), "term=0\nvotedFor=\n");
         Path identity = node.data.resolve("pawl.internal/node");
         Files.writeString(
             identity,
