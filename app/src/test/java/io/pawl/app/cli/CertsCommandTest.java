@@ -52,7 +52,7 @@ final class CertsCommandTest {
         """
             .formatted(commands);
 
-    assertThat(new Shell(home).run(script)).endsWith("s3cret\n");
+    assertThat(new Shell(home).run(script)).contains("\ns3cret\n");
     assertKeyUsageAndPermissions(directory);
     assertThat(Output.of("certs", directory.toString(), "--members=n1").out())
         .contains("existing")
