@@ -200,7 +200,7 @@ public final class CertsCommand extends PawlCommand {
                 nodes.stream()
                     .map(node -> "https://" + node.http())
                     .collect(Collectors.joining(","))));
-    lines.add(pawl + " init");
+    lines.add(pawl + " init --timeout 1m");
     if (!operators.isEmpty()) {
       writers.forEach(name -> lines.add("%s allow %s write %s/".formatted(pawl, name, name)));
     }
