@@ -41,6 +41,9 @@ final class MembershipTest {
 
   /** Writes values sequentially, each under a new name. */
   private static final class Load implements AutoCloseable {
+    /** Leaves most of the CPU time to the nodes that are starting. */
+    private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
     private final PawlClient pawl;
     private final CompletableFuture<Void> writer;
     private final Map<String, Long> stored = new HashMap<>();
@@ -59,6 +62,7 @@ final class MembershipTest {
         Result result = pawl.put(name, SECRET + n);
         assertThat(result).isInstanceOf(Result.Done.class);
         acknowledge(name, result.orThrow().version());
+        LockSupport.parkNanos(INTERVAL_NANOS);
       }
     }
 

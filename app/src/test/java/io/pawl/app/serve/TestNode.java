@@ -201,6 +201,8 @@ public final class TestNode implements AutoCloseable {
         new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin/java").toString()));
     command.addAll(
         List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xlog:disable"));
+    // Starting JVMs is most of what the fault tests spend their time on.
+    command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
     command.addAll(options);
     command.addAll(List.of("-cp", classPath(), Pawl.class.getName()));
     command.addAll(List.of("serve", "--node", name, "--listen", bound(listen).toString()));
