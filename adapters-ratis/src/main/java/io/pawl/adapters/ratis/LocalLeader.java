@@ -64,11 +64,16 @@ final class LocalLeader implements Leader {
   private final ProposalBatcher prerequisites =
       new ProposalBatcher(entry -> append(new Prerequisites(entry)), ProposalBatcher.TIMEOUT);
 
+  /** The entries that Ratis has yet to reply to, at most one per queue. */
+  private final Set<InFlight> inFlight = ConcurrentHashMap.newKeySet();
+
   /** When each follower last relayed a request, or was first expected to. */
   private final Map<RaftPeerId, Long> relayedAtNanos = new ConcurrentHashMap<>();
 
   /** When the first write was refused for lack of a session, or null if none has been. */
   private volatile @Nullable Long firstRefusalNanos;
+
+  private record InFlight(long term, CompletableFuture<List<Result>> results) {}
 
   LocalLeader(
       RaftServer.Division division,
@@ -163,9 +168,23 @@ final class LocalLeader implements Leader {
                   .map(CompletableFuture::completedFuture)
                   .orElseGet(() -> batcher.add(proposal)));
     }
+    abandonEarlierTerms();
     prerequisites.flush();
     batcher.flush();
     return results;
+  }
+
+  /**
+   * Ratis can lose the reply to an entry while this member steps down. The entry's queue would wait
+   * for it through every later term, so its outcome is declared unknown.
+   */
+  private void abandonEarlierTerms() {
+    long currentTerm = division.getInfo().getCurrentTerm();
+    for (InFlight entry : inFlight) {
+      if (entry.term() < currentTerm) {
+        entry.results().complete(List.of());
+      }
+    }
   }
 
   private Optional<Result> admitUpgrade(Proposal proposal) {
@@ -190,11 +209,16 @@ final class LocalLeader implements Leader {
             .setType(RaftClientRequest.writeRequestType())
             .setMessage(entry)
             .build();
+    long term = division.getInfo().getCurrentTerm();
     try {
       // The division appends on this thread, whereas the server would hand off to another.
-      return ((RaftClientAsynchronousProtocol) division)
-          .submitClientRequestAsync(request)
-          .thenApply(this::resultsOf);
+      CompletableFuture<List<Result>> results =
+          ((RaftClientAsynchronousProtocol) division)
+              .submitClientRequestAsync(request)
+              .thenApply(this::resultsOf);
+      InFlight appended = new InFlight(term, results);
+      inFlight.add(appended);
+      return results.whenComplete((applied, failure) -> inFlight.remove(appended));
     } catch (IOException | RuntimeException e) {
       return CompletableFuture.failedFuture(e);
     }

@@ -3,9 +3,9 @@
  * Workarounds for defects and missing features in Ratis 3.3.0. {@link PatchedRpc} installs them,
  * except for {@link LogHook} and the updater's {@link Signal}.
  *
- * <p>The tests named {@code Stock*Test} and {@code AppenderFailureTest} reproduce the defects
- * without the patches. After upgrading Ratis, run them with {@code -Pfaults}: each failure names a
- * patch that may no longer be needed.
+ * <p>The tests that are annotated with {@code Justifies} reproduce the defects without the patches.
+ * After upgrading Ratis, run them with {@code -Pfaults}: each failure names a patch that may no
+ * longer be needed.
  *
  * <table>
  *   <caption>Patches and the tests that justify them</caption>
