@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.serve;
 
+import io.pawl.app.kek.KekSource;
 import io.pawl.ports.Kek;
 import io.pawl.ports.contract.KekContract;
+import io.pawl.ports.testing.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
@@ -26,11 +28,16 @@ final class PawlTransitKekTest implements KekContract {
 
   @Override
   public Kek open() {
-    return service.key("pawl", "test").open();
+    return openKey("pawl");
   }
 
   @Override
   public Kek openAnother() {
-    return service.key("another", "test").open();
+    return openKey("another");
+  }
+
+  /** On a busy machine, this JVM can pause for longer than the default timeout. */
+  private Kek openKey(String name) {
+    return ((KekSource.InService) service.key(name, "test")).open(Deadline.TIMEOUT);
   }
 }

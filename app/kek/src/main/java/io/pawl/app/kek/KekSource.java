@@ -11,6 +11,7 @@ import io.pawl.ports.Kek;
 import io.pawl.ports.KekReplacement;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 
 /** The location of a KEK. Nothing is read until {@link #open} is called. */
@@ -125,7 +126,12 @@ public sealed interface KekSource {
 
     @Override
     public Kek open() {
-      return new TransitKek(this);
+      return open(TransitKek.DEFAULT_TIMEOUT);
+    }
+
+    /** Like {@link #open()}, with another timeout for each request to the service. */
+    public Kek open(Duration timeout) {
+      return new TransitKek(this, timeout);
     }
 
     @Override

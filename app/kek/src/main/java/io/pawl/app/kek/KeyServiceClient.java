@@ -2,6 +2,7 @@
 package io.pawl.app.kek;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
@@ -16,6 +17,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodySubscriber;
 import java.net.http.HttpResponse.BodySubscribers;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,7 +34,6 @@ import javax.net.ssl.SSLException;
  */
 final class KeyServiceClient implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(KeyServiceClient.class.getName());
-  private static final long TIMEOUT_SECONDS = 3;
   private static final int MAX_TOKEN_BYTES = 8192;
   private static final int MAX_RESPONSE_BYTES = 64 << 10;
 
@@ -44,6 +45,7 @@ final class KeyServiceClient implements AutoCloseable {
       List.of("invalid token", "permission denied", "key not found", "too old", "Vault is sealed");
 
   private final KekSource.InService source;
+  private final Duration timeout;
   private final HttpClient http;
   private final ScheduledExecutorService renewer =
       Executors.newSingleThreadScheduledExecutor(
@@ -59,7 +61,8 @@ final class KeyServiceClient implements AutoCloseable {
 
   private record Lease(long leaseDuration) {}
 
-  KeyServiceClient(KekSource.InService source) {
+  KeyServiceClient(KekSource.InService source, Duration timeout) {
+    this.timeout = timeout;
     this.source = source;
     HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
     source.caFile().map(Credentials::trusting).ifPresent(builder::sslContext);
@@ -78,9 +81,9 @@ final class KeyServiceClient implements AutoCloseable {
     // A request's own timeout would not cover the body of the response.
     Future<HttpResponse<String>> response = http.sendAsync(request, head -> truncatedBody());
     try {
-      return response.get(TIMEOUT_SECONDS, SECONDS);
+      return response.get(timeout.toNanos(), NANOSECONDS);
     } catch (TimeoutException e) {
-      throw unavailable(uri, "did not respond within %s seconds".formatted(TIMEOUT_SECONDS));
+      throw unavailable(uri, "did not respond within %s seconds".formatted(timeout.toSeconds()));
     } catch (ExecutionException e) {
       Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
       String reason =

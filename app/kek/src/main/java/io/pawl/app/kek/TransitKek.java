@@ -15,6 +15,7 @@ import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Kek;
 import java.net.URI;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -25,6 +26,8 @@ import java.util.stream.Stream;
  * service's ciphertext, in ASCII.
  */
 final class TransitKek implements Kek {
+  static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(3);
+
   /** Only the canonical form: services also accept version 0, and stray bits before the padding. */
   private static final Pattern CIPHERTEXT =
       Pattern.compile(
@@ -46,9 +49,9 @@ final class TransitKek implements Kek {
 
   private record Plaintext(Bytes plaintext) {}
 
-  TransitKek(KekSource.InService source) {
+  TransitKek(KekSource.InService source, Duration timeout) {
     this.source = source;
-    this.service = new KeyServiceClient(source);
+    this.service = new KeyServiceClient(source, timeout);
   }
 
   @Override
