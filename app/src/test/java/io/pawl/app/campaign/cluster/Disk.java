@@ -104,6 +104,8 @@ public final class Disk {
   public void free() {
     stopFilling();
     Programs.run("rm", fillerFile());
+    // Otherwise, a later power cut could bring the file back.
+    Programs.run("sync", root);
   }
 
   private void stopFilling() {
