@@ -34,7 +34,7 @@ final class VersionMarker {
   /**
    * Reads the file, which need not exist.
    *
-   * @throws Fault {@code RELEASE_TOO_OLD} or {@code FILE_UNREADABLE}
+   * @throws Fault {@code RELEASE_TOO_OLD}, {@code FILE_UNREADABLE} or {@code STORE_UNAVAILABLE}
    */
   static VersionMarker open(Path file) {
     ClusterVersion version = Files.exists(file) ? read(file) : ClusterVersion.INITIAL;
@@ -46,7 +46,9 @@ final class VersionMarker {
     try (InputStream in = Files.newInputStream(file)) {
       String text = new String(in.readNBytes(MAX_BYTES), UTF_8);
       return new ClusterVersion(Integer.parseInt(text.strip()));
-    } catch (IOException | IllegalArgumentException e) {
+    } catch (IOException e) {
+      throw DiskFaults.unavailable(file, e);
+    } catch (IllegalArgumentException e) {
       throw new Fault(
           Sentinel.FILE_UNREADABLE,
           "%s must contain the cluster version, which `pawl members` shows.".formatted(file),

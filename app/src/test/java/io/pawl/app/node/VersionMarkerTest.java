@@ -22,6 +22,13 @@ final class VersionMarkerTest {
     assertThatThrownBy(() -> VersionMarker.open(file)).hasMessageContaining("RELEASE_TOO_OLD");
   }
 
+  /** A service manager restarts a node after a disk error, but not after invalid input. */
+  @Test
+  void a_failed_read_is_a_disk_error() {
+    assertThatThrownBy(() -> VersionMarker.open(directory))
+        .hasMessageContaining("STORE_UNAVAILABLE");
+  }
+
   @Test
   void a_huge_file_is_refused_without_being_loaded() throws IOException {
     Path file = directory.resolve("version");
