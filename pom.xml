@@ -20,6 +20,7 @@
   <modules>
     <module>domain</module>
     <module>ports</module>
+    <module>ports/testkit</module>
     <module>adapters-rocksdb</module>
     <module>adapters-mvstore</module>
     <module>adapters-ratis/sealed-log</module>
@@ -206,13 +207,12 @@
       </dependency>
       <dependency>
         <groupId>io.pawl</groupId>
-        <artifactId>pawl-ports</artifactId>
+        <artifactId>pawl-sealed-log</artifactId>
         <version>${project.version}</version>
-        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>io.pawl</groupId>
-        <artifactId>pawl-sealed-log</artifactId>
+        <artifactId>pawl-testkit</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -359,6 +359,7 @@
               <include>*/src/*/java/**/*.java</include>
               <include>adapters-ratis/*/src/*/java/**/*.java</include>
               <include>app/*/src/*/java/**/*.java</include>
+              <include>ports/*/src/*/java/**/*.java</include>
             </includes>
             <googleJavaFormat>
               <version>${google-java-format.version}</version>

@@ -28,8 +28,7 @@
     </dependency>
     <dependency>
       <groupId>io.pawl</groupId>
-      <artifactId>pawl-ports</artifactId>
-      <type>test-jar</type>
+      <artifactId>pawl-testkit</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

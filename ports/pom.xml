@@ -11,7 +11,7 @@
   <artifactId>pawl-ports</artifactId>
 
   <name>Pawl :: ports</name>
-  <description>The interfaces between the application and its adapters, and their contract tests.</description>
+  <description>The interfaces between the application and its adapters.</description>
 
   <dependencies>
     <dependency>
@@ -28,34 +28,5 @@
       <groupId>io.pawl</groupId>
       <artifactId>pawl-domain</artifactId>
     </dependency>
-    <dependency>
-      <groupId>org.junit.platform</groupId>
-      <artifactId>junit-platform-testkit</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>contract-tests</id>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-            <configuration>
-              <includes>
-                <include>**/contract/**</include>
-                <include>**/testing/**</include>
-                <include>META-INF/services/**</include>
-              </includes>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -46,8 +46,7 @@
     </dependency>
     <dependency>
       <groupId>io.pawl</groupId>
-      <artifactId>pawl-ports</artifactId>
-      <type>test-jar</type>
+      <artifactId>pawl-testkit</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -83,6 +82,7 @@
                   <includes>
                     <include>io.pawl:pawl-domain</include>
                     <include>io.pawl:pawl-ports</include>
+                    <include>io.pawl:pawl-testkit:*:jar:test</include>
                   </includes>
                   <message>This artifact must not depend on Pawl's server, client or Ratis patches.</message>
                 </bannedDependencies>

@@ -61,7 +61,10 @@ import java.util.stream.Stream;
 /** Enforces the dependency rules in docs/design/architecture.md. */
 @AnalyzeClasses(
     packages = "io.pawl",
-    importOptions = {ImportOption.DoNotIncludeTests.class, ArchitectureTest.WithoutTestJars.class})
+    importOptions = {
+      ImportOption.DoNotIncludeTests.class,
+      ArchitectureTest.WithoutTestSupport.class
+    })
 class ArchitectureTest {
   private static final Set<String> NONDETERMINISTIC_METHODS =
       Set.of(
@@ -76,10 +79,10 @@ class ArchitectureTest {
 
   private static final String[] USE_CASES = {"io.pawl.app.service..", "io.pawl.app.pipeline.."};
 
-  static final class WithoutTestJars implements ImportOption {
+  static final class WithoutTestSupport implements ImportOption {
     @Override
     public boolean includes(Location location) {
-      return !location.contains("-tests.jar");
+      return !location.contains("-tests.jar") && !location.contains("/io/pawl/ports/testkit/");
     }
   }
 

@@ -4,7 +4,7 @@ package io.pawl.adapters.ratis;
 import static io.pawl.adapters.ratis.RaftRequests.NEW_TERM;
 import static io.pawl.adapters.ratis.RaftRequests.chunkWithConfiguration;
 import static io.pawl.adapters.ratis.RaftRequests.entries;
-import static io.pawl.ports.testing.Deadline.await;
+import static io.pawl.ports.testkit.Deadline.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

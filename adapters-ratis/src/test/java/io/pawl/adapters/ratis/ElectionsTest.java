@@ -6,7 +6,7 @@ import static io.pawl.adapters.ratis.RaftRequests.OLD_TERM;
 import static io.pawl.adapters.ratis.RaftRequests.entries;
 import static io.pawl.adapters.ratis.RaftRequests.jointConfiguration;
 import static io.pawl.adapters.ratis.RaftRequests.voteRequest;
-import static io.pawl.ports.testing.Deadline.await;
+import static io.pawl.ports.testkit.Deadline.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.domain.ClusterVersion;

@@ -3,7 +3,7 @@ package io.pawl.adapters.ratis;
 
 import static java.util.Objects.requireNonNull;
 
-import io.pawl.ports.testing.Deadline;
+import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Queue;

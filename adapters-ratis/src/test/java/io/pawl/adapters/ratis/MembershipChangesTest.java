@@ -2,7 +2,7 @@
 package io.pawl.adapters.ratis;
 
 import static io.pawl.adapters.ratis.TestCluster.outcome;
-import static io.pawl.ports.testing.Deadline.await;
+import static io.pawl.ports.testkit.Deadline.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -2,8 +2,8 @@
 package io.pawl.adapters.ratis;
 
 import io.pawl.ports.ReplicatedLog;
-import io.pawl.ports.contract.ReplicatedLogContract;
-import io.pawl.ports.testing.Deadline;
+import io.pawl.ports.testkit.Deadline;
+import io.pawl.ports.testkit.ReplicatedLogContract;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.BooleanSupplier;

@@ -5,7 +5,7 @@ import static io.pawl.adapters.ratis.RelayProtocol.PROPOSE;
 import static io.pawl.adapters.ratis.RelayProtocol.READ_INDEX;
 import static io.pawl.adapters.ratis.RelayProtocol.REMOVE;
 import static io.pawl.adapters.ratis.TestCluster.proposal;
-import static io.pawl.ports.testing.Deadline.await;
+import static io.pawl.ports.testkit.Deadline.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -4,7 +4,7 @@ package io.pawl.adapters.ratis;
 import static io.pawl.adapters.ratis.RaftRequests.NEW_TERM;
 import static io.pawl.adapters.ratis.RaftRequests.OLD_TERM;
 import static io.pawl.adapters.ratis.RaftRequests.snapshotChunks;
-import static io.pawl.ports.testing.Deadline.await;
+import static io.pawl.ports.testkit.Deadline.await;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.pawl.adapters.ratis.patched.SnapshotReload;
-import io.pawl.ports.testing.Deadline;
+import io.pawl.ports.testkit.Deadline;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.ratis.server.protocol.TermIndex;

@@ -6,7 +6,7 @@ import static io.pawl.adapters.ratis.RaftRequests.OLD_TERM;
 import static io.pawl.adapters.ratis.RaftRequests.heartbeat;
 import static io.pawl.adapters.ratis.RaftRequests.unexpectedChunk;
 import static io.pawl.adapters.ratis.RaftRequests.voteRequest;
-import static io.pawl.ports.testing.Deadline.await;
+import static io.pawl.ports.testkit.Deadline.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -9,7 +9,7 @@ import static io.pawl.adapters.ratis.RaftRequests.heartbeat;
 import static io.pawl.adapters.ratis.RaftRequests.overwriting;
 import static io.pawl.adapters.ratis.RaftRequests.snapshot;
 import static io.pawl.adapters.ratis.RaftRequests.voteRequest;
-import static io.pawl.ports.testing.Deadline.await;
+import static io.pawl.ports.testkit.Deadline.await;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 

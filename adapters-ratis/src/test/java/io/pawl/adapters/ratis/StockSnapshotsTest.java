@@ -7,7 +7,7 @@ import static io.pawl.adapters.ratis.RaftRequests.entries;
 import static io.pawl.adapters.ratis.RaftRequests.snapshot;
 import static io.pawl.adapters.ratis.RaftRequests.snapshotChunks;
 import static io.pawl.adapters.ratis.RaftRequests.voteRequest;
-import static io.pawl.ports.testing.Deadline.await;
+import static io.pawl.ports.testkit.Deadline.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -2,7 +2,7 @@
 package io.pawl.adapters.ratis;
 
 import static io.pawl.adapters.ratis.PinnedCertificates.SHORT_LIVED;
-import static io.pawl.ports.testing.Deadline.await;
+import static io.pawl.ports.testkit.Deadline.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,7 +10,7 @@ import com.google.common.net.HostAndPort;
 import io.pawl.domain.ClusterVersion;
 import io.pawl.domain.Result;
 import io.pawl.ports.Member;
-import io.pawl.ports.testing.Deadline;
+import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;

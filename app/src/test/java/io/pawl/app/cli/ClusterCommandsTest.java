@@ -9,7 +9,7 @@ import io.pawl.app.client.PawlClient;
 import io.pawl.app.client.ValueApi;
 import io.pawl.app.demo.LocalCluster;
 import io.pawl.app.serve.TestHttpClient;
-import io.pawl.ports.testing.Deadline;
+import io.pawl.ports.testkit.Deadline;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -14,7 +14,7 @@ import io.pawl.app.serve.TestNode;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Kek;
-import io.pawl.ports.contract.InMemoryStore;
+import io.pawl.ports.testkit.InMemoryStore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@
 package io.pawl.app.cli;
 
 import io.pawl.app.cli.command.Console;
-import io.pawl.ports.testing.Deadline;
+import io.pawl.ports.testkit.Deadline;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;

@@ -11,7 +11,7 @@ import io.pawl.app.infra.TestIssuer;
 import io.pawl.app.infra.TestProvider;
 import io.pawl.app.serve.TestHttpClient;
 import io.pawl.app.serve.TestNode;
-import io.pawl.ports.testing.Deadline;
+import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -13,7 +13,7 @@ import io.pawl.app.tls.Credentials;
 import io.pawl.domain.access.Capability;
 import io.pawl.domain.access.PolicyName;
 import io.pawl.domain.access.Rule;
-import io.pawl.ports.testing.Deadline;
+import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpResponse;

@@ -8,7 +8,7 @@ import io.pawl.app.json.Json;
 import io.pawl.app.serve.TestCluster;
 import io.pawl.app.serve.TestHttpClient;
 import io.pawl.app.tls.TestCa;
-import io.pawl.ports.testing.Deadline;
+import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

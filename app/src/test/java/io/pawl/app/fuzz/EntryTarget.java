@@ -7,7 +7,7 @@ import io.pawl.domain.Proposal;
 import io.pawl.domain.RequestId;
 import io.pawl.domain.RowCodecs;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.contract.InMemoryStore;
+import io.pawl.ports.testkit.InMemoryStore;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -43,7 +43,7 @@ import io.pawl.domain.writer.LocalEpoch;
 import io.pawl.domain.writer.NodeId;
 import io.pawl.domain.writer.NodeSlot;
 import io.pawl.domain.writer.Registration;
-import io.pawl.ports.contract.InMemoryStore;
+import io.pawl.ports.testkit.InMemoryStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -8,7 +8,7 @@ import io.pawl.app.replica.SnapshotFile;
 import io.pawl.app.replica.StoreApplier;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.contract.InMemoryStore;
+import io.pawl.ports.testkit.InMemoryStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -29,7 +29,7 @@ import io.pawl.domain.mount.Level;
 import io.pawl.domain.mount.Mount;
 import io.pawl.ports.AuditRecord;
 import io.pawl.ports.Member;
-import io.pawl.ports.testing.Deadline;
+import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.net.http.HttpResponse;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.app.tls.TestCa;
 import io.pawl.domain.login.Endpoint;
-import io.pawl.ports.testing.Deadline;
+import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.nio.file.Files;

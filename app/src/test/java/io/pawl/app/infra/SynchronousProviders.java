@@ -8,7 +8,7 @@ import io.pawl.domain.login.ServiceAccount;
 import io.pawl.domain.login.SigningKeys;
 import io.pawl.ports.JwtVerifier;
 import io.pawl.ports.TokenReviewer;
-import io.pawl.ports.testing.Deadline;
+import io.pawl.ports.testkit.Deadline;
 import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.Optional;

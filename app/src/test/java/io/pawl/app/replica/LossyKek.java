@@ -4,7 +4,7 @@ package io.pawl.app.replica;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.SecretBytes;
-import io.pawl.ports.contract.InMemoryKek;
+import io.pawl.ports.testkit.InMemoryKek;
 
 /** Cannot unwrap what it has wrapped, like a load balancer in front of two different services. */
 public final class LossyKek extends InMemoryKek {

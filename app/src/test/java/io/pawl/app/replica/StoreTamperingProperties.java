@@ -14,7 +14,7 @@ import io.pawl.domain.State;
 import io.pawl.domain.access.Token;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;
-import io.pawl.ports.contract.InMemoryStore;
+import io.pawl.ports.testkit.InMemoryStore;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;

@@ -12,7 +12,7 @@ import io.pawl.app.http.InMemoryApi;
 import io.pawl.app.json.Json;
 import io.pawl.app.serve.TestCluster.Kind;
 import io.pawl.domain.mount.Level;
-import io.pawl.ports.testing.Deadline;
+import io.pawl.ports.testkit.Deadline;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

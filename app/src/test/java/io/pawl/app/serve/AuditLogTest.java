@@ -13,7 +13,7 @@ import io.pawl.app.client.PawlClient;
 import io.pawl.app.json.Json;
 import io.pawl.app.logging.AuditMarkers;
 import io.pawl.ports.AuditRecord;
-import io.pawl.ports.testing.Deadline;
+import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;

@@ -9,7 +9,7 @@ import io.pawl.domain.key.Purpose;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
-import io.pawl.ports.testing.Deadline;
+import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;

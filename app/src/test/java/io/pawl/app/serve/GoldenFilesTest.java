@@ -18,7 +18,7 @@ import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.ports.Kek;
 import io.pawl.ports.WriterRegistryStore;
-import io.pawl.ports.contract.InMemoryStore;
+import io.pawl.ports.testkit.InMemoryStore;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -7,7 +7,7 @@ import com.google.common.net.HostAndPort;
 import io.pawl.app.cli.Output;
 import io.pawl.app.json.Json;
 import io.pawl.app.serve.TestCluster.Kind;
-import io.pawl.ports.testing.Deadline;
+import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

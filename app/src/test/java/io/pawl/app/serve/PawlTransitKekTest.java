@@ -3,8 +3,8 @@ package io.pawl.app.serve;
 
 import io.pawl.app.kek.KekSource;
 import io.pawl.ports.Kek;
-import io.pawl.ports.contract.KekContract;
-import io.pawl.ports.testing.Deadline;
+import io.pawl.ports.testkit.Deadline;
+import io.pawl.ports.testkit.KekContract;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;

@@ -15,7 +15,7 @@ import io.pawl.app.kek.KekSource;
 import io.pawl.app.node.NodeSettings.Security;
 import io.pawl.app.tls.Credentials;
 import io.pawl.app.tls.TestCa;
-import io.pawl.ports.testing.Deadline;
+import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

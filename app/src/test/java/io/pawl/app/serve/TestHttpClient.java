@@ -9,7 +9,7 @@ import io.pawl.app.client.ClusterApi;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.json.Json;
 import io.pawl.domain.mount.Level;
-import io.pawl.ports.testing.Deadline;
+import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -15,7 +15,7 @@ import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.writer.NodeId;
 import io.pawl.domain.writer.NodeName;
-import io.pawl.ports.testing.Deadline;
+import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.Maps;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.client.ValueApi;
-import io.pawl.ports.testing.Deadline;
+import io.pawl.ports.testkit.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

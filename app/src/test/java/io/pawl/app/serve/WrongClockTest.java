@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.client.AccessApi;
 import io.pawl.app.json.Json;
-import io.pawl.ports.testing.Deadline;
+import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.pawl.app.service;
 
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;
-import io.pawl.ports.contract.InMemoryStore;
+import io.pawl.ports.testkit.InMemoryStore;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;

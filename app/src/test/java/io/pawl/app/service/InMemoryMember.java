@@ -73,7 +73,7 @@ import io.pawl.ports.ReplicatedLog;
 import io.pawl.ports.Scheduler;
 import io.pawl.ports.TokenReviewer;
 import io.pawl.ports.WriterRegistryStore;
-import io.pawl.ports.contract.InMemoryKek;
+import io.pawl.ports.testkit.InMemoryKek;
 import java.net.ConnectException;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,8 +3,8 @@ package io.pawl.app.simulation;
 
 import static io.pawl.app.simulation.SimulatedProcess.MAX_CLOCK_SKEW;
 
-import io.pawl.ports.contract.InMemoryLog;
-import io.pawl.ports.contract.InMemoryStore;
+import io.pawl.ports.testkit.InMemoryLog;
+import io.pawl.ports.testkit.InMemoryStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.pawl.app.simulation;
 
 import com.google.common.collect.EnumMultiset;
 import com.google.common.collect.Multiset;
-import io.pawl.ports.contract.VirtualTime;
+import io.pawl.ports.testkit.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -11,7 +11,7 @@ import com.google.common.base.Splitter;
 import com.google.common.io.Resources;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.app.json.Json;
-import io.pawl.ports.testing.Deadline;
+import io.pawl.ports.testkit.Deadline;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

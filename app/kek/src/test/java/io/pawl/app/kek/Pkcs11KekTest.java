@@ -16,7 +16,7 @@ import io.pawl.domain.seal.SecretAccess;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Kek;
-import io.pawl.ports.contract.KekContract;
+import io.pawl.ports.testkit.KekContract;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -25,7 +25,7 @@ import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Kek;
-import io.pawl.ports.contract.InMemoryKek;
+import io.pawl.ports.testkit.InMemoryKek;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -10,7 +10,7 @@ import io.pawl.app.serve.GoldenFiles;
 import io.pawl.app.serve.Network;
 import io.pawl.app.serve.TestDirectories;
 import io.pawl.app.serve.TestNode;
-import io.pawl.ports.testing.Deadline;
+import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -11,10 +11,10 @@ import io.pawl.domain.seal.Keystore;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.Kek;
 import io.pawl.ports.KekReplacement;
-import io.pawl.ports.contract.InMemoryKek;
-import io.pawl.ports.contract.InMemoryStore;
-import io.pawl.ports.contract.VirtualTime;
 import io.pawl.ports.support.SystemEntropy;
+import io.pawl.ports.testkit.InMemoryKek;
+import io.pawl.ports.testkit.InMemoryStore;
+import io.pawl.ports.testkit.VirtualTime;
 import org.junit.jupiter.api.Test;
 
 final class KeyGeneratorTest {

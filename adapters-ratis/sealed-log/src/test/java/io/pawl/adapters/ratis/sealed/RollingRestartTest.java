@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pawl.adapters.ratis.sealed.SealedLog.Mode;
 import io.pawl.ports.Kek;
 import io.pawl.ports.KekReplacement;
-import io.pawl.ports.contract.InMemoryKek;
+import io.pawl.ports.testkit.InMemoryKek;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Predicate;

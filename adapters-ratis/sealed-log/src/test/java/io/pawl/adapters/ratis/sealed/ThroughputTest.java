@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.math.Quantiles;
 import io.pawl.adapters.ratis.sealed.SealedLog.Mode;
-import io.pawl.ports.contract.InMemoryKek;
+import io.pawl.ports.testkit.InMemoryKek;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

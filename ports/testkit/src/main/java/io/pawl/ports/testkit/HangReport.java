@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.ports.testkit;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static java.util.stream.Collectors.joining;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.PreInterruptCallback;
+import org.junit.jupiter.api.extension.PreInterruptContext;
+
+/**
+ * Explains a hang with the state of all running members, and the threads of this JVM and of those
+ * that it has started. JUnit also loads it as an extension, for a test that exceeds its overall
+ * timeout.
+ */
+public final class HangReport implements PreInterruptCallback {
+  /** Whatever has made the test hang may also keep a member or a JVM from responding. */
+  private static final long QUERY_TIMEOUT_SECONDS = 20;
+
+  private static final Map<String, Supplier<?>> MEMBERS = new ConcurrentHashMap<>();
+
+  /** Includes a member's state in reports, until it is {@linkplain #forget forgotten}. */
+  public static void watch(Path directory, Supplier<?> state) {
+    MEMBERS.put(directory.toString(), state);
+  }
+
+  public static void forget(Path directory) {
+    MEMBERS.remove(directory.toString());
+  }
+
+  @Override
+  public void beforeThreadInterrupt(PreInterruptContext interrupt, ExtensionContext test) {
+    // JUnit attaches this to its own exception.
+    throw create("Timed out in " + test.getDisplayName());
+  }
+
+  /** Prints the threads, which are too many for a message, and returns the members' state. */
+  static AssertionError create(String summary) {
+    String members = members();
+    System.err.printf("%s%n%s%n%s%n", summary, members, threads());
+    return new AssertionError("%s%n%s".formatted(summary, members));
+  }
+
+  static String members() {
+    return collect(
+        MEMBERS.entrySet().stream()
+            .sorted(Map.Entry.comparingByKey())
+            .map(member -> query(member.getKey(), member.getValue())));
+  }
+
+  static String threads() {
+    ProcessHandle self = ProcessHandle.current();
+    List<ProcessHandle> jvms =
+        Stream.concat(Stream.of(self), self.descendants().filter(HangReport::isJvm)).toList();
+    return collect(jvms.stream().map(jvm -> query("Process " + jvm.pid(), () -> threadsOf(jvm))));
+  }
+
+  private static boolean isJvm(ProcessHandle process) {
+    return process.info().command().filter(path -> Path.of(path).endsWith("java")).isPresent();
+  }
+
+  private static String threadsOf(ProcessHandle jvm) {
+    String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
+    try {
+      Process dump =
+          new ProcessBuilder(jcmd, Long.toString(jvm.pid()), "Thread.print")
+              .redirectErrorStream(true)
+              .start();
+      CompletableFuture.delayedExecutor(QUERY_TIMEOUT_SECONDS, SECONDS).execute(dump::destroy);
+      return new String(dump.getInputStream().readAllBytes(), UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static CompletableFuture<String> query(String name, Supplier<?> query) {
+    return CompletableFuture.supplyAsync(query, HangReport::startDaemon)
+        .orTimeout(QUERY_TIMEOUT_SECONDS, SECONDS)
+        .handle((response, failure) -> name + ": " + (failure == null ? response : failure));
+  }
+
+  private static void startDaemon(Runnable task) {
+    Thread thread = new Thread(task, "hang-report");
+    thread.setDaemon(true);
+    thread.start();
+  }
+
+  /** Starts all queries before it waits for any. */
+  private static String collect(Stream<CompletableFuture<String>> queries) {
+    return queries.toList().stream().map(CompletableFuture::join).collect(joining("\n"));
+  }
+}

@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.ports.testkit;
+
+import io.pawl.domain.key.WrappedDek;
+import io.pawl.domain.seal.KeyBinding;
+import io.pawl.domain.seal.KeyWrap;
+import io.pawl.domain.seal.SecretAccess;
+import io.pawl.domain.seal.SecretBytes;
+import io.pawl.domain.wire.ByteWriter;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.Kek;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * A fake KEK whose key is one repeated seed byte, so equal seeds yield the same key. All instances
+ * share a nonce counter, so nonces are unique within the process.
+ */
+public class InMemoryKek implements Kek {
+  private static final AtomicLong NONCE_COUNTER = new AtomicLong();
+
+  private final SecretBytes kek;
+
+  public InMemoryKek(int seed) {
+    byte[] bytes = new byte[SecretBytes.LENGTH];
+    Arrays.fill(bytes, (byte) seed);
+    this.kek = SecretBytes.copyOf(bytes, SecretAccess.granted());
+  }
+
+  @Override
+  public String kind() {
+    return "memory";
+  }
+
+  long nextNonce() {
+    return NONCE_COUNTER.incrementAndGet();
+  }
+
+  @Override
+  public WrappedDek wrap(KeyBinding binding, SecretBytes dek) {
+    Bytes nonce = new ByteWriter().u32(0).u64(nextNonce()).toBytes();
+    return KeyWrap.wrap(kek, binding, dek, nonce);
+  }
+
+  @Override
+  public Optional<SecretBytes> unwrap(KeyBinding binding, WrappedDek wrapped) {
+    return KeyWrap.unwrap(kek, binding, wrapped);
+  }
+
+  @Override
+  public String id() {
+    return KeyWrap.id(kek);
+  }
+
+  @Override
+  public void close() {
+    kek.close();
+  }
+}

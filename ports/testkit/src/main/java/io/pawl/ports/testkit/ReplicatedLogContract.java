@@ -1,0 +1,300 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.ports.testkit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.domain.ClusterVersion;
+import io.pawl.domain.Command;
+import io.pawl.domain.Proposal;
+import io.pawl.domain.RequestId;
+import io.pawl.domain.Result;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.value.ValueChange.Condition;
+import io.pawl.domain.value.ValueChange.Delete;
+import io.pawl.domain.value.ValueName;
+import io.pawl.ports.Member;
+import io.pawl.ports.ReplicatedLog;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The contract of {@link ReplicatedLog}. The test class of an implementation extends this one.
+ *
+ * <p>Proposals are identified by a number, the low half of their id. The members' appliers must
+ * record these numbers, return {@code Done(number, 0)} for each, and report the target of the
+ * latest upgrade as their cluster version.
+ */
+public abstract class ReplicatedLogContract {
+  protected static final List<String> NAMES = List.of("n1", "n2", "n3");
+
+  /** Three members under test, addressed by their {@link #NAMES}. */
+  protected interface Cluster {
+    ReplicatedLog log(String name);
+
+    /** The numbers of the proposals that a member has applied, in order. */
+    List<Long> applied(String name);
+
+    /** Stops a member from applying entries. It keeps replicating them. */
+    void pause(String name);
+
+    void resume(String name);
+
+    void stop(String name);
+
+    /** Starts a stopped member with the state that it had. */
+    void restart(String name);
+
+    /** Lets the cluster run until the condition holds, and fails if it never does. */
+    void await(BooleanSupplier condition);
+
+    void close();
+  }
+
+  private Cluster cluster;
+
+  /** Starts a new cluster that all three members have joined. */
+  protected abstract Cluster startCluster();
+
+  @BeforeEach
+  void start() {
+    cluster = startCluster();
+    NAMES.forEach(this::catchUp);
+  }
+
+  @AfterEach
+  void close() {
+    cluster.close();
+  }
+
+  @Test
+  void a_proposal_through_any_member_is_visible_on_every_member_after_a_barrier() {
+    long number = 0;
+    for (String writer : NAMES) {
+      for (String reader : NAMES) {
+        commit(writer, ++number);
+
+        assertThat(linearizableRead(reader)).contains(number);
+      }
+    }
+  }
+
+  @Test
+  void concurrent_proposals_get_their_own_results_and_one_order_on_all_members() {
+    List<CompletableFuture<Result>> results = new ArrayList<>();
+    for (int number = 0; number < 60; number++) {
+      results.add(cluster.log(NAMES.get(number % NAMES.size())).propose(proposal(number)));
+    }
+    // An election may fail any single attempt.
+    List<Long> acknowledged = new ArrayList<>();
+    for (int number = 0; number < results.size(); number++) {
+      if (await(results.get(number)) instanceof Result.Done done) {
+        assertThat(done.revision()).isEqualTo(number);
+        acknowledged.add(done.revision());
+      }
+    }
+    commit("n1", 100);
+
+    List<Long> order = appliedBefore(100, "n1");
+    assertThat(acknowledged).isNotEmpty();
+    assertThat(order).containsAll(acknowledged).doesNotHaveDuplicates();
+    assertThat(appliedBefore(100, "n2")).isEqualTo(order);
+    assertThat(appliedBefore(100, "n3")).isEqualTo(order);
+  }
+
+  @Test
+  void a_lagging_follower_can_propose_but_fails_the_barrier_until_it_catches_up() {
+    String lagging = othersThan(awaitLeader()).get(0);
+    cluster.pause(lagging);
+    commit(lagging, 1);
+
+    assertThat(await(cluster.log(lagging).readBarrier())).isFalse();
+
+    cluster.resume(lagging);
+    assertThat(linearizableRead(lagging)).contains(1L);
+  }
+
+  /** A client may have read the entry on that follower, so the leader's applied index is stale. */
+  @Test
+  void a_barrier_waits_for_an_entry_that_a_follower_applied_before_the_leader() {
+    String leader = awaitLeader();
+    String ahead = othersThan(leader).get(0);
+    List<String> lagging = othersThan(ahead);
+    lagging.forEach(cluster::pause);
+    CompletableFuture<Result> write = cluster.log(ahead).propose(proposal(1));
+    cluster.await(() -> cluster.applied(ahead).contains(1L));
+
+    List<CompletableFuture<Boolean>> barriers =
+        lagging.stream().map(name -> cluster.log(name).readBarrier()).toList();
+    List<Boolean> passed = barriers.stream().map(this::await).toList();
+    Result result = await(write);
+    lagging.forEach(cluster::resume);
+
+    assertThat(passed).as("barriers on %s", lagging).containsExactly(false, false);
+    assertThat(result).as("committed, but unconfirmed").isEqualTo(new Result.Unknown());
+    lagging.forEach(name -> assertThat(linearizableRead(name)).containsExactly(1L));
+  }
+
+  @Test
+  void an_acknowledged_proposal_survives_the_loss_of_the_leader() {
+    String leader = awaitLeader();
+    List<String> survivors = othersThan(leader);
+    commit(leader, 1);
+
+    cluster.stop(leader);
+    commit(survivors.get(0), 2);
+    commit(survivors.get(1), 3);
+    cluster.restart(leader);
+
+    NAMES.forEach(name -> assertThat(linearizableRead(name)).containsSubsequence(1L, 2L, 3L));
+  }
+
+  @Test
+  void a_proposal_refused_with_no_leader_never_takes_effect() {
+    String leader = awaitLeader();
+    String follower = othersThan(leader).get(0);
+    String survivor = othersThan(leader).get(1);
+    ReplicatedLog closed = cluster.log(leader);
+    cluster.stop(follower);
+    cluster.stop(leader);
+
+    assertThat(await(cluster.log(survivor).readBarrier())).isFalse();
+    cluster.await(() -> cluster.log(survivor).leader().isEmpty());
+    assertRefusesWithNoLeader(cluster.log(survivor), 1);
+    assertRefusesWithNoLeader(closed, 2);
+
+    cluster.restart(leader);
+    commit(survivor, 3);
+    assertThat(linearizableRead(survivor)).containsOnly(3L);
+  }
+
+  @Test
+  void a_removed_member_fails_the_barrier_and_cannot_rejoin() {
+    List<String> followers = othersThan(awaitLeader());
+    ReplicatedLog relay = cluster.log(followers.get(0));
+    assertThat(relay.members()).map(Member::node).isEqualTo(NAMES);
+    Member removed = relay.members().get(NAMES.indexOf(followers.get(1)));
+    cluster.await(() -> refusalOf(relay.join(removed, ClusterVersion.INITIAL, true)).isEmpty());
+
+    cluster.await(() -> refusalOf(relay.remove(removed.id())).isEmpty());
+
+    catchUp(followers.get(0));
+    assertThat(relay.members()).hasSize(2).doesNotContain(removed);
+    assertThat(await(cluster.log(removed.node()).readBarrier())).isFalse();
+    cluster.await(
+        () ->
+            refusalOf(relay.join(removed, ClusterVersion.INITIAL, true))
+                .equals(Optional.of(Sentinel.MEMBER_REMOVED)));
+  }
+
+  @Test
+  void an_upgrade_must_name_every_member_and_keeps_older_nodes_out_under_any_leader() {
+    String leader = awaitLeader();
+    ReplicatedLog relay = cluster.log(othersThan(leader).get(0));
+    List<String> ids = relay.members().stream().map(Member::id).toList();
+    Member older = new Member("n4-0", "127.0.0.1:1", "http");
+    BooleanSupplier refusesOlder =
+        () ->
+            refusalOf(relay.join(older, ClusterVersion.INITIAL, false))
+                .equals(Optional.of(Sentinel.RELEASE_TOO_OLD));
+
+    cluster.await(
+        () ->
+            await(relay.propose(upgrade(1, ids.subList(0, 2)))) instanceof Result.Refused refused
+                && refused.sentinel() == Sentinel.MEMBERS_CHANGING);
+    cluster.await(() -> await(relay.propose(upgrade(2, ids))) instanceof Result.Done);
+
+    assertThat(linearizableRead(leader)).containsOnly(2L);
+    cluster.await(refusesOlder);
+    cluster.stop(leader);
+    cluster.await(refusesOlder);
+  }
+
+  @Test
+  void the_leader_hands_over_to_a_candidate_without_losing_an_entry() {
+    commit(awaitLeader(), 1);
+    String successor = othersThan(awaitLeader()).get(1);
+    Set<String> candidates =
+        Set.of(cluster.log(successor).members().get(NAMES.indexOf(successor)).id());
+
+    cluster.await(
+        () -> {
+          await(cluster.log(awaitLeader()).transferLeadership(candidates));
+          return awaitLeader().equals(successor);
+        });
+
+    assertThat(linearizableRead(successor)).containsOnly(1L);
+  }
+
+  private static Proposal upgrade(long number, List<String> members) {
+    return new Proposal(
+        new RequestId(0, 0, number), new Command.Upgrade(new ClusterVersion(2), members));
+  }
+
+  private void assertRefusesWithNoLeader(ReplicatedLog log, long number) {
+    assertThat(log.readBarrier()).isCompletedWithValue(false);
+    assertThat(await(log.propose(proposal(number))))
+        .isInstanceOfSatisfying(
+            Result.Refused.class,
+            refused -> assertThat(refused.sentinel()).isEqualTo(Sentinel.NO_LEADER));
+  }
+
+  /** Retries until the proposal is acknowledged, so the log may contain it more than once. */
+  private void commit(String name, long number) {
+    Result done = new Result.Done(number, 0);
+    cluster.await(() -> await(cluster.log(name).propose(proposal(number))).equals(done));
+  }
+
+  private void catchUp(String name) {
+    cluster.await(() -> await(cluster.log(name).readBarrier()));
+  }
+
+  private List<Long> linearizableRead(String name) {
+    catchUp(name);
+    return cluster.applied(name);
+  }
+
+  private List<Long> appliedBefore(long number, String name) {
+    List<Long> applied = linearizableRead(name);
+    return applied.subList(0, applied.indexOf(number));
+  }
+
+  /** Waits until all members agree on a leader, and returns its name. */
+  private String awaitLeader() {
+    List<Optional<Member>> views = new ArrayList<>();
+    cluster.await(
+        () -> {
+          views.clear();
+          NAMES.forEach(name -> views.add(cluster.log(name).leader()));
+          return views.get(0).isPresent() && views.stream().allMatch(views.get(0)::equals);
+        });
+    return views.get(0).orElseThrow().node();
+  }
+
+  private Optional<Sentinel> refusalOf(CompletableFuture<?> step) {
+    return await(step.handle((value, thrown) -> Optional.ofNullable(thrown)))
+        .map(thrown -> thrown instanceof Fault ? thrown : thrown.getCause())
+        .map(fault -> ((Fault) fault).sentinel());
+  }
+
+  private <T> T await(CompletableFuture<T> future) {
+    cluster.await(future::isDone);
+    return future.join();
+  }
+
+  private static List<String> othersThan(String name) {
+    return NAMES.stream().filter(other -> !other.equals(name)).toList();
+  }
+
+  private static Proposal proposal(long number) {
+    Delete change = new Delete(new ValueName("name"), Condition.NONE, false);
+    return new Proposal(new RequestId(0, 0, number), new Command.Write(0, List.of(change)));
+  }
+}

@@ -1,0 +1,212 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.ports.testkit;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.WriterRegistryStore.Engine;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The part of {@link StoreContract} that covers files, locking and crashes. */
+abstract class StoreFilesContract {
+
+  @TempDir Path directory;
+
+  /** The engine under test. */
+  protected abstract Engine engine();
+
+  /**
+   * Returns whether the engine can recover a store after a crash. If not, it must report {@code
+   * STORE_CORRUPTED}.
+   */
+  protected boolean survivesCrashes() {
+    return true;
+  }
+
+  WriterRegistryStore open() {
+    return engine().open(directory);
+  }
+
+  static Bytes bytes(String text) {
+    return Bytes.wrap(text.getBytes(StandardCharsets.ISO_8859_1));
+  }
+
+  static void put(WriterRegistryStore store, String key, String row) {
+    store.commit(Map.of(bytes(key), Optional.of(bytes(row))));
+  }
+
+  /** Returns all rows in scan order. */
+  static Map<Bytes, Bytes> rows(WriterRegistryStore store) {
+    Map<Bytes, Bytes> rows = new LinkedHashMap<>();
+    store.scan(Bytes.EMPTY, (key, row) -> rows.put(key, row) == null);
+    return rows;
+  }
+
+  static void assertFault(Sentinel expected, ThrowingCallable call) {
+    assertThatExceptionOfType(Fault.class)
+        .isThrownBy(call)
+        .satisfies(fault -> assertThat(fault.sentinel()).isEqualTo(expected));
+  }
+
+  @Test
+  void commits_survive_a_clean_restart() {
+    open().close();
+    try (WriterRegistryStore store = open()) {
+      put(store, "a", "1");
+      store.sync();
+      put(store, "b", "2");
+    }
+    try (WriterRegistryStore store = open()) {
+      assertThat(rows(store)).isEqualTo(Map.of(bytes("a"), bytes("1"), bytes("b"), bytes("2")));
+      put(store, "a", "3");
+    }
+    try (WriterRegistryStore store = open()) {
+      assertThat(rows(store)).isEqualTo(Map.of(bytes("a"), bytes("3"), bytes("b"), bytes("2")));
+    }
+  }
+
+  @Test
+  void overwritten_rows_do_not_fill_the_disk() throws IOException {
+    try (WriterRegistryStore store = open()) {
+      SummedRows rows = new SummedRows();
+      for (int n = 0; n < 400; n++) {
+        rows.commitTo(store);
+      }
+      assertThat(sizeOf(directory)).isLessThan(60 << 20);
+    }
+  }
+
+  private static long sizeOf(Path directory) throws IOException {
+    long size = 0;
+    for (Path file : MoreFiles.listFiles(directory)) {
+      size += Files.size(file);
+    }
+    return size;
+  }
+
+  @Test
+  void a_small_commit_needs_little_memory(@TempDir Path scratch)
+      throws IOException, InterruptedException {
+    Path output = scratch.resolve("output");
+    Process process =
+        StoreProcess.builder(LowMemoryProcess.class, getClass(), directory, scratch)
+            .redirectErrorStream(true)
+            .redirectOutput(output.toFile())
+            .start();
+    try {
+      assertThat(process.waitFor()).as("%s", Files.readString(output)).isZero();
+    } finally {
+      process.destroyForcibly();
+    }
+  }
+
+  @Test
+  void only_one_process_can_open_a_store() throws IOException {
+    try (StoreProcess process = StoreProcess.start(getClass(), directory)) {
+      process.awaitSync();
+      assertFault(Sentinel.STORE_LOCKED, this::open);
+    }
+    Path other = Files.createDirectory(directory.resolve("other"));
+    try (WriterRegistryStore store = engine().open(other)) {
+      assertFault(Sentinel.STORE_LOCKED, () -> engine().open(other));
+      assertThat(rows(store)).isEmpty();
+    }
+  }
+
+  /** The first process is killed while opening the store, and later ones while writing. */
+  @Test
+  void a_killed_process_loses_only_its_last_commits() throws IOException, InterruptedException {
+    Random random = new Random();
+    long synced = 0;
+    for (int kill = 0; kill < Integer.getInteger("pawl.crash.rounds", 3); kill++) {
+      try (StoreProcess process = StoreProcess.start(getClass(), directory)) {
+        if (kill > 0) {
+          process.awaitSync();
+        }
+        MILLISECONDS.sleep(random.nextInt(100));
+        synced = Math.max(synced, process.kill());
+      }
+      try (WriterRegistryStore store = open()) {
+        Map<Bytes, Bytes> rows = rows(store);
+        long commits = StoreProcess.commitsIn(store);
+        assertThat(commits).isGreaterThanOrEqualTo(synced);
+        assertThat(rows).isEqualTo(StoreProcess.rowsAfter(commits));
+      } catch (Fault fault) {
+        assertThat(fault.sentinel()).isEqualTo(Sentinel.STORE_CORRUPTED);
+        assertThat(survivesCrashes()).as("%s", fault).isFalse();
+        return;
+      }
+    }
+  }
+
+  @Test
+  void corruption_is_reported_or_harmless() throws IOException {
+    Path intact = Files.createDirectory(directory.resolve("sound"));
+    SummedRows rows = new SummedRows();
+    for (int n = 0; n < 3; n++) {
+      try (WriterRegistryStore store = engine().open(intact)) {
+        rows.commitTo(store);
+        store.sync();
+        put(store, "last", "row" + n);
+      }
+    }
+    Map<Bytes, Bytes> expected;
+    try (WriterRegistryStore store = engine().open(intact)) {
+      expected = rows(store);
+    }
+    Random random = new Random();
+    for (int round = 0; round < Integer.getInteger("pawl.damage.places", 80); round++) {
+      Path copy = Files.createDirectory(directory.resolve("copy" + round));
+      for (Path file : MoreFiles.listFiles(intact)) {
+        Files.copy(file, copy.resolve(file.getFileName()));
+      }
+      assertReportedOrHarmless(copy, corrupt(copy, random), expected);
+      MoreFiles.deleteRecursively(copy, RecursiveDeleteOption.ALLOW_INSECURE);
+    }
+  }
+
+  /** Flips bits in a random byte of a random file, or truncates the file at that byte. */
+  private static String corrupt(Path directory, Random random) throws IOException {
+    List<Path> files = new ArrayList<>(MoreFiles.listFiles(directory));
+    files.removeIf(file -> file.toFile().length() == 0);
+    Path file = files.get(random.nextInt(files.size()));
+    byte[] content = Files.readAllBytes(file);
+    int offset = random.nextInt(content.length);
+    int mask = random.nextInt(4) == 0 ? 0 : 1 + random.nextInt(0xFF);
+    content[offset] ^= (byte) mask;
+    Files.write(file, mask == 0 ? Arrays.copyOf(content, offset) : content);
+    return "%s, byte %s, mask %s".formatted(file.getFileName(), offset, mask);
+  }
+
+  /** The next open must report the corruption too, because that is what triggers a rebuild. */
+  private void assertReportedOrHarmless(Path copy, String description, Map<Bytes, Bytes> expected) {
+    try (WriterRegistryStore store = engine().open(copy)) {
+      assertThat(rows(store)).as(description).isEqualTo(expected);
+    } catch (Fault fault) {
+      assertThat(fault.sentinel())
+          .as("%s: %s", description, fault)
+          .isEqualTo(Sentinel.STORE_CORRUPTED);
+      assertFault(Sentinel.STORE_CORRUPTED, () -> engine().open(copy));
+    }
+  }
+}

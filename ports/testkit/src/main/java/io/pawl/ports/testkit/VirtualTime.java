@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.ports.testkit;
+
+import io.pawl.ports.Scheduler;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/**
+ * A single-threaded event loop whose clock jumps from one task to the next. Tasks run only inside
+ * {@link #runUntil} and {@link #await}, in the order of their due times, and ties run in the order
+ * they were scheduled. Not thread-safe.
+ */
+public final class VirtualTime implements Scheduler {
+  private static final Duration MAX_WAIT = Duration.ofHours(1);
+  private static final Duration IDLE_TICK = Duration.ofSeconds(1);
+
+  private final Queue<Task> tasks =
+      new PriorityQueue<>(Comparator.comparingLong(Task::due).thenComparingLong(Task::sequence));
+  private long nanos;
+  private long sequence;
+
+  private record Task(long due, long sequence, Runnable action) {}
+
+  public void schedule(Duration delay, Runnable action) {
+    tasks.add(new Task(nanos + delay.toNanos(), sequence++, action));
+  }
+
+  /**
+   * Runs tasks until the condition holds. Reentrant: tasks and the condition may wait too.
+   *
+   * @throws AssertionError if that takes more than an hour of virtual time
+   */
+  public void runUntil(BooleanSupplier condition) {
+    long deadline = nanos + MAX_WAIT.toNanos();
+    while (!condition.getAsBoolean()) {
+      if (nanos > deadline) {
+        throw new AssertionError("Still waiting after an hour of virtual time.");
+      }
+      if (tasks.isEmpty()) {
+        schedule(IDLE_TICK, () -> {});
+      }
+      Task task = tasks.remove();
+      nanos = task.due();
+      task.action().run();
+    }
+  }
+
+  /** Runs tasks until the future completes, and joins it. */
+  public <T> T await(CompletableFuture<T> future) {
+    runUntil(future::isDone);
+    return future.join();
+  }
+
+  @Override
+  public long millis() {
+    return TimeUnit.NANOSECONDS.toMillis(nanos);
+  }
+
+  @Override
+  public long nanos() {
+    return nanos;
+  }
+
+  @Override
+  public CompletableFuture<Void> after(Duration delay) {
+    CompletableFuture<Void> elapsed = new CompletableFuture<>();
+    schedule(delay, () -> elapsed.complete(null));
+    return elapsed;
+  }
+
+  @Override
+  public <T> CompletableFuture<T> blocking(Supplier<T> task) {
+    return CompletableFuture.supplyAsync(task, action -> schedule(Duration.ZERO, action));
+  }
+}

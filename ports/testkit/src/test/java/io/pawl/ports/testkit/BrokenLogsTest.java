@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.ports.testkit;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.common.reflect.Reflection;
+import io.pawl.domain.ClusterVersion;
+import io.pawl.domain.Proposal;
+import io.pawl.domain.Result;
+import io.pawl.ports.Member;
+import io.pawl.ports.ReplicatedLog;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.platform.commons.support.ReflectionSupport;
+
+/** Shows that every rule of {@link ReplicatedLogContract} rejects a log that violates it. */
+final class BrokenLogsTest {
+
+  /** Replaces one method of a correct log. */
+  private record Defect(String method, BiFunction<ReplicatedLog, Object[], Object> replacement) {
+    ReplicatedLog applyTo(ReplicatedLog log) {
+      return Reflection.newProxy(
+          ReplicatedLog.class,
+          (proxy, called, arguments) ->
+              called.getName().equals(method)
+                  ? replacement.apply(log, arguments)
+                  : called.invoke(log, arguments));
+    }
+  }
+
+  static Stream<Named<Method>> rules() {
+    return Stream.of(ReplicatedLogContract.class.getDeclaredMethods())
+        .filter(method -> method.isAnnotationPresent(Test.class))
+        .map(method -> Named.of(method.getName(), method));
+  }
+
+  @ParameterizedTest
+  @MethodSource("rules")
+  void every_rule_rejects_a_broken_log(Method rule) {
+    Defect defect = defectFor(rule.getName());
+    ReplicatedLogContract contract =
+        new ReplicatedLogContract() {
+          @Override
+          protected Cluster startCluster() {
+            return InMemoryLogTest.startCluster(defect::applyTo);
+          }
+        };
+    contract.start();
+
+    assertThatThrownBy(() -> ReflectionSupport.invokeMethod(rule, contract))
+        .isInstanceOf(AssertionError.class);
+  }
+
+  private static Defect defectFor(String rule) {
+    return switch (rule) {
+      case "a_proposal_through_any_member_is_visible_on_every_member_after_a_barrier",
+          "a_lagging_follower_can_propose_but_fails_the_barrier_until_it_catches_up",
+          "a_barrier_waits_for_an_entry_that_a_follower_applied_before_the_leader" ->
+          skipsTheBarrier();
+      case "concurrent_proposals_get_their_own_results_and_one_order_on_all_members" ->
+          appendsTwice();
+      case "an_acknowledged_proposal_survives_the_loss_of_the_leader" -> acknowledgesEarly();
+      case "a_proposal_refused_with_no_leader_never_takes_effect" -> appendsRefusedProposalsLater();
+      case "a_removed_member_fails_the_barrier_and_cannot_rejoin" ->
+          new Defect("remove", (log, arguments) -> completedFuture(null));
+      case "an_upgrade_must_name_every_member_and_keeps_older_nodes_out_under_any_leader" ->
+          new Defect(
+              "join",
+              (log, arguments) ->
+                  log.join((Member) arguments[0], new ClusterVersion(2), (boolean) arguments[2]));
+      case "the_leader_hands_over_to_a_candidate_without_losing_an_entry" ->
+          new Defect("transferLeadership", (log, arguments) -> completedFuture(null));
+      default -> throw new IllegalArgumentException("Add a broken log for " + rule);
+    };
+  }
+
+  private static Defect skipsTheBarrier() {
+    return new Defect("readBarrier", (log, arguments) -> completedFuture(log.leader().isPresent()));
+  }
+
+  private static Defect appendsTwice() {
+    return onPropose(
+        (log, proposal) -> log.propose(proposal).thenCompose(first -> log.propose(proposal)));
+  }
+
+  private static Defect acknowledgesEarly() {
+    return onPropose(
+        (log, proposal) -> {
+          var unused = log.propose(proposal);
+          return completedFuture(new Result.Done(proposal.id().low(), 0));
+        });
+  }
+
+  private static Defect appendsRefusedProposalsLater() {
+    List<Proposal> refused = new ArrayList<>();
+    return onPropose(
+        (log, proposal) -> {
+          List.copyOf(refused).forEach(log::propose);
+          return log.propose(proposal)
+              .whenComplete(
+                  (result, failure) -> {
+                    if (result instanceof Result.Refused) {
+                      refused.add(proposal);
+                    }
+                  });
+        });
+  }
+
+  private static Defect onPropose(
+      BiFunction<ReplicatedLog, Proposal, CompletableFuture<Result>> propose) {
+    return new Defect("propose", (log, arguments) -> propose.apply(log, (Proposal) arguments[0]));
+  }
+}

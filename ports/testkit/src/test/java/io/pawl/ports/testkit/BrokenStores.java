@@ -1,0 +1,377 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.ports.testkit;
+
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.WriterRegistryStore.Engine;
+import io.pawl.ports.example.SortedFileEngine;
+import io.pawl.ports.support.GuardedStore;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiPredicate;
+
+/** Engines that each violate one rule of {@link StoreContract}. {@link ContractsTest} runs them. */
+final class BrokenStores {
+  private BrokenStores() {}
+
+  /** A correct engine, into which each subclass injects one defect. */
+  abstract static class Broken extends StoreContract implements Engine {
+    @Override
+    protected final Engine engine() {
+      return this;
+    }
+
+    @Override
+    public final String name() {
+      return "broken";
+    }
+
+    @Override
+    public WriterRegistryStore open(Path directory) {
+      return broken(correct(directory), directory.resolve("rows"));
+    }
+
+    WriterRegistryStore correct(Path directory) {
+      return new SortedFileEngine().open(directory);
+    }
+
+    WriterRegistryStore broken(WriterRegistryStore correct, Path file) {
+      return correct;
+    }
+  }
+
+  /** Keeps its rows in memory, and therefore skips the tests that need files. */
+  abstract static class BrokenInMemory extends Broken {
+    private final Map<Path, InMemoryStore> stores = new HashMap<>();
+
+    @Override
+    final WriterRegistryStore correct(Path directory) {
+      return new GuardedStore(stores.computeIfAbsent(directory, missing -> new InMemoryStore()));
+    }
+
+    @Override
+    void a_small_commit_needs_little_memory(Path scratch) {}
+
+    @Override
+    void only_one_process_can_open_a_store() {}
+
+    @Override
+    void a_killed_process_loses_only_its_last_commits() {}
+
+    @Override
+    void corruption_is_reported_or_harmless() {}
+  }
+
+  /** Forwards every call to a correct store. */
+  private static class ForwardingStore implements WriterRegistryStore {
+    private final WriterRegistryStore correct;
+
+    ForwardingStore(WriterRegistryStore correct) {
+      this.correct = correct;
+    }
+
+    @Override
+    public Optional<Bytes> get(Bytes key) {
+      return correct.get(key);
+    }
+
+    @Override
+    public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
+      correct.scan(from, visitor);
+    }
+
+    @Override
+    public void commit(Map<Bytes, Optional<Bytes>> changes) {
+      correct.commit(changes);
+    }
+
+    @Override
+    public void sync() {
+      correct.sync();
+    }
+
+    @Override
+    public void close() {
+      correct.close();
+    }
+  }
+
+  @Breaks("get_returns_the_latest_row_until_it_is_deleted")
+  static final class KeepsRemovedRows extends BrokenInMemory {
+    @Override
+    WriterRegistryStore broken(WriterRegistryStore correct, Path file) {
+      return new ForwardingStore(correct) {
+        @Override
+        public void commit(Map<Bytes, Optional<Bytes>> changes) {
+          Map<Bytes, Optional<Bytes>> kept = new HashMap<>(changes);
+          kept.values().removeIf(Optional::isEmpty);
+          super.commit(kept);
+        }
+      };
+    }
+  }
+
+  @Breaks("an_empty_row_is_not_a_missing_row")
+  static final class HidesEmptyRows extends BrokenInMemory {
+    @Override
+    WriterRegistryStore broken(WriterRegistryStore correct, Path file) {
+      return new ForwardingStore(correct) {
+        @Override
+        public Optional<Bytes> get(Bytes key) {
+          return super.get(key).filter(row -> !row.isEmpty());
+        }
+      };
+    }
+  }
+
+  @Breaks("a_scan_visits_keys_in_unsigned_lexicographic_order")
+  static final class SortsSignedBytes extends BrokenInMemory {
+    @Override
+    WriterRegistryStore broken(WriterRegistryStore correct, Path file) {
+      return new ForwardingStore(correct) {
+        @Override
+        public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
+          Map<Bytes, Bytes> rows =
+              new TreeMap<>(Comparator.comparing(Bytes::toArray, Arrays::compare));
+          super.scan(from, (key, row) -> rows.put(key, row) == null);
+          rows.entrySet().stream()
+              .takeWhile(row -> visitor.test(row.getKey(), row.getValue()))
+              .forEach(row -> {});
+        }
+      };
+    }
+  }
+
+  @Breaks("a_scan_stops_when_its_visitor_returns_false")
+  static final class VisitsAllRows extends BrokenInMemory {
+    @Override
+    WriterRegistryStore broken(WriterRegistryStore correct, Path file) {
+      return new ForwardingStore(correct) {
+        @Override
+        public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
+          super.scan(from, (key, row) -> visitor.test(key, row) || !row.isEmpty());
+        }
+      };
+    }
+  }
+
+  @Breaks("a_scan_sees_a_consistent_snapshot")
+  static final class ScansWithoutIsolation extends BrokenInMemory {
+    @Override
+    WriterRegistryStore broken(WriterRegistryStore correct, Path file) {
+      return new ForwardingStore(correct) {
+        @Override
+        public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
+          super.scan(from, (key, row) -> visitor.test(key, get(key).orElse(row)));
+        }
+      };
+    }
+  }
+
+  @Breaks("a_scan_sees_a_consistent_snapshot")
+  static final class CommitsRowByRow extends BrokenInMemory {
+    @Override
+    WriterRegistryStore broken(WriterRegistryStore correct, Path file) {
+      return new ForwardingStore(correct) {
+        @Override
+        public void commit(Map<Bytes, Optional<Bytes>> changes) {
+          changes.forEach(
+              (key, row) -> {
+                super.commit(Map.of(key, row));
+                LockSupport.parkNanos(1);
+              });
+        }
+      };
+    }
+  }
+
+  @Breaks("commits_survive_a_clean_restart")
+  static final class ForgetsUnsyncedCommits extends Broken {
+    @Override
+    WriterRegistryStore broken(WriterRegistryStore correct, Path file) {
+      correct.sync();
+      return new ForwardingStore(correct) {
+        private byte[] synced = read(file);
+
+        @Override
+        public void sync() {
+          super.sync();
+          synced = read(file);
+        }
+
+        @Override
+        public void close() {
+          super.close();
+          write(file, synced);
+        }
+      };
+    }
+  }
+
+  @Breaks("a_closed_store_rejects_further_use")
+  static final class ReadsAfterClose extends BrokenInMemory {
+    @Override
+    WriterRegistryStore broken(WriterRegistryStore correct, Path file) {
+      return new ForwardingStore(correct) {
+        private volatile boolean closed;
+
+        @Override
+        public Optional<Bytes> get(Bytes key) {
+          return closed ? Optional.empty() : super.get(key);
+        }
+
+        @Override
+        public void close() {
+          closed = true;
+          super.close();
+        }
+      };
+    }
+  }
+
+  @Breaks("an_interrupted_thread_can_use_a_store")
+  static final class FailsWhenInterrupted extends BrokenInMemory {
+    @Override
+    WriterRegistryStore broken(WriterRegistryStore correct, Path file) {
+      return new ForwardingStore(correct) {
+        @Override
+        public Optional<Bytes> get(Bytes key) {
+          if (Thread.currentThread().isInterrupted()) {
+            throw new Fault(Sentinel.STORE_UNAVAILABLE, "The thread was interrupted.");
+          }
+          return super.get(key);
+        }
+      };
+    }
+  }
+
+  @Breaks("overwritten_rows_do_not_fill_the_disk")
+  static final class KeepsOldRows extends Broken {
+    @Override
+    WriterRegistryStore broken(WriterRegistryStore correct, Path file) {
+      return new ForwardingStore(correct) {
+        @Override
+        public void commit(Map<Bytes, Optional<Bytes>> changes) {
+          super.commit(changes);
+          for (Optional<Bytes> row : changes.values()) {
+            write(
+                file.resolveSibling("old"),
+                row.orElse(Bytes.EMPTY).toArray(),
+                StandardOpenOption.CREATE,
+                StandardOpenOption.APPEND);
+          }
+        }
+      };
+    }
+  }
+
+  @Breaks("a_small_commit_needs_little_memory")
+  static final class KeepsUndoLogInMemory extends Broken {
+    @Override
+    WriterRegistryStore broken(WriterRegistryStore correct, Path file) {
+      return new ForwardingStore(correct) {
+        private final List<byte[]> undoLog = new ArrayList<>();
+
+        @Override
+        public void commit(Map<Bytes, Optional<Bytes>> changes) {
+          changes.keySet().forEach(key -> get(key).map(Bytes::toArray).ifPresent(undoLog::add));
+          super.commit(changes);
+          undoLog.clear();
+        }
+      };
+    }
+  }
+
+  @Breaks("only_one_process_can_open_a_store")
+  static final class IgnoresLocks extends Broken {
+    @Override
+    public WriterRegistryStore open(Path directory) {
+      try {
+        return super.open(directory);
+      } catch (Fault locked) {
+        return emptyStoreIf(Sentinel.STORE_LOCKED, locked);
+      }
+    }
+  }
+
+  @Breaks("a_killed_process_loses_only_its_last_commits")
+  static final class SyncsNothing extends Broken {
+    @Override
+    WriterRegistryStore broken(WriterRegistryStore correct, Path file) {
+      return new ForwardingStore(correct) {
+        /** Syncs nothing, but still fails once the store is closed. */
+        @Override
+        public void sync() {
+          scan(Bytes.EMPTY, (key, row) -> false);
+        }
+      };
+    }
+  }
+
+  @Breaks("corruption_is_reported_or_harmless")
+  static final class IgnoresCorruption extends Broken {
+    @Override
+    public WriterRegistryStore open(Path directory) {
+      try {
+        return super.open(directory);
+      } catch (Fault corrupted) {
+        return emptyStoreIf(Sentinel.STORE_CORRUPTED, corrupted);
+      }
+    }
+  }
+
+  @Breaks("corruption_is_reported_or_harmless")
+  static final class ReportsCorruptionOnce extends Broken {
+    private boolean reported;
+
+    @Override
+    public WriterRegistryStore open(Path directory) {
+      try {
+        return super.open(directory);
+      } catch (Fault corrupted) {
+        if (reported) {
+          return emptyStoreIf(Sentinel.STORE_CORRUPTED, corrupted);
+        }
+        reported = true;
+        throw corrupted;
+      }
+    }
+  }
+
+  private static WriterRegistryStore emptyStoreIf(Sentinel ignored, Fault fault) {
+    if (fault.sentinel() == ignored) {
+      return new InMemoryStore();
+    }
+    throw fault;
+  }
+
+  private static byte[] read(Path file) {
+    try {
+      return Files.readAllBytes(file);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static void write(Path file, byte[] content, StandardOpenOption... options) {
+    try {
+      Files.write(file, content, options);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.ports.testkit;
+
+import static java.util.Objects.requireNonNull;
+
+import com.google.common.collect.Maps;
+import io.pawl.domain.ClusterVersion;
+import io.pawl.domain.Command;
+import io.pawl.domain.LogPosition;
+import io.pawl.domain.Proposal;
+import io.pawl.domain.Result;
+import io.pawl.ports.Applier;
+import io.pawl.ports.Member;
+import io.pawl.ports.ReplicatedLog;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
+
+final class InMemoryLogTest extends ReplicatedLogContract {
+
+  @Override
+  protected Cluster startCluster() {
+    return startCluster(log -> log);
+  }
+
+  static Cluster startCluster(UnaryOperator<ReplicatedLog> decorator) {
+    Cluster cluster = new VirtualCluster(decorator);
+    NAMES.forEach(cluster::restart);
+    return cluster;
+  }
+
+  private static Member member(String name) {
+    return new Member(name + "-1", name + ":1", name + ":2");
+  }
+
+  private static final class VirtualCluster implements Cluster {
+    private final VirtualTime time = new VirtualTime();
+    private final InMemoryCluster cluster =
+        new InMemoryCluster(
+            time, new SplittableRandom(1), NAMES.stream().map(InMemoryLogTest::member).toList());
+    private final Map<String, Recorder> appliers = Maps.toMap(NAMES, name -> new Recorder());
+    private final Map<String, InMemoryLog> logs = new HashMap<>();
+
+    private final UnaryOperator<ReplicatedLog> decorator;
+
+    VirtualCluster(UnaryOperator<ReplicatedLog> decorator) {
+      this.decorator = decorator;
+    }
+
+    @Override
+    public ReplicatedLog log(String name) {
+      return decorator.apply(requireNonNull(logs.get(name)));
+    }
+
+    @Override
+    public List<Long> applied(String name) {
+      return List.copyOf(requireNonNull(appliers.get(name)).numbers);
+    }
+
+    @Override
+    public void pause(String name) {
+      requireNonNull(logs.get(name)).setPaused(true);
+    }
+
+    @Override
+    public void resume(String name) {
+      requireNonNull(logs.get(name)).setPaused(false);
+    }
+
+    @Override
+    public void stop(String name) {
+      log(name).close();
+    }
+
+    @Override
+    public void restart(String name) {
+      logs.put(name, cluster.start(member(name), requireNonNull(appliers.get(name))));
+    }
+
+    @Override
+    public void await(BooleanSupplier condition) {
+      time.runUntil(condition);
+    }
+
+    @Override
+    public void close() {}
+  }
+
+  private static final class Recorder implements Applier {
+    private final List<Long> numbers = new ArrayList<>();
+    private LogPosition applied = new LogPosition(0, 0);
+    private ClusterVersion version = ClusterVersion.INITIAL;
+
+    @Override
+    public LogPosition applied() {
+      return applied;
+    }
+
+    @Override
+    public ClusterVersion clusterVersion() {
+      return version;
+    }
+
+    @Override
+    public List<Result> apply(LogPosition at, List<Proposal> proposals) {
+      applied = at;
+      for (Proposal proposal : proposals) {
+        if (proposal.command() instanceof Command.Upgrade upgrade) {
+          version = version.max(upgrade.target());
+        }
+      }
+      List<Long> batch = proposals.stream().map(proposal -> proposal.id().low()).toList();
+      numbers.addAll(batch);
+      return batch.stream().<Result>map(number -> new Result.Done(number, 0)).toList();
+    }
+
+    @Override
+    public LogPosition writeSnapshot(Path file) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public void verifySnapshot(Path file) {}
+
+    @Override
+    public void readSnapshot(Path file) {
+      throw new UnsupportedOperationException();
+    }
+  }
+}
