@@ -63,51 +63,22 @@ public record Response(
   }
 
   public static int statusOf(Sentinel sentinel) {
-    return switch (sentinel) {
-      case INPUT_MALFORMED, NAME_MALFORMED, TOKEN_NOT_RENEWABLE, LOGIN_FAILED -> 400;
-      case NOT_AUTHENTICATED, TOKEN_UNKNOWN -> 401;
-      case NOT_PERMITTED, LOGIN_METHOD_UNKNOWN, LOGIN_DENIED, ORIGIN_REFUSED -> 403;
-      case VALUE_UNKNOWN,
-          VERSION_UNKNOWN,
-          MEMBER_UNKNOWN,
-          RULE_UNKNOWN,
-          POLICY_UNKNOWN,
-          MOUNT_UNKNOWN,
-          ROLE_UNKNOWN,
-          SECRET_ID_UNKNOWN,
-          TOKEN_NOT_FOUND,
-          BACKUP_UNKNOWN,
-          REQUEST_MALFORMED ->
-          404;
-      case METHOD_UNKNOWN -> 405;
-      case CHANGES_FORGOTTEN -> 410;
-      case VERSION_MISMATCH -> 412;
-      case VALUE_TOO_LARGE -> 413;
-      case DIRECTORY_TOO_LARGE -> 422;
-      case CONDITION_REQUIRED -> 428;
-      case OVERLOADED, LOGIN_RATE_LIMITED -> 429;
-      case INTERNAL_ERROR -> 500;
-      // Another member, or this one a little later, may be able to serve the request.
-      case NO_LEADER,
-          OUTCOME_UNKNOWN,
-          MEMBERS_CHANGING,
-          NOT_INITIALIZED,
-          MEMBER_SUSPENDED,
-          AUTHORIZATION_STALE,
-          MOUNT_CHANGED,
-          KEY_REPLACED,
-          PROVIDER_UNAVAILABLE,
-          KEK_UNAVAILABLE,
-          KEK_MISMATCH,
-          AUDIT_FAILED,
-          CLOCK_UNTRUSTED,
-          STORE_CLOSED,
-          STORE_CORRUPTED,
-          STORED_VALUE_MALFORMED,
-          STORE_UNAVAILABLE ->
-          503;
-      case DISK_SPACE_LOW -> 507;
-      default -> 409;
+    return switch (sentinel.kind()) {
+      case INVALID -> 400;
+      case UNAUTHENTICATED -> 401;
+      case FORBIDDEN -> 403;
+      case NOT_FOUND -> 404;
+      case UNSUPPORTED -> 405;
+      case CONFLICT, CORRUPT, ENVIRONMENT, NOT_ADMITTED -> 409;
+      case GONE -> 410;
+      case PRECONDITION_FAILED -> 412;
+      case REQUEST_TOO_LARGE -> 413;
+      case RESULT_TOO_LARGE -> 422;
+      case PRECONDITION_REQUIRED -> 428;
+      case OVERLOADED, RATE_LIMITED -> 429;
+      case BUG -> 500;
+      case STALE, NO_QUORUM, UNRESOLVED, DEPENDENCY_FAILED, NOT_SERVING, STORE_FAILED -> 503;
+      case NO_SPACE -> 507;
     };
   }
 

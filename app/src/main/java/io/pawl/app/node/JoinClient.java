@@ -6,6 +6,7 @@ import io.pawl.app.client.ClusterApi;
 import io.pawl.app.service.keys.Keys;
 import io.pawl.domain.ClusterVersion;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Kind.Retry;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.ports.Member;
@@ -24,30 +25,12 @@ import javax.net.ssl.SSLException;
 /** The requests with which a node finds its cluster and joins it. All methods block. */
 record JoinClient(NodeResources node) {
 
-  /** Failures that are specific to the node asked, so that another one is worth trying. */
-  private static final Set<Sentinel> TRY_NEXT_NODE =
-      Set.of(
-          Sentinel.NO_LEADER,
-          Sentinel.OUTCOME_UNKNOWN,
-          Sentinel.NOT_INITIALIZED,
-          Sentinel.MEMBER_SUSPENDED,
-          Sentinel.KEK_UNAVAILABLE,
-          Sentinel.CLOCK_UNTRUSTED,
-          Sentinel.AUDIT_FAILED,
-          Sentinel.STORE_CLOSED,
-          Sentinel.STATE_MISMATCH);
-
   /** Anyone may read why a join fails, and would mistake these details for this node's own. */
   private static final Set<Sentinel> ABOUT_OTHER_NODE =
       Set.of(Sentinel.MEMBER_SUSPENDED, Sentinel.AUDIT_FAILED);
 
   /** Responses from a running member that cannot tell yet who belongs to the cluster. */
-  private static final Set<Sentinel> UNDECIDED =
-      Set.of(
-          Sentinel.NO_LEADER,
-          Sentinel.OUTCOME_UNKNOWN,
-          Sentinel.OVERLOADED,
-          Sentinel.MEMBERS_CHANGING);
+  private static final Set<Retry> UNDECIDED = Set.of(Retry.SHORTLY, Retry.WITH_BACKOFF);
 
   /**
    * Returns the status of the reachable {@code --join} nodes and former peers.
@@ -153,7 +136,7 @@ record JoinClient(NodeResources node) {
                 "%s reports that this member was removed, but a majority does not confirm it."
                     .formatted(address));
           }
-          if (!TRY_NEXT_NODE.contains(refusal.sentinel())) {
+          if (!isSpecificToNode(refusal.sentinel())) {
             throw refusal;
           }
           if (last.sentinel() != Sentinel.STATE_MISMATCH) {
@@ -168,6 +151,16 @@ record JoinClient(NodeResources node) {
       }
     }
     throw last;
+  }
+
+  /** Whether another node is worth trying, because it may respond differently. */
+  private static boolean isSpecificToNode(Sentinel refusal) {
+    return switch (refusal.kind().retry()) {
+      case ELSEWHERE, ONCE_RESOLVED -> true;
+      case SHORTLY -> refusal != Sentinel.MEMBERS_CHANGING;
+      case NEVER -> refusal == Sentinel.STATE_MISMATCH;
+      case IMMEDIATELY, WITH_BACKOFF -> false;
+    };
   }
 
   /**
@@ -193,6 +186,6 @@ record JoinClient(NodeResources node) {
         .exceptionally(
             failure ->
                 Throwables.getRootCause(failure) instanceof Fault refusal
-                    && UNDECIDED.contains(refusal.sentinel()));
+                    && UNDECIDED.contains(refusal.sentinel().kind().retry()));
   }
 }

@@ -6,8 +6,8 @@ import io.pawl.domain.Result;
 import io.pawl.domain.Result.Done;
 import io.pawl.domain.Result.Refused;
 import io.pawl.domain.State;
+import io.pawl.domain.fault.Kind.Retry;
 import io.pawl.domain.fault.Sentinel;
-import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -17,21 +17,6 @@ import org.jspecify.annotations.Nullable;
 /** The idempotency key that all attempts at a request share, and what is known of their outcome. */
 final class Attempts {
   private static final int KEY_RANDOM_BYTES = 16;
-
-  /** These refusals are not stored, so they say nothing about earlier attempts with the same id. */
-  private static final Set<Sentinel> UNDECIDED =
-      EnumSet.of(
-          Sentinel.NO_LEADER,
-          Sentinel.OVERLOADED,
-          Sentinel.DISK_SPACE_LOW,
-          Sentinel.MEMBERS_CHANGING,
-          Sentinel.UPGRADE_REQUIRED,
-          Sentinel.AUTHORIZATION_STALE,
-          Sentinel.KEY_REPLACED,
-          Sentinel.REQUEST_FORGOTTEN);
-
-  private static final Set<Sentinel> UNFINISHED =
-      EnumSet.of(Sentinel.NO_LEADER, Sentinel.MEMBERS_CHANGING);
 
   private final Environment environment;
   private final Optional<String> clientKey;
@@ -65,7 +50,9 @@ final class Attempts {
   Result observe(RequestId id, Result result) {
     if (result instanceof Result.Unknown) {
       unresolved.add(id);
-    } else if (result instanceof Refused refused && UNDECIDED.contains(refused.sentinel())) {
+    } else if (result instanceof Refused refused
+        && refused.sentinel().kind().retry() != Retry.NEVER) {
+      // Such a refusal is not stored, so it says nothing about earlier attempts with the same id.
       if (refused.sentinel() == Sentinel.REQUEST_FORGOTTEN && !mayHaveTakenEffect()) {
         // This member lagged so far behind that the revision in its key was already too old.
         generatedKey = null;
@@ -80,7 +67,8 @@ final class Attempts {
 
   /** Records how a step that is not a proposal ended. */
   void observeStep(@Nullable Throwable thrown) {
-    mayHaveApplied = thrown == null || UNFINISHED.contains(Pipeline.faultOf(thrown).sentinel());
+    mayHaveApplied =
+        thrown == null || Pipeline.faultOf(thrown).sentinel().kind().retry() == Retry.SHORTLY;
   }
 
   void observeBarrier(boolean passed) {

@@ -191,21 +191,19 @@ public final class Pipeline {
                   isCurrent -> isCurrent ? attempt(context, operation, false) : failedFuture(fault))
           : failedFuture(fault);
     }
-    return switch (fault.sentinel()) {
-      case NO_LEADER, OUTCOME_UNKNOWN, MEMBERS_CHANGING -> retryLater(context, operation);
-      case AUTHORIZATION_STALE, KEY_REPLACED -> attempt(context, operation, true);
-      case OVERLOADED ->
+    return switch (fault.sentinel().kind().retry()) {
+      // After a change of its mount, the request must be routed again first.
+      case IMMEDIATELY ->
+          fault.sentinel() == Sentinel.MOUNT_CHANGED
+              ? failedFuture(fault)
+              : attempt(context, operation, true);
+      case SHORTLY -> retryLater(context, operation);
+      case WITH_BACKOFF ->
           context.attempts().mayHaveTakenEffect()
               ? retryLater(context, operation)
               : failedFuture(fault);
-      case MOUNT_CHANGED,
-          AUDIT_FAILED,
-          CLOCK_UNTRUSTED,
-          INTERNAL_ERROR,
-          NOT_INITIALIZED,
-          STORE_CORRUPTED ->
-          failedFuture(fault);
-      default ->
+      case ELSEWHERE -> failedFuture(fault);
+      case NEVER, ONCE_RESOLVED ->
           context.attempts().isConfirmed()
               ? failedFuture(fault)
               : attempt(context, operation, true);

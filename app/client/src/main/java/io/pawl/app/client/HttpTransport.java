@@ -7,6 +7,7 @@ import com.google.common.net.UrlEscapers;
 import com.google.common.primitives.Longs;
 import io.pawl.app.json.Json;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Kind;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.value.ValueChange.Condition;
 import io.pawl.domain.wire.Bytes;
@@ -45,20 +46,8 @@ final class HttpTransport implements AutoCloseable {
   private static final String REVISION = "Pawl-Revision";
 
   /** Failures which guarantee that the attempt has not taken effect, and never will. */
-  private static final Set<Sentinel> NO_EFFECT =
-      Set.of(
-          Sentinel.NO_LEADER,
-          Sentinel.OVERLOADED,
-          Sentinel.MEMBER_SUSPENDED,
-          Sentinel.AUTHORIZATION_STALE,
-          Sentinel.MOUNT_CHANGED,
-          Sentinel.KEY_REPLACED,
-          Sentinel.KEK_UNAVAILABLE,
-          Sentinel.KEK_MISMATCH,
-          Sentinel.AUDIT_FAILED,
-          Sentinel.CLOCK_UNTRUSTED,
-          Sentinel.NOT_AUTHENTICATED,
-          Sentinel.TLS_REQUIRED);
+  private static final Set<Kind> NO_EFFECT =
+      Set.of(Kind.STALE, Kind.NO_QUORUM, Kind.OVERLOADED, Kind.DEPENDENCY_FAILED, Kind.NOT_SERVING);
 
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
 
@@ -252,7 +241,10 @@ final class HttpTransport implements AutoCloseable {
                 ? new Fault(Sentinel.TLS_REQUIRED, "%s requires TLS.".formatted(member), e)
                 : Failures.of(member, e, isRead);
       }
-      mayHaveCommitted |= !isRead && !NO_EFFECT.contains(failure.sentinel());
+      mayHaveCommitted |=
+          !isRead
+              && !Failures.isPermanent(failure)
+              && !NO_EFFECT.contains(failure.sentinel().kind());
       permanentFailures = Failures.isPermanent(failure) ? permanentFailures + 1 : 0;
       if (permanentFailures == endpoints.count() || !backOff(attempt, deadline)) {
         throw mayHaveCommitted

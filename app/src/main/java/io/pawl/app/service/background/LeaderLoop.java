@@ -11,7 +11,7 @@ import io.pawl.domain.Proposal;
 import io.pawl.domain.Result;
 import io.pawl.domain.State;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.fault.Kind.Retry;
 import io.pawl.ports.ReplicatedLog;
 import java.time.Duration;
 import java.util.Iterator;
@@ -29,8 +29,7 @@ public final class LeaderLoop {
   private static final Duration RETRY_DELAY = Duration.ofSeconds(5);
 
   /** Failures that any election or rotation can cause. */
-  private static final Set<Sentinel> ROUTINE =
-      Set.of(Sentinel.NO_LEADER, Sentinel.OUTCOME_UNKNOWN, Sentinel.KEY_REPLACED);
+  private static final Set<Retry> ROUTINE = Set.of(Retry.IMMEDIATELY, Retry.SHORTLY);
 
   private final Job job;
   private final Environment environment;
@@ -83,7 +82,8 @@ public final class LeaderLoop {
 
   private CompletableFuture<Void> postpone(Throwable failure) {
     Throwable cause = Throwables.getRootCause(failure);
-    boolean isRoutine = cause instanceof Fault fault && ROUTINE.contains(fault.sentinel());
+    boolean isRoutine =
+        cause instanceof Fault fault && ROUTINE.contains(fault.sentinel().kind().retry());
     if (!isRoutine) {
       LOG.warn("{} failed, and will be retried.", job.getClass().getSimpleName(), failure);
     }
