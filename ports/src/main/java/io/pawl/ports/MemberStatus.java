@@ -35,15 +35,6 @@ public record MemberStatus(
     DiskSpace disk,
     Optional<Origin> origin) {
 
-  /** The role of a member whose log is intact, but is a copy or has lost its vote. */
-  public static final String COPIED = "copied";
-
-  /** The role of a member whose data is damaged. */
-  public static final String DAMAGED = "damaged";
-
-  /** The role of a copied or damaged member that was restarted while it was being replaced. */
-  public static final String REJOINING = "rejoining";
-
   /**
    * What a member runs, and what it could run.
    *
@@ -70,11 +61,14 @@ public record MemberStatus(
 
   /** Whether the member only reports on its stored data, and takes no part in Raft. */
   public boolean isSuspended() {
-    return List.of(COPIED, DAMAGED, REJOINING).contains(log.role());
+    return switch (log.role()) {
+      case COPIED, DAMAGED, REJOINING -> true;
+      case LEADER, FOLLOWER, CANDIDATE, JOINING -> false;
+    };
   }
 
   /** Whether the member's log can be relied on to contain every entry that it acknowledged. */
   public boolean hasCompleteLog() {
-    return !isSuspended() || log.role().equals(COPIED);
+    return !isSuspended() || log.role() == MemberRole.COPIED;
   }
 }

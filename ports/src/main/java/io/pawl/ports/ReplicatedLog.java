@@ -118,12 +118,10 @@ public interface ReplicatedLog extends AutoCloseable {
   /**
    * A member's role and replication progress.
    *
-   * @param role {@code leader}, {@code follower} or {@code candidate}, or {@code joining} if the
-   *     node is not a member yet
    * @param term the current term
    * @param applied the index of the last applied entry
    * @param committed the index of the last entry known to be committed
    * @param last the position of the last entry in the local log or snapshot
    */
-  record Status(String role, long term, long applied, long committed, LogPosition last) {}
+  record Status(MemberRole role, long term, long applied, long committed, LogPosition last) {}
 }

@@ -20,6 +20,7 @@ import io.pawl.domain.key.DekId;
 import io.pawl.ports.Applier;
 import io.pawl.ports.LogCipher;
 import io.pawl.ports.Member;
+import io.pawl.ports.MemberRole;
 import io.pawl.ports.ReplicatedLog;
 import io.pawl.ports.support.ResourceStack;
 import java.io.IOException;
@@ -28,7 +29,6 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -345,11 +345,19 @@ public final class RatisLog implements ReplicatedLog {
     boolean isMember = division.getRaftConf().getPeer(division.getId()) != null;
     boolean isOpen = info.isAlive();
     return new Status(
-        isMember ? info.getCurrentRole().name().toLowerCase(Locale.ROOT) : "joining",
+        isMember ? roleOf(info) : MemberRole.JOINING,
         info.getCurrentTerm(),
         applied,
         isOpen ? Math.max(0, division.getRaftLog().getLastCommittedIndex()) : applied,
         stateMachine.lastPosition(logHook.lastEntry()));
+  }
+
+  private static MemberRole roleOf(DivisionInfo info) {
+    return switch (info.getCurrentRole()) {
+      case LEADER -> MemberRole.LEADER;
+      case CANDIDATE -> MemberRole.CANDIDATE;
+      case FOLLOWER, LISTENER, UNRECOGNIZED -> MemberRole.FOLLOWER;
+    };
   }
 
   @Override

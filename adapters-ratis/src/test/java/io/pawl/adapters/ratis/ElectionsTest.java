@@ -7,9 +7,11 @@ import static io.pawl.adapters.ratis.RaftRequests.entries;
 import static io.pawl.adapters.ratis.RaftRequests.jointConfiguration;
 import static io.pawl.adapters.ratis.RaftRequests.voteRequest;
 import static io.pawl.ports.testkit.Deadline.await;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.domain.ClusterVersion;
+import io.pawl.ports.MemberRole;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -47,7 +49,7 @@ final class ElectionsTest {
             var unused = first.join(cluster.member("n2"), ClusterVersion.INITIAL, false);
             return first.members().size() == 2;
           });
-      await(() -> hasFinalConfiguration(first) && !first.status().role().equals("leader"));
+      await(() -> hasFinalConfiguration(first) && first.status().role() != MemberRole.LEADER);
 
       cluster.start("n2");
 

@@ -19,6 +19,7 @@ import io.pawl.domain.value.ValueChange;
 import io.pawl.domain.value.ValueName;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.Member;
+import io.pawl.ports.MemberRole;
 import io.pawl.ports.testkit.Deadline;
 import io.pawl.ports.testkit.HangReport;
 import java.io.IOException;
@@ -267,7 +268,7 @@ final class TestCluster implements AutoCloseable {
   private Optional<String> leader() {
     Optional<String> found =
         logs.entrySet().stream()
-            .filter(each -> each.getValue().status().role().equals("leader"))
+            .filter(each -> each.getValue().status().role() == MemberRole.LEADER)
             .filter(each -> each.getValue().readBarrier().join())
             .map(Map.Entry::getKey)
             .findFirst();

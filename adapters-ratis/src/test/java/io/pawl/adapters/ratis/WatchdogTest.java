@@ -6,6 +6,7 @@ import static io.pawl.ports.testkit.Deadline.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.adapters.ratis.stored.StoredLog;
+import io.pawl.ports.MemberRole;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,7 +38,7 @@ final class WatchdogTest {
 
       await(() -> log.problem().isPresent());
       cluster.append(2);
-      assertThat(log.status().role()).isNotEqualTo("leader");
+      assertThat(log.status().role()).isNotEqualTo(MemberRole.LEADER);
 
       cluster.applier(stalled).resume();
       await(() -> log.problem().isEmpty());
@@ -69,7 +70,7 @@ final class WatchdogTest {
       try {
         await(() -> log.problem().isPresent());
         cluster.append(2);
-        assertThat(log.status().role()).isNotEqualTo("leader");
+        assertThat(log.status().role()).isNotEqualTo(MemberRole.LEADER);
       } finally {
         var unused = Files.readAllBytes(pipe);
       }

@@ -14,6 +14,7 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.ports.Entropy;
+import io.pawl.ports.MemberRole;
 import io.pawl.ports.ReplicatedLog;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -63,7 +64,7 @@ final class KeyMaintenance implements Runnable {
   }
 
   private void maintain(State state) {
-    if (state.keys().ring().isEmpty() && log.status().role().equals("leader")) {
+    if (state.keys().ring().isEmpty() && log.status().role() == MemberRole.LEADER) {
       RequestId id = entropy.requestId(state.revision());
       raftCipher.bootstrap().ifPresent(first -> log.propose(new Proposal(id, first)).join());
     }

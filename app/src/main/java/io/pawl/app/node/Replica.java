@@ -69,6 +69,7 @@ import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.ports.DiskSpace;
 import io.pawl.ports.Member;
+import io.pawl.ports.MemberRole;
 import io.pawl.ports.MemberStatus;
 import io.pawl.ports.ReplicatedLog;
 import io.pawl.ports.WriterRegistryStore;
@@ -236,7 +237,7 @@ final class Replica implements AutoCloseable {
   }
 
   private boolean isLeader() {
-    return log.status().role().equals("leader");
+    return log.status().role() == MemberRole.LEADER;
   }
 
   /** Returns the routes that this member serves. */
@@ -325,7 +326,7 @@ final class Replica implements AutoCloseable {
   MemberStatus status() {
     ReplicatedLog.Status progress = log.status();
     Optional<String> joining =
-        progress.role().equals("joining")
+        progress.role() == MemberRole.JOINING
             ? Optional.of("Not a member yet. " + joinProgress.get())
             : Optional.empty();
     return node.status(

@@ -6,6 +6,7 @@ import io.pawl.app.service.cluster.ClusterView.Report;
 import io.pawl.app.service.cluster.StandbyService;
 import io.pawl.domain.LogPosition;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.MemberRole;
 import io.pawl.ports.MemberStatus;
 import io.pawl.ports.ReplicatedLog;
 import java.util.List;
@@ -17,11 +18,11 @@ import java.util.concurrent.CompletableFuture;
  * forgotten a vote or an entry. Its data stays in place, and can be compared and recovered, until
  * the cluster has accepted a successor.
  *
- * @param role one of the roles of a suspended member in {@link MemberStatus}
+ * @param role one of the roles of a suspended member
  * @param reason why it is suspended, and what happens next. Anyone may read it
  */
 record SuspendedMember(
-    NodeResources node, MemberIdentity identity, LogSummary log, String role, String reason)
+    NodeResources node, MemberIdentity identity, LogSummary log, MemberRole role, String reason)
     implements StandbyService.StoredMember {
 
   private static final String REJOINS =
@@ -43,7 +44,7 @@ record SuspendedMember(
         node,
         identity,
         log,
-        log.isIntact() ? MemberStatus.COPIED : MemberStatus.DAMAGED,
+        log.isIntact() ? MemberRole.COPIED : MemberRole.DAMAGED,
         reason + (log.members().size() == 1 ? " To resume, run `pawl recover`." : REJOINS));
   }
 
@@ -62,7 +63,7 @@ record SuspendedMember(
         node,
         identity,
         log,
-        MemberStatus.DAMAGED,
+        MemberRole.DAMAGED,
         damage.description() + (hasNoPeers ? alone : REJOINS));
   }
 
@@ -72,7 +73,7 @@ record SuspendedMember(
         node,
         identity,
         node.directory().summarizeLog(identity),
-        MemberStatus.REJOINING,
+        MemberRole.REJOINING,
         "This member's data was copied or damaged." + REJOINS);
   }
 

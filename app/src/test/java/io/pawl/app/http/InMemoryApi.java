@@ -36,6 +36,7 @@ import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.AuditRecord;
 import io.pawl.ports.Entropy;
 import io.pawl.ports.Member;
+import io.pawl.ports.MemberRole;
 import io.pawl.ports.ReplicatedLog;
 import io.pawl.ports.support.SystemEntropy;
 import io.pawl.ports.testkit.InMemoryCluster;
@@ -315,7 +316,7 @@ public final class InMemoryApi {
     advance(Duration.ofSeconds(1));
     for (Node node : nodes) {
       ReplicatedLog.Status leading =
-          new ReplicatedLog.Status("leader", 0, 0, 0, new LogPosition(0, 0));
+          new ReplicatedLog.Status(MemberRole.LEADER, 0, 0, 0, new LogPosition(0, 0));
       ReplicatedLog log =
           Reflection.newProxy(
               ReplicatedLog.class,

@@ -4,6 +4,7 @@ package io.pawl.app.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import com.google.common.base.Ascii;
 import com.google.common.base.Splitter;
 import io.pawl.domain.ClusterVersion;
 import io.pawl.domain.LogPosition;
@@ -11,6 +12,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.ports.DiskSpace;
 import io.pawl.ports.Member;
+import io.pawl.ports.MemberRole;
 import io.pawl.ports.MemberStatus;
 import io.pawl.ports.MemberStatus.Origin;
 import io.pawl.ports.ReplicatedLog;
@@ -118,7 +120,7 @@ final class SurveyTest {
         new MemberStatus(
             member,
             List.of("foreign", "recovered").contains(state) ? new ClusterId(3, 4) : CLUSTER,
-            new ReplicatedLog.Status(role, 1, 1, 1, last),
+            new ReplicatedLog.Status(MemberRole.valueOf(Ascii.toUpperCase(role)), 1, 1, 1, last),
             state.equals("following") ? Optional.of("n2") : Optional.empty(),
             1,
             "engine",

@@ -9,6 +9,7 @@ import io.pawl.app.client.PawlClient;
 import io.pawl.app.serve.TestCluster.Kind;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.Purpose;
+import io.pawl.ports.MemberRole;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -154,7 +155,7 @@ final class ForgedConfigurationTest {
 
     cluster.start(2);
 
-    assertThat(cluster.member(2).status().toStatus().log().role()).isEqualTo("joining");
+    assertThat(cluster.member(2).status().toStatus().log().role()).isEqualTo(MemberRole.JOINING);
   }
 
   @Test

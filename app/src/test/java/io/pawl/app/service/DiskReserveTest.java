@@ -34,6 +34,7 @@ import io.pawl.domain.writer.NodeId;
 import io.pawl.domain.writer.Registration;
 import io.pawl.ports.DiskSpace;
 import io.pawl.ports.Member;
+import io.pawl.ports.MemberRole;
 import io.pawl.ports.MemberStatus;
 import io.pawl.ports.ReplicatedLog;
 import java.util.ArrayList;
@@ -226,7 +227,8 @@ final class DiskReserveTest {
   }
 
   private static Report report(DiskSpace disk) {
-    ReplicatedLog.Status log = new ReplicatedLog.Status("follower", 1, 1, 1, new LogPosition(1, 1));
+    ReplicatedLog.Status log =
+        new ReplicatedLog.Status(MemberRole.FOLLOWER, 1, 1, 1, new LogPosition(1, 1));
     return new Report(
         FOLLOWER,
         Optional.of(

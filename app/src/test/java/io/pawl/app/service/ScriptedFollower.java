@@ -20,6 +20,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
 import io.pawl.ports.Member;
+import io.pawl.ports.MemberRole;
 import io.pawl.ports.ReplicatedLog;
 import io.pawl.ports.support.SystemEntropy;
 import io.pawl.ports.testkit.InMemoryStore;
@@ -156,7 +157,7 @@ public final class ScriptedFollower implements ReplicatedLog {
   @Override
   public Status status() {
     LogPosition applied = applier.applied();
-    return new Status("follower", 1, applied.index(), applied.index(), applied);
+    return new Status(MemberRole.FOLLOWER, 1, applied.index(), applied.index(), applied);
   }
 
   @Override

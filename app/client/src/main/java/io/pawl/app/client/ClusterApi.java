@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.client;
 
+import com.google.common.base.Ascii;
+import io.pawl.app.json.Json;
 import io.pawl.domain.ClusterVersion;
 import io.pawl.domain.LogPosition;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.ports.DiskSpace;
+import io.pawl.ports.MemberRole;
 import io.pawl.ports.MemberStatus;
 import io.pawl.ports.ReplicatedLog;
 import java.time.Instant;
@@ -76,7 +79,7 @@ public final class ClusterApi {
           status.member().address(),
           "up",
           Optional.empty(),
-          Optional.of(status.log().role()),
+          Optional.of(Json.name(status.log().role())),
           Optional.of(status.leader().orElse("")),
           Optional.of(status.log().term()),
           Optional.of(status.log().applied()),
@@ -130,7 +133,7 @@ public final class ClusterApi {
           new io.pawl.ports.Member(id, listen, address),
           ClusterId.parse(cluster.orElseThrow()),
           new ReplicatedLog.Status(
-              role.orElseThrow(),
+              MemberRole.valueOf(Ascii.toUpperCase(role.orElseThrow())),
               term.orElseThrow(),
               applied.orElseThrow(),
               committed.orElseThrow(),

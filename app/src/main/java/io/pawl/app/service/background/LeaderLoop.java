@@ -12,6 +12,7 @@ import io.pawl.domain.Result;
 import io.pawl.domain.State;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Kind.Retry;
+import io.pawl.ports.MemberRole;
 import io.pawl.ports.ReplicatedLog;
 import java.time.Duration;
 import java.util.Iterator;
@@ -72,7 +73,7 @@ public final class LeaderLoop {
   }
 
   private boolean mayRun() {
-    return log.status().role().equals("leader") && environment.clock().problem().isEmpty();
+    return log.status().role() == MemberRole.LEADER && environment.clock().problem().isEmpty();
   }
 
   private CompletableFuture<Result> propose(Command command) {

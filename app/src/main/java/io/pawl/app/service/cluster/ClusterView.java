@@ -8,6 +8,7 @@ import com.google.common.base.Throwables;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.Member;
+import io.pawl.ports.MemberRole;
 import io.pawl.ports.MemberStatus;
 import io.pawl.ports.Peers;
 import io.pawl.ports.ReplicatedLog;
@@ -106,7 +107,8 @@ public record ClusterView(
     return reports.stream()
         .flatMap(report -> report.status().stream())
         .filter(
-            status -> status.log().role().equals("follower") && status.notReadyReason().isEmpty())
+            status ->
+                status.log().role() == MemberRole.FOLLOWER && status.notReadyReason().isEmpty())
         .map(status -> status.member().id())
         .collect(Collectors.toSet());
   }

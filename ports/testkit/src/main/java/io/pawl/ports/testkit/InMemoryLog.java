@@ -11,6 +11,7 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
 import io.pawl.ports.Applier;
 import io.pawl.ports.Member;
+import io.pawl.ports.MemberRole;
 import io.pawl.ports.ReplicatedLog;
 import io.pawl.ports.testkit.InMemoryCluster.Appended;
 import io.pawl.ports.testkit.InMemoryCluster.Entry;
@@ -208,10 +209,11 @@ public final class InMemoryLog implements ReplicatedLog {
 
   @Override
   public Status status() {
-    String role = cluster.leader().equals(Optional.of(this)) ? "leader" : "follower";
+    MemberRole role =
+        cluster.leader().equals(Optional.of(this)) ? MemberRole.LEADER : MemberRole.FOLLOWER;
     long committed = cluster.commitIndex();
     return new Status(
-        cluster.isMember(this) ? role : "joining",
+        cluster.isMember(this) ? role : MemberRole.JOINING,
         cluster.term(),
         applied,
         committed,
