@@ -25,6 +25,10 @@
     <module>adapters-mvstore</module>
     <module>adapters-ratis/sealed-log</module>
     <module>adapters-ratis</module>
+    <module>app/replica</module>
+    <module>app/api</module>
+    <module>app/server</module>
+    <module>app/features</module>
     <module>app/client</module>
     <module>app/kek</module>
     <module>app</module>
@@ -175,12 +179,23 @@
       </dependency>
       <dependency>
         <groupId>io.pawl</groupId>
-        <artifactId>pawl-client</artifactId>
+        <artifactId>pawl-api</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.pawl</groupId>
         <artifactId>pawl-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.pawl</groupId>
+        <artifactId>pawl-api</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.pawl</groupId>
+        <artifactId>pawl-replica</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
       </dependency>
@@ -194,6 +209,11 @@
         <artifactId>pawl-domain</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.pawl</groupId>
+        <artifactId>pawl-features</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.pawl</groupId>
@@ -207,7 +227,17 @@
       </dependency>
       <dependency>
         <groupId>io.pawl</groupId>
+        <artifactId>pawl-replica</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.pawl</groupId>
         <artifactId>pawl-sealed-log</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.pawl</groupId>
+        <artifactId>pawl-server</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -15,44 +15,12 @@
 
   <dependencies>
     <dependency>
-      <groupId>com.google.crypto.tink</groupId>
-      <artifactId>tink</artifactId>
-    </dependency>
-    <dependency>
       <groupId>com.google.guava</groupId>
       <artifactId>guava</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.nimbusds</groupId>
-      <artifactId>nimbus-jose-jwt</artifactId>
-    </dependency>
-    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-codec-http</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-handler</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-transport-classes-epoll</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-transport-native-epoll</artifactId>
-      <classifier>linux-aarch_64</classifier>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-transport-native-epoll</artifactId>
-      <classifier>linux-x86_64</classifier>
-      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>io.pawl</groupId>
@@ -73,6 +41,10 @@
     <dependency>
       <groupId>io.pawl</groupId>
       <artifactId>pawl-domain</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.pawl</groupId>
+      <artifactId>pawl-features</artifactId>
     </dependency>
     <dependency>
       <groupId>io.pawl</groupId>
@@ -118,7 +90,13 @@
     </dependency>
     <dependency>
       <groupId>io.pawl</groupId>
-      <artifactId>pawl-client</artifactId>
+      <artifactId>pawl-api</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.pawl</groupId>
+      <artifactId>pawl-replica</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
@@ -225,6 +203,75 @@
                 <goals>
                   <goal>test-jar</goal>
                 </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
+    <!-- Mutates the deterministic code of all modules. The report is in target/pit-reports. -->
+    <profile>
+      <id>mutation</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <version>${pitest.version}</version>
+            <configuration>
+              <crossModule>true</crossModule>
+              <skipTests>false</skipTests>
+              <targetClasses>
+                <param>io.pawl.domain.*</param>
+                <param>io.pawl.app.*.state.*</param>
+              </targetClasses>
+              <targetTests>
+                <param>io.pawl.domain.*</param>
+                <param>io.pawl.app.state.*</param>
+                <param>io.pawl.app.*.state.*</param>
+              </targetTests>
+              <additionalClasspathElements>
+                <element>${project.basedir}/../domain/target/test-classes</element>
+                <element>${project.basedir}/server/target/test-classes</element>
+                <element>${project.basedir}/features/target/test-classes</element>
+              </additionalClasspathElements>
+              <mutationThreshold>90</mutationThreshold>
+              <!-- PIT reruns the tests for every mutant, so the slow ones are left out. -->
+              <excludedGroups>
+                <excludedGroup>faults</excludedGroup>
+                <excludedGroup>golden</excludedGroup>
+                <excludedGroup>models</excludedGroup>
+              </excludedGroups>
+              <excludedTestClasses>
+                <excludedTestClass>io.pawl.domain.exploration.*</excludedTestClass>
+              </excludedTestClasses>
+              <jvmArgs>
+                <jvmArg>-Djqwik.tries.default=${pawl.jqwik.tries}</jvmArg>
+                <!-- Any failure kills a mutant, so there is no need to shrink it or to record its seed. -->
+                <jvmArg>-Djqwik.shrinking.default=OFF</jvmArg>
+                <jvmArg>-Djqwik.database=</jvmArg>
+              </jvmArgs>
+              <outputFormats>
+                <outputFormat>HTML</outputFormat>
+                <outputFormat>XML</outputFormat>
+              </outputFormats>
+              <threads>2</threads>
+              <verbosity>QUIET_WITH_PROGRESS</verbosity>
+            </configuration>
+            <dependencies>
+              <dependency>
+                <groupId>org.pitest</groupId>
+                <artifactId>pitest-junit5-plugin</artifactId>
+                <version>${pitest-junit5.version}</version>
+              </dependency>
+            </dependencies>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>mutationCoverage</goal>
+                </goals>
+                <phase>test</phase>
               </execution>
             </executions>
           </plugin>

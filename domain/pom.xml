@@ -37,21 +37,19 @@
 
   <build>
     <plugins>
-      <!-- The app module runs the same model against the real storage engines. -->
+      <!-- The app module extends these arbitraries. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <id>model</id>
+            <id>arbitraries</id>
             <goals>
               <goal>test-jar</goal>
             </goals>
             <configuration>
               <includes>
-                <include>**/model/**</include>
-                <include>**/GoldenHistories.class</include>
-                <include>**/RowCodecs*</include>
+                <include>**/arbitrary/**</include>
               </includes>
             </configuration>
           </execution>
@@ -59,58 +57,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <!-- Mutation testing: mvn -Pmutation -pl domain test. The report is in target/pit-reports. -->
-    <profile>
-      <id>mutation</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.pitest</groupId>
-            <artifactId>pitest-maven</artifactId>
-            <version>${pitest.version}</version>
-            <configuration>
-              <mutationThreshold>90</mutationThreshold>
-              <!-- PIT reruns the tests for every mutant, so the slow ones are left out. -->
-              <excludedGroups>
-                <excludedGroup>faults</excludedGroup>
-                <excludedGroup>models</excludedGroup>
-              </excludedGroups>
-              <excludedTestClasses>
-                <excludedTestClass>io.pawl.domain.exploration.*</excludedTestClass>
-              </excludedTestClasses>
-              <jvmArgs>
-                <jvmArg>-Djqwik.tries.default=${pawl.jqwik.tries}</jvmArg>
-                <!-- Any failure kills a mutant, so there is no need to shrink it or to record its seed. -->
-                <jvmArg>-Djqwik.shrinking.default=OFF</jvmArg>
-                <jvmArg>-Djqwik.database=</jvmArg>
-              </jvmArgs>
-              <outputFormats>
-                <outputFormat>HTML</outputFormat>
-                <outputFormat>XML</outputFormat>
-              </outputFormats>
-              <threads>2</threads>
-              <verbosity>QUIET_WITH_PROGRESS</verbosity>
-            </configuration>
-            <dependencies>
-              <dependency>
-                <groupId>org.pitest</groupId>
-                <artifactId>pitest-junit5-plugin</artifactId>
-                <version>${pitest-junit5.version}</version>
-              </dependency>
-            </dependencies>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>mutationCoverage</goal>
-                </goals>
-                <phase>test</phase>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

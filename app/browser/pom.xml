@@ -43,7 +43,7 @@
     </dependency>
     <dependency>
       <groupId>io.pawl</groupId>
-      <artifactId>pawl-client</artifactId>
+      <artifactId>pawl-api</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

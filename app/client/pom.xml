@@ -16,10 +16,6 @@
 
   <dependencies>
     <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-core</artifactId>
-    </dependency>
-    <dependency>
       <groupId>com.google.crypto.tink</groupId>
       <artifactId>tink</artifactId>
     </dependency>
@@ -29,34 +25,21 @@
     </dependency>
     <dependency>
       <groupId>io.pawl</groupId>
+      <artifactId>pawl-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.pawl</groupId>
       <artifactId>pawl-domain</artifactId>
     </dependency>
     <dependency>
       <groupId>io.pawl</groupId>
       <artifactId>pawl-ports</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.pawl</groupId>
+      <artifactId>pawl-api</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <!-- Shares TestCa with the tests of the app module. -->
-          <execution>
-            <id>certificates</id>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-            <configuration>
-              <includes>
-                <include>**/TestCa*</include>
-              </includes>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

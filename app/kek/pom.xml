@@ -22,7 +22,7 @@
     <!-- For JSON and TLS. -->
     <dependency>
       <groupId>io.pawl</groupId>
-      <artifactId>pawl-client</artifactId>
+      <artifactId>pawl-api</artifactId>
     </dependency>
     <dependency>
       <groupId>io.pawl</groupId>

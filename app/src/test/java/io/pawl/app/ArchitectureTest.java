@@ -21,27 +21,27 @@ import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import io.pawl.app.infra.NimbusJwtVerifier;
-import io.pawl.app.infra.ProviderClient;
-import io.pawl.app.pipeline.Context;
+import io.pawl.app.features.jwt.io.NimbusJwtVerifier;
+import io.pawl.app.features.login.io.ProviderClient;
 import io.pawl.app.replica.AuthenticatedEngine;
 import io.pawl.app.replica.AuthenticatedStore;
 import io.pawl.app.replica.BatchWriter;
 import io.pawl.app.replica.CachedStore;
 import io.pawl.app.replica.MonitoredStore;
 import io.pawl.app.replica.StoreApplier;
-import io.pawl.domain.Command;
-import io.pawl.domain.OrderedBytes;
-import io.pawl.domain.Proposal;
-import io.pawl.domain.State;
-import io.pawl.domain.access.Acl;
-import io.pawl.domain.access.Permission;
+import io.pawl.app.server.pipeline.Context;
+import io.pawl.app.server.ports.AuditLog;
+import io.pawl.app.server.state.policy.Acl;
+import io.pawl.app.server.state.policy.Permission;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.seal.NonceSequence;
 import io.pawl.domain.seal.Receipts;
 import io.pawl.domain.seal.Sealer;
 import io.pawl.domain.seal.SharedCounter;
 import io.pawl.ports.Applier;
-import io.pawl.ports.AuditLog;
 import io.pawl.ports.ReplicatedLog;
 import io.pawl.ports.Scheduler;
 import io.pawl.ports.WriterRegistryStore;
@@ -77,7 +77,12 @@ class ArchitectureTest {
           "getProperty",
           "identityHashCode");
 
-  private static final String[] USE_CASES = {"io.pawl.app.service..", "io.pawl.app.pipeline.."};
+  private static final String[] USE_CASES = {
+    "io.pawl.app..service..", "io.pawl.app.server.pipeline.."
+  };
+
+  /** The code that applies commands. */
+  private static final String[] STATE_MACHINE = {"io.pawl.domain..", "io.pawl.app..state.."};
 
   static final class WithoutTestSupport implements ImportOption {
     @Override
@@ -91,11 +96,12 @@ class ArchitectureTest {
   static final ArchRule the_domain_uses_no_io_and_no_randomness =
       classes()
           .that()
-          .resideInAPackage("io.pawl.domain..")
+          .resideInAnyPackage(STATE_MACHINE)
           .should()
           .onlyDependOnClassesThat(
               resideInAnyPackage(
                       "io.pawl.domain..",
+                      "io.pawl.app..state..",
                       "java.lang..",
                       "java.nio",
                       "java.nio.charset",
@@ -111,7 +117,7 @@ class ArchitectureTest {
   static final ArchRule the_domain_reads_neither_the_clock_nor_the_environment =
       classes()
           .that()
-          .resideInAPackage("io.pawl.domain..")
+          .resideInAnyPackage(STATE_MACHINE)
           .should()
           .onlyAccessMembersThat(
               describe(
@@ -180,9 +186,10 @@ class ArchitectureTest {
               "java.nio.channels..",
               "com.fasterxml..",
               "tools.jackson..",
-              "io.pawl.app.json..",
+              "io.pawl.app.api.json..",
+              "io.pawl.app.features.*.io..",
               "io.pawl.app.client..",
-              "io.pawl.app.http..",
+              "io.pawl.app..http..",
               "io.pawl.app.infra..",
               "io.pawl.app.node..");
 
@@ -215,7 +222,7 @@ class ArchitectureTest {
   static final ArchRule routes_do_not_touch_the_state_or_the_log =
       noClasses()
           .that()
-          .resideInAPackage("io.pawl.app.http..")
+          .resideInAPackage("io.pawl.app..http..")
           .should()
           .dependOnClassesThat(
               belongToAnyOf(
@@ -229,14 +236,15 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule the_two_apis_are_independent =
-      slices().matching("io.pawl.app.http.(*)..").should().notDependOnEachOther();
+      slices().matching("io.pawl.app.server.http.(*)..").should().notDependOnEachOther();
 
   /** {@code Context} has no public constructor, so the compiler also prevents creating one. */
   @ArchTest
   static final ArchRule only_the_pipeline_authorizes_and_audits =
       noClasses()
           .that()
-          .resideOutsideOfPackages("io.pawl.app.pipeline..", "io.pawl.domain.access..")
+          .resideOutsideOfPackages(
+              "io.pawl.app.server.pipeline..", "io.pawl.app.server.state.policy..")
           .and()
           .areNotAssignableTo(AuditLog.class)
           .should()
@@ -274,7 +282,7 @@ class ArchitectureTest {
   static final ArchRule only_the_infrastructure_uses_nimbus =
       noClasses()
           .that()
-          .resideOutsideOfPackage("io.pawl.app.infra")
+          .resideOutsideOfPackage("io.pawl.app.features.*.io")
           .should()
           .dependOnClassesThat()
           .resideInAPackage("com.nimbusds..");

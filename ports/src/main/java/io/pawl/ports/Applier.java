@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports;
 
-import io.pawl.domain.ClusterVersion;
-import io.pawl.domain.LogPosition;
-import io.pawl.domain.Proposal;
-import io.pawl.domain.Result;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Catalog;
+import io.pawl.domain.machine.Proposal;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -27,6 +28,8 @@ import java.util.List;
  * {@link #applied} and {@link #clusterVersion} may be called from any thread.
  */
 public interface Applier {
+  /** Returns the catalog of the state machine, with which the log decodes entries. */
+  Catalog catalog();
 
   /** Returns the position of the last applied entry, or term 0 and index 0 if there is none. */
   LogPosition applied();

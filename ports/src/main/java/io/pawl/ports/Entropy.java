@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports;
 
-import io.pawl.domain.RequestId;
+import io.pawl.domain.log.RequestId;
 import io.pawl.domain.seal.SaltSource;
 import io.pawl.domain.writer.Incarnation;
 import java.nio.ByteBuffer;
 
-/** A source of random bytes for keys, tokens, salts and ids. Thread-safe. */
+/** A source of random bytes for keys, salts and ids. Thread-safe. */
 public interface Entropy extends SaltSource {
 
   default ByteBuffer nextBytes(int length) {

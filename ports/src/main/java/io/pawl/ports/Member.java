@@ -11,15 +11,15 @@ import io.pawl.domain.writer.NodeName;
  * @param id the node name plus a random suffix that is unique to the data directory, such as {@code
  *     n1-5f2a9c41}
  * @param address the peer address, as {@code HOST:PORT}
- * @param http the address of the client API, as {@code HOST:PORT}
+ * @param clientAddress the address of the client API, as {@code HOST:PORT}
  */
-public record Member(String id, String address, String http) {
+public record Member(String id, String address, String clientAddress) {
   private static final char SEPARATOR = '-';
 
   public Member {
     checkArgument(id.lastIndexOf(SEPARATOR) > 0, "Invalid member id '%s'.", id);
     checkArgument(
-        !address.isEmpty() && !http.isEmpty(),
+        !address.isEmpty() && !clientAddress.isEmpty(),
         "Member %s must have a peer address and a client address.",
         id);
   }

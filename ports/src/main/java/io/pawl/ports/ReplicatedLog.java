@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports;
 
-import io.pawl.domain.ClusterVersion;
-import io.pawl.domain.LogPosition;
-import io.pawl.domain.Proposal;
-import io.pawl.domain.Result;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.DekId;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Proposal;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -30,8 +30,8 @@ public interface ReplicatedLog extends AutoCloseable {
    * appended and never will be. After {@link Result.Unknown}, it may still take effect, even much
    * later. In all three cases, the caller may retry with the same id.
    *
-   * <p>An {@link io.pawl.domain.Command.Upgrade} is refused with {@code MEMBERS_CHANGING} unless it
-   * names exactly the members, and no node is being added.
+   * <p>An {@link io.pawl.domain.machine.Command.Upgrade} is refused with {@code MEMBERS_CHANGING}
+   * unless it names exactly the members, and no node is being added.
    */
   CompletableFuture<Result> propose(Proposal proposal);
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports;
 
-import io.pawl.domain.OrderedBytes;
+import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.wire.Bytes;
 import java.nio.file.Path;
 import java.util.Map;
@@ -21,10 +21,10 @@ import java.util.Optional;
  * <ul>
  *   <li>The registry's rules belong to the domain. Engines only store the outcome, so members that
  *       use different engines cannot decide differently.
- *   <li>One log entry can change the registry, keys, values and tokens, and all of those changes
- *       must be committed atomically with the entry's position. Because all of them are rows in the
- *       same map, a single {@link #commit} does that, and a new feature needs no change to any
- *       engine.
+ *   <li>One log entry can change the registry, the keys and any slice's tables, and all of those
+ *       changes must be committed atomically with the entry's position. Because all of them are
+ *       rows in the same map, a single {@link #commit} does that, and a new feature needs no change
+ *       to any engine.
  * </ul>
  *
  * <h2>Durability</h2>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis;
 
-import io.pawl.domain.ClusterVersion;
-import io.pawl.domain.Proposal;
-import io.pawl.domain.Result;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Proposal;
 import io.pawl.ports.Member;
 import java.util.concurrent.CompletableFuture;
 

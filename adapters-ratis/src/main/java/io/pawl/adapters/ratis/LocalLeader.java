@@ -3,12 +3,12 @@ package io.pawl.adapters.ratis;
 
 import io.pawl.adapters.ratis.LogStateMachine.Prerequisites;
 import io.pawl.adapters.ratis.patched.ReadConfirmation;
-import io.pawl.domain.ClusterVersion;
-import io.pawl.domain.Command;
-import io.pawl.domain.Proposal;
-import io.pawl.domain.Result;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Proposal;
 import io.pawl.ports.LogCipher;
 import io.pawl.ports.Member;
 import java.io.IOException;

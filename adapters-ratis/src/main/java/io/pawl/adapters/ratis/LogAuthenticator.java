@@ -4,10 +4,9 @@ package io.pawl.adapters.ratis;
 import io.pawl.adapters.ratis.stored.LogVisitor;
 import io.pawl.adapters.ratis.stored.StoredEntry;
 import io.pawl.adapters.ratis.stored.StoredLog;
-import io.pawl.domain.LogPosition;
-import io.pawl.domain.Proposal;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Applier;
 import io.pawl.ports.LogCipher;
@@ -87,7 +86,7 @@ final class LogAuthenticator implements LogVisitor {
   static void replay(Path groupDirectory, LogCipher cipher, Applier applier) throws IOException {
     BiConsumer<LogPosition, Bytes> apply =
         (position, entry) -> {
-          var unused = applier.apply(position, Proposal.decode(entry).orElseThrow());
+          var unused = applier.apply(position, applier.catalog().decodeEntry(entry).orElseThrow());
         };
     new LogAuthenticator(groupDirectory, cipher, false, apply).run();
   }

@@ -9,11 +9,11 @@ import io.pawl.adapters.ratis.patched.SnapshotReload;
 import io.pawl.adapters.ratis.sealed.SealedLog;
 import io.pawl.adapters.ratis.stored.ConfigurationMac;
 import io.pawl.adapters.ratis.stored.StoredLog;
-import io.pawl.domain.LogPosition;
-import io.pawl.domain.Proposal;
-import io.pawl.domain.Result;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Applier;
 import io.pawl.ports.LogCipher;
@@ -282,8 +282,8 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
     }
   }
 
-  private static List<Proposal> decode(ByteString entry) {
-    return Proposal.decode(Bytes.wrap(entry.toByteArray())).orElseThrow();
+  private List<Proposal> decode(ByteString entry) {
+    return applier.catalog().decodeEntry(Bytes.wrap(entry.toByteArray())).orElseThrow();
   }
 
   @Override

@@ -3,11 +3,11 @@ package io.pawl.adapters.ratis;
 
 import com.google.common.collect.ImmutableList;
 import io.pawl.adapters.ratis.patched.ReadConfirmation;
-import io.pawl.domain.ClusterVersion;
-import io.pawl.domain.Command;
-import io.pawl.domain.Result;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Command;
 import io.pawl.domain.writer.NodeId;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.Member;

@@ -2,10 +2,10 @@
 package io.pawl.adapters.ratis;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.pawl.domain.Proposal;
-import io.pawl.domain.Result;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Proposal;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -94,14 +94,14 @@ final class ProposalBatcher {
     Pending added =
         new Pending(
             bytes,
-            bytes.size() + proposal.applyWeight(),
+            bytes.size() + proposal.command().applyWeight(),
             System.nanoTime() + timeoutNanos,
             new CompletableFuture<>());
     synchronized (this) {
       boolean isFull =
           queue.size() >= MAX_QUEUED_PROPOSALS || queuedBytes + bytes.size() > capacityBytes;
       // Revocations are small, and the members limit how many each principal has in flight.
-      if (isFull && !proposal.isRevocation()) {
+      if (isFull && !proposal.command().priority().bypassesFullQueue()) {
         return refused(Sentinel.OVERLOADED, "The proposal queue is full.");
       }
       queue.add(added);

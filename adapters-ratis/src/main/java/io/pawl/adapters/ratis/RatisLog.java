@@ -9,14 +9,14 @@ import io.pawl.adapters.ratis.patched.ReadConfirmation;
 import io.pawl.adapters.ratis.patched.Signal;
 import io.pawl.adapters.ratis.patched.SnapshotReload;
 import io.pawl.adapters.ratis.stored.StoredLog;
-import io.pawl.domain.ClusterVersion;
-import io.pawl.domain.LogPosition;
-import io.pawl.domain.Proposal;
-import io.pawl.domain.Result;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Proposal;
 import io.pawl.ports.Applier;
 import io.pawl.ports.LogCipher;
 import io.pawl.ports.Member;
@@ -114,7 +114,7 @@ public final class RatisLog implements ReplicatedLog {
                             problem().or(settings.notReadyReason()).or(this::outdatedConfiguration),
                         settings.tls(),
                         clock,
-                        new RelayService(settings, this::localLeader)::addTo)
+                        new RelayService(settings, applier.catalog(), this::localLeader)::addTo)
                     .parameters())
             .setStateMachineRegistry(id -> stateMachineFor(id, settings.group().getGroupId()))
             .setOption(RaftStorage.StartupOption.RECOVER)

@@ -5,9 +5,9 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.net.HostAndPort;
 import io.pawl.adapters.ratis.patched.PatchedRpc;
-import io.pawl.domain.Proposal;
-import io.pawl.domain.Result;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Proposal;
 import io.pawl.ports.Member;
 import java.nio.file.Path;
 import java.util.List;
@@ -98,12 +98,12 @@ public record RatisSettings(
     return RaftPeerId.valueOf(self.id());
   }
 
-  /** Ratis replicates a peer's client address without using it, so it carries the HTTP address. */
+  /** Ratis replicates a peer's client address without using it. */
   static RaftPeer peer(Member member) {
     return RaftPeer.newBuilder()
         .setId(member.id())
         .setAddress(member.address())
-        .setClientAddress(member.http())
+        .setClientAddress(member.clientAddress())
         .build();
   }
 

@@ -2,12 +2,12 @@
 package io.pawl.adapters.ratis;
 
 import com.google.common.base.Enums;
-import io.pawl.domain.ClusterVersion;
-import io.pawl.domain.Result;
-import io.pawl.domain.StoredResult;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
@@ -19,6 +19,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.ratis.thirdparty.io.grpc.KnownLength;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 
@@ -32,7 +33,7 @@ import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
  * method      arguments                                      value
  * Propose     proposals, as in a log entry                   one result each
  * ReadIndex   the sender's term u64                          commit index u64
- * Join        id, address, http strings                      acknowledged index u64
+ * Join        id, address, client strings                    acknowledged index u64
  *               | supported_version u16 | wasMember flag
  * Remove      id string                                      none
  *
@@ -72,13 +73,13 @@ final class RelayProtocol {
 
     Bytes encode() {
       ByteWriter writer =
-          new ByteWriter().string(node.id()).string(node.address()).string(node.http());
+          new ByteWriter().string(node.id()).string(node.address()).string(node.clientAddress());
       return supported.writeTo(writer).flag(wasMember).toBytes();
     }
 
     static Join read(ByteReader reader) {
       return new Join(
-          new Member(reader.string("id"), reader.string("address"), reader.string("http")),
+          new Member(reader.string("id"), reader.string("address"), reader.string("client")),
           ClusterVersion.read(reader),
           reader.flag("wasMember"));
     }
@@ -124,7 +125,7 @@ final class RelayProtocol {
     ByteWriter writer = new ByteWriter();
     for (Result result : results) {
       if (result instanceof Result.Done done) {
-        Bytes encoded = StoredResult.encode(done);
+        Bytes encoded = done.encode();
         writer.u8(DONE).u16(encoded.length()).bytes(encoded);
       } else if (result instanceof Result.Refused refused) {
         writer.u8(REFUSED).string(refused.sentinel().name()).string(refused.detail());
@@ -145,11 +146,10 @@ final class RelayProtocol {
     };
   }
 
+  /** Knows no refusal codes, so a refusal that is marked as done is malformed. */
   private static Result readDone(ByteReader reader) {
-    StoredResult stored =
-        StoredResult.decode(reader.bytes(reader.u16("length"), "result")).orElseThrow();
-    reader.require(stored instanceof Result.Done, "A refusal is marked as done.");
-    return stored.toResult();
+    Bytes stored = reader.bytes(reader.u16("length"), "result");
+    return StoredResult.decode(stored, Stream.empty()).orElseThrow().toResult();
   }
 
   private static Sentinel readSentinel(ByteReader reader) {

@@ -4,10 +4,11 @@ package io.pawl.adapters.ratis;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.pawl.adapters.ratis.RelayProtocol.Join;
 import io.pawl.adapters.ratis.RelayProtocol.RelayRequest;
-import io.pawl.domain.Proposal;
-import io.pawl.domain.Result;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Catalog;
+import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
@@ -43,13 +44,15 @@ final class RelayService {
           new ThreadFactoryBuilder().setNameFormat("pawl-member-call-%d").setDaemon(true).build());
 
   private final RatisSettings settings;
+  private final Catalog catalog;
   private final Supplier<LocalLeader> leader;
 
   /**
    * @param leader not called until the server has started
    */
-  RelayService(RatisSettings settings, Supplier<LocalLeader> leader) {
+  RelayService(RatisSettings settings, Catalog catalog, Supplier<LocalLeader> leader) {
     this.settings = settings;
+    this.catalog = catalog;
     this.leader = leader;
   }
 
@@ -77,7 +80,7 @@ final class RelayService {
   private CompletableFuture<Bytes> propose(RelayRequest request) {
     leader.get().requireLeaderOf(request.sender());
     // A malformed proposal in the log would halt every member.
-    List<Proposal> proposals = Proposal.decode(request.arguments()).orElseThrow();
+    List<Proposal> proposals = catalog.decodeEntry(request.arguments()).orElseThrow();
     List<CompletableFuture<Result>> results = leader.get().proposeAll(proposals);
     return CompletableFuture.allOf(results.toArray(CompletableFuture<?>[]::new))
         .thenApply(

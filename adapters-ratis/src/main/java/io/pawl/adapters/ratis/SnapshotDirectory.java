@@ -2,9 +2,9 @@
 package io.pawl.adapters.ratis;
 
 import io.pawl.adapters.ratis.patched.SnapshotInbox;
-import io.pawl.domain.LogPosition;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.log.LogPosition;
 import io.pawl.ports.Applier;
 import io.pawl.ports.support.DurableFile;
 import java.io.File;

@@ -3,11 +3,11 @@ package io.pawl.adapters.ratis;
 
 import com.google.common.hash.Hashing;
 import com.google.common.primitives.Bytes;
-import io.pawl.domain.Command;
-import io.pawl.domain.Proposal;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.registry.Register;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.ports.LogCipher;
 import java.nio.ByteBuffer;
@@ -36,7 +36,7 @@ final class FakeCipher implements LogCipher {
 
   @Override
   public boolean isPrerequisite(Proposal proposal) {
-    return proposal.command() instanceof Command.Register;
+    return proposal.command() instanceof Register;
   }
 
   @Override

@@ -6,13 +6,13 @@ import static io.pawl.ports.testkit.Deadline.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pawl.domain.ClusterVersion;
-import io.pawl.domain.Command;
-import io.pawl.domain.Proposal;
-import io.pawl.domain.RequestId;
-import io.pawl.domain.Result;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.RequestId;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Proposal;
 import io.pawl.ports.Member;
 import java.io.IOException;
 import java.nio.file.Path;

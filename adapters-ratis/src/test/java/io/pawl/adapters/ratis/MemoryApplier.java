@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis;
 
-import io.pawl.domain.ClusterVersion;
-import io.pawl.domain.Command;
-import io.pawl.domain.LogPosition;
-import io.pawl.domain.Proposal;
-import io.pawl.domain.Result;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Catalog;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.registry.RegistrySlice;
 import io.pawl.ports.Applier;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
@@ -20,6 +22,8 @@ import java.util.concurrent.CompletableFuture;
 
 /** A fake applier that records the number and log position of every proposal it applies. */
 final class MemoryApplier implements Applier {
+  static final Catalog CATALOG = new Catalog(List.of(new RegistrySlice()));
+
   private static final LogPosition NOTHING = new LogPosition(0, 0);
 
   private final List<Applied> entries = new ArrayList<>();
@@ -42,6 +46,11 @@ final class MemoryApplier implements Applier {
 
   MemoryApplier(long poison) {
     this.poison = poison;
+  }
+
+  @Override
+  public Catalog catalog() {
+    return CATALOG;
   }
 
   @Override

@@ -3,25 +3,20 @@ package io.pawl.adapters.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.domain.Command;
-import io.pawl.domain.Proposal;
-import io.pawl.domain.RequestId;
-import io.pawl.domain.Result;
-import io.pawl.domain.access.Token;
-import io.pawl.domain.access.TokenChange;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.value.ValueChange;
-import io.pawl.domain.value.ValueChange.Condition;
-import io.pawl.domain.value.ValueChange.Delete;
-import io.pawl.domain.value.ValueChange.Undo;
-import io.pawl.domain.value.ValueName;
+import io.pawl.domain.log.RequestId;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.log.StoredResult;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Priority;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.Transaction;
+import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.Test;
@@ -42,7 +37,8 @@ final class ProposalBatcherTest {
   }
 
   private CompletableFuture<List<Result>> append(ByteString entry) {
-    List<Proposal> proposals = Proposal.decode(Bytes.wrap(entry.toByteArray())).orElseThrow();
+    List<Proposal> proposals =
+        MemoryApplier.CATALOG.decodeEntry(Bytes.wrap(entry.toByteArray())).orElseThrow();
     entries.add(new Entry(proposals, new CompletableFuture<>()));
     return entries.get(entries.size() - 1).results();
   }
@@ -106,22 +102,14 @@ final class ProposalBatcherTest {
         .isInstanceOfSatisfying(
             Result.Refused.class,
             refused -> assertThat(refused.sentinel()).isEqualTo(Sentinel.OVERLOADED));
-    Command revocation = new Command.ChangeTokens(new TokenChange.Revoke(Token.digestOf("")));
+    Command revocation = new Weighted(Priority.REVOCATION, 0);
     assertThat(submit(new Proposal(TestCluster.proposal(0).id(), revocation))).isNotDone();
   }
 
   @Test
   void proposals_that_are_expensive_to_apply_form_small_batches() {
-    List<ValueChange> deletions =
-        IntStream.range(0, Command.Write.MAX_CHANGES)
-            .<ValueChange>mapToObj(n -> new Delete(new ValueName("v" + n), Condition.NONE, true))
-            .toList();
-    List<ValueChange> undo = List.of(new Undo(new ValueName("name"), Condition.NONE));
-    TokenChange sweep = new TokenChange.Sweep(0, Collections.nCopies(500, Token.digestOf("")));
-
-    assertThat(largestBatch(new Command.Write(0, undo))).isOne();
-    assertThat(largestBatch(new Command.Write(0, deletions))).isLessThan(5);
-    assertThat(largestBatch(new Command.ChangeTokens(sweep))).isLessThan(5);
+    assertThat(largestBatch(new Weighted(Priority.ROUTINE, 1 << 20))).isOne();
+    assertThat(largestBatch(new Weighted(Priority.ROUTINE, 500 << 10))).isLessThan(5);
   }
 
   /** Submits the command a hundred times, and returns the size of the largest batch. */
@@ -146,5 +134,18 @@ final class ProposalBatcherTest {
     return LongStream.range(0, count)
         .mapToObj(number -> submit(TestCluster.proposal(number)))
         .toList();
+  }
+
+  /** Decodes as a no-op. */
+  private record Weighted(Priority priority, int applyWeight) implements Command {
+    @Override
+    public StoredResult decide(Transaction tx) {
+      return tx.done();
+    }
+
+    @Override
+    public void writeTo(ByteWriter out) {
+      new Command.Noop().writeTo(out);
+    }
   }
 }

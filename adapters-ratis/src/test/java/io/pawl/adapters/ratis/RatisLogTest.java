@@ -6,14 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.net.HostAndPort;
-import io.pawl.domain.Command;
-import io.pawl.domain.LogPosition;
-import io.pawl.domain.Proposal;
-import io.pawl.domain.RequestId;
-import io.pawl.domain.Result;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
+import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.log.RequestId;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.registry.Register;
 import io.pawl.domain.writer.Incarnation;
 import io.pawl.domain.writer.LocalEpoch;
 import io.pawl.domain.writer.NodeId;
@@ -60,7 +60,10 @@ final class RatisLogTest {
     for (String name : List.of("n1", "n2", "n3")) {
       await(
           () ->
-              cluster.log(name).members().stream().map(Member::http).toList().equals(expected)
+              cluster.log(name).members().stream()
+                      .map(Member::clientAddress)
+                      .toList()
+                      .equals(expected)
                   && cluster.log(name).leader().isPresent());
     }
   }
@@ -274,7 +277,7 @@ final class RatisLogTest {
   private static Proposal registration(long number) {
     return new Proposal(
         new RequestId(0, 0, number),
-        new Command.Register(
+        new Register(
             new Registration(new DekId(7), new NodeId(1), new LocalEpoch(0), Incarnation.ABSENT)));
   }
 

@@ -5,7 +5,7 @@ import static io.pawl.ports.testkit.Deadline.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.adapters.ratis.patched.ReadConfirmation;
-import io.pawl.domain.LogPosition;
+import io.pawl.domain.log.LogPosition;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -10,11 +10,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.adapters.ratis.RelayProtocol.RelayRequest;
-import io.pawl.domain.Proposal;
-import io.pawl.domain.Result;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Member;

@@ -9,7 +9,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.adapters.ratis.patched.SnapshotReload;
-import io.pawl.domain.LogPosition;
+import io.pawl.domain.log.LogPosition;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,16 +7,14 @@ import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import com.google.common.net.HostAndPort;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.pawl.domain.ClusterVersion;
-import io.pawl.domain.Command;
-import io.pawl.domain.Proposal;
-import io.pawl.domain.RequestId;
-import io.pawl.domain.Result;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.value.ValueChange;
-import io.pawl.domain.value.ValueName;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.RequestId;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.Member;
 import io.pawl.ports.MemberRole;
@@ -287,12 +285,7 @@ final class TestCluster implements AutoCloseable {
   }
 
   static Proposal proposal(long number) {
-    return new Proposal(
-        new RequestId(0, 0, number),
-        new Command.Write(
-            0,
-            List.of(
-                new ValueChange.Delete(new ValueName("name"), ValueChange.Condition.NONE, false))));
+    return new Proposal(new RequestId(0, 0, number), new KeyChange.ScheduleRotation(0));
   }
 
   /** Waits until all running members have applied the same proposals. */

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.net.HostAndPort;
-import io.pawl.domain.ClusterVersion;
-import io.pawl.domain.Result;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.Result;
 import io.pawl.ports.Member;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;

@@ -2,14 +2,14 @@
 package io.pawl.app.cli;
 
 import com.google.common.base.Joiner;
+import io.pawl.app.api.AccessApi;
+import io.pawl.app.api.Level;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.cli.command.TextTable;
-import io.pawl.app.client.AccessApi;
 import io.pawl.app.client.PawlClient;
-import io.pawl.domain.access.Capability;
-import io.pawl.domain.access.PolicyName;
-import io.pawl.domain.mount.Level;
+import io.pawl.app.server.state.policy.Capability;
+import io.pawl.app.server.state.policy.PolicyName;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

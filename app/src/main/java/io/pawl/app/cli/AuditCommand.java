@@ -3,12 +3,12 @@ package io.pawl.app.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.pawl.app.api.json.Json;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.PawlCommand;
-import io.pawl.app.json.Json;
+import io.pawl.app.features.kv.state.KvMounts;
+import io.pawl.app.server.ports.AuditRecord;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.mount.Mount;
-import io.pawl.ports.AuditRecord;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -48,7 +48,7 @@ final class AuditCommand extends PawlCommand {
       names = "--mount",
       paramLabel = "PATH",
       description = "KV mount that --name refers to. Default: secret/.")
-  private String mount = Mount.DEFAULT.path();
+  private String mount = KvMounts.DEFAULT.path();
 
   @Option(
       names = "--caller",

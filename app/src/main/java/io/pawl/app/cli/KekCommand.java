@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli;
 
+import io.pawl.app.api.KeyApi;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.KekOptions;
 import io.pawl.app.cli.command.PawlCommand;
-import io.pawl.app.client.KeyApi;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.kek.KekSource;
-import io.pawl.app.service.keys.KeyGenerator;
+import io.pawl.app.replica.KeyGenerator;
 import io.pawl.ports.Kek;
 import io.pawl.ports.support.SystemEntropy;
 import java.nio.file.Path;

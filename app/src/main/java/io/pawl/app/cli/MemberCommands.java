@@ -2,14 +2,14 @@
 package io.pawl.app.cli;
 
 import com.google.common.collect.Iterables;
+import io.pawl.app.api.ClusterApi;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.TextTable;
-import io.pawl.app.client.ClusterApi;
 import io.pawl.app.client.PawlClient;
-import io.pawl.domain.LogPosition;
 import io.pawl.domain.fault.ExitClass;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.log.LogPosition;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

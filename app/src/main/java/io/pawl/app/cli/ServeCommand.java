@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import com.google.common.base.Ascii;
 import com.google.common.net.HostAndPort;
+import io.pawl.app.api.tls.TlsFiles;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.KekOptions;
 import io.pawl.app.cli.command.PawlCommand;
@@ -14,7 +15,6 @@ import io.pawl.app.node.Node;
 import io.pawl.app.node.NodeSettings;
 import io.pawl.app.node.NodeSettings.Limits;
 import io.pawl.app.node.NodeSettings.Security;
-import io.pawl.app.tls.TlsFiles;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.writer.NodeName;
 import java.nio.file.Path;

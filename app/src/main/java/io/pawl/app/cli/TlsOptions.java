@@ -3,8 +3,8 @@ package io.pawl.app.cli;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import io.pawl.app.tls.Credentials;
-import io.pawl.app.tls.TlsFiles;
+import io.pawl.app.api.tls.Credentials;
+import io.pawl.app.api.tls.TlsFiles;
 import java.nio.file.Path;
 import java.util.List;
 import javax.net.ssl.SSLContext;

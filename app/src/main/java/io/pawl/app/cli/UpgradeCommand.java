@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli;
 
+import io.pawl.app.api.ClusterApi;
 import io.pawl.app.cli.command.Console;
-import io.pawl.app.client.ClusterApi;
 import io.pawl.app.client.PawlClient;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;

@@ -2,15 +2,15 @@
 package io.pawl.app.cli;
 
 import com.google.common.collect.Streams;
+import io.pawl.app.api.Condition;
+import io.pawl.app.api.ValueApi;
+import io.pawl.app.api.json.Json;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.client.PawlClient;
-import io.pawl.app.client.ValueApi;
-import io.pawl.app.json.Json;
-import io.pawl.domain.Result;
+import io.pawl.app.features.kv.state.ValueChange;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.value.ValueChange;
-import io.pawl.domain.value.ValueChange.Condition;
+import io.pawl.domain.log.Result;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

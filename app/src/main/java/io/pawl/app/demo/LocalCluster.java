@@ -8,7 +8,7 @@ import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import com.google.common.net.HostAndPort;
 import com.google.common.util.concurrent.Uninterruptibles;
-import io.pawl.app.client.ClusterApi;
+import io.pawl.app.api.ClusterApi;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.kek.KekSource;
 import io.pawl.app.node.Address;

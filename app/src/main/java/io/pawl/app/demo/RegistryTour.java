@@ -3,7 +3,7 @@ package io.pawl.app.demo;
 
 import static com.google.common.base.Preconditions.checkState;
 
-import io.pawl.app.client.KeyApi;
+import io.pawl.app.api.KeyApi;
 import io.pawl.app.client.PawlClient;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.Purpose;

@@ -3,7 +3,7 @@ package io.pawl.app.infra;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import io.pawl.app.service.cluster.BackupService;
+import io.pawl.app.server.service.cluster.BackupService;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;

@@ -3,17 +3,17 @@ package io.pawl.app.infra;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.pawl.app.client.ClusterApi;
-import io.pawl.app.client.Failures;
-import io.pawl.app.client.KeyApi;
-import io.pawl.app.json.Json;
+import io.pawl.app.api.ClusterApi;
+import io.pawl.app.api.KeyApi;
+import io.pawl.app.api.MemberStatus;
+import io.pawl.app.api.Problems;
+import io.pawl.app.api.json.Json;
+import io.pawl.app.server.ports.Peers;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.KeyRingCodec;
 import io.pawl.ports.Member;
-import io.pawl.ports.MemberStatus;
-import io.pawl.ports.Peers;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -60,7 +60,7 @@ public final class HttpPeers implements Peers {
 
   @Override
   public CompletableFuture<MemberStatus> status(Member member) {
-    return status(member.http());
+    return status(member.clientAddress());
   }
 
   /**
@@ -101,7 +101,7 @@ public final class HttpPeers implements Peers {
   @Override
   public CompletableFuture<Optional<Long>> digest(Member member, long index) {
     return send(
-            () -> to(member.http(), "/v1/digest?index=" + index, STATUS_TIMEOUT),
+            () -> to(member.clientAddress(), "/v1/digest?index=" + index, STATUS_TIMEOUT),
             ClusterApi.Digest.class)
         .thenApply(ClusterApi.Digest::digest);
   }
@@ -110,7 +110,7 @@ public final class HttpPeers implements Peers {
   public CompletableFuture<?> compact(Member member) {
     String target = "/v1/compaction?member=" + URLEncoder.encode(member.id(), UTF_8);
     return send(
-        () -> to(member.http(), target, COMPACTION_TIMEOUT).POST(BodyPublishers.noBody()),
+        () -> to(member.clientAddress(), target, COMPACTION_TIMEOUT).POST(BodyPublishers.noBody()),
         ClusterApi.Compacted.class);
   }
 
@@ -118,7 +118,7 @@ public final class HttpPeers implements Peers {
   public CompletableFuture<Boolean> needsKey(Member member, DekId key) {
     String target =
         "/v1/keys/needed?key=" + key + "&member=" + URLEncoder.encode(member.id(), UTF_8);
-    return send(() -> to(member.http(), target, LOG_SCAN_TIMEOUT), KeyApi.Needed.class)
+    return send(() -> to(member.clientAddress(), target, LOG_SCAN_TIMEOUT), KeyApi.Needed.class)
         .thenApply(KeyApi.Needed::needed);
   }
 
@@ -140,9 +140,9 @@ public final class HttpPeers implements Peers {
         ClusterApi.JoinResponse.class);
   }
 
-  /** Where clients reach a member. */
+  @Override
   public String url(Member member) {
-    return scheme + "://" + member.http();
+    return scheme + "://" + member.clientAddress();
   }
 
   private HttpRequest.Builder to(String address, String target, Duration timeout) {
@@ -167,7 +167,7 @@ public final class HttpPeers implements Peers {
         .thenApply(
             response -> {
               if (response.statusCode() != 200) {
-                throw Failures.fromResponse(response);
+                throw Problems.fromResponse(response);
               }
               return Json.readResponse(response.body(), type);
             })

@@ -3,7 +3,7 @@ package io.pawl.app.infra;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.pawl.ports.Metrics;
+import io.pawl.app.server.ports.Metrics;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.instrumentation.jvm.JvmMetrics;

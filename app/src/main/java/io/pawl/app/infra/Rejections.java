@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.infra;
 
-import io.pawl.ports.AuditRecord;
+import io.pawl.app.server.ports.AuditRecord;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -6,13 +6,13 @@ import static java.util.stream.Collectors.toMap;
 
 import com.google.common.collect.Streams;
 import com.google.errorprone.annotations.FormatMethod;
-import io.pawl.app.json.Json;
-import io.pawl.app.service.cluster.ClusterView.Report;
-import io.pawl.domain.ClusterVersion;
+import io.pawl.app.api.MemberStatus;
+import io.pawl.app.api.json.Json;
+import io.pawl.app.server.service.cluster.ClusterView.Report;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.RingKey;
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.ports.Member;
-import io.pawl.ports.MemberStatus;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -78,7 +78,7 @@ record ClusterObservation(
                         "Member %s %s. It listens on %s for clients and on %s for members.",
                         member.id(),
                         hasId(before, member) ? "has moved" : "was added",
-                        member.http(),
+                        member.clientAddress(),
                         member.address())));
   }
 
@@ -97,7 +97,8 @@ record ClusterObservation(
     return switch (presenceOf(report)) {
       case REACHABLE -> info("Member %s is reachable again.", member.id());
       case SUSPENDED -> warn("Member %s is suspended. See its log.", member.id());
-      case UNREACHABLE -> warn("Member %s is unreachable at %s.", member.id(), member.http());
+      case UNREACHABLE ->
+          warn("Member %s is unreachable at %s.", member.id(), member.clientAddress());
     };
   }
 

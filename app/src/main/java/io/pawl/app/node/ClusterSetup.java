@@ -4,22 +4,23 @@ package io.pawl.app.node;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import io.pawl.adapters.ratis.RatisLog;
-import io.pawl.app.client.ClusterApi;
+import io.pawl.app.Features;
+import io.pawl.app.api.ClusterApi;
+import io.pawl.app.api.DiskSpace;
+import io.pawl.app.api.MemberStatus;
+import io.pawl.app.api.MemberStatus.Origin;
 import io.pawl.app.infra.DiskFaults;
+import io.pawl.app.replica.RaftCipher;
 import io.pawl.app.replica.StoreApplier;
-import io.pawl.app.service.cluster.InitService;
-import io.pawl.app.service.keys.Keys;
-import io.pawl.app.service.keys.RaftCipher;
-import io.pawl.domain.KeyTable;
-import io.pawl.domain.State;
+import io.pawl.app.replica.UnwrappedKeys;
+import io.pawl.app.server.service.cluster.InitService;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.DiskSpace;
-import io.pawl.ports.MemberStatus;
-import io.pawl.ports.MemberStatus.Origin;
 import io.pawl.ports.WriterRegistryStore;
 import java.io.IOException;
 import java.nio.channels.Channels;
@@ -90,7 +91,7 @@ record ClusterSetup(NodeResources node, Supervisor supervisor) implements InitSe
 
   /** Surveys this member's cluster. Refuses a recovery that would leave two live clusters. */
   private Survey surveyLostCluster() {
-    Optional<Replica> replica = supervisor.replica();
+    Optional<RunningMember> replica = supervisor.replica();
     if (replica.isPresent() && replica.get().log().readBarrier().join()) {
       // Knowing of a leader is not enough: a member remembers a dead one for about a second.
       throw new Fault(Sentinel.RECOVERY_REFUSED, "A quorum has just confirmed the leader.");
@@ -107,7 +108,7 @@ record ClusterSetup(NodeResources node, Supervisor supervisor) implements InitSe
     for (MemberStatus running : survey.reachable().filter(it -> !it.isSuspended()).toList()) {
       List<ClusterApi.Member> members =
           node.peers()
-              .members(running.member().http())
+              .members(running.member().clientAddress())
               .thenApply(ClusterApi.MemberList::members)
               .exceptionally(unreachable -> List.of())
               .join();
@@ -137,7 +138,7 @@ record ClusterSetup(NodeResources node, Supervisor supervisor) implements InitSe
       MemberStatus other = others.get(0);
       throw new Fault(
           Sentinel.ALREADY_INITIALIZED,
-          "%s belongs to cluster %s.".formatted(other.member().http(), other.cluster()));
+          "%s belongs to cluster %s.".formatted(other.member().clientAddress(), other.cluster()));
     }
   }
 
@@ -199,14 +200,14 @@ record ClusterSetup(NodeResources node, Supervisor supervisor) implements InitSe
     DataDirectory directory = node.directory();
     MemberIdentity scratch = directory.allocateMember(member.clusterId(), false);
     try (WriterRegistryStore replayed = node.openStore(scratch);
-        Keys keys = new Keys(node.kek(), new Keystore(member.clusterId()))) {
-      StoreApplier replay = new StoreApplier(member.clusterId(), replayed, node.kek()::unwrap);
+        UnwrappedKeys keys = new UnwrappedKeys(node.kek(), new Keystore(member.clusterId()))) {
+      StoreApplier replay =
+          new StoreApplier(Features.CATALOG, member.clusterId(), replayed, node.kek()::unwrap);
       if (exportStore(member)) {
         replay.readSnapshot(directory.backup());
       }
       Files.deleteIfExists(directory.backup());
-      KeyTable table = new State(replayed).keys();
-      RaftCipher cipher = new RaftCipher(keys, table::ring, table::isRetired);
+      RaftCipher cipher = RaftCipher.of(Features.CATALOG, keys, Features.CATALOG.state(replayed));
       try {
         RatisLog.replay(directory.log(member), member.clusterId(), replay, cipher);
       } catch (Fault fault) {
@@ -215,7 +216,7 @@ record ClusterSetup(NodeResources node, Supervisor supervisor) implements InitSe
         }
         LOG.warn("Recovering only up to entry {}. {}", replay.applied().index(), fault.detail());
       }
-      authorization.accept(new State(replayed));
+      authorization.accept(Features.CATALOG.state(replayed));
       var unused = replay.writeSnapshot(directory.backup());
     } catch (IOException e) {
       throw DiskFaults.unavailable(directory.backup(), e);
@@ -231,7 +232,7 @@ record ClusterSetup(NodeResources node, Supervisor supervisor) implements InitSe
   private boolean exportStore(MemberIdentity member) {
     try (WriterRegistryStore store = node.openStore(member)) {
       var unused =
-          new StoreApplier(member.clusterId(), store, node.kek()::unwrap)
+          new StoreApplier(Features.CATALOG, member.clusterId(), store, node.kek()::unwrap)
               .writeSnapshot(node.directory().backup());
       return true;
     } catch (Fault fault) {
@@ -246,13 +247,13 @@ record ClusterSetup(NodeResources node, Supervisor supervisor) implements InitSe
   private void restoreBackup(MemberIdentity firstMember, boolean keepTokens) {
     DataDirectory directory = node.directory();
     try (WriterRegistryStore store = node.openStore(firstMember);
-        Keys keys = new Keys(node.kek(), new Keystore(firstMember.clusterId()))) {
-      new StoreApplier(firstMember.clusterId(), store, keys::find)
+        UnwrappedKeys keys = new UnwrappedKeys(node.kek(), new Keystore(firstMember.clusterId()))) {
+      new StoreApplier(Features.CATALOG, firstMember.clusterId(), store, keys::find)
           .restore(
               directory.backup(),
               keepTokens,
-              () -> node.keyGenerator(keys).bootstrap(new State(store)));
-      keys.load(new State(store).keys().ring().orElseThrow());
+              () -> node.keyGenerator(keys).bootstrap(Features.CATALOG.state(store)));
+      keys.load(KeyTable.ring(Features.CATALOG.state(store)).orElseThrow());
       Files.delete(directory.backup());
     } catch (IOException e) {
       throw DiskFaults.unavailable(directory.backup(), e);

@@ -2,15 +2,15 @@
 package io.pawl.app.node;
 
 import com.google.common.base.Throwables;
-import io.pawl.app.client.ClusterApi;
-import io.pawl.app.service.keys.Keys;
-import io.pawl.domain.ClusterVersion;
+import io.pawl.app.api.ClusterApi;
+import io.pawl.app.api.MemberStatus;
+import io.pawl.app.replica.UnwrappedKeys;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Kind.Retry;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.ports.Member;
-import io.pawl.ports.MemberStatus;
 import java.net.ConnectException;
 import java.net.http.HttpTimeoutException;
 import java.util.ArrayList;
@@ -91,9 +91,9 @@ record JoinClient(NodeResources node) {
 
   /** Returns false if the peer does not respond. */
   private boolean verify(MemberStatus peer) {
-    peer.versions().cluster().requireSupported("The cluster at " + peer.member().http());
-    try (Keys keys = new Keys(node.kek(), new Keystore(peer.cluster()))) {
-      node.peers().keyRing(peer.member().http()).join().ifPresent(keys::load);
+    peer.versions().cluster().requireSupported("The cluster at " + peer.member().clientAddress());
+    try (UnwrappedKeys keys = new UnwrappedKeys(node.kek(), new Keystore(peer.cluster()))) {
+      node.peers().keyRing(peer.member().clientAddress()).join().ifPresent(keys::load);
       return true;
     } catch (CompletionException unreachable) {
       return false;
@@ -107,13 +107,14 @@ record JoinClient(NodeResources node) {
    * @return the index of the last log entry that the replica has acknowledged
    * @throws Fault until it is a member
    */
-  long requestJoin(Replica replica, MemberIdentity identity, Optional<SuspendedMember> suspended) {
+  long requestJoin(
+      RunningMember replica, MemberIdentity identity, Optional<SuspendedMember> suspended) {
     Member self = replica.self();
     ClusterApi.JoinRequest request =
         new ClusterApi.JoinRequest(
             identity.cluster(),
             self.id(),
-            self.http(),
+            self.clientAddress(),
             self.address(),
             identity.accepted(),
             ClusterVersion.SUPPORTED.value());
@@ -168,7 +169,7 @@ record JoinClient(NodeResources node) {
    * Configuration entries are not authenticated, so a single member's report may be forged. A real
    * removal was committed by a majority, whose members confirm it, or have been removed themselves.
    */
-  private boolean hasMajority(Replica replica, ClusterApi.JoinRequest request) {
+  private boolean hasMajority(RunningMember replica, ClusterApi.JoinRequest request) {
     List<Member> members = replica.log().members();
     List<CompletableFuture<Boolean>> answers =
         members.stream().map(member -> knowsOfNoRemoval(member, request)).toList();
@@ -181,7 +182,7 @@ record JoinClient(NodeResources node) {
       return CompletableFuture.completedFuture(true);
     }
     return node.peers()
-        .join(member.http(), request)
+        .join(member.clientAddress(), request)
         .thenApply(confirmed -> true)
         .exceptionally(
             failure ->

@@ -3,10 +3,10 @@ package io.pawl.app.node;
 
 import static java.util.stream.Collectors.joining;
 
-import io.pawl.app.http.Router;
+import io.pawl.app.api.MemberStatus;
+import io.pawl.app.server.http.Router;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.ports.MemberStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +65,7 @@ final class Membership implements AutoCloseable {
 
   /** Transfers leadership, if this member has it. */
   void transferLeadership() {
-    supervisor.replica().ifPresent(Replica::transferLeadership);
+    supervisor.replica().ifPresent(RunningMember::transferLeadership);
   }
 
   /** Starts polling. The node must accept HTTP requests by now. */
@@ -75,7 +75,7 @@ final class Membership implements AutoCloseable {
 
   private void run() {
     while (!stopped.get()) {
-      Optional<Replica> replica = supervisor.replica();
+      Optional<RunningMember> replica = supervisor.replica();
       try {
         boolean isSettled = false;
         if (replica.isPresent()) {
@@ -121,7 +121,7 @@ final class Membership implements AutoCloseable {
     } else {
       peers.stream()
           .filter(it -> it.leader().isEmpty())
-          .forEach(it -> failures.put(it.member().http(), "no leader"));
+          .forEach(it -> failures.put(it.member().clientAddress(), "no leader"));
       supervisor.setJoinProgress(
           node.settings().otherNodes().isEmpty()
               ? "Started without --join. To initialize a new cluster, run `pawl init`."
@@ -137,7 +137,7 @@ final class Membership implements AutoCloseable {
    * Advances the join, or confirms that this node is still a member. Returns whether its membership
    * is settled, so that it can poll less often.
    */
-  private boolean confirmMembership(Replica replica) {
+  private boolean confirmMembership(RunningMember replica) {
     MemberIdentity self = node.directory().identity().orElseThrow();
     long acknowledged;
     try {
@@ -159,7 +159,7 @@ final class Membership implements AutoCloseable {
   }
 
   /** Rethrows a refusal that no retry can overcome. */
-  private void onRefusal(Replica replica, MemberIdentity self, Fault refusal) {
+  private void onRefusal(RunningMember replica, MemberIdentity self, Fault refusal) {
     supervisor.setJoinProgress(
         refusal.sentinel() == Sentinel.MEMBERS_CHANGING
             ? "Waiting for the leader to add this node."

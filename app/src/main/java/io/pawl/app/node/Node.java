@@ -2,21 +2,22 @@
 package io.pawl.app.node;
 
 import com.google.common.util.concurrent.Uninterruptibles;
-import io.pawl.app.http.HttpServer;
+import io.pawl.app.Features;
+import io.pawl.app.api.tls.Credentials;
+import io.pawl.app.api.tls.TlsFiles;
 import io.pawl.app.infra.FileAuditLog;
 import io.pawl.app.infra.HttpPeers;
 import io.pawl.app.infra.PrometheusMetrics;
 import io.pawl.app.infra.SystemScheduler;
 import io.pawl.app.kek.KekSource;
-import io.pawl.app.pipeline.Authenticator;
-import io.pawl.app.pipeline.Environment;
-import io.pawl.app.pipeline.TrustedClock;
-import io.pawl.app.tls.Credentials;
-import io.pawl.app.tls.TlsFiles;
-import io.pawl.domain.OrderedBytes;
+import io.pawl.app.server.http.HttpServer;
+import io.pawl.app.server.pipeline.Authenticator;
+import io.pawl.app.server.pipeline.Environment;
+import io.pawl.app.server.pipeline.TrustedClock;
+import io.pawl.app.server.ports.AuditLog;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.ports.AuditLog;
+import io.pawl.domain.row.OrderedBytes;
 import io.pawl.ports.WriterRegistryStore.Engine;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.support.SystemEntropy;
@@ -93,7 +94,7 @@ public final class Node implements AutoCloseable {
     Environment environment =
         new Environment(
             Optional.empty(),
-            OrderedBytes.EMPTY,
+            Features.CATALOG.state(OrderedBytes.EMPTY),
             new Authenticator(memberCredentials != null, settings.security().operators()),
             openAuditLog(scheduler),
             new PrometheusMetrics(),

@@ -1,20 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.node;
 
+import io.pawl.app.api.DiskSpace;
+import io.pawl.app.api.MemberStatus;
+import io.pawl.app.api.tls.Credentials;
 import io.pawl.app.infra.HttpPeers;
 import io.pawl.app.infra.SystemScheduler;
-import io.pawl.app.pipeline.Environment;
 import io.pawl.app.replica.AuthenticatedEngine;
-import io.pawl.app.service.cluster.DiskReserve;
-import io.pawl.app.service.keys.KeyGenerator;
-import io.pawl.app.service.keys.Keys;
-import io.pawl.app.tls.Credentials;
-import io.pawl.domain.ClusterVersion;
+import io.pawl.app.replica.KeyGenerator;
+import io.pawl.app.replica.UnwrappedKeys;
+import io.pawl.app.server.pipeline.Environment;
+import io.pawl.app.server.service.cluster.DiskReserve;
 import io.pawl.domain.fault.Fault;
-import io.pawl.ports.DiskSpace;
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.ports.Kek;
 import io.pawl.ports.Member;
-import io.pawl.ports.MemberStatus;
 import io.pawl.ports.ReplicatedLog;
 import io.pawl.ports.WriterRegistryStore;
 import io.pawl.ports.WriterRegistryStore.Engine;
@@ -67,14 +67,15 @@ record NodeResources(
         .flatMap(credentials -> credentials.problemAt(environment.clock().instant()));
   }
 
-  KeyGenerator keyGenerator(Keys keys) {
-    return new KeyGenerator(settings.name(), keys, environment.entropy(), environment.clock());
+  KeyGenerator keyGenerator(UnwrappedKeys keys) {
+    return new KeyGenerator(
+        settings.name(), keys, environment.entropy(), environment.clock()::millis);
   }
 
   /** Returns the client addresses of some members, followed by the {@code --join} addresses. */
   Set<String> addressesOf(List<Member> members) {
     Set<String> addresses = new LinkedHashSet<>();
-    members.forEach(member -> addresses.add(member.http()));
+    members.forEach(member -> addresses.add(member.clientAddress()));
     addresses.addAll(settings.otherNodes());
     return addresses;
   }

@@ -4,9 +4,9 @@ package io.pawl.app.node;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.net.HostAndPort;
-import io.pawl.app.http.OriginCheck;
+import io.pawl.app.api.tls.TlsFiles;
 import io.pawl.app.kek.KekSource;
-import io.pawl.app.tls.TlsFiles;
+import io.pawl.app.server.http.OriginCheck;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.Member;
 import java.net.URI;

@@ -2,16 +2,16 @@
 package io.pawl.app.node;
 
 import io.pawl.adapters.ratis.RatisLog;
-import io.pawl.app.http.Router;
-import io.pawl.app.http.ui.ConsoleFiles;
-import io.pawl.app.http.v1.NativeApi;
-import io.pawl.app.http.vault.VaultApi;
-import io.pawl.app.pipeline.Pipeline;
-import io.pawl.app.service.cluster.InitService;
-import io.pawl.app.service.cluster.StandbyService;
+import io.pawl.app.api.MemberStatus;
+import io.pawl.app.console.ConsoleFiles;
+import io.pawl.app.server.http.Router;
+import io.pawl.app.server.http.v1.NativeApi;
+import io.pawl.app.server.http.vault.VaultApi;
+import io.pawl.app.server.pipeline.Pipeline;
+import io.pawl.app.server.service.cluster.InitService;
+import io.pawl.app.server.service.cluster.StandbyService;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.ports.MemberStatus;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -61,7 +61,7 @@ final class Supervisor implements AutoCloseable {
   private final RepairLimits repairs;
 
   private volatile Router router;
-  private volatile @Nullable Replica replica;
+  private volatile @Nullable RunningMember replica;
   private volatile @Nullable SuspendedMember suspended;
   private volatile @Nullable Fault kekOutage;
   private volatile String joinProgress = "";
@@ -96,20 +96,20 @@ final class Supervisor implements AutoCloseable {
 
   /** A replica stops serving as soon as it fails, even before it has been stopped. */
   Router router() {
-    Replica running = replica;
+    RunningMember running = replica;
     return running != null && running.failure().isDone() ? standbyRouter : router;
   }
 
   /** Observes whatever {@link #router} serves. */
   NodeObserver.Observation observe() {
-    Replica running = replica;
+    RunningMember running = replica;
     return running == null || router().equals(standbyRouter)
         ? new NodeObserver.Observation(
             List.of(String.valueOf(refusal().getMessage())), Optional.empty())
         : running.observe();
   }
 
-  Optional<Replica> replica() {
+  Optional<RunningMember> replica() {
     return Optional.ofNullable(replica);
   }
 
@@ -203,7 +203,7 @@ final class Supervisor implements AutoCloseable {
   }
 
   /** Gives up a member that was never accepted. Its predecessor, if any, stays suspended. */
-  synchronized void abandonJoin(Replica joining) {
+  synchronized void abandonJoin(RunningMember joining) {
     if (joining.equals(replica)) {
       stop();
       if (suspended == null) {
@@ -213,7 +213,7 @@ final class Supervisor implements AutoCloseable {
   }
 
   /** Records that the cluster counts a replica as a member, and deletes the data it replaces. */
-  synchronized void onAccepted(Replica accepted) {
+  synchronized void onAccepted(RunningMember accepted) {
     if (!accepted.equals(replica)) {
       return;
     }
@@ -223,7 +223,7 @@ final class Supervisor implements AutoCloseable {
     joinProgress = "";
     if (suspended != null) {
       LOG.info("This node has rejoined as {}.", self.id());
-      router = accepted.router(init);
+      router = accepted.router();
       suspended = null;
     }
     if (directory.hasQuarantinedStore(self) && accepted.log().readBarrier().join()) {
@@ -238,13 +238,13 @@ final class Supervisor implements AutoCloseable {
   }
 
   private void start(MemberIdentity self) {
-    Replica started;
+    RunningMember started;
     try {
       if (RatisLog.isErased(directory.log(self), self.clusterId())) {
         throw new Fault(
             Sentinel.LOG_DAMAGED, "%s is missing or empty.".formatted(directory.log(self)));
       }
-      started = Replica.open(self, node, () -> joinProgress);
+      started = RunningMember.open(self, node, init, () -> joinProgress);
     } catch (Fault fault) {
       if (fault.sentinel() == Sentinel.KEK_UNAVAILABLE) {
         awaitKek(fault);
@@ -260,7 +260,7 @@ final class Supervisor implements AutoCloseable {
     replica = started;
     kekOutage = null;
     if (suspended == null) {
-      router = started.router(init);
+      router = started.router();
     }
     // Stopping a replica waits for its threads, one of which may have reported the failure.
     var unused =
@@ -275,7 +275,7 @@ final class Supervisor implements AutoCloseable {
     kekOutage = new Fault(outage.sentinel(), "Waiting for the KEK. " + outage.detail());
   }
 
-  private void onFailure(Replica failed, Fault fault) {
+  private void onFailure(RunningMember failed, Fault fault) {
     try {
       if (isDamage(fault) || fault.sentinel() == Sentinel.KEK_UNAVAILABLE) {
         stepAside(failed, fault);
@@ -287,7 +287,7 @@ final class Supervisor implements AutoCloseable {
     }
   }
 
-  private synchronized void stepAside(Replica failed, Fault fault) {
+  private synchronized void stepAside(RunningMember failed, Fault fault) {
     if (!failed.equals(replica)) {
       return;
     }
@@ -340,7 +340,7 @@ final class Supervisor implements AutoCloseable {
   /** Stops serving, and then stops the replica, which ends its leadership. */
   synchronized void stop() {
     router = standbyRouter;
-    Replica running = replica;
+    RunningMember running = replica;
     replica = null;
     if (running != null) {
       running.close();

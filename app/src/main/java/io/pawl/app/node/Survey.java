@@ -4,12 +4,12 @@ package io.pawl.app.node;
 import static java.util.stream.Collectors.joining;
 
 import com.google.errorprone.annotations.FormatMethod;
-import io.pawl.app.service.cluster.ClusterView.Report;
-import io.pawl.domain.LogPosition;
+import io.pawl.app.api.MemberStatus;
+import io.pawl.app.server.service.cluster.ClusterView.Report;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.log.LogPosition;
 import io.pawl.ports.Member;
-import io.pawl.ports.MemberStatus;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -129,7 +129,7 @@ record Survey(MemberStatus self, List<Member> members, List<MemberStatus> others
           self.member().node(),
           self.log().last(),
           newest.member().node(),
-          newest.member().http(),
+          newest.member().clientAddress(),
           newest.log().last());
     }
     if (members.isEmpty()) {

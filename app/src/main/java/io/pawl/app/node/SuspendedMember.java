@@ -2,12 +2,12 @@
 package io.pawl.app.node;
 
 import io.pawl.adapters.ratis.LogSummary;
-import io.pawl.app.service.cluster.ClusterView.Report;
-import io.pawl.app.service.cluster.StandbyService;
-import io.pawl.domain.LogPosition;
+import io.pawl.app.api.MemberStatus;
+import io.pawl.app.server.service.cluster.ClusterView.Report;
+import io.pawl.app.server.service.cluster.StandbyService;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.log.LogPosition;
 import io.pawl.ports.MemberRole;
-import io.pawl.ports.MemberStatus;
 import io.pawl.ports.ReplicatedLog;
 import java.util.List;
 import java.util.Optional;

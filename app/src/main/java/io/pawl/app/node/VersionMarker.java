@@ -4,9 +4,9 @@ package io.pawl.app.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.pawl.app.infra.DiskFaults;
-import io.pawl.domain.ClusterVersion;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.support.DurableFile;
 import java.io.IOException;

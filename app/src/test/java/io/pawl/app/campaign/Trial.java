@@ -3,6 +3,7 @@ package io.pawl.app.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.app.api.ClusterApi;
 import io.pawl.app.campaign.check.AcknowledgedWrites;
 import io.pawl.app.campaign.check.DataFiles;
 import io.pawl.app.campaign.check.Linearizability;
@@ -17,9 +18,8 @@ import io.pawl.app.campaign.cluster.Endpoint.Response;
 import io.pawl.app.campaign.cluster.Member;
 import io.pawl.app.campaign.transition.Transition;
 import io.pawl.app.campaign.transition.Trigger;
-import io.pawl.app.client.ClusterApi;
 import io.pawl.app.serve.GoldenFiles;
-import io.pawl.domain.ClusterVersion;
+import io.pawl.domain.log.ClusterVersion;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

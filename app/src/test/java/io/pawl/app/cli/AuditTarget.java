@@ -3,11 +3,11 @@ package io.pawl.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.app.api.json.Json;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.fuzz.FuzzTarget;
-import io.pawl.app.json.Json;
+import io.pawl.app.server.ports.AuditRecord;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.AuditRecord;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -3,10 +3,10 @@ package io.pawl.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.app.api.ValueApi;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.client.ClientSettings;
 import io.pawl.app.client.PawlClient;
-import io.pawl.app.client.ValueApi;
 import io.pawl.app.demo.LocalCluster;
 import io.pawl.app.serve.TestHttpClient;
 import io.pawl.ports.testkit.Deadline;

@@ -3,7 +3,7 @@ package io.pawl.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.serve.TestDirectories;
+import io.pawl.app.replica.TestDirectories;
 import io.pawl.app.serve.TestNode;
 import java.io.IOException;
 import java.nio.file.Path;

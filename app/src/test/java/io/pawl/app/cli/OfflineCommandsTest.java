@@ -4,12 +4,13 @@ package io.pawl.app.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ObjectArrays;
+import io.pawl.app.Features;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.kek.KekSource;
 import io.pawl.app.replica.SnapshotFile;
 import io.pawl.app.replica.StoreApplier;
+import io.pawl.app.replica.TestDirectories;
 import io.pawl.app.replica.TestStates;
-import io.pawl.app.serve.TestDirectories;
 import io.pawl.app.serve.TestNode;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.wire.Bytes;
@@ -137,7 +138,7 @@ final class OfflineCommandsTest {
     InMemoryStore store = new InMemoryStore();
     Path snapshot = directory.resolve("snapshot");
     try (Kek opened = new KekSource.InFile(kek).open()) {
-      StoreApplier applier = TestStates.bootstrap(store, opened);
+      StoreApplier applier = TestStates.bootstrap(Features.CATALOG, store, opened);
       store.commit(
           Map.of(
               Bytes.utf8("!forgotten"),
@@ -238,7 +239,7 @@ final class OfflineCommandsTest {
       rows.put(first.getKey(), Optional.of(Bytes.wrap(envelope)));
       InMemoryStore store = new InMemoryStore();
       store.commit(rows);
-      new StoreApplier(cluster, store, opened::unwrap).writeSnapshot(file);
+      new StoreApplier(Features.CATALOG, cluster, store, opened::unwrap).writeSnapshot(file);
     }
   }
 

@@ -4,21 +4,21 @@ package io.pawl.app.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ObjectArrays;
+import io.pawl.app.Features;
 import io.pawl.app.client.PawlClient;
+import io.pawl.app.features.transit.state.KeyMaterial;
+import io.pawl.app.features.transit.state.TransitChange;
+import io.pawl.app.features.transit.state.TransitName;
 import io.pawl.app.kek.KekSource;
 import io.pawl.app.replica.StoreApplier;
+import io.pawl.app.replica.TestDirectories;
 import io.pawl.app.replica.TestStates;
-import io.pawl.app.serve.TestDirectories;
 import io.pawl.app.serve.TestNode;
-import io.pawl.domain.Command;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.seal.Nonce;
 import io.pawl.domain.seal.Salt;
 import io.pawl.domain.seal.SecretBytes;
-import io.pawl.domain.transit.KeyMaterial;
-import io.pawl.domain.transit.TransitChange;
-import io.pawl.domain.transit.TransitName;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.LocalEpoch;
 import io.pawl.domain.writer.NodeSlot;
@@ -89,8 +89,8 @@ final class OfflineTransitTest {
         new TransitChange.Create(
             new TransitName(2, "k"), 0, new KeyMaterial(new DekId(3), 0, envelope));
     try (Kek opened = new KekSource.InFile(kek).open()) {
-      StoreApplier applier = TestStates.bootstrap(new InMemoryStore(), opened);
-      TestStates.apply(applier, new Command.ChangeTransit(create));
+      StoreApplier applier = TestStates.bootstrap(Features.CATALOG, new InMemoryStore(), opened);
+      TestStates.apply(applier, create);
       applier.writeSnapshot(damaged);
     }
 

@@ -3,9 +3,9 @@ package io.pawl.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.client.AccessApi;
+import io.pawl.app.api.AccessApi;
 import io.pawl.app.client.PawlClient;
-import io.pawl.app.serve.TestDirectories;
+import io.pawl.app.replica.TestDirectories;
 import io.pawl.app.serve.TestNode;
 import java.io.IOException;
 import java.nio.file.Files;

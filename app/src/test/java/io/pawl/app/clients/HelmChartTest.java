@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Stopwatch;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.app.api.json.Json;
 import io.pawl.app.cli.Shell;
 import io.pawl.app.docs.Guide;
-import io.pawl.app.json.Json;
 import io.pawl.ports.support.ResourceStack;
 import java.io.File;
 import java.io.IOException;

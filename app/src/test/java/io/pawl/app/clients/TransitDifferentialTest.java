@@ -4,12 +4,12 @@ package io.pawl.app.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.pawl.app.http.InMemoryApi.Reply;
-import io.pawl.app.json.Json;
+import io.pawl.app.api.json.Json;
+import io.pawl.app.api.tls.Credentials;
 import io.pawl.app.serve.TestHttpClient;
-import io.pawl.app.tls.Credentials;
-import io.pawl.domain.access.Capability;
-import io.pawl.domain.access.Rule;
+import io.pawl.app.server.http.InMemoryApi.Reply;
+import io.pawl.app.server.state.policy.Capability;
+import io.pawl.app.server.state.policy.Rule;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;

@@ -4,13 +4,13 @@ package io.pawl.app.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.pawl.app.api.tls.TestCa;
 import io.pawl.app.cli.Output;
 import io.pawl.app.cli.Shell;
 import io.pawl.app.kek.KekSource;
 import io.pawl.app.serve.PawlKeyService;
 import io.pawl.app.serve.TestCluster;
 import io.pawl.app.serve.TestHttpClient;
-import io.pawl.app.tls.TestCa;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.seal.KeyBinding;

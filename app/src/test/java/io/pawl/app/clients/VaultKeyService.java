@@ -2,13 +2,13 @@
 package io.pawl.app.clients;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.app.api.json.Json;
+import io.pawl.app.api.tls.TestCa;
+import io.pawl.app.api.tls.TlsFiles;
 import io.pawl.app.cli.Shell;
 import io.pawl.app.docs.Guide;
-import io.pawl.app.json.Json;
 import io.pawl.app.serve.PawlKeyService;
 import io.pawl.app.serve.TestHttpClient;
-import io.pawl.app.tls.TestCa;
-import io.pawl.app.tls.TlsFiles;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -3,9 +3,10 @@ package io.pawl.app.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.domain.Proposal;
-import io.pawl.domain.RequestId;
-import io.pawl.domain.RowCodecs;
+import io.pawl.app.Features;
+import io.pawl.app.state.RowCodecs;
+import io.pawl.domain.log.RequestId;
+import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.testkit.InMemoryStore;
 import java.util.ArrayList;
@@ -29,7 +30,7 @@ final class EntryTarget implements FuzzTarget {
 
   @Override
   public void test(Bytes input) {
-    Errors.unlessRejected(Proposal.decode(input))
+    Errors.unlessRejected(Features.CATALOG.decodeEntry(input))
         .ifPresent(
             entry -> {
               assertThat(Proposal.encode(entry)).isEqualTo(input);

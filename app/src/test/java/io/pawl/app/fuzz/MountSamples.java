@@ -2,26 +2,29 @@
 package io.pawl.app.fuzz;
 
 import com.google.common.collect.ImmutableSortedMap;
-import io.pawl.domain.Command;
-import io.pawl.domain.access.Token;
-import io.pawl.domain.access.TokenSpec;
-import io.pawl.domain.login.AppRoleBinding;
-import io.pawl.domain.login.Binding;
-import io.pawl.domain.login.Endpoint;
-import io.pawl.domain.login.JwtBinding;
-import io.pawl.domain.login.JwtConfig;
-import io.pawl.domain.login.KubernetesBinding;
-import io.pawl.domain.login.KubernetesConfig;
-import io.pawl.domain.login.LoginChange;
-import io.pawl.domain.login.LoginConfig;
-import io.pawl.domain.login.Role;
-import io.pawl.domain.login.RoleName;
-import io.pawl.domain.login.SecretId;
-import io.pawl.domain.login.SecretIdChange;
-import io.pawl.domain.login.SigningKeys;
-import io.pawl.domain.login.TokenSettings;
-import io.pawl.domain.mount.Mount;
-import io.pawl.domain.value.ValueSettings;
+import io.pawl.app.features.approle.state.AppRoleBinding;
+import io.pawl.app.features.approle.state.SecretId;
+import io.pawl.app.features.approle.state.SecretIdChange;
+import io.pawl.app.features.jwt.state.JwtBinding;
+import io.pawl.app.features.jwt.state.JwtConfig;
+import io.pawl.app.features.jwt.state.SigningKeys;
+import io.pawl.app.features.kubernetes.state.KubernetesBinding;
+import io.pawl.app.features.kubernetes.state.KubernetesConfig;
+import io.pawl.app.features.kv.state.KvMounts;
+import io.pawl.app.features.login.state.Binding;
+import io.pawl.app.features.login.state.Endpoint;
+import io.pawl.app.features.login.state.LoginChange;
+import io.pawl.app.features.login.state.LoginConfig;
+import io.pawl.app.features.login.state.Role;
+import io.pawl.app.features.login.state.RoleName;
+import io.pawl.app.features.login.state.TokenSettings;
+import io.pawl.app.server.state.mount.Mount;
+import io.pawl.app.server.state.mount.MountChange;
+import io.pawl.app.server.state.mount.MountType;
+import io.pawl.app.server.state.mount.ValueSettings;
+import io.pawl.app.server.state.token.Token;
+import io.pawl.app.server.state.token.TokenSpec;
+import io.pawl.domain.machine.Command;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
 import java.util.Optional;
@@ -36,20 +39,20 @@ final class MountSamples {
 
   /** Appends to a log. A mount's id is its revision, which is its position in the log. */
   static void addTo(List<Command> log) {
-    Mount kv = add(log, "team/kv/", Mount.Type.KV1);
+    Mount kv = add(log, "team/kv/", KvMounts.V1);
     log.add(
-        new Command.TuneMount(
+        new MountChange.Tune(
             new Mount(
                 kv.path(),
                 kv.id(),
-                Mount.Type.KV2,
+                KvMounts.V2,
                 new Mount.Settings("a", 1, 2, new ValueSettings(3, true, 4)))));
-    log.add(new Command.RemoveMount(kv.path()));
-    log.add(new Command.SweepMount(kv.id(), List.of()));
+    log.add(new MountChange.Remove(kv.path()));
+    log.add(new MountChange.Sweep(kv.id(), List.of()));
 
-    addAppRole(log, add(log, "auth/approle/", Mount.Type.APPROLE));
+    addAppRole(log, add(log, "auth/approle/", AppRoleBinding.METHOD));
 
-    Mount jwt = add(log, "auth/jwt/", Mount.Type.JWT);
+    Mount jwt = add(log, "auth/jwt/", JwtBinding.METHOD);
     for (SigningKeys keys :
         List.of(
             new SigningKeys.Static(List.of("pem")),
@@ -60,14 +63,14 @@ final class MountSamples {
     JwtBinding.BoundClaim claim = new JwtBinding.BoundClaim("/a/b", List.of("c*"));
     log.add(put(jwt, new JwtBinding("sub", List.of("pawl"), "ci", true, List.of(claim))));
 
-    Mount kubernetes = add(log, "auth/kubernetes/", Mount.Type.KUBERNETES);
+    Mount kubernetes = add(log, "auth/kubernetes/", KubernetesBinding.METHOD);
     log.add(
         configure(
             kubernetes,
             new KubernetesConfig(PROVIDER, true, false),
             Optional.of(Samples.envelope(Samples.ROTATED))));
     log.add(put(kubernetes, new KubernetesBinding(List.of("*"), List.of("default"), "pawl")));
-    log.add(new Command.ChangeLogins(new LoginChange.DeleteRole(kubernetes.id(), ROLE)));
+    log.add(new LoginChange.DeleteRole(kubernetes.id(), ROLE));
   }
 
   private static void addAppRole(List<Command> log, Mount mount) {
@@ -82,22 +85,20 @@ final class MountSamples {
             new SecretIdChange.Redeem(
                 secretId.digest(), Token.issue(Token.digestOf("login"), spec, Optional.empty(), 6)),
             new SecretIdChange.Destroy(mount.id(), ROLE, Token.digestOf("other")),
-            new SecretIdChange.Sweep(
-                7, List.of(new SecretIdChange.StorageKey(1, secretId.digest()))))
-        .forEach(change -> log.add(new Command.ChangeSecretIds(change)));
+            new SecretIdChange.Sweep(7, List.of(new SecretId.StorageKey(1, secretId.digest()))))
+        .forEach(change -> log.add(change));
   }
 
-  static Mount add(List<Command> log, String path, Mount.Type type) {
-    log.add(new Command.AddMount(new Mount(path, 0, type, Mount.Settings.UNSET)));
+  static Mount add(List<Command> log, String path, MountType type) {
+    log.add(new MountChange.Add(new Mount(path, 0, type, Mount.Settings.UNSET)));
     return new Mount(path, log.size(), type, Mount.Settings.UNSET);
   }
 
   private static Command configure(Mount mount, LoginConfig config, Optional<Bytes> secret) {
-    return new Command.ChangeLogins(new LoginChange.Configure(mount.id(), config, secret));
+    return new LoginChange.Configure(mount.id(), config, secret);
   }
 
   private static Command put(Mount mount, Binding binding) {
-    return new Command.ChangeLogins(
-        new LoginChange.PutRole(mount.id(), new Role(ROLE, TokenSettings.DEFAULT, binding)));
+    return new LoginChange.PutRole(mount.id(), new Role(ROLE, TokenSettings.DEFAULT, binding));
   }
 }

@@ -3,39 +3,44 @@ package io.pawl.app.fuzz;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
-import io.pawl.app.service.AccessFixtures;
-import io.pawl.app.service.InMemoryMember;
-import io.pawl.domain.Command;
-import io.pawl.domain.Command.Bootstrap;
-import io.pawl.domain.Command.Write;
-import io.pawl.domain.LogPosition;
-import io.pawl.domain.OrderedBytes;
-import io.pawl.domain.Proposal;
-import io.pawl.domain.RequestId;
-import io.pawl.domain.Result;
-import io.pawl.domain.State;
-import io.pawl.domain.StateMachine;
-import io.pawl.domain.access.Identity;
-import io.pawl.domain.access.Lifetime;
-import io.pawl.domain.access.PolicyName;
-import io.pawl.domain.access.Token;
-import io.pawl.domain.access.TokenChange;
-import io.pawl.domain.access.TokenSpec;
+import io.pawl.app.Features;
+import io.pawl.app.api.Level;
+import io.pawl.app.features.kv.state.MarkKind;
+import io.pawl.app.features.kv.state.ValueChange;
+import io.pawl.app.features.kv.state.ValueChange.Condition;
+import io.pawl.app.features.kv.state.ValueMetadata;
+import io.pawl.app.features.kv.state.ValueName;
+import io.pawl.app.features.kv.state.Write;
+import io.pawl.app.server.AccessFixtures;
+import io.pawl.app.server.InMemoryMember;
+import io.pawl.app.server.state.mount.ValueSettings;
+import io.pawl.app.server.state.policy.Identity;
+import io.pawl.app.server.state.policy.PolicyChange;
+import io.pawl.app.server.state.policy.PolicyName;
+import io.pawl.app.server.state.token.Lifetime;
+import io.pawl.app.server.state.token.Token;
+import io.pawl.app.server.state.token.TokenChange;
+import io.pawl.app.server.state.token.TokenSpec;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.key.WrappedKey;
-import io.pawl.domain.mount.Level;
+import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.log.RequestId;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.machine.StateMachine;
+import io.pawl.domain.registry.KeyChange;
+import io.pawl.domain.registry.KeyChange.Bootstrap;
+import io.pawl.domain.registry.Register;
+import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.seal.Nonce;
 import io.pawl.domain.seal.Salt;
-import io.pawl.domain.value.ValueChange;
-import io.pawl.domain.value.ValueChange.Condition;
-import io.pawl.domain.value.ValueMetadata;
-import io.pawl.domain.value.ValueName;
-import io.pawl.domain.value.ValueSettings;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.Incarnation;
@@ -92,16 +97,20 @@ public final class Samples {
   private static List<Command> commands() {
     return List.of(
         new Bootstrap(TIME, key(STORAGE, 1), key(RAFT, 2), List.of(writer(STORAGE, 0))),
-        new Command.Register(writer(STORAGE, 1)),
-        new Command.Register(writer(STORAGE, 0)),
+        new Register(writer(STORAGE, 1)),
+        new Register(writer(STORAGE, 0)),
         write(put(NAME), put(OTHER)),
         write(put(NAME)),
         write(new ValueChange.Undo(NAME, Condition.NONE)),
         write(new ValueChange.Delete(NAME, Condition.ABSENT, false)),
         write(new ValueChange.Delete(OTHER, Condition.NONE, false)),
-        write(new ValueChange.Mark(NAME, ValueChange.Mark.Kind.DESTROY, List.of(2L))),
-        new Command.Rotate(
-            TIME, Command.Rotate.Kind.ROTATE, Purpose.STORAGE, key(ROTATED, 3), writer(ROTATED, 0)),
+        write(new ValueChange.Mark(NAME, MarkKind.DESTROY, List.of(2L))),
+        new KeyChange.Rotate(
+            TIME,
+            KeyChange.Rotate.Kind.ROTATE,
+            Purpose.STORAGE,
+            key(ROTATED, 3),
+            writer(ROTATED, 0)),
         write(new ValueChange.Reencrypt(NAME, 1, 4, envelope(ROTATED))),
         write(
             new ValueChange.Configure(
@@ -111,16 +120,16 @@ public final class Samples {
                     false,
                     new ValueSettings.Update(Optional.of(2L), Optional.of(true), Optional.of(9L)),
                     Optional.of(ImmutableSortedMap.of("a", "b"))))),
-        new Command.Rewrap(TIME, List.of(key(STORAGE, 4), key(RAFT, 5), key(ROTATED, 6))),
+        new KeyChange.Rewrap(TIME, List.of(key(STORAGE, 4), key(RAFT, 5), key(ROTATED, 6))),
         AccessFixtures.create(PARENT),
         AccessFixtures.create(CHILD),
-        new Command.ChangeTokens(new TokenChange.Use(CHILD.digest(), 6)),
-        new Command.ChangeTokens(new TokenChange.Renew(CHILD.digest(), 7, 10)),
-        new Command.ChangeTokens(new TokenChange.Sweep(8, List.of(CHILD.digest()))),
+        new TokenChange.Use(CHILD.digest(), 6),
+        new TokenChange.Renew(CHILD.digest(), 7, 10),
+        new TokenChange.Sweep(8, List.of(CHILD.digest())),
         AccessFixtures.revoke("ops"),
         AccessFixtures.allow("app", Level.READ, "x/"),
         AccessFixtures.deny("ops"),
-        new Command.DeletePolicy(PolicyName.ownedBy("ops")));
+        new PolicyChange.Delete(PolicyName.ownedBy("ops")));
   }
 
   /** Returns a new store to which the whole log has been applied. */
@@ -132,10 +141,11 @@ public final class Samples {
 
   /** Applies and commits one log entry. */
   public static List<Result> apply(InMemoryStore store, List<Proposal> entry) {
-    State state = new State(store);
+    State state = Features.CATALOG.state(store);
     LogPosition next = new LogPosition(1, state.applied().index() + 1);
-    List<Result> results = StateMachine.apply(state, next, entry);
-    store.commit(state.pendingWrites());
+    StateMachine machine = new StateMachine(state);
+    List<Result> results = machine.apply(next, entry);
+    store.commit(machine.pendingWrites());
     return results;
   }
 

@@ -3,7 +3,8 @@ package io.pawl.app.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.replica.KeySource;
+import io.pawl.app.Features;
+import io.pawl.app.replica.KeyUnwrapper;
 import io.pawl.app.replica.SnapshotFile;
 import io.pawl.app.replica.StoreApplier;
 import io.pawl.domain.seal.SecretBytes;
@@ -22,7 +23,7 @@ import java.util.TreeMap;
  */
 final class SnapshotTarget implements FuzzTarget {
   /** Unwraps anything, so that only the file's own authentication protects its header. */
-  private static final KeySource KEYS =
+  private static final KeyUnwrapper KEYS =
       (binding, wrapped) -> Optional.of(SecretBytes.filledBy(new FixedEntropy()::fill));
 
   private final InMemoryStore original = Samples.store();
@@ -34,7 +35,8 @@ final class SnapshotTarget implements FuzzTarget {
 
   @Override
   public List<Bytes> seeds() throws IOException {
-    var unused = new StoreApplier(Samples.CLUSTER, original, KEYS).writeSnapshot(file);
+    var unused =
+        new StoreApplier(Features.CATALOG, Samples.CLUSTER, original, KEYS).writeSnapshot(file);
     return List.of(Bytes.wrap(Files.readAllBytes(file)));
   }
 

@@ -1,15 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.fuzz;
 
-import io.pawl.domain.Command;
-import io.pawl.domain.Command.ChangeTransit;
+import io.pawl.app.features.transit.state.KeyMaterial;
+import io.pawl.app.features.transit.state.TransitChange;
+import io.pawl.app.features.transit.state.TransitKey;
+import io.pawl.app.features.transit.state.TransitName;
+import io.pawl.app.features.transit.state.TransitSlice;
+import io.pawl.app.server.state.mount.Mount;
 import io.pawl.domain.key.DekId;
-import io.pawl.domain.mount.Mount;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.registry.Register;
 import io.pawl.domain.seal.SecretBytes;
-import io.pawl.domain.transit.KeyMaterial;
-import io.pawl.domain.transit.TransitChange;
-import io.pawl.domain.transit.TransitKey;
-import io.pawl.domain.transit.TransitName;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -23,7 +24,7 @@ final class TransitSamples {
   private TransitSamples() {}
 
   static void addTo(List<Command> log) {
-    Mount mount = MountSamples.add(log, "transit/", Mount.Type.TRANSIT);
+    Mount mount = MountSamples.add(log, "transit/", TransitSlice.TYPE);
     TransitName key = new TransitName(mount.id(), "key");
     Optional<Long> two = Optional.of(2L);
     Stream.of(
@@ -34,8 +35,8 @@ final class TransitSamples {
             new TransitChange.Reencrypt(key, 2, material(SECOND)),
             new TransitChange.Configure(
                 key, new TransitKey.Update(two, two, two, Optional.of(true), Optional.of(0L))))
-        .forEach(change -> log.add(new ChangeTransit(change)));
-    log.add(new Command.Register(Samples.writer(SECOND, 0)));
+        .forEach(change -> log.add(change));
+    log.add(new Register(Samples.writer(SECOND, 0)));
   }
 
   private static KeyMaterial material(DekId id) {

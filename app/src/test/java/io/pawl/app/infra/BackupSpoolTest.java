@@ -4,7 +4,7 @@ package io.pawl.app.infra;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pawl.app.service.ScriptedFollower;
+import io.pawl.app.server.ScriptedFollower;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package io.pawl.app.infra;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.json.Json;
-import io.pawl.ports.AuditRecord;
+import io.pawl.app.api.json.Json;
+import io.pawl.app.server.ports.AuditRecord;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -7,7 +7,7 @@ import com.google.common.net.HostAndPort;
 import io.pawl.app.kek.KekSource;
 import io.pawl.app.node.NodeSettings.Limits;
 import io.pawl.app.node.NodeSettings.Security;
-import io.pawl.app.serve.TestDirectories;
+import io.pawl.app.replica.TestDirectories;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.WriterRegistryStore.Engine;

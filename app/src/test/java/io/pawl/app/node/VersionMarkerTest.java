@@ -3,7 +3,7 @@ package io.pawl.app.node;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pawl.domain.ClusterVersion;
+import io.pawl.domain.log.ClusterVersion;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;

@@ -7,10 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.pawl.app.cli.offline.BackupCheck;
-import io.pawl.app.service.AccessFixtures;
-import io.pawl.domain.Command;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.seal.KeyWrap;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
@@ -58,7 +57,7 @@ class SnapshotTamperingProperties {
     store.commit(Map.of(Bytes.utf8("!padding"), Optional.of(Bytes.wrap(new byte[2 * SEGMENT]))));
     applier.writeSnapshot(file);
     earlier = Bytes.wrap(Files.readAllBytes(file));
-    TestStates.apply(applier, AccessFixtures.deny("mallory"));
+    TestStates.apply(applier, new KeyChange.ScheduleRotation(0));
     applier.writeSnapshot(file);
     current = Bytes.wrap(Files.readAllBytes(file));
   }
@@ -122,7 +121,7 @@ class SnapshotTamperingProperties {
     List<ThrowingCallable> readers =
         List.of(
             () -> applier.readSnapshot(file),
-            () -> applier.restore(file, true, Optional.<Command.Bootstrap>empty()::orElseThrow),
+            () -> applier.restore(file, true, Optional.<KeyChange.Bootstrap>empty()::orElseThrow),
             () -> BackupCheck.of(file, KEK));
 
     for (ThrowingCallable reader : readers) {

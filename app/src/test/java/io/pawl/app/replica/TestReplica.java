@@ -6,16 +6,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.ImmutableList;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
-import io.pawl.domain.Command;
-import io.pawl.domain.LogPosition;
-import io.pawl.domain.OrderedBytes;
-import io.pawl.domain.Proposal;
-import io.pawl.domain.Result;
-import io.pawl.domain.State;
+import io.pawl.app.Features;
+import io.pawl.app.state.model.SystemUnderTest;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
-import io.pawl.domain.model.SystemUnderTest;
+import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.registry.KeyChange;
+import io.pawl.domain.registry.KeyTable;
+import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore.Engine;
@@ -43,7 +44,7 @@ final class TestReplica implements SystemUnderTest {
       ImmutableList.copyOf(ServiceLoader.load(Engine.class));
 
   /** The model's wrapped keys are arbitrary bytes, which no KEK could unwrap. */
-  private static final KeySource FAKE_KEYS =
+  private static final KeyUnwrapper FAKE_KEYS =
       (binding, wrapped) -> Optional.of(SecretBytes.filledBy(key -> Arrays.fill(key, (byte) 1)));
 
   private record Entry(LogPosition position, List<Proposal> proposals, List<Result> results) {}
@@ -73,7 +74,9 @@ final class TestReplica implements SystemUnderTest {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    applier = new StoreApplier(cluster, new CachedStore(store, new SystemEntropy()), FAKE_KEYS);
+    applier =
+        new StoreApplier(
+            Features.CATALOG, cluster, new CachedStore(store, new SystemEntropy()), FAKE_KEYS);
   }
 
   @Override
@@ -85,11 +88,13 @@ final class TestReplica implements SystemUnderTest {
   }
 
   @Override
-  public ClusterId restoreFromBackup(Command.Bootstrap keys, boolean keepTokens) {
+  public ClusterId restoreFromBackup(KeyChange.Bootstrap keys, boolean keepTokens) {
     takeSnapshot();
     ClusterId origin = cluster;
     cluster = new ClusterId(origin.high(), origin.low() + 1);
-    applier = new StoreApplier(cluster, new CachedStore(store, new SystemEntropy()), FAKE_KEYS);
+    applier =
+        new StoreApplier(
+            Features.CATALOG, cluster, new CachedStore(store, new SystemEntropy()), FAKE_KEYS);
     applier.restore(snapshot.orElseThrow(), keepTokens, () -> keys);
     lastIndex = 1;
     takeSnapshot();
@@ -103,13 +108,13 @@ final class TestReplica implements SystemUnderTest {
 
   /** Takes a snapshot and truncates the log, so a later crash must not lose these entries. */
   void takeSnapshot() {
-    if (new State(store).keys().ring().isEmpty()) {
+    if (KeyTable.ring(Features.CATALOG.state(store)).isEmpty()) {
       return;
     }
     Path file = directory.resolve("snapshot-%s-%s".formatted(cluster, lastIndex));
     assertThat(applier.writeSnapshot(file)).isEqualTo(new LogPosition(1, lastIndex));
     snapshot = Optional.of(file);
-    snapshotKey = new State(store).keys().ring().map(KeyRing::activeRaft);
+    snapshotKey = KeyTable.ring(Features.CATALOG.state(store)).map(KeyRing::activeRaft);
     log.clear();
   }
 
@@ -126,7 +131,9 @@ final class TestReplica implements SystemUnderTest {
   /** Installs the snapshot over a store that has other rows, all of which it must replace. */
   void installSnapshot() {
     // A member rejects a snapshot under a retired key, and replaces it from its store.
-    if (snapshotKey.filter(new State(store).keys()::isRetired).isPresent()) {
+    if (snapshotKey
+        .filter(key -> KeyTable.isRetired(Features.CATALOG.state(store), key))
+        .isPresent()) {
       takeSnapshot();
     }
     recoverFrom(() -> snapshot.ifPresent(applier::readSnapshot));

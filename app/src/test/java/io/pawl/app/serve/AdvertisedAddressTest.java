@@ -4,7 +4,7 @@ package io.pawl.app.serve;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pawl.app.client.ClusterApi;
+import io.pawl.app.api.ClusterApi;
 import io.pawl.app.node.NodeSettings.Security;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;

@@ -9,10 +9,10 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import com.google.common.base.Strings;
+import io.pawl.app.api.json.Json;
 import io.pawl.app.client.PawlClient;
-import io.pawl.app.json.Json;
-import io.pawl.app.logging.AuditMarkers;
-import io.pawl.ports.AuditRecord;
+import io.pawl.app.server.ports.AuditMarkers;
+import io.pawl.app.server.ports.AuditRecord;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -172,7 +172,7 @@ final class AuditLogTest {
   @Test
   void a_member_with_a_full_audit_disk_steps_aside_but_still_revokes_access() throws IOException {
     ListAppender<ILoggingEvent> serverLog = new ListAppender<>();
-    Logger logger = (Logger) LoggerFactory.getLogger("io.pawl.app.pipeline");
+    Logger logger = (Logger) LoggerFactory.getLogger("io.pawl.app.server.pipeline");
     logger.setLevel(Level.WARN);
     logger.addAppender(serverLog);
     serverLog.start();

@@ -3,14 +3,15 @@ package io.pawl.app.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.app.Features;
 import io.pawl.app.cli.offline.NonceReport;
 import io.pawl.app.client.PawlClient;
+import io.pawl.app.features.kv.state.ValueTable;
 import io.pawl.app.kek.KekSource;
-import io.pawl.domain.Page;
-import io.pawl.domain.State;
-import io.pawl.domain.ValueTable;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.Purpose;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.row.Page;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.ports.WriterRegistryStore;
 import java.io.IOException;
@@ -63,15 +64,15 @@ final class ConcurrentWritersTest {
       throws IOException {
     List<Envelope> envelopes = new ArrayList<>();
     try (WriterRegistryStore store = node.openStore(id)) {
-      State tables = new State(store);
-      Page<ValueTable.Listed> values = tables.values().listAll(Optional.empty(), Integer.MAX_VALUE);
+      State tables = Features.CATALOG.state(store);
+      Page<ValueTable.Listed> values =
+          ValueTable.listAll(tables, Optional.empty(), Integer.MAX_VALUE);
       assertThat(values.hasMore()).isFalse();
       for (ValueTable.Listed value : values.items()) {
         envelopes.add(
             Envelope.decode(
-                    tables
-                        .values()
-                        .envelope(value.name(), value.history().newest().orElseThrow())
+                    ValueTable.envelope(
+                            tables, value.name(), value.history().newest().orElseThrow())
                         .orElseThrow())
                 .orElseThrow());
       }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.io.MoreFiles;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.node.NodeSettings.Limits;
+import io.pawl.app.replica.TestDirectories;
 import io.pawl.app.serve.TestCluster.Kind;
 import io.pawl.domain.wire.Bytes;
 import java.io.IOException;

@@ -5,9 +5,10 @@ import static io.pawl.app.serve.TestCluster.SECRET;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pawl.app.client.KeyApi;
+import io.pawl.app.api.KeyApi;
+import io.pawl.app.api.json.Json;
 import io.pawl.app.client.PawlClient;
-import io.pawl.app.json.Json;
+import io.pawl.app.replica.TestDirectories;
 import io.pawl.app.serve.TestCluster.Kind;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;

@@ -5,6 +5,7 @@ import static io.pawl.app.serve.TestCluster.SECRET;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.client.PawlClient;
+import io.pawl.app.replica.TestDirectories;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.wire.Bytes;

@@ -5,12 +5,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.app.api.Level;
+import io.pawl.app.api.tls.Credentials;
+import io.pawl.app.api.tls.TestCa;
 import io.pawl.app.client.ClientSettings;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.node.NodeSettings.Security;
-import io.pawl.app.tls.Credentials;
-import io.pawl.app.tls.TestCa;
-import io.pawl.domain.mount.Level;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.io.InputStream;

@@ -3,8 +3,9 @@ package io.pawl.app.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.tls.Credentials;
-import io.pawl.app.tls.TlsFiles;
+import io.pawl.app.api.tls.Credentials;
+import io.pawl.app.api.tls.TlsFiles;
+import io.pawl.app.replica.TestDirectories;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.client.PawlClient;
+import io.pawl.app.replica.TestDirectories;
 import io.pawl.app.serve.TestCluster.Kind;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.Purpose;

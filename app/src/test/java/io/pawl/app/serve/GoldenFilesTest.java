@@ -5,15 +5,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.adapters.ratis.RatisLog;
+import io.pawl.app.Features;
+import io.pawl.app.api.json.Json;
 import io.pawl.app.client.PawlClient;
-import io.pawl.app.json.Json;
 import io.pawl.app.kek.KekSource;
+import io.pawl.app.replica.RaftCipher;
 import io.pawl.app.replica.StoreApplier;
-import io.pawl.app.service.keys.Keys;
-import io.pawl.app.service.keys.RaftCipher;
-import io.pawl.domain.GoldenHistories;
-import io.pawl.domain.KeyTable;
-import io.pawl.domain.State;
+import io.pawl.app.replica.TestDirectories;
+import io.pawl.app.replica.UnwrappedKeys;
+import io.pawl.app.state.GoldenHistories;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.ports.Kek;
@@ -57,20 +57,19 @@ final class GoldenFilesTest {
     String expected = golden.expected().fingerprint();
 
     try (Kek kek = new KekSource.InFile(node.kek).open();
-        Keys keys = new Keys(kek, new Keystore(cluster));
+        UnwrappedKeys keys = new UnwrappedKeys(kek, new Keystore(cluster));
         WriterRegistryStore stored = node.openStore(cluster)) {
       InMemoryStore replayed = new InMemoryStore();
-      KeyTable table = new State(replayed).keys();
       RatisLog.replay(
           node.memberDirectory().resolve("log"),
           cluster,
-          new StoreApplier(cluster, replayed, kek::unwrap),
-          new RaftCipher(keys, table::ring, table::isRetired));
+          new StoreApplier(Features.CATALOG, cluster, replayed, kek::unwrap),
+          RaftCipher.of(Features.CATALOG, keys, Features.CATALOG.state(replayed)));
       assertThat(GoldenHistories.fingerprint(replayed)).as("log").isEqualTo(expected);
 
       for (Path file : List.of(golden.snapshot(), golden.backup())) {
         InMemoryStore loaded = new InMemoryStore();
-        new StoreApplier(cluster, loaded, kek::unwrap).readSnapshot(file);
+        new StoreApplier(Features.CATALOG, cluster, loaded, kek::unwrap).readSnapshot(file);
         assertThat(GoldenHistories.fingerprint(loaded)).as("%s", file).isEqualTo(expected);
       }
       assertThat(GoldenHistories.fingerprint(stored)).as("store").isEqualTo(expected);

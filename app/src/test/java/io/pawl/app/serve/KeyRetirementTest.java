@@ -7,10 +7,11 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.pawl.adapters.ratis.stored.StoredEntry;
 import io.pawl.adapters.ratis.stored.StoredLog;
-import io.pawl.app.client.ClusterApi;
-import io.pawl.app.client.KeyApi;
+import io.pawl.app.api.ClusterApi;
+import io.pawl.app.api.KeyApi;
+import io.pawl.app.api.json.Json;
 import io.pawl.app.client.PawlClient;
-import io.pawl.app.json.Json;
+import io.pawl.app.replica.TestDirectories;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;

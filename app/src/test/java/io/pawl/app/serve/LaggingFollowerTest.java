@@ -4,9 +4,9 @@ package io.pawl.app.serve;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.client.AccessApi;
+import io.pawl.app.api.AccessApi;
+import io.pawl.app.api.Level;
 import io.pawl.app.client.PawlClient;
-import io.pawl.domain.mount.Level;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.io.UncheckedIOException;

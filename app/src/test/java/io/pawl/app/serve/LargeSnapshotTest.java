@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.base.Stopwatch;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.app.client.PawlClient;
+import io.pawl.app.replica.TestDirectories;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -3,10 +3,11 @@ package io.pawl.app.serve;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.pawl.app.service.AccessFixtures;
-import io.pawl.domain.Proposal;
-import io.pawl.domain.RequestId;
-import io.pawl.domain.access.Token;
+import io.pawl.app.replica.TestDirectories;
+import io.pawl.app.server.AccessFixtures;
+import io.pawl.app.server.state.token.Token;
+import io.pawl.domain.log.RequestId;
+import io.pawl.domain.machine.Proposal;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -7,17 +7,20 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import com.google.common.net.HostAndPort;
 import io.pawl.adapters.ratis.RatisLog;
 import io.pawl.adapters.ratis.RatisSettings;
+import io.pawl.app.Features;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.kek.KekSource;
+import io.pawl.app.replica.RaftCipher;
 import io.pawl.app.replica.StoreApplier;
-import io.pawl.app.service.keys.Keys;
-import io.pawl.app.service.keys.RaftCipher;
-import io.pawl.domain.State;
-import io.pawl.domain.access.Token;
+import io.pawl.app.replica.TestDirectories;
+import io.pawl.app.replica.UnwrappedKeys;
+import io.pawl.app.server.state.token.Token;
+import io.pawl.app.server.state.token.TokenTable;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.Purpose;
+import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Kek;
@@ -106,7 +109,8 @@ final class LogTamperingProperties {
     assertThat(member.refusalOf(copy)).contains(Sentinel.LOG_ENTRY_ALTERED);
     assertThat(catchThrowableOfType(Fault.class, () -> member.replay(copy)).sentinel())
         .isEqualTo(Sentinel.LOG_ENTRY_ALTERED);
-    assertThat(new State(member.store).tokens().stored(Token.digestOf("evil"))).isEmpty();
+    assertThat(TokenTable.stored(Features.CATALOG.state(member.store), Token.digestOf("evil")))
+        .isEmpty();
   }
 
   /** The documented limit is that entries can be cut off the end. */
@@ -197,11 +201,13 @@ final class LogTamperingProperties {
   /** A member with an empty store, for which the whole log is an unapplied tail. */
   private static final class EmptyMember {
     private final InMemoryStore store = new InMemoryStore();
-    private final StoreApplier applier = new StoreApplier(cluster, store, kek::unwrap);
+    private final StoreApplier applier =
+        new StoreApplier(Features.CATALOG, cluster, store, kek::unwrap);
     private final RaftCipher cipher =
         new RaftCipher(
-            new Keys(kek, new Keystore(cluster)),
-            () -> new State(store).keys().ring(),
+            Features.CATALOG,
+            new UnwrappedKeys(kek, new Keystore(cluster)),
+            () -> KeyTable.ring(Features.CATALOG.state(store)),
             id -> false);
 
     StoreApplier replay(Path directory) {

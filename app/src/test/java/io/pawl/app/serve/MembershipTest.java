@@ -6,10 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.net.HostAndPort;
-import io.pawl.app.client.ClusterApi;
+import io.pawl.app.api.ClusterApi;
 import io.pawl.app.client.PawlClient;
+import io.pawl.app.replica.TestDirectories;
 import io.pawl.app.serve.TestCluster.Kind;
-import io.pawl.domain.Result;
+import io.pawl.domain.log.Result;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;

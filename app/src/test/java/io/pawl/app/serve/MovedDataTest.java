@@ -5,9 +5,10 @@ import static io.pawl.app.serve.TestCluster.SECRET;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.pawl.app.api.ClusterApi;
 import io.pawl.app.cli.Output;
-import io.pawl.app.client.ClusterApi;
 import io.pawl.app.client.PawlClient;
+import io.pawl.app.replica.TestDirectories;
 import io.pawl.app.serve.TestCluster.Kind;
 import java.io.IOException;
 import java.nio.file.Path;

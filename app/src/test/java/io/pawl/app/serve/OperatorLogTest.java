@@ -4,8 +4,8 @@ package io.pawl.app.serve;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.net.HostAndPort;
+import io.pawl.app.api.json.Json;
 import io.pawl.app.cli.Output;
-import io.pawl.app.json.Json;
 import io.pawl.app.serve.TestCluster.Kind;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;

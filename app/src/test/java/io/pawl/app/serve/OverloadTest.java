@@ -3,8 +3,8 @@ package io.pawl.app.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.client.AccessApi;
-import io.pawl.app.tls.Credentials;
+import io.pawl.app.api.AccessApi;
+import io.pawl.app.api.tls.Credentials;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;

@@ -4,12 +4,12 @@ package io.pawl.app.serve;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Lists;
-import io.pawl.app.client.KeyApi;
+import io.pawl.app.api.KeyApi;
+import io.pawl.app.api.Level;
 import io.pawl.app.client.PawlClient;
-import io.pawl.domain.Page;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
-import io.pawl.domain.mount.Level;
+import io.pawl.domain.row.Page;
 import io.pawl.domain.writer.NodeId;
 import io.pawl.domain.writer.NodeName;
 import java.nio.file.Path;

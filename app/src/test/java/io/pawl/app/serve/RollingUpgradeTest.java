@@ -6,10 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.Lists;
 import com.google.common.hash.HashCode;
-import io.pawl.app.client.ClusterApi;
+import io.pawl.app.api.ClusterApi;
 import io.pawl.app.client.PawlClient;
+import io.pawl.app.replica.TestDirectories;
 import io.pawl.app.serve.TestCluster.Kind;
-import io.pawl.domain.ClusterVersion;
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -4,6 +4,7 @@ package io.pawl.app.serve;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.cli.Output;
+import io.pawl.app.replica.TestDirectories;
 import io.pawl.app.serve.TestCluster.Kind;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;

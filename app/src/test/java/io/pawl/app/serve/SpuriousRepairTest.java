@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.base.Splitter;
 import com.google.common.io.Resources;
 import com.google.common.net.UrlEscapers;
-import io.pawl.app.client.ClusterApi;
+import io.pawl.app.api.ClusterApi;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;

@@ -7,9 +7,9 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Splitter;
-import io.pawl.app.tls.Credentials;
-import io.pawl.app.tls.TestCa;
-import io.pawl.app.tls.TlsFiles;
+import io.pawl.app.api.tls.Credentials;
+import io.pawl.app.api.tls.TestCa;
+import io.pawl.app.api.tls.TlsFiles;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.io.UncheckedIOException;

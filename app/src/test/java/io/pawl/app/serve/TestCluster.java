@@ -7,14 +7,15 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.app.api.ClusterApi;
+import io.pawl.app.api.tls.Credentials;
+import io.pawl.app.api.tls.TestCa;
 import io.pawl.app.cli.Output;
 import io.pawl.app.client.ClientSettings;
-import io.pawl.app.client.ClusterApi;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.kek.KekSource;
 import io.pawl.app.node.NodeSettings.Security;
-import io.pawl.app.tls.Credentials;
-import io.pawl.app.tls.TestCa;
+import io.pawl.app.replica.TestDirectories;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,12 +3,12 @@ package io.pawl.app.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.client.AccessApi;
+import io.pawl.app.api.AccessApi;
+import io.pawl.app.api.ClusterApi;
+import io.pawl.app.api.Level;
+import io.pawl.app.api.json.Json;
 import io.pawl.app.client.ClientSettings;
-import io.pawl.app.client.ClusterApi;
 import io.pawl.app.client.PawlClient;
-import io.pawl.app.json.Json;
-import io.pawl.domain.mount.Level;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.io.InputStream;

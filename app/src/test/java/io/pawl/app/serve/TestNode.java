@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Streams;
 import com.google.common.net.HostAndPort;
+import io.pawl.app.api.tls.TlsFiles;
 import io.pawl.app.cli.Pawl;
 import io.pawl.app.kek.KekSource;
 import io.pawl.app.node.Address;
@@ -15,7 +16,6 @@ import io.pawl.app.node.NodeSettings;
 import io.pawl.app.node.NodeSettings.Limits;
 import io.pawl.app.node.NodeSettings.Security;
 import io.pawl.app.replica.AuthenticatedEngine;
-import io.pawl.app.tls.TlsFiles;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.writer.NodeName;

@@ -6,8 +6,9 @@ import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Iterables;
+import io.pawl.app.api.json.Json;
 import io.pawl.app.client.PawlClient;
-import io.pawl.app.json.Json;
+import io.pawl.app.replica.TestDirectories;
 import io.pawl.app.serve.TransitLoad.Sample;
 import io.pawl.app.serve.TransitLoad.Session;
 import io.pawl.domain.key.ClusterId;

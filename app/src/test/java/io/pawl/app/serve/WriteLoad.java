@@ -6,8 +6,8 @@ import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Maps;
+import io.pawl.app.api.ValueApi;
 import io.pawl.app.client.PawlClient;
-import io.pawl.app.client.ValueApi;
 import io.pawl.ports.testkit.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;

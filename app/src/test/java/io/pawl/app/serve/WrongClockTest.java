@@ -3,8 +3,8 @@ package io.pawl.app.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.client.AccessApi;
-import io.pawl.app.json.Json;
+import io.pawl.app.api.AccessApi;
+import io.pawl.app.api.json.Json;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.net.http.HttpResponse;

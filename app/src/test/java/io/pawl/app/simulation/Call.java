@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.simulation;
 
-import io.pawl.domain.value.ValueName;
+import io.pawl.app.features.kv.state.ValueName;
 import java.time.Duration;
 import java.util.Optional;
 

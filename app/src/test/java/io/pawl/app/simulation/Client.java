@@ -3,10 +3,10 @@ package io.pawl.app.simulation;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.pawl.app.pipeline.Caller;
-import io.pawl.app.pipeline.Operation;
-import io.pawl.app.pipeline.Outcome;
-import io.pawl.app.service.InMemoryMember;
+import io.pawl.app.server.InMemoryMember;
+import io.pawl.app.server.pipeline.Caller;
+import io.pawl.app.server.pipeline.Operation;
+import io.pawl.app.server.pipeline.Outcome;
 import io.pawl.domain.fault.Sentinel;
 import java.time.Duration;
 import java.util.EnumSet;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.simulation;
 
-import io.pawl.app.pipeline.Caller;
+import io.pawl.app.server.pipeline.Caller;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 

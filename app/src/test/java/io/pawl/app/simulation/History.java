@@ -3,12 +3,12 @@ package io.pawl.app.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.service.values.ValueReads;
+import io.pawl.app.features.kv.service.ValueReads;
+import io.pawl.app.features.kv.state.ValueVersion;
 import io.pawl.app.simulation.Call.Invocation;
 import io.pawl.app.simulation.Call.Kind;
 import io.pawl.app.simulation.Call.Status;
 import io.pawl.app.simulation.Call.Version;
-import io.pawl.domain.value.ValueVersion;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
 import java.util.Optional;

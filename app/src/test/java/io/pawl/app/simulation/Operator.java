@@ -4,17 +4,18 @@ package io.pawl.app.simulation;
 import static io.pawl.app.simulation.SimulatedProcess.MAX_CLOCK_SKEW;
 
 import com.google.common.collect.ImmutableSortedMap;
-import io.pawl.app.pipeline.Operation;
-import io.pawl.app.service.InMemoryMember;
-import io.pawl.app.service.auth.TokenRef;
-import io.pawl.app.service.auth.TokenRequest;
-import io.pawl.app.service.auth.TokenService;
-import io.pawl.domain.Result.Done;
-import io.pawl.domain.access.Identity;
-import io.pawl.domain.access.TokenSpec;
+import io.pawl.app.api.Level;
+import io.pawl.app.features.kv.service.ValueGrants;
+import io.pawl.app.features.kv.state.KvMounts;
+import io.pawl.app.server.InMemoryMember;
+import io.pawl.app.server.pipeline.Operation;
+import io.pawl.app.server.service.access.TokenRef;
+import io.pawl.app.server.service.access.TokenRequest;
+import io.pawl.app.server.service.access.TokenService;
+import io.pawl.app.server.state.policy.Identity;
+import io.pawl.app.server.state.token.TokenSpec;
 import io.pawl.domain.key.Purpose;
-import io.pawl.domain.mount.Level;
-import io.pawl.domain.mount.Mount;
+import io.pawl.domain.log.Result.Done;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,7 +57,7 @@ final class Operator {
   /** Grants {@link #PRINCIPAL} its access. */
   CompletableFuture<Done> setUp() {
     return client.callAsOperator(
-        member -> member.access.allow(PRINCIPAL, Level.WRITE, Mount.DEFAULT, PREFIX));
+        member -> new ValueGrants().allow(PRINCIPAL, Level.WRITE, KvMounts.DEFAULT, PREFIX));
   }
 
   CompletableFuture<Void> runWhile(BooleanSupplier condition) {
@@ -118,7 +119,8 @@ final class Operator {
   private CompletableFuture<Void> allowAndDenyPrincipal() {
     String name = "guest" + issued.size();
     return client
-        .callAsOperator(member -> member.access.allow(name, Level.WRITE, Mount.DEFAULT, PREFIX))
+        .callAsOperator(
+            member -> new ValueGrants().allow(name, Level.WRITE, KvMounts.DEFAULT, PREFIX))
         .thenCompose(
             allowed ->
                 issueThenRevoke(

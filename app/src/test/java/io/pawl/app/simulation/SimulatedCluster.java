@@ -3,13 +3,12 @@ package io.pawl.app.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.domain.Command;
-import io.pawl.domain.Proposal;
-import io.pawl.domain.Result;
 import io.pawl.domain.key.DekId;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.seal.Nonce;
-import io.pawl.domain.value.ValueChange;
 import io.pawl.ports.Member;
 import io.pawl.ports.testkit.InMemoryCluster;
 import io.pawl.ports.testkit.InMemoryStore;
@@ -77,13 +76,9 @@ final class SimulatedCluster {
 
   private void observe(
       SimulatedProcess process, Proposal proposal, CompletableFuture<Result> response) {
-    if (proposal.command() instanceof Command.Write write) {
-      for (ValueChange change : write.changes()) {
-        if (change instanceof ValueChange.Put put) {
-          Envelope envelope = Envelope.decode(put.envelope()).orElseThrow();
-          nonces.add(new NonceUse(envelope.dek(), envelope.nonce()));
-        }
-      }
+    for (BoundEnvelope carried : proposal.command().envelopes()) {
+      Envelope envelope = Envelope.decode(carried.envelope()).orElseThrow();
+      nonces.add(new NonceUse(envelope.dek(), envelope.nonce()));
     }
     String attempt =
         process + " " + proposal.command().getClass().getSimpleName() + " " + proposal.id();

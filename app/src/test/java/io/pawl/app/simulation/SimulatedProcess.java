@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.simulation;
 
-import io.pawl.app.pipeline.Caller;
-import io.pawl.app.pipeline.Operation;
-import io.pawl.app.pipeline.Outcome;
-import io.pawl.app.pipeline.Request;
-import io.pawl.app.replica.StoreApplier;
-import io.pawl.app.service.InMemoryMember;
+import io.pawl.app.replica.Replica;
+import io.pawl.app.server.InMemoryMember;
+import io.pawl.app.server.Server;
+import io.pawl.app.server.pipeline.Caller;
+import io.pawl.app.server.pipeline.Operation;
+import io.pawl.app.server.pipeline.Outcome;
+import io.pawl.app.server.pipeline.Request;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Entropy;
 import io.pawl.ports.Member;
@@ -45,9 +46,19 @@ final class SimulatedProcess implements Scheduler, Entropy {
     this.world = world;
     this.self = self;
     this.store = store;
-    StoreApplier applier = InMemoryMember.applier(store);
-    log = cluster.start(self, applier);
-    member = new InMemoryMember(self, log, applier, this, this);
+    member = new InMemoryMember(self, store, applier -> cluster.start(self, applier), this, this);
+    log = (InMemoryLog) member.replica.log();
+    member.server.jobs().forEach(this::repeat);
+    repeat(new Server.Task(Replica.KEY_CHECK_INTERVAL, member.replica::adoptLatestKeys));
+  }
+
+  private void repeat(Server.Task task) {
+    Runnable runAndRepeat =
+        () -> {
+          task.action().run();
+          repeat(task);
+        };
+    world.time().schedule(task.interval(), () -> execute(runAndRepeat));
   }
 
   /** Serves a request. Never completes if this process crashes first. */

@@ -1,25 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.simulation;
 
-import static io.pawl.app.service.InMemoryMember.path;
+import static io.pawl.app.server.InMemoryMember.path;
 
-import io.pawl.app.pipeline.Operation;
-import io.pawl.app.service.InMemoryMember;
-import io.pawl.app.service.values.Edit;
-import io.pawl.app.service.values.ValuePath;
-import io.pawl.app.service.values.ValueReads;
-import io.pawl.app.service.values.ValueWrites;
-import io.pawl.app.service.values.ValueWrites.Written;
+import io.pawl.app.features.kv.service.Edit;
+import io.pawl.app.features.kv.service.ValuePath;
+import io.pawl.app.features.kv.service.ValueReads;
+import io.pawl.app.features.kv.service.ValueWrites;
+import io.pawl.app.features.kv.service.ValueWrites.Written;
+import io.pawl.app.features.kv.state.ValueChange.Condition;
+import io.pawl.app.features.kv.state.ValueHistory;
+import io.pawl.app.features.kv.state.ValueName;
+import io.pawl.app.features.kv.state.ValueVersion;
+import io.pawl.app.server.InMemoryMember;
+import io.pawl.app.server.pipeline.Operation;
+import io.pawl.app.server.state.mount.ValueSettings;
 import io.pawl.app.simulation.Call.Invocation;
 import io.pawl.app.simulation.Call.Kind;
 import io.pawl.app.simulation.Call.Status;
 import io.pawl.app.simulation.Call.Version;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.value.ValueChange.Condition;
-import io.pawl.domain.value.ValueHistory;
-import io.pawl.domain.value.ValueName;
-import io.pawl.domain.value.ValueSettings;
-import io.pawl.domain.value.ValueVersion;
 import io.pawl.domain.wire.Bytes;
 import java.time.Duration;
 import java.util.ArrayList;

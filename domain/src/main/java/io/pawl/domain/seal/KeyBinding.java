@@ -28,13 +28,6 @@ public record KeyBinding(String label, ClusterId cluster, DekId id, Purpose purp
     return new KeyBinding("pawl.mac.v1", cluster, new DekId(1), Purpose.STORAGE);
   }
 
-  /**
-   * The binding of a transit key's version. It names no cluster, because ciphertexts outlive one.
-   */
-  public static KeyBinding ofTransitKey(DekId id) {
-    return new KeyBinding("pawl.transit.v1", new ClusterId(0, 0), id, Purpose.STORAGE);
-  }
-
   /** The associated data for wrapping the key. */
   public Bytes associatedData() {
     return new ByteWriter()

@@ -77,6 +77,11 @@ public final class ByteReader {
     return bytes.slice(at, offset);
   }
 
+  /** Reads bytes with a u32 length prefix. */
+  public Bytes blob(String field) {
+    return bytes(u32("length"), field);
+  }
+
   /** Reads a string, and rejects bytes that are malformed in the charset. */
   public String string(int length, Charset charset, String field) {
     Bytes bytes = bytes(length, field);

@@ -52,6 +52,11 @@ public final class ByteWriter {
     return this;
   }
 
+  /** Writes bytes with a u32 length prefix. */
+  public ByteWriter blob(Bytes bytes) {
+    return u32(bytes.length()).bytes(bytes);
+  }
+
   /** Writes a UTF-8 string with a u16 length prefix. */
   public ByteWriter string(String string) {
     Bytes utf8 = Bytes.utf8(string);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.writer;
 
+import io.pawl.domain.fault.CoreRefusal;
 import io.pawl.domain.fault.RefusalCode;
 
 /**
@@ -16,7 +17,16 @@ public sealed interface RegistrationOutcome {
   WriterRow row();
 
   /** The writer may use the epoch. */
-  sealed interface Accepted extends RegistrationOutcome {}
+  sealed interface Accepted extends RegistrationOutcome {
+    Effect effect();
+  }
+
+  /** Names the accepted outcomes, so that a switch over them is exhaustive. */
+  enum Effect {
+    INSERTED,
+    ADVANCED,
+    REPLAYED
+  }
 
   /** Using the epoch could repeat a nonce. The row is unchanged. */
   sealed interface Refused extends RegistrationOutcome {
@@ -24,19 +34,34 @@ public sealed interface RegistrationOutcome {
   }
 
   /** The slot was free under this key, and now belongs to the node. */
-  record Inserted(WriterRow row) implements Accepted {}
+  record Inserted(WriterRow row) implements Accepted {
+    @Override
+    public Effect effect() {
+      return Effect.INSERTED;
+    }
+  }
 
   /** The slot's owner registered a higher epoch, typically after a restart. */
-  record Advanced(WriterRow row) implements Accepted {}
+  record Advanced(WriterRow row) implements Accepted {
+    @Override
+    public Effect effect() {
+      return Effect.ADVANCED;
+    }
+  }
 
   /** The process that registered the latest epoch retried its registration. */
-  record Replayed(WriterRow row) implements Accepted {}
+  record Replayed(WriterRow row) implements Accepted {
+    @Override
+    public Effect effect() {
+      return Effect.REPLAYED;
+    }
+  }
 
   /** The slot's owner requested an epoch below its latest, typically after a restore. */
   record EpochRollback(WriterRow row) implements Refused {
     @Override
     public RefusalCode code() {
-      return RefusalCode.EPOCH_ROLLBACK;
+      return CoreRefusal.EPOCH_ROLLBACK;
     }
   }
 
@@ -44,7 +69,7 @@ public sealed interface RegistrationOutcome {
   record SlotCollision(WriterRow row) implements Refused {
     @Override
     public RefusalCode code() {
-      return RefusalCode.SLOT_TAKEN;
+      return CoreRefusal.SLOT_TAKEN;
     }
   }
 
@@ -52,7 +77,7 @@ public sealed interface RegistrationOutcome {
   record Cloned(WriterRow row) implements Refused {
     @Override
     public RefusalCode code() {
-      return RefusalCode.WRITER_CLONED;
+      return CoreRefusal.WRITER_CLONED;
     }
   }
 }

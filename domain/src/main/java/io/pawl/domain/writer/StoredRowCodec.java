@@ -22,7 +22,7 @@ import io.pawl.domain.wire.Decoded;
  */
 public final class StoredRowCodec {
   /** The key prefix of all registry rows. */
-  private static final Bytes NAMESPACE = Bytes.utf8("!encryption|writers|");
+  public static final Bytes NAMESPACE = Bytes.utf8("!encryption|writers|");
 
   private static final int SEPARATOR = '|';
 

@@ -1,50 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.arbitrary;
 
-import com.google.common.collect.ImmutableSortedMap;
-import io.pawl.domain.ClusterVersion;
-import io.pawl.domain.Command;
-import io.pawl.domain.Command.Bootstrap;
-import io.pawl.domain.Command.Register;
-import io.pawl.domain.Command.Rewrap;
-import io.pawl.domain.Command.Rotate;
-import io.pawl.domain.Command.Write;
-import io.pawl.domain.access.Capability;
-import io.pawl.domain.access.Identity;
-import io.pawl.domain.access.Lifetime;
-import io.pawl.domain.access.PathPattern;
-import io.pawl.domain.access.Policy;
-import io.pawl.domain.access.PolicyName;
-import io.pawl.domain.access.Rule;
-import io.pawl.domain.access.Token;
-import io.pawl.domain.access.TokenChange;
-import io.pawl.domain.access.TokenSpec;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.key.WrappedKey;
-import io.pawl.domain.mount.Mount;
-import io.pawl.domain.value.ValueChange;
-import io.pawl.domain.value.ValueChange.Condition;
-import io.pawl.domain.value.ValueChange.Delete;
-import io.pawl.domain.value.ValueChange.Mark;
-import io.pawl.domain.value.ValueChange.Put;
-import io.pawl.domain.value.ValueChange.Reencrypt;
-import io.pawl.domain.value.ValueChange.Undo;
-import io.pawl.domain.value.ValueMetadata;
-import io.pawl.domain.value.ValueName;
-import io.pawl.domain.value.ValueSettings;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.registry.KeyChange;
+import io.pawl.domain.registry.KeyChange.Bootstrap;
+import io.pawl.domain.registry.KeyChange.Rewrap;
+import io.pawl.domain.registry.KeyChange.Rotate;
+import io.pawl.domain.registry.Register;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.Incarnation;
 import io.pawl.domain.writer.LocalEpoch;
 import io.pawl.domain.writer.NodeId;
 import io.pawl.domain.writer.NodeSlot;
 import io.pawl.domain.writer.Registration;
-import java.util.List;
-import java.util.Optional;
 import java.util.Random;
-import java.util.TreeMap;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -55,9 +30,9 @@ import net.jqwik.api.domains.DomainContext;
 import net.jqwik.api.domains.DomainContextBase;
 
 /**
- * Generates values from small pools, so that writers and values often collide: three keys, three
- * nodes per slot, adjacent epochs and a few names. Boundary values are listed explicitly and mixed
- * in at a low rate, because jqwik's own edge cases would crowd out the collisions.
+ * Generates values from small pools, so that writers often collide: three keys, three nodes per
+ * slot, and adjacent epochs. Boundary values are listed explicitly and mixed in at a low rate,
+ * because jqwik's own edge cases would crowd out the collisions.
  */
 @Domain(DomainContext.Global.class)
 public class DomainArbitraries extends DomainContextBase {
@@ -113,19 +88,12 @@ public class DomainArbitraries extends DomainContextBase {
         .as(Registration::new);
   }
 
-  /** Every kind of command, in each of its format versions. */
+  /** Every command of the core, in each of its format versions. */
   @Provide
   public Arbitrary<Command> commands() {
     return Arbitraries.frequencyOf(
-        Tuple.of(12, writes()),
         Tuple.of(4, registrations().map(Register::new)),
-        Tuple.of(3, tokenChanges()),
-        Tuple.of(1, policyChanges()),
-        Tuple.of(2, AppRoles.changes(tokenSpecs())),
-        Tuple.of(1, mountChanges()),
         Tuple.of(1, Arbitraries.just(new Command.Noop())),
-        Tuple.of(2, ProviderLogins.changes(envelopes())),
-        Tuple.of(5, TransitKeys.changes(dekIds(), storageKeys())),
         Tuple.of(1, bootstraps(Arbitraries.just(Incarnation.ABSENT), unrecorded())),
         Tuple.of(1, bootstraps(presentIncarnations(), recorded())),
         Tuple.of(1, rotations(Arbitraries.just(Incarnation.ABSENT), unrecorded())),
@@ -134,10 +102,10 @@ public class DomainArbitraries extends DomainContextBase {
         Tuple.of(
             1,
             rotations(presentIncarnations(), recorded())
-                .map(rotation -> new Command.AutoRotate(new DekId(7), rotation))),
-        Tuple.of(1, wrappedKeys().map(key -> new Command.Retire(key.id()))),
+                .map(rotation -> new KeyChange.AutoRotate(new DekId(7), rotation))),
+        Tuple.of(1, wrappedKeys().map(key -> new KeyChange.Retire(key.id()))),
         Tuple.of(
-            1, Arbitraries.of(0L, 3_600_000L, Long.MAX_VALUE).map(Command.ScheduleRotation::new)),
+            1, Arbitraries.of(0L, 3_600_000L, Long.MAX_VALUE).map(KeyChange.ScheduleRotation::new)),
         Tuple.of(
             1,
             Combinators.combine(
@@ -151,75 +119,6 @@ public class DomainArbitraries extends DomainContextBase {
                 .ofMinSize(2)
                 .ofMaxSize(3)
                 .map(keys -> new Rewrap(new CreatedAt.Recorded(5), keys))));
-  }
-
-  private static Arbitrary<Command> tokenChanges() {
-    Arbitrary<Bytes> digests = choice(1L, 2L, 3L).map(DomainArbitraries::digest);
-    Arbitrary<Long> times = choice(0L, 5L, 1_802_350_870_283L);
-    Arbitrary<TokenChange> creations =
-        Combinators.combine(digests, tokenSpecs(), digests.optional(0.3), times)
-            .as(Token::issue)
-            .map(TokenChange.Create::new);
-    return Arbitraries.<TokenChange>oneOf(
-            creations,
-            creations,
-            Combinators.combine(digests, times, choice(0L, 7L)).as(TokenChange.Renew::new),
-            Combinators.combine(digests, times).as(TokenChange.Use::new),
-            digests.map(TokenChange.Revoke::new),
-            Combinators.combine(times, digests.list().ofMaxSize(2)).as(TokenChange.Sweep::new))
-        .map(Command.ChangeTokens::new);
-  }
-
-  private static Arbitrary<TokenSpec> tokenSpecs() {
-    return Combinators.combine(
-            strings(),
-            choice(Lifetime.UNLIMITED, new Lifetime(1, 2, 3, 4, true)),
-            choice(0L, 2L),
-            strings(),
-            Arbitraries.maps(strings(), strings()).ofMaxSize(2),
-            choice(new TokenSpec.Login("auth/approle/", 3, "web")).optional(0.2))
-        .as(
-            (name, lifetime, maxUses, displayName, metadata, login) ->
-                new TokenSpec(
-                    Identity.named(name, false),
-                    lifetime,
-                    maxUses,
-                    displayName,
-                    new TreeMap<>(metadata),
-                    login))
-        .ignoreException(IllegalArgumentException.class);
-  }
-
-  private static Arbitrary<Command> mountChanges() {
-    Mount tuned = Mount.DEFAULT.with(new Mount.Settings("é", 1, 2, new ValueSettings(3, true, 4)));
-    Bytes row = Bytes.utf8("!value|").concat(new ValueName("a").toBytes());
-    return Arbitraries.of(
-        new Command.AddMount(new Mount("auth/a/", 0, Mount.Type.JWT, Mount.Settings.UNSET)),
-        new Command.TuneMount(tuned),
-        new Command.RemoveMount(tuned.path()),
-        new Command.SweepMount(0, List.of(row)));
-  }
-
-  private static Arbitrary<Command> policyChanges() {
-    Arbitrary<PolicyName> names = choice("a", "principal:~41").map(PolicyName::new);
-    Arbitrary<Rule> rules =
-        Combinators.combine(strings().map(PathPattern::new), Arbitraries.of(Capability.class).set())
-            .as(Rule::new);
-    return Arbitraries.<Command>oneOf(
-            Combinators.combine(names, strings(), rules.list().ofMaxSize(2))
-                .as(Policy::new)
-                .map(Command.PutPolicy::new),
-            names.map(Command.DeletePolicy::new))
-        .ignoreException(IllegalArgumentException.class);
-  }
-
-  /** Includes an oversized string. A constructor that accepted it would break the round trip. */
-  private static Arbitrary<String> strings() {
-    return mostly(choice("", "a", "ü"), choice("a".repeat(1 << 16)));
-  }
-
-  private static Bytes digest(long seed) {
-    return randomBytes(Token.DIGEST_LENGTH, seed);
   }
 
   private Arbitrary<Bootstrap> bootstraps(
@@ -280,67 +179,7 @@ public class DomainArbitraries extends DomainContextBase {
         .as((length, seed) -> new WrappedDek(randomBytes(length, seed)));
   }
 
-  private Arbitrary<Write> writes() {
-    Arbitrary<Condition> conditions =
-        Arbitraries.frequencyOf(
-                Tuple.of(3, Arbitraries.just(-1L)),
-                Tuple.of(1, Arbitraries.longs().between(0, 20).withoutEdgeCases()))
-            .map(Condition::new);
-    Arbitrary<ValueChange> puts =
-        Combinators.combine(valueNames(), conditions, choice("", "text/plain"), envelopes())
-            .as(Put::new);
-    Arbitrary<ValueChange> deletes =
-        Combinators.combine(valueNames(), conditions, choice(true, false)).as(Delete::new);
-    Arbitrary<ValueChange> undos = Combinators.combine(valueNames(), conditions).as(Undo::new);
-    Arbitrary<ValueChange> reencryptions =
-        Combinators.combine(valueNames(), choice(1L, 2L), choice(1L, 2L, 3L), envelopes())
-            .as(Reencrypt::new);
-    Arbitrary<ValueChange> marks =
-        Combinators.combine(valueNames(), Arbitraries.of(Mark.Kind.class), choice(1L, 2L))
-            .as((name, kind, version) -> new Mark(name, kind, List.of(version)));
-    ValueSettings.Update settings =
-        new ValueSettings.Update(Optional.of(2L), Optional.of(false), Optional.of(9L));
-    Arbitrary<ValueChange> configurations =
-        Combinators.combine(valueNames(), choice(true, false))
-            .as(
-                (name, isPatch) ->
-                    new ValueChange.Configure(
-                        name,
-                        ValueChange.Permitted.BOTH,
-                        new ValueMetadata.Update(
-                            isPatch, settings, Optional.of(ImmutableSortedMap.of("k", "v")))));
-    Arbitrary<List<ValueChange>> batches =
-        Arbitraries.oneOf(puts, puts, deletes, marks, reencryptions, configurations)
-            .list()
-            .uniqueElements(ValueChange::name)
-            .ofMinSize(1)
-            .ofMaxSize(3);
-    return Combinators.combine(
-            choice(0L, 1_802_350_870_283L, -1L),
-            Arbitraries.frequencyOf(Tuple.of(1, undos.map(List::of)), Tuple.of(5, batches)))
-        .as(Write::new);
-  }
-
-  /** Some names are prefixes of others, and some sort differently by bytes than by characters. */
-  @Provide
-  public Arbitrary<ValueName> valueNames() {
-    return mostly(
-            Arbitraries.of("a", "a/b", "aa", "\uffff", "\ud800\udc00"),
-            Arbitraries.of("~".repeat(ValueName.MAX_LENGTH), "ÿ"))
-        .map(ValueName::new);
-  }
-
-  /** Biased toward key 7, which is the active storage key in {@code TestState}. */
-  private Arbitrary<DekId> storageKeys() {
-    return Arbitraries.oneOf(Arbitraries.just(new DekId(7)), dekIds());
-  }
-
-  private Arbitrary<Bytes> envelopes() {
-    return Combinators.combine(storageKeys(), choice(0, 1, 20), Arbitraries.longs())
-        .as((key, length, seed) -> UnencryptedEnvelope.of(key, randomBytes(length, seed)));
-  }
-
-  private static Bytes randomBytes(int length, long seed) {
+  protected static Bytes randomBytes(int length, long seed) {
     byte[] bytes = new byte[length];
     new Random(seed).nextBytes(bytes);
     return Bytes.copyOf(bytes);
@@ -348,11 +187,11 @@ public class DomainArbitraries extends DomainContextBase {
 
   @SafeVarargs
   @SuppressWarnings("varargs")
-  private static <T> Arbitrary<T> choice(T... values) {
+  protected static <T> Arbitrary<T> choice(T... values) {
     return Arbitraries.of(values).withoutEdgeCases();
   }
 
-  private static <T> Arbitrary<T> mostly(Arbitrary<T> common, Arbitrary<T> rare) {
+  protected static <T> Arbitrary<T> mostly(Arbitrary<T> common, Arbitrary<T> rare) {
     return Arbitraries.frequencyOf(Tuple.of(COMMON_WEIGHT, common), Tuple.of(1, rare))
         .withoutEdgeCases();
   }

@@ -6,16 +6,17 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Sets;
-import io.pawl.domain.Command;
-import io.pawl.domain.Command.Bootstrap;
-import io.pawl.domain.Command.Register;
-import io.pawl.domain.Command.Rotate;
-import io.pawl.domain.CommandCodec;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.WrappedKey;
+import io.pawl.domain.machine.Catalog;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.registry.KeyChange.Bootstrap;
+import io.pawl.domain.registry.KeyChange.Rotate;
+import io.pawl.domain.registry.Register;
+import io.pawl.domain.registry.RegistrySlice;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 import io.pawl.domain.writer.Incarnation;
@@ -32,6 +33,7 @@ import io.pawl.domain.writer.StoredRowCodec;
 import io.pawl.domain.writer.WriterKey;
 import io.pawl.domain.writer.WriterRegistry;
 import io.pawl.domain.writer.WriterRow;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -43,6 +45,8 @@ import org.junit.jupiter.api.TestFactory;
 
 /** Checks the codecs and ciphers against the golden vectors. */
 class VectorsTest {
+  private static final Catalog CATALOG = new Catalog(List.of(new RegistrySlice()));
+
   private static final Map<String, Consumer<Vector>> V1 =
       ImmutableMap.<String, Consumer<Vector>>builder()
           .put("/node_id/cases", VectorsTest::nodeIdV1)
@@ -218,8 +222,8 @@ class VectorsTest {
   }
 
   private static void assertCodec(Bytes bytes, Command command) {
-    assertThat(CommandCodec.encode(command)).isEqualTo(bytes);
-    assertThat(CommandCodec.decode(bytes)).isEqualTo(new Decoded.Value<>(command));
+    assertThat(command.encode()).isEqualTo(bytes);
+    assertThat(CATALOG.decodeCommand(bytes)).isEqualTo(new Decoded.Value<>(command));
   }
 
   private static WrappedKey wrappedKey(Purpose purpose) {
@@ -267,7 +271,8 @@ class VectorsTest {
     }
     RegistrationOutcome outcome = WriterRegistry.decide(stored, incoming);
 
-    assertThat(outcome instanceof Refused refused ? refused.code().sentinel().name() : "OK")
+    assertThat(
+            outcome instanceof Refused refused ? refused.code().format().sentinel().name() : "OK")
         .isEqualTo(
             vector.text("name").startsWith("case3")
                 ? "EPOCH_ROLLBACK"
@@ -281,9 +286,9 @@ class VectorsTest {
     String input = vector.text("input");
     Decoded<?> decoded =
         switch (vector.text("op")) {
-          case "decode_registration" -> CommandCodec.decode(Bytes.ofHex("03" + input));
-          case "decode_bootstrap" -> CommandCodec.decode(Bytes.ofHex("04" + input));
-          case "decode_rotation" -> CommandCodec.decode(Bytes.ofHex("05" + input));
+          case "decode_registration" -> CATALOG.decodeCommand(Bytes.ofHex("03" + input));
+          case "decode_bootstrap" -> CATALOG.decodeCommand(Bytes.ofHex("04" + input));
+          case "decode_rotation" -> CATALOG.decodeCommand(Bytes.ofHex("05" + input));
           case "decode_registry_key" -> StoredRowCodec.decodeKey(Bytes.ofHex(input));
           case "decode_registry_value" -> decodedRow(new NodeSlot(0), Bytes.ofHex(input));
           default -> throw new IllegalArgumentException("Unknown operation in " + vector);
@@ -304,7 +309,7 @@ class VectorsTest {
     Bytes bytes = vector.bytes("hex");
     assertMalformed(
         vector.text("kind").equals("entry")
-            ? CommandCodec.decode(bytes)
+            ? CATALOG.decodeCommand(bytes)
             : StoredRowCodec.decode(vector.bytes("key"), bytes),
         Sentinel.valueOf(vector.text("sentinel")));
   }

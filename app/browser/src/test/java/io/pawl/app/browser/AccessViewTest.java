@@ -3,8 +3,8 @@ package io.pawl.app.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.client.AccessApi;
-import io.pawl.domain.mount.Level;
+import io.pawl.app.api.AccessApi;
+import io.pawl.app.api.Level;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;

@@ -5,11 +5,11 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.app.api.json.Json;
 import io.pawl.app.client.PawlClient;
-import io.pawl.app.json.Json;
 import io.pawl.app.serve.TestCluster;
 import io.pawl.app.serve.TestHttpClient;
-import io.pawl.ports.AuditRecord;
+import io.pawl.app.server.ports.AuditRecord;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@ package io.pawl.app.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Lists;
-import io.pawl.app.client.ValueApi;
+import io.pawl.app.api.ValueApi;
 import io.pawl.domain.key.Purpose;
 import java.io.IOException;
 import java.util.List;

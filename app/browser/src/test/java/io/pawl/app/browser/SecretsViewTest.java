@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import com.google.common.collect.ImmutableMap;
+import io.pawl.app.api.ValueApi;
+import io.pawl.app.api.json.Json;
 import io.pawl.app.client.PawlClient;
-import io.pawl.app.client.ValueApi;
-import io.pawl.app.json.Json;
 import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
 import java.util.List;

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.client;
 
+import io.pawl.app.api.AccessApi;
+import io.pawl.app.api.Api;
+import io.pawl.app.api.Level;
 import io.pawl.app.client.HttpTransport.Call;
-import io.pawl.domain.mount.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

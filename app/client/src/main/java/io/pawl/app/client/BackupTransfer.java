@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.client;
 
+import io.pawl.app.api.Api;
+import io.pawl.app.api.ClusterApi;
+import io.pawl.app.api.Problems;
 import io.pawl.app.client.HttpTransport.Call;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.support.DurableFile;
@@ -55,7 +58,7 @@ record BackupTransfer(HttpTransport transport) {
           transport.sendWithoutFailover(
               Call.get("/v1/backup?id=%s&from=%s".formatted(backup.id(), offset)));
       if (chunk.statusCode() != 200) {
-        throw Failures.fromResponse(chunk);
+        throw Problems.fromResponse(chunk);
       }
       out.write(chunk.body());
       offset += chunk.body().length;

@@ -5,8 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
-import com.google.common.net.InetAddresses;
-import io.pawl.app.tls.Credentials;
+import io.pawl.app.api.tls.Credentials;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import java.net.URI;
@@ -49,7 +48,9 @@ public record ClientSettings(
     ClientSettings settings = insecure(addresses);
     for (URI member : settings.members) {
       checkTls(
-          isLoopback(member.getHost()), member, "is not a loopback address, so it requires TLS");
+          Credentials.isLoopback(member.getHost()),
+          member,
+          "is not a loopback address, so it requires TLS");
     }
     return settings;
   }
@@ -109,13 +110,6 @@ public record ClientSettings(
         : URI.create("%s://%s:%s".formatted(member.getScheme(), member.getHost(), defaultPort));
   }
 
-  /** Whether a host is local. It is not resolved, because a later lookup could differ. */
-  public static boolean isLoopback(String host) {
-    return host.equals("localhost")
-        || (InetAddresses.isUriInetAddress(host)
-            && InetAddresses.forUriString(host).isLoopbackAddress());
-  }
-
   private static void checkTls(boolean condition, URI member, String problem) {
     if (!condition) {
       throw new Fault(Sentinel.TLS_REQUIRED, "%s %s.".formatted(member, problem));
@@ -128,8 +122,8 @@ public record ClientSettings(
    */
   boolean allows(URI member) {
     return tls.isPresent()
-        || isLoopback(member.getHost())
-        || !members.stream().allMatch(configured -> isLoopback(configured.getHost()));
+        || Credentials.isLoopback(member.getHost())
+        || !members.stream().allMatch(configured -> Credentials.isLoopback(configured.getHost()));
   }
 
   /** Returns a copy of these settings with the given timeout, which also limits bulk requests. */

@@ -2,11 +2,14 @@
 package io.pawl.app.client;
 
 import com.google.errorprone.annotations.CheckReturnValue;
+import io.pawl.app.api.Api;
+import io.pawl.app.api.ClusterApi;
+import io.pawl.app.api.KeyApi;
 import io.pawl.app.client.HttpTransport.Call;
-import io.pawl.domain.LogPosition;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
+import io.pawl.domain.log.LogPosition;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,7 +2,6 @@
 package io.pawl.app.client;
 
 import com.google.common.base.Throwables;
-import io.pawl.app.json.Json;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import java.io.EOFException;
@@ -12,7 +11,6 @@ import java.net.InetSocketAddress;
 import java.net.SocketException;
 import java.net.URI;
 import java.net.http.HttpConnectTimeoutException;
-import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.security.cert.CertificateException;
 import java.util.Optional;
@@ -21,34 +19,11 @@ import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 
-/** Translates error responses and I/O failures into {@link Fault}s. */
-public final class Failures {
+/** Translates I/O failures into {@link Fault}s. */
+final class Failures {
   private static final int PROBE_TIMEOUT_MILLIS = 500;
 
   private Failures() {}
-
-  /** Returns the fault that an error response describes. */
-  public static Fault fromResponse(HttpResponse<byte[]> response) {
-    try {
-      return of(Json.readResponse(response.body(), Api.Problem.class));
-    } catch (Fault malformed) {
-      return new Fault(
-          Sentinel.REQUEST_MALFORMED,
-          "Unexpected response from %s (HTTP %s). Check that this is a Pawl node."
-              .formatted(response.uri(), response.statusCode()));
-    }
-  }
-
-  static Fault of(Api.Problem problem) {
-    Optional<Sentinel> known = Sentinel.named(problem.sentinel());
-    if (known.isPresent()) {
-      return new Fault(known.get(), problem.detail());
-    }
-    String detail = problem.detail().isEmpty() ? problem.title() : problem.detail();
-    return new Fault(
-        Sentinel.SENTINEL_UNKNOWN,
-        "%s: %s %s".formatted(problem.sentinel(), detail, problem.remedy()));
-  }
 
   /** Classifies a request that got no response. The member may still have received it. */
   static Fault of(URI member, IOException failure, boolean isRead) {

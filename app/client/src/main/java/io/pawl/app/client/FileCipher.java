@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.client;
 
+import io.pawl.app.api.Api;
 import io.pawl.app.client.HttpTransport.Call;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;

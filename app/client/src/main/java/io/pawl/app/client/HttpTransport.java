@@ -5,11 +5,12 @@ import static com.google.common.base.Preconditions.checkState;
 
 import com.google.common.net.UrlEscapers;
 import com.google.common.primitives.Longs;
-import io.pawl.app.json.Json;
+import io.pawl.app.api.Condition;
+import io.pawl.app.api.Problems;
+import io.pawl.app.api.json.Json;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Kind;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.value.ValueChange.Condition;
 import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
 import java.net.URI;
@@ -201,7 +202,7 @@ final class HttpTransport implements AutoCloseable {
   /** Returns the latest revision known to the member that responds. */
   long revision() {
     HttpResponse<byte[]> status = sendQuery(Call.get("/v1/status"));
-    return revisionOf(status).orElseThrow(() -> Failures.fromResponse(status));
+    return revisionOf(status).orElseThrow(() -> Problems.fromResponse(status));
   }
 
   private static Optional<Long> revisionOf(HttpResponse<?> response) {
@@ -225,14 +226,14 @@ final class HttpTransport implements AutoCloseable {
           throw new Fault(
               Sentinel.OUTCOME_UNKNOWN,
               "The response was lost, and a retry was refused.",
-              Failures.fromResponse(response));
+              Problems.fromResponse(response));
         }
         if (isSameCluster && !RETRYABLE.contains(response.statusCode())) {
           return response;
         }
         failure =
             isSameCluster
-                ? Failures.fromResponse(response)
+                ? Problems.fromResponse(response)
                 : new Fault(
                     Sentinel.NO_LEADER, "%s now belongs to a different cluster.".formatted(member));
       } catch (IOException e) {

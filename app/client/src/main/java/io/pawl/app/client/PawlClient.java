@@ -4,14 +4,18 @@ package io.pawl.app.client;
 import com.google.common.base.CharMatcher;
 import com.google.common.primitives.Longs;
 import com.google.errorprone.annotations.CheckReturnValue;
+import io.pawl.app.api.Api;
+import io.pawl.app.api.Condition;
+import io.pawl.app.api.KeyApi;
+import io.pawl.app.api.Problems;
+import io.pawl.app.api.ValueApi;
+import io.pawl.app.api.json.Json;
 import io.pawl.app.client.HttpTransport.Call;
-import io.pawl.app.json.Json;
-import io.pawl.domain.Result;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
-import io.pawl.domain.value.ValueChange.Condition;
+import io.pawl.domain.log.Result;
 import io.pawl.domain.wire.Bytes;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -310,7 +314,7 @@ public final class PawlClient implements AutoCloseable {
         .firstValue(header)
         .map(CharMatcher.is('"')::trimFrom)
         .map(Longs::tryParse)
-        .orElseThrow(() -> Failures.fromResponse(response));
+        .orElseThrow(() -> Problems.fromResponse(response));
   }
 
   /** Returns whether the requested resource exists. Throws for any other error response. */
@@ -318,7 +322,7 @@ public final class PawlClient implements AutoCloseable {
     if (response.statusCode() == 200) {
       return true;
     }
-    Fault problem = Failures.fromResponse(response);
+    Fault problem = Problems.fromResponse(response);
     return switch (problem.sentinel()) {
       case VALUE_UNKNOWN, VERSION_UNKNOWN -> false;
       default -> throw problem;
@@ -331,7 +335,7 @@ public final class PawlClient implements AutoCloseable {
 
   static <T extends Record> T read(Class<T> type, HttpResponse<byte[]> response) {
     if (response.statusCode() != 200) {
-      throw Failures.fromResponse(response);
+      throw Problems.fromResponse(response);
     }
     return Json.readResponse(response.body(), type);
   }
@@ -349,7 +353,7 @@ public final class PawlClient implements AutoCloseable {
     if (response.statusCode() < 300) {
       return done.apply(response);
     }
-    Fault problem = Failures.fromResponse(response);
+    Fault problem = Problems.fromResponse(response);
     if (problem.sentinel() == Sentinel.REQUEST_FORGOTTEN) {
       return new Result.Unknown();
     }

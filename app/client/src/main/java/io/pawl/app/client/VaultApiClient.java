@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.client;
 
+import io.pawl.app.api.json.Json;
 import io.pawl.app.client.HttpTransport.Call;
-import io.pawl.app.json.Json;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.client;
 
+import io.pawl.app.api.Api;
+import io.pawl.app.api.Problems;
+import io.pawl.app.api.ValueApi;
+import io.pawl.app.api.json.Json;
 import io.pawl.app.client.PawlClient.Event;
-import io.pawl.app.json.Json;
 import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodySubscriber;
 import java.net.http.HttpResponse.BodySubscribers;
@@ -75,7 +78,7 @@ final class Watch implements AutoCloseable {
 
   private @Nullable Event event(byte[] json, int status) {
     if (status != 200) {
-      throw Failures.of(Json.readResponse(json, Api.Problem.class));
+      throw Problems.of(Json.readResponse(json, Api.Problem.class));
     }
     ValueApi.ChangeEvent line = Json.readResponse(json, ValueApi.ChangeEvent.class);
     if (line.revision() > revision) {

@@ -3,9 +3,11 @@ package io.pawl.app.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.domain.Result;
+import io.pawl.app.api.AccessApi;
+import io.pawl.app.api.KeyApi;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.Purpose;
+import io.pawl.domain.log.Result;
 import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;

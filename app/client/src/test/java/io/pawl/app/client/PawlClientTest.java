@@ -6,13 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import com.sun.net.httpserver.HttpExchange;
+import io.pawl.app.api.Condition;
+import io.pawl.app.api.ValueApi;
+import io.pawl.app.api.tls.Credentials;
+import io.pawl.app.api.tls.TestCa;
 import io.pawl.app.client.PawlClient.Value;
-import io.pawl.app.tls.Credentials;
-import io.pawl.app.tls.TestCa;
-import io.pawl.domain.Result;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.value.ValueChange.Condition;
+import io.pawl.domain.log.Result;
 import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
 import java.net.ServerSocket;

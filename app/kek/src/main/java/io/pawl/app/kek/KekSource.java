@@ -4,7 +4,7 @@ package io.pawl.app.kek;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.base.CharMatcher;
-import io.pawl.app.client.ClientSettings;
+import io.pawl.app.api.tls.Credentials;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.Kek;
@@ -119,7 +119,7 @@ public sealed interface KekSource {
               && URI.create(key).getHost() != null,
           "The URL of a transit key must have the form https://HOST:PORT/v1/MOUNT/keys/NAME.");
       checkArgument(
-          key.startsWith("https:") || ClientSettings.isLoopback(URI.create(key).getHost()),
+          key.startsWith("https:") || Credentials.isLoopback(URI.create(key).getHost()),
           "%s is not on a loopback address, so it requires HTTPS.",
           key);
     }

@@ -6,8 +6,8 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
-import io.pawl.app.json.Json;
-import io.pawl.app.tls.Credentials;
+import io.pawl.app.api.json.Json;
+import io.pawl.app.api.tls.Credentials;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import java.io.ByteArrayOutputStream;

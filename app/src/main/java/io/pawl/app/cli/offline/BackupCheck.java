@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.offline;
 
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
 import io.pawl.app.replica.SnapshotFile;
-import io.pawl.app.service.keys.Keys;
-import io.pawl.app.service.values.ValueCipher;
-import io.pawl.domain.ValueTable;
+import io.pawl.app.replica.UnwrappedKeys;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.row.Rows;
+import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.seal.Keystore;
-import io.pawl.domain.transit.TransitVersion;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Kek;
 import java.nio.file.Path;
@@ -18,8 +20,7 @@ import java.util.Arrays;
  * A summary of a backup that is authentic, and whose every ciphertext decrypts.
  *
  * @param values the number of values, including deleted ones
- * @param ciphertexts the number of ciphertexts, across all retained versions of values and transit
- *     keys
+ * @param ciphertexts the number of ciphertexts, in all tables
  */
 public record BackupCheck(
     String file, String cluster, long revision, long values, long ciphertexts, int keys) {
@@ -31,14 +32,14 @@ public record BackupCheck(
    */
   public static BackupCheck of(Path file, Kek kek) {
     SnapshotFile backup = SnapshotFile.verify(file, kek::unwrap);
-    try (Keys keys = new Keys(kek, new Keystore(backup.cluster()))) {
+    try (UnwrappedKeys keys = new UnwrappedKeys(kek, new Keystore(backup.cluster()))) {
       RowVisitor visitor = new RowVisitor(keys);
       backup.forEachRow(visitor::row);
       return new BackupCheck(
           file.toString(),
           backup.cluster().toString(),
           visitor.revision,
-          visitor.values,
+          visitor.rowsByTable.count("!value"),
           visitor.ciphertexts,
           visitor.keyCount);
     }
@@ -54,32 +55,31 @@ public record BackupCheck(
   }
 
   private static final class RowVisitor {
-    private final Keys keys;
+    private final UnwrappedKeys keys;
+    private final Multiset<String> rowsByTable = HashMultiset.create();
     private int keyCount;
     private long revision;
-    private long values;
+
     private long ciphertexts;
 
-    RowVisitor(Keys keys) {
+    RowVisitor(UnwrappedKeys keys) {
       this.keys = keys;
     }
 
     /** Relies on the row order: the key ring precedes the ciphertexts. */
     void row(Bytes key, Bytes row) {
-      Object content = StoredFile.row(key, row).content();
-      if (content instanceof KeyRing ring) {
+      StoredFile.Part part = StoredFile.row(key, row);
+      rowsByTable.add(part.location());
+      if (part.content() instanceof KeyRing ring) {
         keyCount = ring.keys().size();
         keys.load(ring);
-      } else if (content instanceof Long number) {
-        revision = number;
-      } else if (content instanceof ValueTable.StoredEnvelope ciphertext) {
+      }
+      if (key.equals(State.REVISION)) {
+        revision = Rows.number(row);
+      }
+      for (BoundEnvelope envelope : StoredFile.envelopesIn(key, row)) {
         ciphertexts++;
-        var unused = ValueCipher.decrypt(keys.keystore(), ciphertext.name(), ciphertext.envelope());
-      } else if (content instanceof TransitVersion version) {
-        ciphertexts++;
-        Arrays.fill(version.decrypt(keys.keystore()), (byte) 0);
-      } else if (StoredFile.isValue(key)) {
-        values++;
+        Arrays.fill(envelope.open(keys.keystore()), (byte) 0);
       }
     }
   }

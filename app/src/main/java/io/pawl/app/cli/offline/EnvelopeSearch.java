@@ -3,20 +3,9 @@ package io.pawl.app.cli.offline;
 
 import io.pawl.adapters.ratis.stored.StoredLog;
 import io.pawl.app.kek.KekSource;
-import io.pawl.domain.Command;
-import io.pawl.domain.Command.Write;
-import io.pawl.domain.Proposal;
-import io.pawl.domain.ValueTable;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.login.LoginChange;
 import io.pawl.domain.seal.Envelope;
-import io.pawl.domain.transit.KeyMaterial;
-import io.pawl.domain.transit.TransitVersion;
-import io.pawl.domain.value.ValueChange;
-import io.pawl.domain.value.ValueChange.Put;
-import io.pawl.domain.value.ValueChange.Reencrypt;
-import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -113,38 +102,9 @@ record EnvelopeSearch(
   }
 
   private void search(StoredFile.Part part, Path file) {
-    if (part.content() instanceof Envelope envelope) {
-      onEnvelope.accept(envelope, "%s in %s".formatted(part.location(), file));
-    } else if (part.content() instanceof ValueTable.StoredEnvelope ciphertext) {
-      onEnvelope(ciphertext.envelope(), "value %s in %s".formatted(ciphertext.name(), file));
-    } else if (part.content() instanceof Proposal proposal
-        && proposal.command() instanceof Write write) {
-      for (ValueChange change : write.changes()) {
-        String location = "value %s, %s in %s".formatted(change.name(), part.location(), file);
-        if (change instanceof Put put) {
-          onEnvelope(put.envelope(), location);
-        } else if (change instanceof Reencrypt reencrypt) {
-          onEnvelope(reencrypt.envelope(), location);
-        }
-      }
-    } else if (part.content() instanceof Proposal proposal
-        && proposal.command() instanceof Command.ChangeLogins logins
-        && logins.change() instanceof LoginChange.Configure configure) {
-      String location = "login secret, %s in %s".formatted(part.location(), file);
-      configure.secret().ifPresent(envelope -> onEnvelope(envelope, location));
-    } else if (part.content() instanceof TransitVersion version) {
-      onEnvelope(
-          version.material().envelope(),
-          "transit key %s in %s".formatted(version.name().value(), file));
-    } else if (part.content() instanceof Proposal proposal
-        && proposal.command() instanceof Command.ChangeTransit transit
-        && transit.change() instanceof KeyMaterial.Holder change) {
-      onEnvelope(
-          change.material().envelope(), "transit key, %s in %s".formatted(part.location(), file));
+    for (StoredFile.Found found : part.envelopes()) {
+      onEnvelope.accept(
+          StoredFile.envelope(found.envelope()), "%s in %s".formatted(found.location(), file));
     }
-  }
-
-  private void onEnvelope(Bytes envelope, String location) {
-    onEnvelope.accept(StoredFile.envelope(envelope), location);
   }
 }

@@ -5,10 +5,11 @@ import io.pawl.adapters.ratis.RatisLog;
 import io.pawl.adapters.ratis.stored.LogVisitor;
 import io.pawl.adapters.ratis.stored.StoredEntry;
 import io.pawl.adapters.ratis.stored.StoredLog;
+import io.pawl.app.Features;
 import io.pawl.app.kek.KekSource;
+import io.pawl.app.replica.RaftCipher;
 import io.pawl.app.replica.SnapshotFile;
-import io.pawl.app.service.keys.Keys;
-import io.pawl.app.service.keys.RaftCipher;
+import io.pawl.app.replica.UnwrappedKeys;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
@@ -90,8 +91,8 @@ final class OfflineKeys implements AutoCloseable {
         new ClusterId(group.getMostSignificantBits(), group.getLeastSignificantBits());
     Optional<KeyRing> ring =
         RatisLog.latestSnapshot(directory).flatMap(snapshot -> ringIn(snapshot, opened));
-    Keys keys = closeables.add(new Keys(opened, new Keystore(cluster)));
-    Log log = new Log(group, new RaftCipher(keys, () -> ring, id -> false));
+    UnwrappedKeys keys = closeables.add(new UnwrappedKeys(opened, new Keystore(cluster)));
+    Log log = new Log(group, new RaftCipher(Features.CATALOG, keys, () -> ring, id -> false));
     new StoredLog(directory).read(log);
     return log;
   }

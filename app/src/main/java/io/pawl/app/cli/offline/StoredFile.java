@@ -5,27 +5,19 @@ import com.google.common.base.Suppliers;
 import io.pawl.adapters.ratis.stored.LogVisitor;
 import io.pawl.adapters.ratis.stored.StoredEntry;
 import io.pawl.adapters.ratis.stored.StoredLog;
+import io.pawl.app.Features;
 import io.pawl.app.replica.SnapshotFile;
-import io.pawl.domain.OrderedBytes;
-import io.pawl.domain.Proposal;
-import io.pawl.domain.State;
-import io.pawl.domain.StoredResult;
-import io.pawl.domain.ValueTable;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.key.DekId;
-import io.pawl.domain.key.KeyRingCodec;
+import io.pawl.domain.registry.EnvelopeOwner;
+import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.domain.wire.Decoded;
-import io.pawl.domain.writer.StoredRowCodec;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
-import java.util.function.BiPredicate;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -37,12 +29,23 @@ final class StoredFile {
   private StoredFile() {}
 
   /**
-   * One decoded item of a file. Its string form contains neither plaintext nor key material.
+   * One decoded item of a file. The string form of its content has neither plaintext nor key
+   * material.
    *
-   * @param content {@link Proposal}, {@link Envelope}, {@link ValueTable.StoredEnvelope}, or
-   *     anything else
+   * @param envelopes those that it is or contains
    */
-  record Part(String location, Object content) {}
+  record Part(String location, Object content, List<Found> envelopes) {
+    private static Part of(String location, Object content, List<BoundEnvelope> envelopes) {
+      return new Part(
+          location,
+          content,
+          envelopes.stream()
+              .map(it -> new Found(it.owner() + ", " + location, it.envelope()))
+              .toList());
+    }
+  }
+
+  record Found(String location, Bytes envelope) {}
 
   /**
    * Passes each item in a file to {@code parts}: the proposals and envelopes of a log segment, or
@@ -89,61 +92,18 @@ final class StoredFile {
     return Envelope.decode(bytes).orElseThrow();
   }
 
-  private static String tableName(Bytes key) {
-    return new String(key.toArray(), StandardCharsets.ISO_8859_1).replaceFirst("(?s)\\|.*", "");
-  }
-
-  /** Decodes a row with the node's own code, by presenting it as a store with only that row. */
+  /** Decodes a row with the table that claims it. */
   static Part row(Bytes key, Bytes row) {
-    State tables = new State(new SingleRowStore(key, row));
-    String tableName = tableName(key);
-    Object content =
-        switch (tableName) {
-          case "!applied" -> tables.applied();
-          case "!change" -> tables.changes().after(-1).items();
-          case "!count" -> tables.values().versionsByKey();
-          case "!encryption" ->
-              key.equals(KeyRingCodec.KEY)
-                  ? tables.keys().ring().orElseThrow()
-                  : StoredRowCodec.decode(key, row).orElseThrow();
-          case "!forgotten" -> "last evicted result " + row.suffix("!result|".length()).toHex();
-          case "!result" -> StoredResult.decode(row).orElseThrow().toResult();
-          case "!policy" -> tables.policies().list("", "").items();
-          case "!token" -> tables.tokens().list(Bytes.EMPTY, 1).items();
-          case "!transit-key" -> tables.transit().allKeys(Optional.empty()).items();
-          case "!transit-version" -> tables.transit().allVersions(Optional.empty()).items().get(0);
-          case "!cluster-version" -> tables.clusterVersion();
-          case "!revision" -> tables.revision();
-          case "!envelope" -> ValueTable.decodeEnvelopeRow(key, row);
-          case "!value" -> tables.values().listAll(Optional.empty(), 1).items();
-          case "!writers" -> tables.writers().summary(dekId(key.suffix("!writers|".length())));
-          default -> row;
-        };
-    return new Part(tableName, content);
+    return Features.CATALOG
+        .tableOf(key)
+        .map(table -> Part.of(table.name(), table.decode(key, row), envelopesIn(key, row)))
+        .orElseGet(() -> Part.of("unknown table", row, List.of()));
   }
 
-  private static DekId dekId(Bytes encoded) {
-    return Decoded.parse(
-            encoded, Sentinel.STORED_VALUE_MALFORMED, in -> new DekId(in.u32("dek_id")))
-        .orElseThrow();
-  }
-
-  static boolean isValue(Bytes key) {
-    return tableName(key).equals("!value");
-  }
-
-  private record SingleRowStore(Bytes key, Bytes row) implements OrderedBytes {
-    @Override
-    public Optional<Bytes> get(Bytes requestedKey) {
-      return requestedKey.equals(key) ? Optional.of(row) : Optional.empty();
-    }
-
-    @Override
-    public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
-      if (from.compareTo(key) <= 0) {
-        var unused = visitor.test(key, row);
-      }
-    }
+  static List<BoundEnvelope> envelopesIn(Bytes key, Bytes row) {
+    return Features.CATALOG.slices().implementing(EnvelopeOwner.class).stream()
+        .flatMap(slice -> slice.envelopeIn(key, row).stream())
+        .toList();
   }
 
   private record EntryDecoder(
@@ -151,18 +111,17 @@ final class StoredFile {
       implements LogVisitor {
     @Override
     public void entry(StoredEntry entry) {
+      String location = "entry " + entry.index();
       if (entry.key().isPresent()) {
-        add(entry.index(), envelope(entry.data()));
+        parts.accept(
+            new Part(location, envelope(entry.data()), List.of(new Found(location, entry.data()))));
       }
       if (entry.configuration().isEmpty()) {
-        Proposal.decode(opener.get().apply(entry))
+        Features.CATALOG
+            .decodeEntry(opener.get().apply(entry))
             .orElseThrow()
-            .forEach(proposal -> add(entry.index(), proposal));
+            .forEach(it -> parts.accept(Part.of(location, it, it.command().envelopes())));
       }
-    }
-
-    private void add(long index, Object content) {
-      parts.accept(new Part("entry " + index, content));
     }
 
     @Override

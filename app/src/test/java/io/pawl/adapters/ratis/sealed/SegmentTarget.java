@@ -6,18 +6,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pawl.adapters.ratis.stored.LogVisitor;
 import io.pawl.adapters.ratis.stored.StoredEntry;
 import io.pawl.adapters.ratis.stored.StoredLog;
+import io.pawl.app.Features;
 import io.pawl.app.fuzz.Errors;
 import io.pawl.app.fuzz.FuzzTarget;
 import io.pawl.app.fuzz.Samples;
-import io.pawl.app.service.keys.Keys;
-import io.pawl.app.service.keys.RaftCipher;
-import io.pawl.domain.Command;
-import io.pawl.domain.Proposal;
-import io.pawl.domain.RequestId;
+import io.pawl.app.replica.RaftCipher;
+import io.pawl.app.replica.UnwrappedKeys;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.WrappedKey;
+import io.pawl.domain.log.RequestId;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.KeyWrap;
 import io.pawl.domain.seal.Keystore;
@@ -60,7 +62,7 @@ public final class SegmentTarget implements FuzzTarget {
   public SegmentTarget(Path scratch) {
     this.scratch = scratch;
     Command command =
-        new Command.Bootstrap(
+        new KeyChange.Bootstrap(
             new CreatedAt.Recorded(1), key(1, Purpose.STORAGE), key(2, Purpose.RAFT), List.of());
     bootstrap = List.of(new Proposal(new RequestId(0, 0, 0), command));
   }
@@ -78,7 +80,10 @@ public final class SegmentTarget implements FuzzTarget {
 
   private RaftCipher newCipher() {
     return new RaftCipher(
-        new Keys(kek, new Keystore(Samples.CLUSTER)), Optional::empty, id -> false);
+        Features.CATALOG,
+        new UnwrappedKeys(kek, new Keystore(Samples.CLUSTER)),
+        Optional::empty,
+        id -> false);
   }
 
   @Override

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
+import io.pawl.app.api.Api;
+import io.pawl.app.api.ValueApi;
 import io.pawl.app.campaign.cluster.Endpoint;
 import io.pawl.app.campaign.cluster.Endpoint.Response;
-import io.pawl.app.client.Api;
-import io.pawl.app.client.ValueApi;
 import java.net.URLEncoder;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -7,7 +7,7 @@ import com.google.common.collect.Streams;
 import io.pawl.app.campaign.cluster.Await;
 import io.pawl.app.cli.offline.NonceReport;
 import io.pawl.app.kek.KekSource;
-import io.pawl.app.serve.TestDirectories;
+import io.pawl.app.replica.TestDirectories;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.EvictingQueue;
 import com.google.common.collect.Queues;
+import io.pawl.app.api.AccessApi;
+import io.pawl.app.api.AccessApi.CreateTokenResponse;
+import io.pawl.app.api.json.Json;
 import io.pawl.app.campaign.cluster.Endpoint;
 import io.pawl.app.campaign.cluster.Endpoint.Response;
-import io.pawl.app.client.AccessApi;
-import io.pawl.app.client.AccessApi.CreateTokenResponse;
-import io.pawl.app.json.Json;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

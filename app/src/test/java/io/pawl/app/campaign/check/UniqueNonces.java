@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ConcurrentHashMultiset;
 import com.google.common.collect.Multiset;
+import io.pawl.app.api.json.Json;
 import io.pawl.app.campaign.cluster.Endpoint;
 import io.pawl.app.campaign.cluster.Endpoint.Response;
 import io.pawl.app.campaign.cluster.Operator;
-import io.pawl.app.json.Json;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.seal.Nonce;

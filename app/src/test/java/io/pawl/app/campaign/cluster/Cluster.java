@@ -4,11 +4,11 @@ package io.pawl.app.campaign.cluster;
 import static com.google.common.collect.MoreCollectors.onlyElement;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.pawl.app.client.ClusterApi;
+import io.pawl.app.api.ClusterApi;
 import io.pawl.app.client.PawlClient;
+import io.pawl.app.replica.TestDirectories;
 import io.pawl.app.serve.GoldenFiles;
 import io.pawl.app.serve.Network;
-import io.pawl.app.serve.TestDirectories;
 import io.pawl.app.serve.TestNode;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;

@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.client.ClusterApi;
-import io.pawl.app.json.Json;
+import io.pawl.app.api.ClusterApi;
+import io.pawl.app.api.json.Json;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpHeaders;

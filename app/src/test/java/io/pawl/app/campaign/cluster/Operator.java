@@ -5,9 +5,9 @@ import static com.google.common.base.Preconditions.checkState;
 import static java.util.Objects.requireNonNull;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.app.api.KeyApi;
+import io.pawl.app.api.json.Json;
 import io.pawl.app.campaign.cluster.Endpoint.Response;
-import io.pawl.app.client.KeyApi;
-import io.pawl.app.json.Json;
 import io.pawl.domain.key.Purpose;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;

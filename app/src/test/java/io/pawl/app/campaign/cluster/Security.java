@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.campaign.cluster;
 
+import io.pawl.app.api.tls.Credentials;
+import io.pawl.app.api.tls.TestCa;
+import io.pawl.app.api.tls.TlsFiles;
 import io.pawl.app.client.ClientSettings;
-import io.pawl.app.tls.Credentials;
-import io.pawl.app.tls.TestCa;
-import io.pawl.app.tls.TlsFiles;
 import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.campaign.transition;
 
+import io.pawl.app.api.KeyApi;
 import io.pawl.app.campaign.cluster.Await;
 import io.pawl.app.campaign.cluster.Operator;
-import io.pawl.app.client.KeyApi;
 import io.pawl.domain.key.Purpose;
 import java.time.Duration;
 import java.util.List;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.campaign.transition;
 
+import io.pawl.app.api.ClusterApi;
 import io.pawl.app.campaign.cluster.Await;
 import io.pawl.app.campaign.cluster.Cluster;
 import io.pawl.app.campaign.cluster.Endpoint;
-import io.pawl.app.client.ClusterApi;
-import io.pawl.domain.ClusterVersion;
+import io.pawl.domain.log.ClusterVersion;
 import java.time.Duration;
 import java.util.Optional;
 

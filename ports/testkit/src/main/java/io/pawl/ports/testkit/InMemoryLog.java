@@ -3,12 +3,12 @@ package io.pawl.ports.testkit;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.pawl.domain.ClusterVersion;
-import io.pawl.domain.LogPosition;
-import io.pawl.domain.Proposal;
-import io.pawl.domain.Result;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Proposal;
 import io.pawl.ports.Applier;
 import io.pawl.ports.Member;
 import io.pawl.ports.MemberRole;

@@ -3,16 +3,14 @@ package io.pawl.ports.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.domain.ClusterVersion;
-import io.pawl.domain.Command;
-import io.pawl.domain.Proposal;
-import io.pawl.domain.RequestId;
-import io.pawl.domain.Result;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.value.ValueChange.Condition;
-import io.pawl.domain.value.ValueChange.Delete;
-import io.pawl.domain.value.ValueName;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.RequestId;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.registry.KeyChange;
 import io.pawl.ports.Member;
 import io.pawl.ports.ReplicatedLog;
 import java.util.ArrayList;
@@ -294,7 +292,7 @@ public abstract class ReplicatedLogContract {
   }
 
   private static Proposal proposal(long number) {
-    Delete change = new Delete(new ValueName("name"), Condition.NONE, false);
-    return new Proposal(new RequestId(0, 0, number), new Command.Write(0, List.of(change)));
+
+    return new Proposal(new RequestId(0, 0, number), new KeyChange.ScheduleRotation(0));
   }
 }

@@ -5,9 +5,9 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.reflect.Reflection;
-import io.pawl.domain.ClusterVersion;
-import io.pawl.domain.Proposal;
-import io.pawl.domain.Result;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Proposal;
 import io.pawl.ports.Member;
 import io.pawl.ports.ReplicatedLog;
 import java.lang.reflect.Method;

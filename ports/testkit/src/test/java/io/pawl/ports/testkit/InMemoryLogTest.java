@@ -4,11 +4,13 @@ package io.pawl.ports.testkit;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.Maps;
-import io.pawl.domain.ClusterVersion;
-import io.pawl.domain.Command;
-import io.pawl.domain.LogPosition;
-import io.pawl.domain.Proposal;
-import io.pawl.domain.Result;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Catalog;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.registry.RegistrySlice;
 import io.pawl.ports.Applier;
 import io.pawl.ports.Member;
 import io.pawl.ports.ReplicatedLog;
@@ -95,6 +97,11 @@ final class InMemoryLogTest extends ReplicatedLogContract {
     private final List<Long> numbers = new ArrayList<>();
     private LogPosition applied = new LogPosition(0, 0);
     private ClusterVersion version = ClusterVersion.INITIAL;
+
+    @Override
+    public Catalog catalog() {
+      return new Catalog(List.of(new RegistrySlice()));
+    }
 
     @Override
     public LogPosition applied() {

@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.api;
+
+import com.google.common.base.Joiner;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** The JSON bodies for tokens and the principals' own policies. See {@link Api}. */
+public final class AccessApi {
+  private AccessApi() {}
+
+  /**
+   * A request to create a token.
+   *
+   * @param name the principal that the token authenticates
+   * @param operator whether the token grants all permissions
+   * @param ttlSeconds the TTL; empty if the token never expires
+   */
+  public record CreateTokenRequest(String name, boolean operator, Optional<Long> ttlSeconds) {}
+
+  /** A newly created token. This is the only response that contains its secret. */
+  public record CreateTokenResponse(String token, String id) {
+    @Override
+    public String toString() {
+      return "token " + id;
+    }
+  }
+
+  /** A {@linkplain Page page} of tokens, without their secrets. */
+  public record TokenList(List<TokenInfo> tokens, Optional<String> next) {}
+
+  /** The metadata of a token, without its secret. */
+  public record TokenInfo(
+      String id, String name, List<String> policies, Instant created, Optional<Instant> expires) {}
+
+  /** Grants a level of access to all values under a prefix. */
+  public record Grant(Level level, String prefix) {}
+
+  /** A rule of a policy. */
+  public record PathRule(String path, List<String> capabilities) {
+
+    @Override
+    public String toString() {
+      return "%s  %s".formatted(path, Joiner.on(", ").join(capabilities));
+    }
+  }
+
+  /** The rules of a principal's own policy. */
+  public record PrincipalRules(String name, boolean denied, List<PathRule> rules) {}
+
+  /** A {@linkplain Page page} of the principals that have a policy of their own. */
+  public record RuleList(List<PrincipalRules> principals, Optional<String> next) {}
+
+  /**
+   * Why a principal has the capabilities on a path that it has.
+   *
+   * @param denied whether {@code pawl deny} has suspended it, so that no rule counts
+   * @param matches in order of precedence. Only the first one counts
+   */
+  public record Explanation(
+      String principal, List<String> policies, boolean denied, List<Match> matches) {}
+
+  /** The sum of the rules with one path pattern, and the policies that they come from. */
+  public record Match(PathRule rule, List<String> policies) {}
+}

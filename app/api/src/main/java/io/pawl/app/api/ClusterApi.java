@@ -1,0 +1,204 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.api;
+
+import com.google.common.base.Ascii;
+import io.pawl.app.api.json.Json;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.LogPosition;
+import io.pawl.ports.MemberRole;
+import io.pawl.ports.ReplicatedLog;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** The JSON bodies for membership, status, initialization and backups. See {@link Api}. */
+public final class ClusterApi {
+  private ClusterApi() {}
+
+  /** The names of the members that have compacted their logs. */
+  public record Compacted(List<String> members) {}
+
+  /** The cluster version after an upgrade, and whether this request raised it. */
+  public record Upgraded(int clusterVersion, boolean raised) {}
+
+  /** The members, as each one sees itself. */
+  public record MemberList(List<Member> members) {}
+
+  /**
+   * The status of a member. For a member that is down, all optional fields except {@code detail}
+   * are empty.
+   *
+   * @param id unique to the member's data directory
+   * @param address the address of the client API
+   * @param listen the address for Raft traffic from other members
+   * @param state {@code up} or {@code down}
+   * @param detail why the member is down
+   * @param role {@code leader}, {@code follower} or {@code candidate}, or {@code joining} if the
+   *     node is not a member yet. A suspended member is {@code copied}, {@code damaged} or {@code
+   *     rejoining}
+   * @param leader the name of the leader; an empty string if the member knows of none
+   * @param version the release of Pawl that it runs
+   * @param supportedVersion the highest cluster version that its release supports
+   * @param clusterVersion the cluster version that it has applied
+   * @param waiting why the member is not ready; an empty string if it is
+   */
+  public record Member(
+      String name,
+      String id,
+      String address,
+      String listen,
+      String state,
+      Optional<String> detail,
+      Optional<String> role,
+      Optional<String> leader,
+      Optional<Long> term,
+      Optional<Long> applied,
+      Optional<Long> committed,
+      Optional<LogPosition> last,
+      Optional<Long> revision,
+      Optional<String> engine,
+      Optional<String> version,
+      Optional<Integer> supportedVersion,
+      Optional<Integer> clusterVersion,
+      Optional<KekInfo> kek,
+      Optional<String> waiting,
+      Optional<Instant> certificateExpiry,
+      Optional<MemberStatus.Clock> clock,
+      Optional<String> cluster,
+      Optional<DiskSpace> disk,
+      Optional<MemberStatus.Origin> origin) {
+
+    public static Member of(MemberStatus status) {
+      return new Member(
+          status.member().node(),
+          status.member().id(),
+          status.member().clientAddress(),
+          status.member().address(),
+          "up",
+          Optional.empty(),
+          Optional.of(Json.name(status.log().role())),
+          Optional.of(status.leader().orElse("")),
+          Optional.of(status.log().term()),
+          Optional.of(status.log().applied()),
+          Optional.of(status.log().committed()),
+          Optional.of(status.log().last()),
+          Optional.of(status.revision()),
+          Optional.of(status.engine()),
+          Optional.of(status.versions().release()),
+          Optional.of(status.versions().supported().value()),
+          Optional.of(status.versions().cluster().value()),
+          Optional.of(new KekInfo(status.kekKind(), status.kekIds())),
+          Optional.of(status.notReadyReason().orElse("")),
+          status.certificateExpiry(),
+          status.clock(),
+          Optional.of(status.cluster().toString()),
+          Optional.of(status.disk()),
+          status.origin());
+    }
+
+    public static Member down(io.pawl.ports.Member member) {
+      return new Member(
+          member.node(),
+          member.id(),
+          member.clientAddress(),
+          member.address(),
+          "down",
+          Optional.of("Unreachable."),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty());
+    }
+
+    /** The inverse of {@link #of}, for a member that is up. */
+    public MemberStatus toStatus() {
+      return new MemberStatus(
+          new io.pawl.ports.Member(id, listen, address),
+          ClusterId.parse(cluster.orElseThrow()),
+          new ReplicatedLog.Status(
+              MemberRole.valueOf(Ascii.toUpperCase(role.orElseThrow())),
+              term.orElseThrow(),
+              applied.orElseThrow(),
+              committed.orElseThrow(),
+              last.orElseThrow()),
+          leader.filter(text -> !text.isEmpty()),
+          revision.orElseThrow(),
+          engine.orElseThrow(),
+          new MemberStatus.Versions(
+              version.orElseThrow(),
+              new ClusterVersion(supportedVersion.orElseThrow()),
+              new ClusterVersion(clusterVersion.orElseThrow())),
+          kek.orElseThrow().kind(),
+          kek.orElseThrow().ids(),
+          waiting.filter(text -> !text.isEmpty()),
+          certificateExpiry,
+          clock,
+          disk.orElseThrow(),
+          origin);
+    }
+
+    /** Returns whether this member is the leader or a follower. */
+    public boolean isLeaderOrFollower() {
+      return role.equals(Optional.of("leader")) || role.equals(Optional.of("follower"));
+    }
+  }
+
+  /**
+   * A node's request to join a cluster, or to confirm that it is still a member.
+   *
+   * @param address the address of its client API
+   * @param listen its address for Raft traffic
+   * @param member whether the node has already been accepted as a member
+   * @param supportedVersion the highest cluster version that its release supports
+   */
+  public record JoinRequest(
+      String cluster,
+      String id,
+      String address,
+      String listen,
+      boolean member,
+      int supportedVersion) {}
+
+  /**
+   * Confirms that the node is a member.
+   *
+   * @param acknowledged the index of the last log entry that the node has acknowledged to the
+   *     leader
+   */
+  public record JoinResponse(long acknowledged) {}
+
+  /** A member's state digest at a log index; empty if the member has no digest for that index. */
+  public record Digest(Optional<Long> digest) {}
+
+  /** The id of a newly initialized cluster. */
+  public record InitResponse(String cluster) {}
+
+  /**
+   * A backup that is ready to be downloaded, in chunks, from the member that wrote it.
+   *
+   * @param id identifies the backup in {@code GET /v1/backup?id=ID&from=BYTE}
+   */
+  public record Backup(String id, long length) {}
+
+  /**
+   * The KEKs that a member is configured with.
+   *
+   * @param ids their ids, starting with the KEK that wraps new keys
+   */
+  public record KekInfo(String kind, List<String> ids) {}
+}

@@ -1,0 +1,187 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.api.tls;
+
+import com.google.common.hash.HashCode;
+import com.google.common.net.InetAddresses;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.writer.NodeName;
+import java.lang.System.Logger.Level;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
+
+/**
+ * The TLS certificate of this process and the CAs that it trusts. The files are reloaded when they
+ * change, so certificates can be renewed without a restart. Thread-safe.
+ */
+public final class Credentials {
+  private static final System.Logger LOG = System.getLogger(Credentials.class.getName());
+  private static final long RELOAD_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  private final TlsFiles files;
+  private HashCode fingerprint;
+  private String lastFailure = "";
+  private long lastCheckNanos = System.nanoTime();
+  private volatile TlsIdentity identity;
+
+  private Credentials(TlsFiles files) {
+    this.files = files;
+    this.fingerprint = TlsIdentity.fingerprint(files);
+    this.identity = TlsIdentity.read(files);
+  }
+
+  /**
+   * Loads the certificate, its private key and the CAs.
+   *
+   * @throws Fault {@code CERTIFICATE_UNUSABLE}, naming the file and the reason
+   */
+  public static Credentials of(TlsFiles files) {
+    return new Credentials(files);
+  }
+
+  /** Returns the certificate's common name. */
+  public NodeName name() {
+    return current().name();
+  }
+
+  /** Returns the earliest expiry time among the certificate chain and the CA that issued it. */
+  public Instant expiry() {
+    return current().expiry();
+  }
+
+  /** Returns why a member's certificate or its CA has expired or is not valid yet at a time. */
+  public Optional<String> problemAt(Instant now) {
+    return current().problemAt(now);
+  }
+
+  /**
+   * Returns a context for mutual TLS. As a server, it requires a client certificate to have exactly
+   * one common name, which identifies the principal. As a client, it requires the server's
+   * certificate to match the host in the URL. See {@link StrictTrustManager}.
+   */
+  public SSLContext context() {
+    return ReloadingContext.of(this);
+  }
+
+  /**
+   * Returns a context without a client certificate, for clients that authenticate with a token.
+   *
+   * @param ca a PEM file with the CA that issued the servers' certificates
+   */
+  public static SSLContext trusting(Path ca) {
+    return ReloadingContext.trusting(TlsIdentity.certificates(ca));
+  }
+
+  /**
+   * Like {@link #trusting}, for the content of a PEM file.
+   *
+   * @throws IllegalArgumentException unless it consists of certificates
+   */
+  public static SSLContext trustingPem(String pem) {
+    try {
+      return ReloadingContext.trusting(
+          TlsIdentity.certificates(pem.getBytes(StandardCharsets.UTF_8)));
+    } catch (CertificateException e) {
+      throw new IllegalArgumentException("The CA must be given as certificates in PEM format.", e);
+    }
+  }
+
+  /** Returns whether the peer's certificate was issued by a trusted CA. */
+  public boolean trustsPeer(SSLSession session) {
+    try {
+      X509Certificate[] chain =
+          Arrays.stream(session.getPeerCertificates())
+              .map(X509Certificate.class::cast)
+              .toArray(X509Certificate[]::new);
+      ReloadingContext.authorities(current().authorities())
+          .checkClientTrusted(chain, chain[0].getPublicKey().getAlgorithm());
+      return true;
+    } catch (SSLPeerUnverifiedException | GeneralSecurityException e) {
+      return false;
+    }
+  }
+
+  /** Returns whether these credentials and {@code other} trust at least one CA in common. */
+  public boolean sharesCaWith(Credentials other) {
+    return !Collections.disjoint(current().authorities(), other.current().authorities());
+  }
+
+  /** Returns the common name in the peer's certificate, or empty if there is none. */
+  public static Optional<NodeName> peerName(SSLSession session) {
+    try {
+      return session.getPeerCertificates()[0] instanceof X509Certificate certificate
+          ? TlsIdentity.commonName(certificate)
+          : Optional.empty();
+    } catch (SSLPeerUnverifiedException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns the earliest expiry time in the peer's certificate chain, or empty if it sent none. */
+  public static Optional<Instant> peerExpiry(SSLSession session) {
+    try {
+      return Arrays.stream(session.getPeerCertificates())
+          .map(certificate -> ((X509Certificate) certificate).getNotAfter().toInstant())
+          .min(Comparator.naturalOrder());
+    } catch (SSLPeerUnverifiedException e) {
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * Reloads the files if they have changed, checking at most once per second. While they are
+   * invalid, for example halfway through a renewal, the previous certificate stays in use.
+   */
+  synchronized TlsIdentity current() {
+    if (System.nanoTime() - lastCheckNanos >= RELOAD_INTERVAL_NANOS) {
+      lastCheckNanos = System.nanoTime();
+      reload();
+    }
+    return identity;
+  }
+
+  /** Rejected files are tried again, because a wrong clock can make them look expired. */
+  private void reload() {
+    try {
+      HashCode latest = TlsIdentity.fingerprint(files);
+      if (!latest.equals(fingerprint)) {
+        identity = TlsIdentity.read(files);
+        fingerprint = latest;
+        LOG.log(
+            Level.INFO, "Reloaded the TLS certificate, which expires at {0}.", identity.expiry());
+      }
+      lastFailure = "";
+    } catch (Fault unusable) {
+      if (unusable.detail().equals(lastFailure)) {
+        return;
+      }
+      lastFailure = unusable.detail();
+      LOG.log(
+          Level.WARNING,
+          "Failed to reload the TLS files. Still using the previous certificate, which expires"
+              + " at %s.".formatted(identity.expiry()),
+          unusable);
+    }
+  }
+
+  /**
+   * Whether a host is local, so that it may be reached without TLS. It is not resolved, because a
+   * later lookup could differ.
+   */
+  public static boolean isLoopback(String host) {
+    return host.equals("localhost")
+        || (InetAddresses.isUriInetAddress(host)
+            && InetAddresses.forUriString(host).isLoopbackAddress());
+  }
+}

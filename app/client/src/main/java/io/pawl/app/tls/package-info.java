@@ -1,6 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-/** Loads certificates and creates TLS contexts. Start with {@link io.pawl.app.tls.Credentials}. */
-@NullMarked
-package io.pawl.app.tls;
-
-import org.jspecify.annotations.NullMarked;

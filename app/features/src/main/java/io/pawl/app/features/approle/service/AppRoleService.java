@@ -1,0 +1,229 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.features.approle.service;
+
+import static com.google.common.base.Preconditions.checkArgument;
+import static io.pawl.app.features.login.service.RoleService.existing;
+import static io.pawl.app.features.login.service.RoleService.path;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.pawl.app.features.approle.state.AppRoleBinding;
+import io.pawl.app.features.approle.state.AppRoleRefusal;
+import io.pawl.app.features.approle.state.SecretId;
+import io.pawl.app.features.approle.state.SecretIdChange;
+import io.pawl.app.features.approle.state.SecretIdTable;
+import io.pawl.app.features.login.service.LoginService;
+import io.pawl.app.features.login.service.LoginService.Verified;
+import io.pawl.app.features.login.service.RoleService;
+import io.pawl.app.features.login.state.Binding;
+import io.pawl.app.features.login.state.LoginChange;
+import io.pawl.app.features.login.state.LoginTable;
+import io.pawl.app.features.login.state.Role;
+import io.pawl.app.features.login.state.RoleName;
+import io.pawl.app.server.pipeline.Context;
+import io.pawl.app.server.pipeline.Listings;
+import io.pawl.app.server.pipeline.Operation;
+import io.pawl.app.server.service.access.TokenService.Issued;
+import io.pawl.app.server.state.mount.Mount;
+import io.pawl.app.server.state.policy.Capability;
+import io.pawl.app.server.state.policy.Permission;
+import io.pawl.app.server.state.token.Token;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.Entropy;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+
+/** Role IDs, secret IDs, and the login with both. {@link RoleService} manages the roles. */
+public record AppRoleService(LoginService logins, Entropy entropy) {
+  private static final String SECRET_ID = "secret-id";
+
+  /**
+   * A request for a secret ID.
+   *
+   * @param ttl in milliseconds, or 0 for that of the role
+   * @param uses 0 for those of the role
+   */
+  public record SecretIdRequest(long ttl, long uses, SortedMap<String, String> metadata) {}
+
+  /** A new secret ID, and the only copy of its secret. */
+  public record Created(String secret, SecretId secretId) {
+    @Override
+    public String toString() {
+      return "secret ID " + secretId.accessor();
+    }
+  }
+
+  /**
+   * How a request names a secret ID. Each way has its own path in policies.
+   *
+   * @param digestPrefix the whole digest, or an accessor's part of it
+   */
+  public record SecretIdRef(String endpoint, Bytes digestPrefix) {
+    public static SecretIdRef bySecret(String secret) {
+      return new SecretIdRef(SECRET_ID, Token.digestOf(secret));
+    }
+
+    public static SecretIdRef byAccessor(String accessor) {
+      if (!Token.isAccessor(accessor)) {
+        throw new Fault(Sentinel.SECRET_ID_UNKNOWN, "This is not an accessor that Pawl issues.");
+      }
+      return new SecretIdRef(SECRET_ID + "-accessor", Bytes.ofHex(accessor));
+    }
+  }
+
+  /** 128 random bits in the layout of a UUID, which is what Vault's clients are used to. */
+  public String generateId() {
+    ByteBuffer random = entropy.nextBytes(2 * Long.BYTES);
+    return new UUID(random.getLong(), random.getLong()).toString();
+  }
+
+  public Operation<Issued> login(Mount mount, String roleId, String secret) {
+    Bytes digest = Token.digestOf(secret);
+    return logins.login(
+        new LoginService.Attempt(mount, roleId, secret),
+        context ->
+            completedFuture(
+                LoginTable.roleWithId(context.state(), mount.id(), roleId)
+                    .flatMap(role -> verify(mount, role, digest, context))
+                    .orElseThrow(
+                        () ->
+                            new Fault(
+                                Sentinel.LOGIN_FAILED,
+                                AppRoleRefusal.SECRET_ID_INVALID.message()))));
+  }
+
+  /** Keeps wrong credentials out of the log. Apply checks again, because logins may race. */
+  private static Optional<Verified> verify(Mount mount, Role role, Bytes digest, Context context) {
+    return SecretIdTable.valid(context.state(), mount.id(), role.name(), digest, context.now())
+        .map(
+            secretId -> {
+              SortedMap<String, String> metadata = new TreeMap<>(secretId.metadata());
+              metadata.put("role_name", role.name().value());
+              return new Verified(
+                  role, "approle", metadata, token -> new SecretIdChange.Redeem(digest, token));
+            });
+  }
+
+  public Operation<String> roleId(Mount mount, RoleName name) {
+    return Operation.read(
+            "role-id.get",
+            permission(mount, name, "role-id", Capability.READ),
+            context ->
+                completedFuture(AppRoleBinding.of(existing(mount, name, context.state())).roleId()))
+        .withResources(path(mount, name));
+  }
+
+  /** Replaces a role's ID. Its secret IDs stay valid, together with the new ID. */
+  public Operation<Void> setRoleId(Mount mount, RoleName name, String roleId) {
+    return Operation.readThenWrite(
+            "role-id.put",
+            permission(mount, name, "role-id", Capability.UPDATE),
+            context -> {
+              Role role = existing(mount, name, context.state());
+              AppRoleBinding old = AppRoleBinding.of(role);
+              Binding binding = new AppRoleBinding(roleId, old.secretIdTtl(), old.secretIdUses());
+              return RoleService.propose(
+                  new LoginChange.PutRole(mount.id(), new Role(name, role.tokens(), binding)),
+                  context);
+            })
+        .withResources(path(mount, name));
+  }
+
+  public Operation<Created> createSecretId(Mount mount, RoleName name, SecretIdRequest request) {
+    String secret = generateId();
+    Bytes digest = Token.digestOf(secret);
+    return Operation.readThenWrite(
+            "secret-id.create",
+            permission(mount, name, SECRET_ID, Capability.UPDATE),
+            context -> {
+              AppRoleBinding role = AppRoleBinding.of(existing(mount, name, context.state()));
+              SecretId secretId =
+                  new SecretId(
+                      digest,
+                      context.now(),
+                      within("ttl", request.ttl(), role.secretIdTtl()),
+                      within("num_uses", request.uses(), role.secretIdUses()),
+                      request.metadata());
+              // The secret is never stored, so a client's retry must not replay an earlier result.
+              return context
+                  .proposeFresh(new SecretIdChange.Create(mount.id(), name, secretId))
+                  .thenApply(Result::orThrow)
+                  .thenApply(done -> new Created(secret, secretId));
+            })
+        .withResources(path(mount, name), Token.accessorOf(digest));
+  }
+
+  /** A request can only tighten the role's limits. 0 means no limit. */
+  private static long within(String field, long requested, long limit) {
+    checkArgument(
+        limit == 0 || requested <= limit,
+        "%s must not exceed the role's secret_id_%s.",
+        field,
+        field);
+    return requested == 0 ? limit : requested;
+  }
+
+  /** Lists the accessors of a role's secret IDs, including expired ones that await a sweep. */
+  public Operation<List<String>> listSecretIds(Mount mount, RoleName name) {
+    return Operation.read(
+            "secret-id.list",
+            permission(mount, name, SECRET_ID + "/", Capability.LIST),
+            context ->
+                Listings.all(
+                    context,
+                    after -> SecretIdTable.accessors(context.state(), mount.id(), name, after)))
+        .withResources(path(mount, name));
+  }
+
+  /** Describes a secret ID. The result is empty unless it is valid. */
+  public Operation<Optional<SecretId>> lookUpSecretId(Mount mount, RoleName name, SecretIdRef ref) {
+    return Operation.read(
+            "secret-id.lookup",
+            permission(mount, name, ref.endpoint() + "/lookup", Capability.UPDATE),
+            context ->
+                find(mount, name, ref, context)
+                    .thenApply(
+                        found -> found.filter(secretId -> secretId.isValidAt(context.now()))))
+        .withResources(path(mount, name), Token.accessorOf(ref.digestPrefix()));
+  }
+
+  /** Destroys a secret ID, if it exists. */
+  public Operation<Void> destroySecretId(Mount mount, RoleName name, SecretIdRef ref) {
+    return Operation.readThenWrite(
+            "secret-id.destroy",
+            permission(mount, name, ref.endpoint() + "/destroy", Capability.UPDATE),
+            context ->
+                find(mount, name, ref, context)
+                    .thenCompose(found -> destroy(mount, name, found, context)))
+        .withResources(path(mount, name), Token.accessorOf(ref.digestPrefix()))
+        .evenIfAuditFails();
+  }
+
+  private static CompletableFuture<Void> destroy(
+      Mount mount, RoleName name, Optional<SecretId> found, Context context) {
+    if (found.isEmpty()) {
+      return completedFuture(null);
+    }
+    SecretIdChange change = new SecretIdChange.Destroy(mount.id(), name, found.get().digest());
+    return context.propose(change).thenAccept(Result::orThrow);
+  }
+
+  private static CompletableFuture<Optional<SecretId>> find(
+      Mount mount, RoleName name, SecretIdRef ref, Context context) {
+    Role role = existing(mount, name, context.unguardedState());
+    return context.blocking(
+        () -> SecretIdTable.find(context.state(), mount.id(), role.name(), ref.digestPrefix()));
+  }
+
+  private static Permission permission(
+      Mount mount, RoleName name, String endpoint, Capability capability) {
+    return Permission.on(path(mount, name) + "/" + endpoint, capability);
+  }
+}

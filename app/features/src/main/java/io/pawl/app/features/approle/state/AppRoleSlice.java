@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.features.approle.state;
+
+import io.pawl.app.features.login.state.Binding;
+import io.pawl.app.features.login.state.LoginConfig;
+import io.pawl.app.features.login.state.LoginMethod;
+import io.pawl.app.features.login.state.RoleName;
+import io.pawl.app.server.state.Sweepable;
+import io.pawl.app.server.state.mount.MountType;
+import io.pawl.domain.fault.RefusalCode;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Slices;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.machine.Transaction;
+import io.pawl.domain.row.Table;
+import io.pawl.domain.wire.ByteReader;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The stored form of the AppRole login method, and its secret IDs. */
+public final class AppRoleSlice implements LoginMethod, Sweepable {
+  @Override
+  public MountType type() {
+    return AppRoleBinding.METHOD;
+  }
+
+  @Override
+  public Binding readBinding(ByteReader in) {
+    return AppRoleBinding.read(in);
+  }
+
+  @Override
+  public LoginConfig readConfig(ByteReader in) {
+    throw new IllegalArgumentException("AppRole has no configuration.");
+  }
+
+  @Override
+  public Map<Integer, Function<ByteReader, Command>> commands(Slices all) {
+    return Map.of(SecretIdChange.OPCODE, SecretIdChange::read);
+  }
+
+  @Override
+  public List<Table> tables(Slices all) {
+    return SecretIdTable.tables().toList();
+  }
+
+  @Override
+  public List<RefusalCode> refusals() {
+    return List.of(AppRoleRefusal.values());
+  }
+
+  @Override
+  public void roleRemoved(Transaction tx, long mountId, RoleName role) {
+    SecretIdTable.drop(tx, mountId, role);
+  }
+
+  @Override
+  public void restore(Transaction tx, boolean keepCredentials) {
+    if (!keepCredentials) {
+      SecretIdTable.removeCommitted(tx);
+    }
+  }
+
+  @Override
+  public Optional<Command> nextSweep(State state, long now) {
+    return SecretIdChange.Sweep.next(state, now).map(Command.class::cast);
+  }
+}

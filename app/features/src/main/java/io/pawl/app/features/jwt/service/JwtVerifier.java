@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.features.jwt.service;
+
+import io.pawl.app.features.jwt.state.Claims;
+import io.pawl.app.features.jwt.state.SigningKeys;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Verifies the signatures of JWTs. Calls never block, and complete within seconds. They fail with
+ * {@code PROVIDER_UNAVAILABLE} if the keys cannot be obtained. Thread-safe.
+ */
+public interface JwtVerifier {
+  /** Returns the claims if one of the keys signed the JWT. It does not validate any claim. */
+  CompletableFuture<Optional<Claims>> verify(String jwt, SigningKeys keys);
+
+  /** Checks that the source has a usable key right now, bypassing any cache. */
+  CompletableFuture<?> check(SigningKeys keys);
+}

@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.features.kubernetes;
+
+import io.pawl.app.features.kubernetes.http.KubernetesRoutes;
+import io.pawl.app.features.kubernetes.io.HttpTokenReviewer;
+import io.pawl.app.features.kubernetes.io.LocalPod;
+import io.pawl.app.features.kubernetes.service.KubernetesLogin;
+import io.pawl.app.features.kubernetes.service.TokenReviewer;
+import io.pawl.app.features.kubernetes.state.KubernetesSlice;
+import io.pawl.app.features.kv.service.ValueReads;
+import io.pawl.app.features.login.io.ProviderClient;
+import io.pawl.app.features.login.service.LoginService;
+import io.pawl.app.features.login.service.RoleService;
+import io.pawl.app.server.spi.Feature;
+import io.pawl.app.server.spi.Host;
+import io.pawl.domain.machine.Slice;
+
+/** Logins with the token of a Kubernetes service account. */
+public final class KubernetesFeature implements Feature {
+
+  @Override
+  public Slice slice() {
+    return new KubernetesSlice();
+  }
+
+  @Override
+  public void install(Host host) {
+    ProviderClient providers = host.require(ProviderClient.class);
+    RoleService roles = new RoleService();
+    TokenReviewer reviewer =
+        host.provide(
+            TokenReviewer.class,
+            new HttpTokenReviewer(providers, providers.executor(), LocalPod.of(System.getenv())));
+    KubernetesLogin login =
+        new KubernetesLogin(
+            host.require(LoginService.class), roles, host.require(ValueReads.class), reviewer);
+    new KubernetesRoutes(roles, login).addTo(host.vaultRoutes());
+  }
+}

@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.features.kubernetes.http;
+
+import io.pawl.app.features.kubernetes.service.KubernetesLogin;
+import io.pawl.app.features.kubernetes.state.KubernetesBinding;
+import io.pawl.app.features.kubernetes.state.KubernetesConfig;
+import io.pawl.app.features.login.http.RoleRoutes;
+import io.pawl.app.features.login.service.LoginService.Attempt;
+import io.pawl.app.features.login.service.RoleService;
+import io.pawl.app.features.login.state.Endpoint;
+import io.pawl.app.server.http.Call;
+import io.pawl.app.server.http.Response;
+import io.pawl.app.server.http.Routes;
+import io.pawl.app.server.http.vault.Fields;
+import io.pawl.app.server.http.vault.TokenRoutes;
+import io.pawl.app.server.http.vault.VaultResponse;
+import io.pawl.app.server.pipeline.Operation;
+import io.pawl.app.server.state.mount.Mount;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The routes below every mount of the Kubernetes login method. */
+public record KubernetesRoutes(RoleService roles, KubernetesLogin kubernetes)
+    implements RoleRoutes.Format<KubernetesBinding> {
+  private static final String NAMES = "bound_service_account_names";
+  private static final String NAMESPACES = "bound_service_account_namespaces";
+
+  public void addTo(Routes routes) {
+    routes.post("{kubernetes}/login", this::login);
+    routes.get(
+        "{kubernetes}/config",
+        call -> roles.config(call.mount()).map(config -> describe((KubernetesConfig) config)));
+    routes.post(
+        "{kubernetes}/config",
+        call -> Fields.read(call, fields -> configure(call.mount(), fields)));
+    new RoleRoutes<>(roles, KubernetesBinding.METHOD, KubernetesBinding.class, this).addTo(routes);
+  }
+
+  private Operation<Response> login(Call call) {
+    return Fields.read(
+            call,
+            fields ->
+                kubernetes.login(
+                    new Attempt(
+                        call.mount(), fields.required("role"), fields.required("jwt").strip())))
+        .map(TokenRoutes::issued);
+  }
+
+  private Operation<Response> configure(Mount mount, Fields fields) {
+    // The API server validates the issuer.
+    fields.ignore("disable_iss_validation");
+    return VaultResponse.noContent(
+        kubernetes.configure(
+            mount,
+            new Endpoint(
+                fields.required("kubernetes_host"), fields.string("kubernetes_ca_cert").orElse("")),
+            fields.string("token_reviewer_jwt").orElse("").strip(),
+            fields.flag("disable_local_ca_jwt").orElse(false)));
+  }
+
+  private static Response describe(KubernetesConfig config) {
+    return VaultResponse.data(
+        Map.of(
+            "kubernetes_host", config.server().url(),
+            "kubernetes_ca_cert", config.server().caPem(),
+            "token_reviewer_jwt_set", config.hasReviewer(),
+            "disable_local_ca_jwt", config.ignoresLocalPod(),
+            "disable_iss_validation", true));
+  }
+
+  @Override
+  public KubernetesBinding read(Fields fields, Optional<KubernetesBinding> current) {
+    // It only concerns identity entities, which Pawl does not have.
+    fields.ignore("alias_name_source");
+    return new KubernetesBinding(
+        fields.strings(NAMES).or(() -> current.map(KubernetesBinding::names)).orElse(List.of()),
+        fields
+            .strings(NAMESPACES)
+            .or(() -> current.map(KubernetesBinding::namespaces))
+            .orElse(List.of()),
+        fields.string("audience").or(() -> current.map(KubernetesBinding::audience)).orElse(""));
+  }
+
+  @Override
+  public Optional<String> warning(KubernetesBinding binding) {
+    return binding.audience().isEmpty()
+        ? Optional.of(
+            "The role has no audience, so it accepts only tokens that are also valid for the Kubernetes API server. Consider setting one.")
+        : Optional.empty();
+  }
+
+  @Override
+  public Map<String, ?> describe(KubernetesBinding binding) {
+    return Map.of(
+        NAMES,
+        binding.names(),
+        NAMESPACES,
+        binding.namespaces(),
+        "audience",
+        binding.audience(),
+        "alias_name_source",
+        "serviceaccount_uid");
+  }
+}

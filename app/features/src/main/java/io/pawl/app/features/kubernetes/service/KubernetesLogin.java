@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.features.kubernetes.service;
+
+import static com.google.common.base.Preconditions.checkArgument;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import com.google.common.collect.ImmutableSortedMap;
+import io.pawl.app.features.kubernetes.state.KubernetesBinding;
+import io.pawl.app.features.kubernetes.state.KubernetesConfig;
+import io.pawl.app.features.kubernetes.state.ServiceAccount;
+import io.pawl.app.features.kv.service.ValueReads;
+import io.pawl.app.features.kv.state.ValueName;
+import io.pawl.app.features.login.service.LoginService;
+import io.pawl.app.features.login.service.LoginService.Attempt;
+import io.pawl.app.features.login.service.LoginService.Verified;
+import io.pawl.app.features.login.service.RoleService;
+import io.pawl.app.features.login.state.Endpoint;
+import io.pawl.app.features.login.state.LoginChange;
+import io.pawl.app.features.login.state.Role;
+import io.pawl.app.server.pipeline.Context;
+import io.pawl.app.server.pipeline.Operation;
+import io.pawl.app.server.service.access.TokenService;
+import io.pawl.app.server.state.mount.Mount;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.wire.Bytes;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
+
+/** The Kubernetes login method. Only the cluster's response identifies a service account. */
+public record KubernetesLogin(
+    LoginService logins, RoleService roles, ValueReads values, TokenReviewer reviewer) {
+  private static final Pattern BEARER_TOKEN = Pattern.compile("[!-~]{0,16384}");
+
+  /**
+   * Replaces the configuration, and with it any earlier reviewer token.
+   *
+   * @param reviewerJwt may be empty
+   */
+  public Operation<Void> configure(
+      Mount mount, Endpoint server, String reviewerJwt, boolean ignoresLocalPod) {
+    checkArgument(
+        BEARER_TOKEN.matcher(reviewerJwt).matches(),
+        "token_reviewer_jwt must be a bearer token of at most 16 KiB.");
+    KubernetesConfig config = new KubernetesConfig(server, !reviewerJwt.isEmpty(), ignoresLocalPod);
+    return roles.configure(
+        mount,
+        context ->
+            context
+                .resume(reviewer.check(config))
+                .thenCompose(
+                    wellFormed -> encrypt(config.secretName(mount.id()), reviewerJwt, context))
+                .thenApply(envelope -> new LoginChange.Configure(mount.id(), config, envelope)));
+  }
+
+  private CompletableFuture<Optional<Bytes>> encrypt(
+      Optional<ValueName> name, String secret, Context context) {
+    return name.isEmpty()
+        ? completedFuture(Optional.empty())
+        : values
+            .cipher()
+            .encrypt(Bytes.utf8(secret), name.get().toBytes(), context)
+            .thenApply(Optional::of);
+  }
+
+  private CompletableFuture<Optional<String>> decrypt(Optional<ValueName> name, Context context) {
+    return name.isEmpty()
+        ? completedFuture(Optional.empty())
+        : values
+            .current(name.get(), context)
+            .thenApply(
+                secret ->
+                    secret.orElseThrow(
+                        () ->
+                            new Fault(
+                                Sentinel.AUTHORIZATION_STALE, "The configuration has changed.")))
+            .thenApply(Bytes::decodeUtf8);
+  }
+
+  public Operation<TokenService.Issued> login(Attempt attempt) {
+    // An outdated configuration could send the JWT to a server that is no longer trusted.
+    return logins.login(attempt, context -> verify(attempt, context)).afterBarrier();
+  }
+
+  private CompletableFuture<Verified> verify(Attempt attempt, Context context) {
+    Role role = attempt.roleNamed(attempt.role(), context);
+    KubernetesConfig config = (KubernetesConfig) attempt.config(context);
+    String audience = ((KubernetesBinding) role.binding()).audience();
+    return decrypt(config.secretName(attempt.mount().id()), context)
+        .thenCompose(
+            reviewerJwt ->
+                context.resume(
+                    reviewer.review(attempt.credential(), audience, config, reviewerJwt)))
+        .thenApply(
+            account ->
+                accept(attempt, role, account.orElseThrow(() -> denied("permission denied"))));
+  }
+
+  private static Verified accept(Attempt attempt, Role role, ServiceAccount account) {
+    Optional<String> violation = ((KubernetesBinding) role.binding()).violation(account);
+    if (violation.isPresent()) {
+      throw denied(violation.get());
+    }
+    return new Verified(
+        role,
+        attempt.displayName(account.namespace() + "-" + account.name()),
+        ImmutableSortedMap.of(
+            "role", role.name().value(),
+            "service_account_name", account.name(),
+            "service_account_namespace", account.namespace(),
+            "service_account_uid", account.uid()));
+  }
+
+  private static Fault denied(String reason) {
+    return new Fault(Sentinel.LOGIN_DENIED, reason);
+  }
+}

@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.features.kv.service;
+
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import io.pawl.app.features.kv.service.ChangeFeed.Event;
+import io.pawl.app.features.kv.state.ChangeTable;
+import io.pawl.app.features.kv.state.ChangeTable.ChangeSet;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.row.Page;
+import io.pawl.ports.Entropy;
+import io.pawl.ports.support.KeyedHash;
+import io.pawl.ports.support.KeyedHash.Hashed;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+
+/**
+ * Decoded segments of the change history, shared by all feeds. A segment is found by the revision
+ * that precedes it, so feeds that follow one another read the same chain of segments. Thread-safe.
+ */
+final class ChangeCache {
+  private static final long MAX_BYTES = 16 << 20;
+  private static final int SEGMENT_OVERHEAD = 200;
+
+  private final State state;
+  private final KeyedHash<Long> hash;
+  private final Cache<Hashed<Long>, Segment> segments =
+      CacheBuilder.newBuilder()
+          .concurrencyLevel(1)
+          .maximumWeight(MAX_BYTES)
+          .weigher((Hashed<Long> after, Segment segment) -> segment.heapBytes())
+          .build();
+
+  /** Every change after some revision, up to and including another. */
+  record Segment(List<Event> events, long through) {
+    private int heapBytes() {
+      // A string takes up to two bytes per character.
+      return SEGMENT_OVERHEAD + 2 * events.stream().mapToInt(Event::size).sum();
+    }
+  }
+
+  ChangeCache(State state, Entropy entropy) {
+    this.state = state;
+    this.hash = new KeyedHash<>(entropy, (revision, sink) -> sink.putLong(revision));
+  }
+
+  Optional<Segment> getIfPresent(long after) {
+    return Optional.ofNullable(segments.getIfPresent(hash.of(after)));
+  }
+
+  /**
+   * The segment after a revision, which may take one scan of one page. If it has been evicted, the
+   * new segment starts with all the events of the old one.
+   *
+   * @param limit the last revision to include. It has been applied, and never decreases
+   */
+  Segment get(long after, LongSupplier limit) {
+    return getIfPresent(after).orElseGet(() -> load(after, limit));
+  }
+
+  private synchronized Segment load(long after, LongSupplier limit) {
+    Segment segment = segments.getIfPresent(hash.of(after));
+    if (segment == null) {
+      segment = scan(after, limit.getAsLong());
+      segments.put(hash.of(after), segment);
+    }
+    return segment;
+  }
+
+  private Segment scan(long after, long limit) {
+
+    Page<ChangeSet> page = ChangeTable.after(state, after);
+    // Checked after the scan, because a cleanup may commit just before it.
+    requireRetained(state, after);
+    long through = Math.min(limit, page.next(ChangeSet::revision).orElse(limit));
+    List<Event> events = new ArrayList<>();
+    for (ChangeSet change : page.items()) {
+      if (change.revision() <= through) {
+        change.values().forEach(value -> events.add(new Event(change.revision(), value)));
+      }
+    }
+    return new Segment(events, through);
+  }
+
+  /** A client that reads more slowly than others write must be told, not miss changes. */
+  static void requireRetained(State state, long after) {
+    long newest = state.revision();
+    if (!ChangeTable.retains(state, after, newest)) {
+      throw new Fault(
+          Sentinel.CHANGES_FORGOTTEN,
+          "The changes after revision %s have been compacted. The latest revision is %s."
+              .formatted(after, newest));
+    }
+  }
+}

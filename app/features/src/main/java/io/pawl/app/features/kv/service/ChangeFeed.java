@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.features.kv.service;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import com.google.common.base.Utf8;
+import io.pawl.app.features.kv.service.ChangeCache.Segment;
+import io.pawl.app.features.kv.state.ChangedValue;
+import io.pawl.app.server.pipeline.Context;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/**
+ * The changes of the values under a prefix, as this member applies them. A feed is only a cursor:
+ * between batches it holds no changes, however far behind its client is. The caller is authorized
+ * again for every batch, which only has the events that its current policies reveal. The feed ends
+ * if this member loses the quorum, or if the mount is upgraded or removed.
+ */
+public final class ChangeFeed {
+  /** A batch ends with the event that brings it to this size, even within a revision. */
+  private static final int MAX_BATCH_BYTES = 4 << 10;
+
+  /** A read starts no further segment once it has examined this many events and segments. */
+  private static final int MAX_EXAMINED = 4096;
+
+  private final Context context;
+  private final ChangeHub hub;
+  private final ValuePrefix prefix;
+  private final String keyPrefix;
+  private final CompletableFuture<Void> outage;
+
+  /** Every change up to this revision has been read. */
+  private long after;
+
+  /** How many events of the segment after that revision have been read as well. */
+  private int offset;
+
+  /** A change, and the revision that made it. */
+  public record Event(long revision, ChangedValue value) {
+    private static final int OVERHEAD = 80;
+
+    /** Ends with a slash, so that one prefix can select a value and the directory of its name. */
+    String key() {
+      return ChangeFeed.key(value.name().mount(), value.name().value() + "/");
+    }
+
+    /** Roughly what it takes to send, in bytes. */
+    int size() {
+      return OVERHEAD + Utf8.encodedLength(value.name().value());
+    }
+  }
+
+  /**
+   * The next changes. A heartbeat has no events.
+   *
+   * @param revision all changes up to this one have been delivered
+   */
+  public record Batch(List<Event> events, long revision) {}
+
+  ChangeFeed(Context context, ChangeHub hub, ValuePrefix prefix, long after) {
+    ChangeCache.requireRetained(context.state(), after);
+    this.context = context;
+    this.hub = hub;
+    this.prefix = prefix;
+    // Hiding other names is not enough: the heartbeats that they cause would confirm a guess.
+    String followed = prefix.mayBeCompleted(context) ? prefix.text() : prefix.text() + "/";
+    this.keyPrefix = key(prefix.mount().id(), followed);
+    this.outage = hub.nextOutage();
+    this.after = after;
+  }
+
+  /** How the hub matches the changes of all mounts with their feeds. */
+  private static String key(long mount, String name) {
+    return mount + ":" + name;
+  }
+
+  /** Waits for the next batch. A failure ends the feed. Call it again only after it completes. */
+  public CompletableFuture<Batch> next() {
+    return completedFuture(null)
+        .thenCompose(started -> awaitChange().orElseGet(this::catchUp))
+        .thenCompose(this::deliver)
+        .whenComplete(
+            (batch, failure) -> {
+              if (failure != null) {
+                context.streamEnded();
+              }
+            });
+  }
+
+  private CompletableFuture<Batch> deliver(Batch batch) {
+    // Authorizing after the read ensures that the batch has nothing that followed a revocation.
+    context.authorize();
+    Batch visible =
+        new Batch(
+            batch.events().stream()
+                .filter(event -> prefix.reveals(event.value().name(), context))
+                .toList(),
+            batch.revision());
+    return outage.isDone() ? outage.thenApply(never -> visible) : completedFuture(visible);
+  }
+
+  private CompletableFuture<Batch> catchUp() {
+    return hub.inTurn(context, after, this::readOrWait).thenCompose(Function.identity());
+  }
+
+  /**
+   * Starts to wait within the same turn, or a busy member would always be ahead again. A feed that
+   * finds nothing but is still behind reports its progress with a heartbeat.
+   */
+  private CompletableFuture<Batch> readOrWait() {
+    Batch batch = read();
+    return batch.events().isEmpty()
+        ? awaitChange().orElse(completedFuture(batch))
+        : completedFuture(batch);
+  }
+
+  /** Empty if there is more to read first. */
+  private Optional<CompletableFuture<Batch>> awaitChange() {
+    return hub.awaitChange(context, keyPrefix, after)
+        .map(wakeup -> wakeup.thenCompose(this::readAfter));
+  }
+
+  private CompletableFuture<Batch> readAfter(long unmatched) {
+    after = Math.max(after, unmatched);
+    return hub.inTurn(context, after, this::read);
+  }
+
+  /** Scans the store at most once. */
+  private Batch read() {
+    List<Event> batch = new ArrayList<>();
+    int bytes = 0;
+    int examined = 0;
+    Optional<Segment> segment = hub.read(after);
+    while (segment.isPresent() && examined < MAX_EXAMINED) {
+      List<Event> events = segment.get().events();
+      while (offset < events.size()) {
+        if (bytes >= MAX_BATCH_BYTES) {
+          return new Batch(batch, after);
+        }
+        Event event = events.get(offset++);
+        if (event.value().name().value().startsWith(prefix.text())
+            && event.key().startsWith(keyPrefix)) {
+          batch.add(event);
+          bytes += event.size();
+        }
+      }
+      examined += events.size() + 1;
+      after = segment.get().through();
+      offset = 0;
+      segment = hub.cached(after);
+    }
+    return new Batch(batch, after);
+  }
+}

@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.features.kv.service;
+
+import static com.google.common.base.Preconditions.checkArgument;
+import static io.pawl.app.server.state.policy.Capability.CREATE;
+import static io.pawl.app.server.state.policy.Capability.DELETE;
+import static io.pawl.app.server.state.policy.Capability.LIST;
+import static io.pawl.app.server.state.policy.Capability.PATCH;
+import static io.pawl.app.server.state.policy.Capability.UPDATE;
+import static java.util.stream.Collectors.toSet;
+
+import io.pawl.app.api.Level;
+import io.pawl.app.features.kv.state.KvMounts;
+import io.pawl.app.server.pipeline.Operation;
+import io.pawl.app.server.service.access.AccessService;
+import io.pawl.app.server.state.mount.Mount;
+import io.pawl.app.server.state.policy.Capability;
+import io.pawl.app.server.state.policy.PathPattern;
+import io.pawl.app.server.state.policy.Policy;
+import io.pawl.app.server.state.policy.Principal;
+import io.pawl.app.server.state.policy.Rule;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.log.Result.Done;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** {@code pawl allow}: the shorthand that gives a principal access to the values under a prefix. */
+public final class ValueGrants {
+
+  /** Adds the rules for a level of access to the values under a prefix. */
+  public Operation<Done> allow(String principal, Level level, Mount mount, String prefix) {
+    checkArgument(
+        Principal.isAvailable(principal),
+        "This principal has no policy of its own. Change the policies of its role or token instead.");
+    List<Rule> added = rules(level, mount, prefix);
+    return AccessService.editOwnPolicy(
+            "access.allow",
+            principal,
+            rules -> {
+              checkArgument(
+                  !rules.contains(Policy.DENY_ALL),
+                  "%s is denied, so no rule would count. First run `pawl allow %s`.",
+                  principal,
+                  principal);
+              return Stream.concat(rules.stream(), added.stream()).distinct().toList();
+            })
+        .withResources(principal, level.toString(), mount.path() + prefix);
+  }
+
+  /** Removes the rules that {@link #allow} adds for exactly this prefix, which may be empty. */
+  public Operation<Done> remove(String principal, Mount mount, String prefix) {
+    Set<PathPattern> removed =
+        rules(Level.WRITE, mount, prefix).stream().map(Rule::pattern).collect(toSet());
+    return AccessService.editOwnPolicy(
+            "access.remove",
+            principal,
+            rules -> {
+              List<Rule> kept =
+                  rules.stream().filter(rule -> !removed.contains(rule.pattern())).toList();
+              if (kept.size() == rules.size()) {
+                throw new Fault(
+                    Sentinel.RULE_UNKNOWN,
+                    "%s has no rule for prefix '%s'.".formatted(principal, prefix));
+              }
+              return kept;
+            })
+        .withResources(principal, mount.path() + prefix)
+        .evenIfAuditFails();
+  }
+
+  /** The rules that grant a level. */
+  public static List<Rule> rules(Level level, Mount mount, String prefix) {
+    checkArgument(
+        !("/" + prefix).contains("/+/"), "In a policy, a directory named + would be a wildcard.");
+    String values = prefix + "*";
+    String root = mount.path();
+    if (mount.type().equals(KvMounts.V1)) {
+      return List.of(
+          level == Level.READ
+              ? Rule.of(root + values, Capability.READ, LIST)
+              : Rule.of(root + values, CREATE, Capability.READ, UPDATE, DELETE, LIST));
+    }
+    return level == Level.READ
+        ? List.of(
+            Rule.of(root + "data/" + values, Capability.READ),
+            Rule.of(root + "metadata/" + values, Capability.READ, LIST))
+        : List.of(
+            Rule.of(root + "data/" + values, CREATE, Capability.READ, UPDATE, PATCH, DELETE),
+            Rule.of(
+                root + "metadata/" + values, CREATE, Capability.READ, UPDATE, PATCH, DELETE, LIST),
+            Rule.of(root + "delete/" + values, UPDATE),
+            Rule.of(root + "undelete/" + values, UPDATE),
+            Rule.of(root + "destroy/" + values, UPDATE));
+  }
+}

@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.features.kv.service;
+
+import static com.google.common.base.Preconditions.checkState;
+
+import io.pawl.app.features.kv.state.KvMounts;
+import io.pawl.app.features.kv.state.ValueName;
+import io.pawl.app.server.state.mount.Mount;
+import io.pawl.app.server.state.policy.Capability;
+import io.pawl.app.server.state.policy.Permission;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import java.util.Optional;
+
+/** A value in a KV mount. Clients can only address values this way, whichever API they use. */
+public record ValuePath(Mount mount, ValueName name) {
+  public ValuePath {
+    checkState(KvMounts.isKv(mount) && name.mount() == mount.id());
+  }
+
+  /**
+   * Validates a name.
+   *
+   * @throws Fault {@code NAME_MALFORMED}
+   */
+  public static ValuePath of(Mount mount, String name) {
+    Optional<String> error = ValueName.validate(name);
+    if (error.isPresent()) {
+      throw new Fault(Sentinel.NAME_MALFORMED, error.get());
+    }
+    return new ValuePath(mount, new ValueName(mount.id(), name));
+  }
+
+  Permission permission(Section section, Capability... anyOf) {
+    return section.permission(mount, name.value(), anyOf);
+  }
+
+  /** As the audit log names it. Mounts do not nest, so this is unambiguous. */
+  @Override
+  public String toString() {
+    return mount.path() + name.value();
+  }
+}

@@ -1,0 +1,408 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.features.kv.service;
+
+import static com.google.common.base.Preconditions.checkArgument;
+import static io.pawl.app.server.state.policy.Capability.CREATE;
+import static io.pawl.app.server.state.policy.Capability.DELETE;
+import static io.pawl.app.server.state.policy.Capability.PATCH;
+import static io.pawl.app.server.state.policy.Capability.READ;
+import static io.pawl.app.server.state.policy.Capability.UPDATE;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+import com.google.common.base.Ascii;
+import com.google.common.collect.Lists;
+import io.pawl.app.features.kv.state.KvMounts;
+import io.pawl.app.features.kv.state.MarkKind;
+import io.pawl.app.features.kv.state.ValueChange;
+import io.pawl.app.features.kv.state.ValueChange.Condition;
+import io.pawl.app.features.kv.state.ValueChange.Configure;
+import io.pawl.app.features.kv.state.ValueChange.Delete;
+import io.pawl.app.features.kv.state.ValueChange.Mark;
+import io.pawl.app.features.kv.state.ValueChange.Permitted;
+import io.pawl.app.features.kv.state.ValueChange.Put;
+import io.pawl.app.features.kv.state.ValueChange.Undo;
+import io.pawl.app.features.kv.state.ValueHistory;
+import io.pawl.app.features.kv.state.ValueMetadata;
+import io.pawl.app.features.kv.state.ValueName;
+import io.pawl.app.features.kv.state.ValueTable;
+import io.pawl.app.features.kv.state.Write;
+import io.pawl.app.server.pipeline.Context;
+import io.pawl.app.server.pipeline.Operation;
+import io.pawl.app.server.service.keys.StorageCipher;
+import io.pawl.app.server.state.mount.Mount;
+import io.pawl.app.server.state.mount.MountChange;
+import io.pawl.app.server.state.mount.ValueSettings;
+import io.pawl.app.server.state.policy.Permission;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.log.Result.Done;
+import io.pawl.domain.log.Result.Refused;
+import io.pawl.domain.seal.Sealer;
+import io.pawl.domain.wire.Bytes;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/** Changes values. The member that serves a request encrypts it, so only ciphertext is proposed. */
+public record ValueWrites(StorageCipher cipher, ValueReads reads) {
+
+  /**
+   * A write that took effect.
+   *
+   * @param at this member's clock, in Unix milliseconds
+   */
+  public record Written(long revision, long version, long at) {}
+
+  /** A new version, and the settings that this member has for its value and its mount. */
+  public record Stored(Written written, ValueMetadata metadata, ValueSettings defaults) {}
+
+  public Operation<Written> put(Edit.Store edit) {
+    return Operation.write("value.put", permission(edit), context -> write(List.of(edit), context))
+        .withResources(edit.path().toString());
+  }
+
+  /** Applies all edits, or none. They must be in one mount. */
+  public Operation<Written> transact(List<Edit> edits) {
+    checkArgument(
+        !edits.isEmpty() && edits.size() <= Write.MAX_CHANGES,
+        "A transaction must have 1 to %s changes.",
+        Write.MAX_CHANGES);
+    return Operation.write(
+            "value.transaction",
+            edits.stream().map(ValueWrites::permission).toList(),
+            context -> write(edits, context))
+        .withResources(edits.stream().map(edit -> edit.path().toString()).toArray(String[]::new));
+  }
+
+  private static Permission permission(Edit edit) {
+    return edit instanceof Edit.Store
+        ? edit.path().permission(Section.DATA, CREATE, UPDATE)
+        : edit.path().permission(Section.DATA, DELETE);
+  }
+
+  /** Deletes the current version, or removes the value and its history permanently. */
+  public Operation<Written> delete(ValuePath path, Condition condition, boolean withHistory) {
+    Delete change = deletion(path, condition, withHistory);
+    return delete(path, change, context -> propose(List.of(path), List.of(change), 0, context));
+  }
+
+  /** Like {@link #delete}, but succeeds if there is no such value. */
+  public Operation<Void> deleteIfPresent(ValuePath path, boolean withHistory) {
+    Delete change = deletion(path, Condition.NONE, withHistory);
+    return delete(path, change, context -> proposeIfPresent(path, change, context));
+  }
+
+  private static <T> Operation<T> delete(ValuePath path, Delete change, Operation.Body<T> body) {
+    return Operation.write(
+            change.withHistory() ? "value.purge" : "value.delete",
+            path.permission(change.withHistory() ? Section.METADATA : Section.DATA, DELETE),
+            body)
+        .withResources(path.toString());
+  }
+
+  /** In KV version 1, every deletion is permanent. */
+  private static Delete deletion(ValuePath path, Condition condition, boolean withHistory) {
+    return new Delete(
+        path.name(), condition, withHistory || path.mount().type().equals(KvMounts.V1));
+  }
+
+  /**
+   * Stores the previous version again as a new one; after a deletion, the deleted version. With
+   * Vault's API, that takes undeleting it, reading it and writing it, so all three must be granted.
+   */
+  public Operation<Written> undo(ValuePath path, Condition condition) {
+    Undo undo = new Undo(path.name(), condition);
+    return Operation.write(
+            "value.undo",
+            List.of(
+                path.permission(Section.UNDELETE, UPDATE),
+                path.permission(Section.DATA, READ),
+                path.permission(Section.DATA, UPDATE)),
+            context ->
+                new UndoSources(cipher)
+                    .reencrypt(path.name(), context)
+                    .thenCompose(done -> propose(List.of(path), List.of(undo), 0, context)))
+        .mayWrite()
+        .withResources(path.toString());
+  }
+
+  /** Deletes, restores or destroys versions. Succeeds if there is no such value. */
+  public Operation<Void> mark(ValuePath path, MarkKind kind, List<Long> versions) {
+    Mark change = new Mark(path.name(), kind, versions);
+    Section section =
+        switch (kind) {
+          case DELETE -> Section.DELETE;
+          case RESTORE -> Section.UNDELETE;
+          case DESTROY -> Section.DESTROY;
+        };
+    return Operation.write(
+            "version." + Ascii.toLowerCase(kind.name()),
+            path.permission(section, UPDATE),
+            context -> proposeIfPresent(path, change, context))
+        .withResources(path.toString());
+  }
+
+  /** Changes the metadata of a value, which need not have a version yet. */
+  public Operation<Void> configure(ValuePath path, ValueMetadata.Update update) {
+    return Operation.write(
+            "value.configure",
+            update.isPatch()
+                ? path.permission(Section.METADATA, PATCH)
+                : path.permission(Section.METADATA, CREATE, UPDATE),
+            context -> {
+              Permitted permitted =
+                  update.isPatch() ? Permitted.BOTH : permitted(path, Section.METADATA, context);
+              Configure change = new Configure(path.name(), permitted, update);
+              return context
+                  .propose(new Write(context.now(), List.of(change)))
+                  .thenAccept(Result::orThrow);
+            })
+        .withResources(path.toString());
+  }
+
+  /** Changes the defaults for the values of a mount. */
+  public Operation<Void> configureDefaults(Mount mount, ValueSettings.Update update) {
+    return Operation.write(
+            "mount.configure",
+            Permission.on(mount.path() + "config", UPDATE),
+            context -> {
+              Mount.Settings old = context.withSettings(mount).settings();
+              Mount.Settings changed =
+                  new Mount.Settings(
+                      old.description(),
+                      old.defaultTtl(),
+                      old.maxTtl(),
+                      update.applyTo(old.values()));
+              return context
+                  .propose(new MountChange.Tune(mount.with(changed)))
+                  .thenAccept(Result::orThrow);
+            })
+        .withResources(mount.path());
+  }
+
+  /**
+   * Stores a value as Vault's clients do.
+   *
+   * @param expected the number that the newest version must have, if any; 0 if it must have none
+   */
+  public Operation<Stored> putIfVersion(
+      ValuePath path, Optional<Long> expected, String type, Bytes value) {
+    Edit.Store edit = new Edit.Store(path, Condition.NONE, type, value);
+    Operation<Stored> put =
+        expected.isEmpty()
+            ? Operation.write(
+                "value.put",
+                permission(edit),
+                context -> stored(path, write(List.of(edit), context), context))
+            : Operation.readThenWrite(
+                "value.put",
+                permission(edit),
+                context -> stored(path, putIfVersion(edit, expected.get(), context), context));
+    return put.withResources(path.toString());
+  }
+
+  private CompletableFuture<Written> putIfVersion(Edit.Store edit, long expected, Context context) {
+    return ifVersion(
+        edit.path(),
+        expected,
+        context,
+        condition ->
+            write(
+                List.of(new Edit.Store(edit.path(), condition, edit.type(), edit.plaintext())),
+                context));
+  }
+
+  /**
+   * Replaces a value with a function of its plaintext, without losing a concurrent write.
+   *
+   * @param expected the number that the newest version must have, if any
+   */
+  public Operation<Stored> update(
+      ValuePath path, Optional<Long> expected, String type, UnaryOperator<Bytes> update) {
+    Update work = new Update(path, type, update);
+    return Operation.readThenWrite(
+            "value.patch",
+            path.permission(Section.DATA, PATCH),
+            context ->
+                stored(
+                    path,
+                    expected.isPresent()
+                        ? ifVersion(
+                            path, expected.get(), context, only -> update(work, only, 0, context))
+                        : updateLatest(work, 0, context),
+                    context))
+        .withResources(path.toString());
+  }
+
+  private record Update(ValuePath path, String type, UnaryOperator<Bytes> function) {}
+
+  private CompletableFuture<Written> updateLatest(Update work, int conflicts, Context context) {
+    return update(work, Condition.NONE, conflicts, context)
+        .exceptionallyCompose(
+            failure -> {
+              if (!(failure.getCause() instanceof Fault fault
+                  && fault.sentinel() == Sentinel.VERSION_MISMATCH)) {
+                return failedFuture(failure);
+              }
+              if (context.isOverdue()) {
+                throw new Fault(Sentinel.OVERLOADED, work.path() + " changes too often.");
+              }
+              return context
+                  .barrier()
+                  .thenCompose(current -> updateLatest(work, conflicts + 1, context));
+            });
+  }
+
+  private CompletableFuture<Written> update(
+      Update work, Condition required, int conflicts, Context context) {
+    ValuePath path = work.path();
+    // First, or a request that cannot take effect could still probe the value's length.
+    Optional<Result> earlier = context.settledResult(conflicts);
+    if (earlier.isPresent()) {
+      return completedFuture(redacted(earlier.get(), List.of(path), context))
+          .thenApply(result -> written(result, context.now(), context));
+    }
+    return reads
+        .read(path.name(), ValueReads.LATEST, context)
+        .thenCompose(
+            found -> {
+              ValueReads.Value current =
+                  found
+                      .filter(value -> value.plaintext().isPresent())
+                      .orElseThrow(() -> ValueReads.notFound(path.name(), ValueReads.LATEST));
+              Condition condition =
+                  required.equals(Condition.NONE) ? implied(path, current, context) : required;
+              Bytes updated = work.function().apply(current.plaintext().orElseThrow());
+              Edit.Store edit = new Edit.Store(path, condition, work.type(), updated);
+              return cipher
+                  .sealer(context)
+                  .thenApply(sealer -> encrypt(edit, Permitted.BOTH, sealer))
+                  .thenCompose(put -> propose(List.of(path), List.of(put), conflicts, context));
+            });
+  }
+
+  /**
+   * Apply would take this condition for the client's own, so {@code cas_required} is checked here.
+   */
+  private static Condition implied(ValuePath path, ValueReads.Value current, Context context) {
+    if (current.metadata().settings().combinedWith(defaults(path, context)).casRequired()) {
+      throw new Fault(
+          Sentinel.CONDITION_REQUIRED,
+          "cas_required is set for %s.".formatted(path.name().value()));
+    }
+    return new Condition(current.version().revision());
+  }
+
+  /** Translates a version number into a condition on the revision, which never repeats. */
+  private static CompletableFuture<Written> ifVersion(
+      ValuePath path,
+      long expected,
+      Context context,
+      Function<Condition, CompletableFuture<Written>> write) {
+    Optional<ValueHistory> history = ValueReads.history(path.name(), context);
+    // Checked second: the version just read may be the one that an earlier attempt stored.
+    Optional<Result> earlier = context.earlierResult();
+    if (earlier.isPresent()) {
+      return completedFuture(written(earlier.get(), context.now(), context));
+    }
+    long newest = history.map(ValueHistory::newestNumber).orElse(0L);
+    if (newest != expected) {
+      throw new Fault(
+          Sentinel.VERSION_MISMATCH,
+          "%s is at version %s, not %s.".formatted(path.name().value(), newest, expected));
+    }
+    return write.apply(
+        history
+            .flatMap(ValueHistory::current)
+            .map(version -> new Condition(version.revision()))
+            .orElse(Condition.ABSENT));
+  }
+
+  private CompletableFuture<Written> write(List<Edit> edits, Context context) {
+    return cipher
+        .sealer(context)
+        .thenApply(sealer -> edits.stream().map(edit -> toChange(edit, sealer, context)).toList())
+        .thenCompose(changes -> propose(Lists.transform(edits, Edit::path), changes, 0, context));
+  }
+
+  private static ValueChange toChange(Edit edit, Sealer sealer, Context context) {
+    return edit instanceof Edit.Store store
+        ? encrypt(store, permitted(store.path(), Section.DATA, context), sealer)
+        : deletion(edit.path(), ((Edit.Remove) edit).condition(), false);
+  }
+
+  private static Put encrypt(Edit.Store store, Permitted permitted, Sealer sealer) {
+    ValueName name = store.path().name();
+    return new Put(
+        name,
+        permitted,
+        store.condition(),
+        store.type(),
+        Bytes.wrap(sealer.seal(store.plaintext().toArray(), name.toBytes().toArray())));
+  }
+
+  private static Permitted permitted(ValuePath path, Section section, Context context) {
+    return new Permitted(
+        context.permits(path.permission(section, CREATE)),
+        context.permits(path.permission(section, UPDATE)));
+  }
+
+  private static CompletableFuture<Void> proposeIfPresent(
+      ValuePath path, ValueChange change, Context context) {
+    return context
+        .propose(new Write(context.now(), defaults(path, context), List.of(change)))
+        .thenAccept(
+            result -> {
+              if (!isRefused(result, Sentinel.VALUE_UNKNOWN)) {
+                result.orThrow();
+              }
+            });
+  }
+
+  private static CompletableFuture<Written> propose(
+      List<ValuePath> paths, List<ValueChange> changes, int alternative, Context context) {
+    long at = context.now();
+    return context
+        .propose(new Write(at, defaults(paths.get(0), context), changes), alternative)
+        .thenApply(result -> written(redacted(result, paths, context), at, context));
+  }
+
+  private static ValueSettings defaults(ValuePath path, Context context) {
+    return KvMounts.defaultsOf(context.withSettings(path.mount()));
+  }
+
+  /** A conflict names the current ETag, which only a reader may learn. */
+  private static Result redacted(Result result, List<ValuePath> paths, Context context) {
+    return isRefused(result, Sentinel.VERSION_MISMATCH)
+            && !paths.stream()
+                .allMatch(path -> context.permits(path.permission(Section.DATA, READ)))
+        ? new Refused(Sentinel.VERSION_MISMATCH, "A precondition does not hold.")
+        : result;
+  }
+
+  private static boolean isRefused(Result result, Sentinel reason) {
+    return result instanceof Refused refused && refused.sentinel() == reason;
+  }
+
+  private static CompletableFuture<Stored> stored(
+      ValuePath path, CompletableFuture<Written> write, Context context) {
+    return write.thenApply(
+        written ->
+            new Stored(
+                written,
+                ValueTable.history(context.state(), path.name())
+                    .orElseGet(() -> ValueHistory.empty(written.at()))
+                    .metadata(),
+                defaults(path, context)));
+  }
+
+  private static Written written(Result result, long at, Context context) {
+    Done done = result.orThrow();
+    context.accessed(done.version());
+    return new Written(done.revision(), done.version(), at);
+  }
+}

@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.features.kv.state;
+
+import io.pawl.app.server.state.Reencryptable;
+import io.pawl.app.server.state.mount.Mount;
+import io.pawl.app.server.state.mount.MountData;
+import io.pawl.app.server.state.mount.MountType;
+import io.pawl.app.server.state.mount.Mountable;
+import io.pawl.domain.fault.RefusalCode;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Slice;
+import io.pawl.domain.machine.Slices;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.machine.Transaction;
+import io.pawl.domain.row.Page;
+import io.pawl.domain.row.Table;
+import io.pawl.domain.seal.BoundEnvelope;
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.Bytes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Versioned values, and the recent changes that watches read. */
+public final class KvSlice implements Slice, Mountable, MountData.Owner, Reencryptable {
+
+  private static final int NAMES_PER_PAGE = 100;
+
+  private static final int BYTES_PER_BATCH = 256 << 10;
+
+  /** Every change also rewrites the history of its value. */
+  private static final int BYTES_PER_CHANGE = 1 << 10;
+
+  private record Outdated(ValueName name, ValueVersion version) {}
+
+  @Override
+  public Map<Integer, Function<ByteReader, Command>> commands(Slices all) {
+    return Map.of(Write.OPCODE, Write::read);
+  }
+
+  @Override
+  public List<Table> tables(Slices all) {
+    return Stream.concat(ValueTable.tables(), ChangeTable.tables()).toList();
+  }
+
+  @Override
+  public List<RefusalCode> refusals() {
+    return List.of(KvRefusal.values());
+  }
+
+  @Override
+  public void cleanUp(Transaction tx, int interval) {
+    long expired = tx.newRevision() - ChangeTable.RETENTION;
+    ChangeTable.remove(tx, expired - interval, expired);
+  }
+
+  @Override
+  public void restore(Transaction tx, boolean keepCredentials) {
+    ChangeTable.remove(tx, tx.revision() - 2 * ChangeTable.RETENTION, tx.revision());
+  }
+
+  @Override
+  public List<MountType> mountTypes() {
+    return List.of(KvMounts.V1, KvMounts.V2);
+  }
+
+  @Override
+  public Optional<Mount> initialMount() {
+    return Optional.of(KvMounts.DEFAULT);
+  }
+
+  @Override
+  public List<MountData> mountData() {
+    return List.of(
+        new MountData(
+            ValueTable.HISTORIES, (tx, key) -> ValueTable.purge(tx, ValueTable.nameOf(key))));
+  }
+
+  @Override
+  public long envelopesUnder(State state, DekId key) {
+    return ValueTable.envelopesUnder(state, key);
+  }
+
+  @Override
+  public Optional<BoundEnvelope> envelopeIn(Bytes key, Bytes row) {
+    return ValueTable.envelopeIn(key, row);
+  }
+
+  @Override
+  public Stream<Batch> outdated(State state, Predicate<DekId> isOld, long now) {
+    return Page.<ValueTable.Listed>all(
+            last -> ValueTable.listAll(state, last.map(ValueTable.Listed::name), NAMES_PER_PAGE))
+        .flatMap(page -> batches(page, isOld).stream())
+        .map(batch -> reencryption(batch, state, now));
+  }
+
+  private static List<List<Outdated>> batches(
+      List<ValueTable.Listed> page, Predicate<DekId> isOld) {
+    List<List<Outdated>> batches = new ArrayList<>();
+    int room = 0;
+    for (ValueTable.Listed value : page) {
+      for (ValueVersion version : value.history().versions()) {
+        if (!version.destroyed() && isOld.test(version.key())) {
+          if (room < version.length() + BYTES_PER_CHANGE) {
+            batches.add(new ArrayList<>());
+            room = BYTES_PER_BATCH;
+          }
+          batches.get(batches.size() - 1).add(new Outdated(value.name(), version));
+          room -= version.length() + BYTES_PER_CHANGE;
+        }
+      }
+    }
+    return batches;
+  }
+
+  private static Batch reencryption(List<Outdated> batch, State state, long now) {
+    return reseal -> {
+      List<ValueChange> changes = new ArrayList<>();
+      for (Outdated each : batch) {
+        ValueName name = each.name();
+        ValueVersion old = each.version();
+        ValueTable.envelope(state, name, old)
+            .map(name::bind)
+            .flatMap(reseal)
+            .map(it -> new ValueChange.Reencrypt(name, old.number(), old.revision(), it))
+            .ifPresent(changes::add);
+      }
+      return changes.isEmpty() ? Optional.empty() : Optional.of(new Write(now, changes));
+    };
+  }
+}

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.features.kv.state;
+
+import java.util.Arrays;
+
+/** What a {@link ValueChange.Mark} does to the versions. */
+public enum MarkKind {
+  DELETE(1),
+  RESTORE(2),
+  /** Removes the ciphertext permanently. */
+  DESTROY(3);
+
+  private final int code;
+
+  MarkKind(int code) {
+    this.code = code;
+  }
+
+  public int code() {
+    return code;
+  }
+
+  public static MarkKind ofCode(int code) {
+    return Arrays.stream(values())
+        .filter(kind -> kind.code == code)
+        .findFirst()
+        .orElseThrow(() -> new IllegalArgumentException("Unknown mark %s.".formatted(code)));
+  }
+}

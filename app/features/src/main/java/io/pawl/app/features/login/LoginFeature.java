@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.features.login;
+
+import io.pawl.app.features.login.io.ProviderClient;
+import io.pawl.app.features.login.service.LoginService;
+import io.pawl.app.features.login.state.LoginSlice;
+import io.pawl.app.server.service.access.TokenService;
+import io.pawl.app.server.spi.Feature;
+import io.pawl.app.server.spi.Host;
+import io.pawl.domain.machine.Slice;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/** What the login methods share: roles, one rate limit, and the connections to providers. */
+public final class LoginFeature implements Feature {
+  private static final int THREADS = 2;
+
+  @Override
+  public Slice slice() {
+    return new LoginSlice();
+  }
+
+  @Override
+  public void install(Host host) {
+    host.provide(
+        LoginService.class,
+        new LoginService(host.require(TokenService.class), host.environment().scheduler()::nanos));
+    // Anonymous clients can keep these threads busy, so nothing else depends on them.
+    ExecutorService threads =
+        Executors.newFixedThreadPool(THREADS, task -> new Thread(task, "pawl-login"));
+    host.onClose(threads::shutdown);
+    host.provide(ProviderClient.class, new ProviderClient(threads, ProviderClient.TIMEOUT));
+  }
+}

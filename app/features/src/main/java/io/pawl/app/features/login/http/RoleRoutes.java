@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.features.login.http;
+
+import com.google.common.collect.ImmutableSortedSet;
+import io.pawl.app.features.login.service.RoleService;
+import io.pawl.app.features.login.state.Binding;
+import io.pawl.app.features.login.state.Role;
+import io.pawl.app.features.login.state.RoleName;
+import io.pawl.app.features.login.state.TokenSettings;
+import io.pawl.app.server.http.Call;
+import io.pawl.app.server.http.Response;
+import io.pawl.app.server.http.Routes;
+import io.pawl.app.server.http.vault.Fields;
+import io.pawl.app.server.http.vault.VaultResponse;
+import io.pawl.app.server.pipeline.Operation;
+import io.pawl.app.server.state.mount.MountType;
+import io.pawl.app.server.state.policy.PolicyName;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** {@code role/} below every mount of one login method. */
+public record RoleRoutes<B extends Binding>(
+    RoleService roles, MountType method, Class<B> bindingType, Format<B> format) {
+
+  /** The fields of a role that are specific to the method. */
+  public interface Format<B> {
+    /** Reads a binding. A field that the request omits keeps its current value. */
+    B read(Fields fields, Optional<B> current);
+
+    Map<String, ?> describe(B binding);
+
+    /** What to tell the operator about a binding that is valid, but weak. */
+    default Optional<String> warning(B binding) {
+      return Optional.empty();
+    }
+  }
+
+  public void addTo(Routes routes) {
+    String directory = "{%s}/role".formatted(method);
+    routes.add("LIST", directory, call -> roles.list(call.mount()).map(VaultResponse::keys));
+    routes.get(directory + "/+", call -> roles.get(call.mount(), name(call)).map(this::describe));
+    routes.post(directory + "/+", this::put);
+    routes.delete(
+        directory + "/+", call -> VaultResponse.noContent(roles.delete(call.mount(), name(call))));
+  }
+
+  public static RoleName name(Call call) {
+    return RoleName.parse(call.wildcard());
+  }
+
+  private Operation<Response> put(Call call) {
+    RoleName name = name(call);
+    return roles
+        .put(
+            call.mount(), name, current -> Fields.read(call, fields -> read(name, fields, current)))
+        .map(
+            role ->
+                format
+                    .warning(bindingType.cast(role.binding()))
+                    .map(VaultResponse::warning)
+                    .orElseGet(() -> Response.of(204)));
+  }
+
+  private Role read(RoleName name, Fields fields, Optional<Role> current) {
+    fields.ignore("name", "role_name");
+    return new Role(
+        name,
+        read(fields, current.map(Role::tokens).orElse(TokenSettings.DEFAULT)),
+        format.read(fields, current.map(Role::binding).map(bindingType::cast)));
+  }
+
+  private static TokenSettings read(Fields fields, TokenSettings current) {
+    fields.require("token_type", "default", "service", "default-service");
+    return new TokenSettings(
+        ImmutableSortedSet.copyOf(setting("policies", fields::policies).orElse(current.policies())),
+        setting("no_default_policy", fields::flag).orElse(current.omitsDefaultPolicy()),
+        setting("ttl", fields::millis).orElse(current.ttl()),
+        setting("max_ttl", fields::millis).orElse(current.maxTtl()),
+        setting("explicit_max_ttl", fields::millis).orElse(current.explicitMaxTtl()),
+        setting("period", fields::millis).orElse(current.period()),
+        setting("num_uses", fields::number).orElse(current.maxUses()));
+  }
+
+  /** Reads both spellings of a token setting. As in Vault, the one with the prefix wins. */
+  private static <T> Optional<T> setting(String name, Function<String, Optional<T>> reader) {
+    Optional<T> deprecated = reader.apply(name);
+    return reader.apply("token_" + name).or(() -> deprecated);
+  }
+
+  private Response describe(Role role) {
+    TokenSettings tokens = role.tokens();
+    Map<String, Object> data = new TreeMap<>(format.describe(bindingType.cast(role.binding())));
+    data.put("token_policies", tokens.policies().stream().map(PolicyName::value).toList());
+    data.put("token_no_default_policy", tokens.omitsDefaultPolicy());
+    data.put("token_ttl", tokens.ttl() / 1000);
+    data.put("token_max_ttl", tokens.maxTtl() / 1000);
+    data.put("token_explicit_max_ttl", tokens.explicitMaxTtl() / 1000);
+    data.put("token_period", tokens.period() / 1000);
+    data.put("token_num_uses", tokens.maxUses());
+    data.put("token_bound_cidrs", List.of());
+    data.put("token_type", "default");
+    return VaultResponse.data(data);
+  }
+}

@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.features.login.service;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.base.Ascii;
+import com.google.common.cache.CacheBuilder;
+import com.google.common.hash.Hashing;
+import com.google.common.hash.PrimitiveSink;
+import io.pawl.app.server.pipeline.Account;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.Entropy;
+import io.pawl.ports.support.KeyedHash;
+import io.pawl.ports.support.KeyedHash.Hashed;
+import java.util.List;
+import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Limits the rate of failed logins on one member, with a leaky bucket for each {@link Scope}.
+ * Successful logins are not counted. Thread-safe.
+ *
+ * <p>Many clients may share an address, for example behind a load balancer. Each scope drains ten
+ * times as fast as the one that it contains, and a login that is turned away counts in none. A
+ * client that keeps failing therefore fills its own bucket, but not those it shares with others.
+ */
+final class LoginLimiter {
+  /** About 200 bytes each. Evicting the least recently used one only forgives its failures. */
+  static final int MAX_BUCKETS = 20_000;
+
+  /** How long a full bucket takes to drain. */
+  private static final long DRAIN_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  /** Which of the logins from one address share a bucket. */
+  enum Scope {
+    CREDENTIAL(10, "with this credential"),
+    ROLE(100, "to this role"),
+    ADDRESS(1000, "to any role");
+
+    private final long nanosPerFailure;
+    private final String description;
+
+    Scope(int capacity, String description) {
+      this.nanosPerFailure = DRAIN_NANOS / capacity;
+      this.description = description;
+    }
+  }
+
+  /** Identifies a bucket in constant space, and without retaining a credential. */
+  record Bucket(Account origin, Scope scope, long fingerprint) {
+    private void writeTo(PrimitiveSink sink) {
+      sink.putUnencodedChars(origin.toString())
+          .putUnencodedChars(scope.name())
+          .putLong(fingerprint);
+    }
+  }
+
+  private final LongSupplier nanos;
+  private final KeyedHash<Bucket> hash;
+
+  /** When each bucket will have drained. */
+  private final ConcurrentMap<Hashed<Bucket>, Long> emptyAt =
+      CacheBuilder.newBuilder().maximumSize(MAX_BUCKETS).<Hashed<Bucket>, Long>build().asMap();
+
+  LoginLimiter(LongSupplier nanos, Entropy entropy) {
+    this.nanos = nanos;
+    this.hash = new KeyedHash<>(entropy, Bucket::writeTo);
+  }
+
+  /** The buckets do not depend on whether the role exists, so the limits do not reveal that. */
+  static List<Bucket> bucketsOf(Account origin, LoginService.Attempt attempt) {
+    long role = fingerprint(attempt.mount().id(), Ascii.toLowerCase(attempt.role()));
+    return List.of(
+        new Bucket(origin, Scope.CREDENTIAL, fingerprint(role, attempt.credential())),
+        new Bucket(origin, Scope.ROLE, role),
+        new Bucket(origin, Scope.ADDRESS, 0));
+  }
+
+  private static long fingerprint(long parent, String text) {
+    return Hashing.sha256().newHasher().putLong(parent).putString(text, UTF_8).hash().asLong();
+  }
+
+  /** Throws {@code LOGIN_RATE_LIMITED} unless every bucket has room for another failure. */
+  void admit(List<Bucket> buckets) {
+    long now = nanos.getAsLong();
+    for (Bucket bucket : buckets) {
+      if (level(emptyAt.get(hash.of(bucket)), now) + bucket.scope().nanosPerFailure > DRAIN_NANOS) {
+        throw new Fault(
+            Sentinel.LOGIN_RATE_LIMITED,
+            "Logins %s keep failing for %s."
+                .formatted(bucket.scope().description, bucket.origin()));
+      }
+    }
+  }
+
+  /**
+   * Logins that were admitted together may overflow a bucket. The excess is dropped, and does not
+   * count in the wider scopes either.
+   */
+  synchronized void recordFailure(List<Bucket> buckets) {
+    long now = nanos.getAsLong();
+    for (Bucket bucket : buckets) {
+      long level = level(emptyAt.get(hash.of(bucket)), now) + bucket.scope().nanosPerFailure;
+      if (level > DRAIN_NANOS) {
+        return;
+      }
+      emptyAt.put(hash.of(bucket), now + level);
+    }
+  }
+
+  /** A bucket's content, as the time that it needs to drain. */
+  private static long level(@Nullable Long emptyAt, long now) {
+    return emptyAt == null ? 0 : Math.max(0, emptyAt - now);
+  }
+}

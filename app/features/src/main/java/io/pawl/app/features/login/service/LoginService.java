@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.features.login.service;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.pawl.app.features.login.state.LoginConfig;
+import io.pawl.app.features.login.state.LoginTable;
+import io.pawl.app.features.login.state.Role;
+import io.pawl.app.features.login.state.RoleName;
+import io.pawl.app.server.pipeline.Context;
+import io.pawl.app.server.pipeline.Operation;
+import io.pawl.app.server.service.access.TokenService;
+import io.pawl.app.server.service.access.TokenService.Issued;
+import io.pawl.app.server.state.mount.Mount;
+import io.pawl.app.server.state.token.Token;
+import io.pawl.app.server.state.token.TokenChange;
+import io.pawl.app.server.state.token.TokenSpec;
+import io.pawl.app.server.state.token.TokenTable;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.wire.Bytes;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+
+/** Exchanges a credential for a token. Each login method supplies only the verification. */
+public final class LoginService {
+  private final TokenService tokens;
+  private final LoginLimiter limiter;
+
+  /**
+   * A login as the client sent it.
+   *
+   * @param role whatever selects the role, such as its name or its role ID
+   */
+  public record Attempt(Mount mount, String role, String credential) {
+    public Role roleNamed(String name, Context context) {
+      return RoleName.tryParse(name)
+          .flatMap(valid -> LoginTable.role(context.state(), mount.id(), valid))
+          .orElseThrow(
+              () ->
+                  new Fault(
+                      Sentinel.LOGIN_FAILED,
+                      "invalid role name: %s has no such role.".formatted(mount.path())));
+    }
+
+    public LoginConfig config(Context context) {
+      return LoginTable.config(context.state(), mount.id())
+          .orElseThrow(
+              () ->
+                  new Fault(
+                      Sentinel.LOGIN_FAILED, "%s is not configured.".formatted(mount.path())));
+    }
+
+    /** Prefixes a user's name with the mount's, as Vault does. */
+    public String displayName(String user) {
+      return mount.path().substring(Mount.AUTH.length()).replace('/', '-') + user;
+    }
+
+    /** Omits the credential. */
+    @Override
+    public String toString() {
+      return "login at " + mount.path();
+    }
+  }
+
+  /**
+   * What a valid credential has established.
+   *
+   * @param issuance the command that stores the token
+   */
+  public record Verified(
+      Role role,
+      String displayName,
+      SortedMap<String, String> metadata,
+      Function<Token, Command> issuance) {
+    /** For a credential that logging in does not use up. */
+    public Verified(Role role, String displayName, SortedMap<String, String> metadata) {
+      this(role, displayName, metadata, token -> new TokenChange.Create(token));
+    }
+  }
+
+  public LoginService(TokenService tokens, LongSupplier nanos) {
+    this.tokens = tokens;
+    this.limiter = new LoginLimiter(nanos, tokens.entropy());
+  }
+
+  /**
+   * Logs in. The token is only stored if its role and configuration have not changed since the
+   * verifier started. Otherwise, the verifier runs again.
+   *
+   * @param verifier throws or fails with a {@link Fault} unless the credential is valid. It does
+   *     not run while the client is rate-limited
+   */
+  public Operation<Issued> login(Attempt attempt, Operation.Body<Verified> verifier) {
+    String secret = tokens.generateSecret();
+    Bytes digest = Token.digestOf(secret);
+    return Operation.login(
+            "login",
+            context -> {
+              // An earlier attempt may have succeeded unnoticed, and used up the credential.
+              Optional<Token> earlier = TokenTable.stored(context.state(), digest);
+              CompletableFuture<Token> token =
+                  earlier.isPresent()
+                      ? context
+                          .loggedIn(earlier.get().identity())
+                          .thenApply(audited -> earlier.get())
+                      : verify(attempt, verifier, context)
+                          .thenCompose(
+                              verified -> issue(digest, attempt.mount(), verified, context));
+              return token.thenApply(stored -> new Issued(secret, stored));
+            })
+        .withResources(attempt.mount().path(), Token.accessorOf(digest));
+  }
+
+  private CompletableFuture<Verified> verify(
+      Attempt attempt, Operation.Body<Verified> verifier, Context context) {
+    List<LoginLimiter.Bucket> buckets = LoginLimiter.bucketsOf(context.origin(), attempt);
+    limiter.admit(buckets);
+    return completedFuture(context)
+        .thenCompose(verifier::run)
+        .whenComplete(
+            (verified, failure) -> {
+              if (failure != null && context.isCurrent() && !isOutage(failure)) {
+                limiter.recordFailure(buckets);
+              }
+            });
+  }
+
+  /** Clients that retry during an outage must not be locked out when it ends. */
+  private static boolean isOutage(Throwable failure) {
+    return failure.getCause() instanceof Fault fault
+        && fault.sentinel() == Sentinel.PROVIDER_UNAVAILABLE;
+  }
+
+  private static CompletableFuture<Token> issue(
+      Bytes digest, Mount mount, Verified verified, Context context) {
+    TokenSpec spec =
+        verified
+            .role()
+            .tokenSpec(context.withSettings(mount), verified.displayName(), verified.metadata());
+    Token token = Token.issue(digest, spec, Optional.empty(), context.now());
+    return context
+        .loggedIn(spec.identity())
+        .thenCompose(audited -> context.proposeFresh(verified.issuance().apply(token)))
+        .thenApply(Result::orThrow)
+        .thenApply(done -> token);
+  }
+}

@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.features.login.service;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.pawl.app.features.login.state.LoginChange;
+import io.pawl.app.features.login.state.LoginConfig;
+import io.pawl.app.features.login.state.LoginTable;
+import io.pawl.app.features.login.state.Role;
+import io.pawl.app.features.login.state.RoleName;
+import io.pawl.app.server.pipeline.Context;
+import io.pawl.app.server.pipeline.Listings;
+import io.pawl.app.server.pipeline.Operation;
+import io.pawl.app.server.state.mount.Mount;
+import io.pawl.app.server.state.policy.Capability;
+import io.pawl.app.server.state.policy.Permission;
+import io.pawl.app.server.state.policy.PolicyName;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.State;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/**
+ * Manages the roles and the configuration of every login method. A write reads, edits and proposes.
+ * No concurrent change is lost, because it would invalidate the proposal's guard.
+ */
+public final class RoleService {
+  private static final String ROLES = "role/";
+  private static final String CONFIG = "config";
+
+  public Operation<Role> get(Mount mount, RoleName name) {
+    return Operation.read(
+            "role.get",
+            Permission.on(path(mount, name), Capability.READ),
+            context -> completedFuture(existing(mount, name, context.state())))
+        .withResources(path(mount, name));
+  }
+
+  /** Lists the names of a mount's roles. */
+  public Operation<List<String>> list(Mount mount) {
+    return Operation.read(
+            "role.list",
+            Permission.on(mount.path() + ROLES, Capability.LIST),
+            context ->
+                Listings.all(
+                    context, after -> LoginTable.roleNames(context.state(), mount.id(), after)))
+        .withResources(mount.path());
+  }
+
+  /**
+   * Creates or updates a role.
+   *
+   * @param edit derives the role from the current one, if any. It may run more than once
+   */
+  public Operation<Role> put(Mount mount, RoleName name, Function<Optional<Role>, Role> edit) {
+    String path = path(mount, name);
+    return Operation.readThenWrite(
+            "role.put",
+            Permission.on(path, Capability.CREATE, Capability.UPDATE),
+            context -> {
+              Optional<Role> current = LoginTable.role(context.state(), mount.id(), name);
+              requireCreateOrUpdate(path, current.isPresent(), context);
+              Role role = edit.apply(current);
+              if (role.tokens().policies().stream().anyMatch(PolicyName::isOwnedByPrincipal)) {
+                context.require(Permission.OPERATOR);
+              }
+              return propose(new LoginChange.PutRole(mount.id(), role), context)
+                  .thenApply(done -> role);
+            })
+        .withResources(path);
+  }
+
+  /** Deletes a role, if it exists. */
+  public Operation<Void> delete(Mount mount, RoleName name) {
+    return Operation.<Void>readThenWrite(
+            "role.delete",
+            Permission.on(path(mount, name), Capability.DELETE),
+            context ->
+                LoginTable.role(context.unguardedState(), mount.id(), name).isEmpty()
+                    ? completedFuture(null)
+                    : propose(new LoginChange.DeleteRole(mount.id(), name), context))
+        .withResources(path(mount, name))
+        .evenIfAuditFails();
+  }
+
+  public Operation<LoginConfig> config(Mount mount) {
+    return Operation.read(
+            "login.config.get",
+            Permission.on(mount.path() + CONFIG, Capability.READ),
+            context ->
+                completedFuture(
+                    LoginTable.config(context.state(), mount.id())
+                        .orElseThrow(
+                            () ->
+                                new Fault(
+                                    Sentinel.ROLE_UNKNOWN,
+                                    "%s is not configured.".formatted(mount.path())))))
+        .withResources(mount.path());
+  }
+
+  /**
+   * Replaces a mount's configuration.
+   *
+   * @param prepare validates the configuration and encrypts its secrets, once the caller has been
+   *     authorized
+   */
+  public Operation<Void> configure(Mount mount, Operation.Body<LoginChange.Configure> prepare) {
+    return Operation.readThenWrite(
+            "login.config.put",
+            Permission.on(mount.path() + CONFIG, Capability.UPDATE),
+            context -> prepare.run(context).thenCompose(change -> propose(change, context)))
+        .withResources(mount.path());
+  }
+
+  /**
+   * A retry may find the role that its own first attempt created. A refusal is no evidence of such
+   * an attempt: a key from a future revision is refused now, but may be valid when it is applied.
+   */
+  private static void requireCreateOrUpdate(String path, boolean exists, Context context) {
+    if (context.earlierResult().map(Result::orThrow).isEmpty()) {
+      context.require(Permission.on(path, exists ? Capability.UPDATE : Capability.CREATE));
+    }
+  }
+
+  /** The path of a role in policies. */
+  public static String path(Mount mount, RoleName name) {
+    return mount.path() + ROLES + name;
+  }
+
+  public static Role existing(Mount mount, RoleName name, State state) {
+    return LoginTable.role(state, mount.id(), name)
+        .orElseThrow(
+            () ->
+                new Fault(
+                    Sentinel.ROLE_UNKNOWN, "%s has no role %s.".formatted(mount.path(), name)));
+  }
+
+  public static CompletableFuture<Void> propose(LoginChange change, Context context) {
+    return context.propose(change).thenAccept(Result::orThrow);
+  }
+}

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.features.login.state;
+
+import io.pawl.app.server.state.mount.MountType;
+import io.pawl.domain.wire.ByteWriter;
+import java.util.Optional;
+
+/** The part of a role that is specific to its login method: which credentials it accepts. */
+public interface Binding {
+  MountType method();
+
+  /** Writes the fields. The caller records the method. */
+  ByteWriter writeTo(ByteWriter out);
+
+  /** What selects the role at login instead of its name. It is unique within the mount. */
+  default Optional<String> alias() {
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.features.login.state;
+
+import io.pawl.app.server.state.token.TokenCodec;
+import io.pawl.domain.machine.Slices;
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.ByteWriter;
+
+/**
+ * Encodes roles, login configurations and changes to them. Each {@link Binding} and {@link
+ * LoginConfig} encodes its own fields.
+ *
+ * <pre>
+ * command   opcode u8 = 10 | version u8 = 2 | change
+ * change    put role 1     mount_id u64 | role
+ *           delete role 2  mount_id u64 | name
+ *           configure 3    mount_id u64 | config | has_secret u8 | if so: length u16 | envelope
+ * role      name | count u8 | policies | omits_default u8 | ttl_ms u64 | max_ttl_ms u64
+ *           | explicit_max_ttl_ms u64 | period_ms u64 | max_uses u64 | method u8 | binding
+ * config    method u8 | fields
+ * strings   length u16 | UTF-8
+ * </pre>
+ */
+public final class LoginCodec {
+  private LoginCodec() {}
+
+  public static ByteWriter write(ByteWriter out, Role role) {
+    TokenSettings tokens = role.tokens();
+    TokenCodec.write(out.string(role.name().value()), tokens.policies());
+    out.flag(tokens.omitsDefaultPolicy())
+        .u64(tokens.ttl())
+        .u64(tokens.maxTtl())
+        .u64(tokens.explicitMaxTtl())
+        .u64(tokens.period())
+        .u64(tokens.maxUses());
+    return role.binding().writeTo(out.u8(role.binding().method().code()));
+  }
+
+  static Role readRole(ByteReader in, Slices slices) {
+    return new Role(
+        readName(in),
+        new TokenSettings(
+            TokenCodec.readPolicies(in),
+            in.flag("omits_default"),
+            in.u64("ttl_ms"),
+            in.u64("max_ttl_ms"),
+            in.u64("explicit_max_ttl_ms"),
+            in.u64("period_ms"),
+            in.u64("max_uses")),
+        readMethod(in, slices).readBinding(in));
+  }
+
+  public static RoleName readName(ByteReader in) {
+    return new RoleName(in.string("role"));
+  }
+
+  public static ByteWriter write(ByteWriter out, LoginConfig config) {
+    return config.writeTo(out.u8(config.method().code()));
+  }
+
+  static LoginConfig readConfig(ByteReader in, Slices slices) {
+    return readMethod(in, slices).readConfig(in);
+  }
+
+  private static LoginMethod readMethod(ByteReader in, Slices slices) {
+    int code = in.u8("method");
+    return slices.implementing(LoginMethod.class).stream()
+        .filter(method -> method.type().code() == code)
+        .findFirst()
+        .orElseThrow(() -> new IllegalArgumentException("Unknown login method " + code + "."));
+  }
+}

@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.features.login.state;
+
+import io.pawl.app.features.kv.state.ValueName;
+import io.pawl.app.server.state.mount.MountType;
+import io.pawl.domain.wire.ByteWriter;
+import java.util.Optional;
+
+/** The settings that all roles of a mount share, such as the keys of an issuer. */
+public interface LoginConfig {
+  MountType method();
+
+  /**
+   * The value that holds this configuration's secret, if it has one. As a value, the secret is
+   * encrypted, re-encrypted and removed with its mount like any other.
+   */
+  default Optional<ValueName> secretName(long mountId) {
+    return Optional.empty();
+  }
+
+  /** Writes the fields. The caller records the method. */
+  ByteWriter writeTo(ByteWriter out);
+}

@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.features.login.state;
+
+import io.pawl.domain.machine.Slices;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.machine.Transaction;
+import io.pawl.domain.row.Page;
+import io.pawl.domain.row.Rows;
+import io.pawl.domain.row.Table;
+import io.pawl.domain.wire.ByteWriter;
+import io.pawl.domain.wire.Bytes;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The roles and configurations of login methods, encoded by {@link LoginCodec}.
+ *
+ * <pre>
+ * "!role|" mount_id u64 | name          the role
+ * "!role-id|" mount_id u64 | role_id    the name of the role with this alias
+ * "!login-config|" mount_id u64         the configuration
+ * "!login-bytes"                        u64, the size of all these rows
+ * </pre>
+ */
+public final class LoginTable {
+  static final long MAX_BYTES = 64L << 20;
+
+  static final Bytes ROLES = Bytes.utf8("!role|");
+  static final Bytes CONFIGS = Bytes.utf8("!login-config|");
+  static final Bytes ROLE_IDS = Bytes.utf8("!role-id|");
+
+  private static final Bytes SIZE = Bytes.utf8("!login-bytes");
+
+  private LoginTable() {}
+
+  static Stream<Table> tables(Slices slices) {
+    return Stream.of(
+        Table.of(ROLES, in -> LoginCodec.readRole(in, slices)),
+        Table.of(CONFIGS, in -> LoginCodec.readConfig(in, slices)),
+        Table.index(ROLE_IDS),
+        Table.ofNumbers(SIZE));
+  }
+
+  public static Optional<Role> role(State state, long mountId, RoleName name) {
+    return state.get(
+        key(ROLES, mountId, name.value()), in -> LoginCodec.readRole(in, state.slices()));
+  }
+
+  /** The role with this {@linkplain Binding#alias alias}. */
+  public static Optional<Role> roleWithId(State state, long mountId, String roleId) {
+    return state
+        .get(key(ROLE_IDS, mountId, roleId))
+        .flatMap(name -> role(state, mountId, new RoleName(Rows.string(name))));
+  }
+
+  /** Lists the names of the roles that follow {@code after}. */
+  public static Page<String> roleNames(State state, long mountId, String after) {
+    return state.page(
+        key(ROLES, mountId, ""),
+        Rows.successor(key(ROLES, mountId, after)),
+        Page.MAX_ITEMS,
+        (name, row) -> Rows.string(name));
+  }
+
+  public static Optional<LoginConfig> config(State state, long mountId) {
+    return state.get(key(CONFIGS, mountId, ""), in -> LoginCodec.readConfig(in, state.slices()));
+  }
+
+  static long bytes(State state) {
+    return state.counter(SIZE);
+  }
+
+  static void put(Transaction tx, long mountId, Role role) {
+    String name = role.name().value();
+    unindex(tx, mountId, role.name());
+    tx.putCounted(
+        key(ROLES, mountId, name), LoginCodec.write(new ByteWriter(), role).toBytes(), SIZE);
+    roleIdKey(mountId, role).ifPresent(key -> tx.putCounted(key, Bytes.utf8(name), SIZE));
+  }
+
+  static void remove(Transaction tx, long mountId, RoleName name) {
+    unindex(tx, mountId, name);
+    tx.removeCounted(key(ROLES, mountId, name.value()), SIZE);
+    for (LoginMethod method : tx.slices().implementing(LoginMethod.class)) {
+      method.roleRemoved(tx, mountId, name);
+    }
+  }
+
+  private static void unindex(Transaction tx, long mountId, RoleName name) {
+    role(tx, mountId, name)
+        .flatMap(role -> roleIdKey(mountId, role))
+        .ifPresent(key -> tx.removeCounted(key, SIZE));
+  }
+
+  static void put(Transaction tx, long mountId, LoginConfig config) {
+    tx.putCounted(
+        key(CONFIGS, mountId, ""), LoginCodec.write(new ByteWriter(), config).toBytes(), SIZE);
+  }
+
+  static void purgeRole(Transaction tx, Bytes rowKey) {
+    long mountId = Rows.number(rowKey.suffix(ROLES.length()).prefix(Long.BYTES));
+    tx.get(rowKey, in -> LoginCodec.readRole(in, tx.slices()))
+        .ifPresent(role -> remove(tx, mountId, role.name()));
+  }
+
+  static void purgeConfig(Transaction tx, Bytes rowKey) {
+    tx.removeCounted(rowKey, SIZE);
+  }
+
+  private static Optional<Bytes> roleIdKey(long mountId, Role role) {
+    return role.binding().alias().map(alias -> key(ROLE_IDS, mountId, alias));
+  }
+
+  private static Bytes key(Bytes table, long mountId, String rest) {
+    return new ByteWriter().bytes(table).u64(mountId).bytes(Bytes.utf8(rest)).toBytes();
+  }
+}

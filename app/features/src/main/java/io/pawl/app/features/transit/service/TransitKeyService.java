@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.features.transit.service;
+
+import static com.google.common.base.Preconditions.checkArgument;
+import static com.google.common.base.Preconditions.checkState;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.pawl.app.features.transit.state.TransitChange;
+import io.pawl.app.features.transit.state.TransitKey;
+import io.pawl.app.features.transit.state.TransitRefusal;
+import io.pawl.app.features.transit.state.TransitTable;
+import io.pawl.app.server.pipeline.Context;
+import io.pawl.app.server.pipeline.Listings;
+import io.pawl.app.server.pipeline.Operation;
+import io.pawl.app.server.state.mount.Mount;
+import io.pawl.app.server.state.policy.Capability;
+import io.pawl.app.server.state.policy.Permission;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.log.Result;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+/** Creates, rotates, configures and deletes transit keys. */
+public record TransitKeyService(TransitCipher cipher) {
+  private static final int BYTES_PER_LISTED_VERSION = 256;
+
+  /**
+   * A key, without its material.
+   *
+   * @param createdAt of each version that can decrypt, in Unix milliseconds
+   */
+  public record Description(TransitKey key, SortedMap<Long, Long> createdAt) {}
+
+  public Operation<Description> get(TransitKeyPath path) {
+    return Operation.read(
+            "transit-key.get",
+            path.permission("keys/%s", Capability.READ),
+            context -> describe(path, context))
+        .withResources(path.toString());
+  }
+
+  public Operation<List<String>> list(Mount mount) {
+    return Operation.read(
+            "transit-key.list",
+            Permission.on(mount.path() + "keys/", Capability.LIST),
+            context ->
+                Listings.all(
+                    context, after -> TransitTable.names(context.state(), mount.id(), after)))
+        .withResources(mount.path());
+  }
+
+  /** Creates a key, unless it exists. */
+  public Operation<Description> create(TransitKeyPath path, long autoRotatePeriod) {
+    return change(
+        "transit-key.create",
+        path,
+        "keys/%s",
+        context ->
+            cipher
+                .generate(path.name(), context)
+                .thenApply(
+                    material -> new TransitChange.Create(path.name(), autoRotatePeriod, material)));
+  }
+
+  public Operation<Description> rotate(TransitKeyPath path) {
+    return change(
+        "transit-key.rotate",
+        path,
+        "keys/%s/rotate",
+        context ->
+            cipher
+                .generate(path.name(), context)
+                .thenApply(
+                    material -> new TransitChange.Rotate(path.name(), Optional.empty(), material)));
+  }
+
+  public Operation<Description> configure(TransitKeyPath path, TransitKey.Update update) {
+    checkState(update.minAvailableVersion().isEmpty(), "Trimming has its own permission.");
+    TransitChange change = new TransitChange.Configure(path.name(), update);
+    return change(
+        "transit-key.configure", path, "keys/%s/config", context -> completedFuture(change));
+  }
+
+  /** Destroys the versions below this one. */
+  public Operation<Description> trim(TransitKeyPath path, long minAvailableVersion) {
+    checkArgument(minAvailableVersion > 0, "min_available_version must be at least 1.");
+    TransitChange change =
+        new TransitChange.Configure(path.name(), TransitKey.Update.trimTo(minAvailableVersion));
+    return change("transit-key.trim", path, "keys/%s/trim", context -> completedFuture(change));
+  }
+
+  public Operation<Void> delete(TransitKeyPath path) {
+    return Operation.write(
+            "transit-key.delete",
+            path.permission("keys/%s", Capability.DELETE),
+            context -> propose(new TransitChange.Delete(path.name()), context))
+        .withResources(path.toString());
+  }
+
+  private static Operation<Description> change(
+      String name, TransitKeyPath path, String endpoint, Operation.Body<TransitChange> change) {
+    return Operation.write(
+            name,
+            path.permission(endpoint, Capability.UPDATE),
+            context ->
+                change
+                    .run(context)
+                    .thenCompose(prepared -> propose(prepared, context))
+                    .thenCompose(done -> context.barrier())
+                    .thenCompose(applied -> describe(path, context)))
+        .withResources(path.toString());
+  }
+
+  private static CompletableFuture<Void> propose(TransitChange change, Context context) {
+    return context.propose(change).thenAccept(Result::orThrow);
+  }
+
+  private static CompletableFuture<Description> describe(TransitKeyPath path, Context context) {
+    TransitKey key = path.existing(context);
+    context.reserve((key.latestVersion() - key.minDecryptionVersion()) * BYTES_PER_LISTED_VERSION);
+    return context.blocking(
+        () -> {
+          SortedMap<Long, Long> createdAt = new TreeMap<>();
+          for (long number = key.minDecryptionVersion(); number <= key.latestVersion(); number++) {
+            TransitTable.version(context.state(), key.name(), number)
+                .ifPresent(it -> createdAt.put(it.number(), it.material().createdAt()));
+          }
+          return new Description(key, createdAt);
+        });
+  }
+
+  static Fault unknownKey() {
+    return new Fault(Sentinel.TRANSIT_KEY_UNKNOWN, TransitRefusal.TRANSIT_KEY_UNKNOWN.message());
+  }
+}

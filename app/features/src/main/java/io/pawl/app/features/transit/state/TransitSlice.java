@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.features.transit.state;
+
+import io.pawl.app.server.state.Reencryptable;
+import io.pawl.app.server.state.mount.MountData;
+import io.pawl.app.server.state.mount.MountType;
+import io.pawl.app.server.state.mount.Mountable;
+import io.pawl.domain.fault.RefusalCode;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Slice;
+import io.pawl.domain.machine.Slices;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.machine.Transaction;
+import io.pawl.domain.registry.KeyOwner;
+import io.pawl.domain.row.Page;
+import io.pawl.domain.row.Rows;
+import io.pawl.domain.row.Table;
+import io.pawl.domain.seal.BoundEnvelope;
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.domain.writer.WriterKey;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Transit keys. Each version is stored in an envelope, and has writers of its own. */
+public final class TransitSlice
+    implements Slice, Mountable, MountData.Owner, KeyOwner, Reencryptable {
+  public static final MountType TYPE = MountType.engine(3, "transit", ClusterVersion.INITIAL);
+
+  @Override
+  public Map<Integer, Function<ByteReader, Command>> commands(Slices all) {
+    return Map.of(TransitChange.OPCODE, TransitChange::read);
+  }
+
+  @Override
+  public List<Table> tables(Slices all) {
+    return TransitTable.tables().toList();
+  }
+
+  @Override
+  public List<RefusalCode> refusals() {
+    return List.of(TransitRefusal.values());
+  }
+
+  @Override
+  public void restore(Transaction tx, boolean keepCredentials) {
+    TransitTable.markRestored(tx);
+  }
+
+  @Override
+  public List<MountType> mountTypes() {
+    return List.of(TYPE);
+  }
+
+  @Override
+  public List<MountData> mountData() {
+    return List.of(
+        new MountData(TransitTable.VERSIONS, TransitTable::purgeVersion),
+        new MountData(TransitTable.KEYS, TransitTable::purgeKey));
+  }
+
+  @Override
+  public boolean hasKey(State state, DekId id) {
+    return TransitTable.hasId(state, id);
+  }
+
+  @Override
+  public boolean acceptsWriters(State state, DekId id) {
+    return TransitTable.acceptsWriters(state, id);
+  }
+
+  @Override
+  public void writerAdded(Transaction tx, WriterKey writer) {
+    TransitTable.addWriter(tx, writer);
+  }
+
+  @Override
+  public long envelopesUnder(State state, DekId key) {
+    return TransitTable.envelopesUnder(state, key);
+  }
+
+  @Override
+  public Optional<BoundEnvelope> envelopeIn(Bytes key, Bytes row) {
+    return key.startsWith(TransitTable.VERSIONS)
+        ? Optional.of(Rows.parse(row, TransitCodec::readVersion).envelope())
+        : Optional.empty();
+  }
+
+  @Override
+  public Stream<Batch> outdated(State state, Predicate<DekId> isOld, long now) {
+    return Page.<TransitVersion>all(last -> TransitTable.allVersions(state, last))
+        .flatMap(List::stream)
+        .filter(version -> isOld.test(version.material().storageKey()))
+        .map(TransitSlice::reencryption);
+  }
+
+  private static Batch reencryption(TransitVersion old) {
+    return reseal ->
+        reseal
+            .apply(old.envelope())
+            .map(envelope -> new KeyMaterial(old.id(), old.material().createdAt(), envelope))
+            .map(material -> new TransitChange.Reencrypt(old.name(), old.number(), material));
+  }
+}

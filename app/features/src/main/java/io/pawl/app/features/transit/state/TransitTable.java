@@ -1,0 +1,198 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.features.transit.state;
+
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.machine.Transaction;
+import io.pawl.domain.registry.WriterTable;
+import io.pawl.domain.row.Page;
+import io.pawl.domain.row.Rows;
+import io.pawl.domain.row.Table;
+import io.pawl.domain.wire.ByteWriter;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.domain.writer.NodeSlot;
+import io.pawl.domain.writer.WriterKey;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Transit keys and their versions, encoded by {@link TransitCodec}.
+ *
+ * <pre>
+ * "!transit-key|" name                        the key
+ * "!transit-version|" name | 00 | number u64  the version
+ * "!transit-id|" dek_id u32                   revision u64 of the version with this id
+ *                                             | slot u16 of each writer that has registered
+ * "!transit-bytes|" mount u64                 u64, the size of the mount's keys and versions
+ * "!transit-count|" dek_id u32                u64, the number of versions under a storage key
+ * "!transit-restored"                         u64, the revision of the last restore
+ * name                                        mount u64 | name
+ * </pre>
+ */
+public final class TransitTable {
+  /** About 50,000 versions, or 30,000 keys with one version each. */
+  static final long MAX_BYTES_PER_MOUNT = 8L << 20;
+
+  static final Bytes KEYS = Bytes.utf8("!transit-key|");
+  static final Bytes VERSIONS = Bytes.utf8("!transit-version|");
+  private static final Bytes IDS = Bytes.utf8("!transit-id|");
+  private static final Bytes SIZES = Bytes.utf8("!transit-bytes|");
+  private static final Bytes COUNTS = Bytes.utf8("!transit-count|");
+  private static final Bytes RESTORED = Bytes.utf8("!transit-restored");
+
+  private TransitTable() {}
+
+  static Stream<Table> tables() {
+    return Stream.of(
+        Table.of(KEYS, TransitCodec::readKey),
+        Table.of(VERSIONS, TransitCodec::readVersion),
+        Table.index(IDS),
+        Table.ofNumbers(SIZES),
+        Table.ofNumbers(COUNTS),
+        Table.ofNumbers(RESTORED));
+  }
+
+  public static Optional<TransitKey> key(State state, TransitName name) {
+    return state.get(KEYS.concat(name.toBytes()), TransitCodec::readKey);
+  }
+
+  public static Optional<TransitVersion> version(State state, TransitName name, long number) {
+    return state.get(versionKey(name, number), TransitCodec::readVersion);
+  }
+
+  /** Lists the names of a mount's keys that follow {@code after}. */
+  public static Page<String> names(State state, long mount, String after) {
+    Bytes prefix = KEYS.concat(Rows.u64(mount));
+    return state.page(
+        prefix,
+        Rows.successor(prefix.concat(Bytes.utf8(after))),
+        Page.MAX_ITEMS,
+        (name, row) -> Rows.string(name));
+  }
+
+  /** Lists the keys of all mounts, by mount and then by name. */
+  public static Page<TransitKey> allKeys(State state, Optional<TransitName> after) {
+    Bytes from = after.map(name -> Rows.successor(KEYS.concat(name.toBytes()))).orElse(KEYS);
+    return state.page(
+        KEYS, from, Page.MAX_ITEMS, (key, row) -> Rows.parse(row, TransitCodec::readKey));
+  }
+
+  /** Lists the versions of all keys, by key and then by number. */
+  public static Page<TransitVersion> allVersions(State state, Optional<TransitVersion> after) {
+    Bytes from =
+        after.map(last -> Rows.successor(versionKey(last.name(), last.number()))).orElse(VERSIONS);
+    return state.page(
+        VERSIONS, from, Page.MAX_ITEMS, (key, row) -> Rows.parse(row, TransitCodec::readVersion));
+  }
+
+  /** The number of versions that are encrypted under a storage key. */
+  public static long envelopesUnder(State state, DekId storageKey) {
+    return state.counter(withId(COUNTS, storageKey));
+  }
+
+  /** Whether a version has this id. */
+  public static boolean hasId(State state, DekId id) {
+    return state.get(withId(IDS, id)).isPresent();
+  }
+
+  /**
+   * Whether writers may register under this id. A version from a backup only decrypts, because the
+   * backup may lack its latest epochs.
+   */
+  public static boolean acceptsWriters(State state, DekId id) {
+    return state
+        .get(withId(IDS, id))
+        .filter(row -> Rows.number(row.prefix(Long.BYTES)) > state.counter(RESTORED))
+        .isPresent();
+  }
+
+  /** The id of the key's latest version, if that only decrypts. The key then needs a new one. */
+  public static Optional<DekId> latestIfRestored(State state, TransitKey key) {
+    return version(state, key.name(), key.latestVersion())
+        .map(TransitVersion::id)
+        .filter(id -> !acceptsWriters(state, id));
+  }
+
+  static void markRestored(Transaction tx) {
+    tx.put(RESTORED, Rows.u64(tx.newRevision()));
+  }
+
+  /** Indexes a version's new writer, so that its row can be removed without a scan. */
+  static void addWriter(Transaction tx, WriterKey writer) {
+    Bytes key = withId(IDS, writer.dek());
+    tx.get(key)
+        .ifPresent(
+            row -> tx.put(key, new ByteWriter().bytes(row).u16(writer.slot().value()).toBytes()));
+  }
+
+  static long bytesOf(State state, long mount) {
+    return state.counter(sizeKey(mount));
+  }
+
+  static void put(Transaction tx, TransitKey key) {
+    TransitName name = key.name();
+    tx.putCounted(KEYS.concat(name.toBytes()), TransitCodec.encode(key), sizeKey(name.mount()));
+  }
+
+  static void add(Transaction tx, TransitVersion version) {
+    tx.put(withId(IDS, version.id()), Rows.u64(version.revision()));
+    write(tx, version);
+  }
+
+  static void replace(Transaction tx, TransitVersion before, TransitVersion after) {
+    tx.add(withId(COUNTS, before.material().storageKey()), -1);
+    write(tx, after);
+  }
+
+  private static void write(Transaction tx, TransitVersion version) {
+    TransitName name = version.name();
+    tx.putCounted(
+        versionKey(name, version.number()), TransitCodec.encode(version), sizeKey(name.mount()));
+    tx.add(withId(COUNTS, version.material().storageKey()), 1);
+  }
+
+  /** Removes a key with all its versions. */
+  static void remove(Transaction tx, TransitKey key) {
+    removeVersionsBelow(tx, key, key.latestVersion() + 1);
+    tx.removeCounted(KEYS.concat(key.name().toBytes()), sizeKey(key.name().mount()));
+  }
+
+  static void removeVersionsBelow(Transaction tx, TransitKey key, long end) {
+    for (long number = key.oldestVersion(); number < end; number++) {
+      version(tx, key.name(), number).ifPresent(it -> remove(tx, it));
+    }
+  }
+
+  /** Also removes its writers: no nonce can repeat under a key that no longer exists. */
+  private static void remove(Transaction tx, TransitVersion version) {
+    Bytes idKey = withId(IDS, version.id());
+    Bytes slots = tx.get(idKey).orElseThrow().suffix(Long.BYTES);
+    WriterTable.remove(
+        tx,
+        version.id(),
+        Rows.parse(slots, in -> in.listToEnd(each -> new NodeSlot(each.u16("slot")))));
+    tx.remove(idKey);
+    tx.removeCounted(versionKey(version.name(), version.number()), sizeKey(version.name().mount()));
+    tx.add(withId(COUNTS, version.material().storageKey()), -1);
+  }
+
+  static void purgeVersion(Transaction tx, Bytes rowKey) {
+    tx.get(rowKey, TransitCodec::readVersion).ifPresent(version -> remove(tx, version));
+  }
+
+  static void purgeKey(Transaction tx, Bytes rowKey) {
+    tx.get(rowKey, TransitCodec::readKey).ifPresent(key -> remove(tx, key));
+  }
+
+  private static Bytes versionKey(TransitName name, long number) {
+    return new ByteWriter().bytes(VERSIONS).bytes(name.toBytes()).u8(0).u64(number).toBytes();
+  }
+
+  private static Bytes sizeKey(long mount) {
+    return SIZES.concat(Rows.u64(mount));
+  }
+
+  private static Bytes withId(Bytes table, DekId id) {
+    return new ByteWriter().bytes(table).u32(id.value()).toBytes();
+  }
+}

@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.replica;
+
+import static java.util.Objects.requireNonNull;
+
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import io.pawl.domain.machine.StateMachine;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.Entropy;
+import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.support.KeyedHash;
+import io.pawl.ports.support.KeyedHash.Hashed;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.locks.StampedLock;
+import java.util.function.BiPredicate;
+
+/**
+ * A bounded cache of rows in front of any engine. Every request reads the same few, such as the key
+ * ring. Rows are cached as they are stored, so values stay encrypted.
+ *
+ * <p>Readers never see half of a commit. Its rows leave the cache before the engine changes them,
+ * and nothing enters the cache during a commit, so they switch over atomically in the engine.
+ */
+public final class CachedStore implements WriterRegistryStore {
+  private static final long MAX_BYTES = 16 << 20;
+  private static final int MAX_ROW_BYTES = 64 << 10;
+  private static final int ENTRY_OVERHEAD = 184;
+
+  private final WriterRegistryStore store;
+  private final StampedLock commits = new StampedLock();
+
+  private final KeyedHash<Bytes> hash;
+  private final Cache<Hashed<Bytes>, Optional<Bytes>> rows =
+      CacheBuilder.newBuilder()
+          .maximumWeight(MAX_BYTES)
+          .weigher((Hashed<Bytes> hashed, Optional<Bytes> row) -> weight(hashed.key(), row))
+          .build();
+
+  public CachedStore(WriterRegistryStore store, Entropy entropy) {
+    this.store = store;
+    this.hash = new KeyedHash<>(entropy, (key, sink) -> sink.putBytes(key.toArray()));
+  }
+
+  @Override
+  public Optional<Bytes> get(Bytes key) {
+    if (StateMachine.isReadOnce(key)) {
+      return store.get(key);
+    }
+    Optional<Bytes> cached = rows.getIfPresent(hash.of(key));
+    if (cached != null) {
+      return cached;
+    }
+    long beforeRead = commits.tryOptimisticRead();
+    Optional<Bytes> row = store.get(key);
+    // Succeeds only if no commit has started since, and holds off the next one.
+    long stamp = commits.tryConvertToReadLock(beforeRead);
+    if (stamp != 0) {
+      try {
+        cache(key, row);
+      } finally {
+        commits.unlockRead(stamp);
+      }
+    }
+    return row;
+  }
+
+  @Override
+  public void commit(Map<Bytes, Optional<Bytes>> changes) {
+    long stamp = commits.writeLock();
+    try {
+      List<Bytes> evicted = new ArrayList<>();
+      for (Bytes key : changes.keySet()) {
+        if (rows.asMap().remove(hash.of(key)) != null) {
+          evicted.add(key);
+        }
+      }
+      store.commit(changes);
+      evicted.forEach(key -> cache(key, requireNonNull(changes.get(key))));
+    } finally {
+      commits.unlockWrite(stamp);
+    }
+  }
+
+  private void cache(Bytes key, Optional<Bytes> row) {
+    if (weight(key, row) <= MAX_ROW_BYTES) {
+      rows.put(hash.of(key), row);
+    }
+  }
+
+  private static int weight(Bytes key, Optional<Bytes> row) {
+    return ENTRY_OVERHEAD + key.length() + row.orElse(Bytes.EMPTY).length();
+  }
+
+  @Override
+  public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
+    store.scan(from, visitor);
+  }
+
+  @Override
+  public void sync() {
+    store.sync();
+  }
+
+  @Override
+  public void close() {
+    store.close();
+    rows.invalidateAll();
+  }
+}

@@ -1,0 +1,246 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.replica;
+
+import static com.google.common.base.Preconditions.checkArgument;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import com.google.common.base.Throwables;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.RequestId;
+import io.pawl.domain.machine.Catalog;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.registry.KeyTable;
+import io.pawl.domain.registry.RegistrySlice;
+import io.pawl.domain.seal.Keystore;
+import io.pawl.domain.writer.NodeName;
+import io.pawl.ports.Applier;
+import io.pawl.ports.Entropy;
+import io.pawl.ports.Kek;
+import io.pawl.ports.LogCipher;
+import io.pawl.ports.MemberRole;
+import io.pawl.ports.ReplicatedLog;
+import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.support.ResourceStack;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One member of an encrypted, replicated state machine: a store, a log, and the keys that protect
+ * both. It works with any catalog that has the {@link RegistrySlice}. Thread-safe.
+ */
+public final class Replica implements AutoCloseable {
+  /** How often to call {@link #maintainKeys}. */
+  public static final Duration KEY_CHECK_INTERVAL = Duration.ofMillis(100);
+
+  private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
+
+  private final Entropy entropy;
+  private final ResourceStack closeables;
+  private final State stored;
+  private final UnwrappedKeys keys;
+  private final KeyGenerator generator;
+  private final StoreApplier applier;
+  private final RaftCipher raftCipher;
+  private final ReplicatedLog log;
+  private final WriterSessions sessions;
+
+  /**
+   * What a replica needs apart from its store and its log.
+   *
+   * @param name under which it registers its epochs
+   * @param isFirstMember whether it initializes the cluster, as opposed to joining it
+   * @param unixMillis the clock by which new keys are dated
+   * @param reservedBytes the disk space that snapshots must leave free for the log
+   * @param beforeUpgrade receives each higher cluster version before the store does
+   */
+  public record Settings(
+      Catalog catalog,
+      ClusterId cluster,
+      NodeName name,
+      boolean isFirstMember,
+      Kek kek,
+      Entropy entropy,
+      LongSupplier unixMillis,
+      long reservedBytes,
+      Consumer<ClusterVersion> beforeUpgrade) {
+    public Settings {
+      checkArgument(
+          !catalog.slices().implementing(RegistrySlice.class).isEmpty(),
+          "The catalog has no writer registry. Add a RegistrySlice.");
+    }
+  }
+
+  /**
+   * What the log needs from its replica.
+   *
+   * @param stored see {@link #storedState}
+   * @param bootstraps whether the log starts a cluster, as opposed to waiting to be added to one
+   * @param notReadyReason why this member must not be elected at the moment
+   */
+  public record LogContext(
+      Applier applier,
+      LogCipher cipher,
+      State stored,
+      boolean bootstraps,
+      Supplier<Optional<String>> notReadyReason) {}
+
+  /**
+   * Starts a replica, which takes over the store. If that fails, the store is closed.
+   *
+   * @throws Fault if the keys cannot be unwrapped, or the log cannot start
+   */
+  public static Replica open(
+      Settings settings, WriterRegistryStore store, Function<LogContext, ReplicatedLog> startLog) {
+    ResourceStack closeables = new ResourceStack();
+    try {
+      return new Replica(settings, closeables.add(store), startLog, closeables);
+    } catch (RuntimeException | Error e) {
+      closeables.closeAfter(e);
+      throw e;
+    }
+  }
+
+  private Replica(
+      Settings settings,
+      WriterRegistryStore store,
+      Function<LogContext, ReplicatedLog> startLog,
+      ResourceStack closeables) {
+    this.closeables = closeables;
+    entropy = settings.entropy();
+    stored = settings.catalog().state(store);
+    keys = closeables.add(new UnwrappedKeys(settings.kek(), new Keystore(settings.cluster())));
+    Optional<KeyRing> ring = KeyTable.ring(stored);
+    ring.ifPresent(keys::load);
+    generator = new KeyGenerator(settings.name(), keys, entropy, settings.unixMillis());
+    applier =
+        new StoreApplier(
+            settings.catalog(),
+            settings.cluster(),
+            store,
+            keys::find,
+            settings.reservedBytes(),
+            settings.beforeUpgrade());
+    raftCipher = RaftCipher.of(settings.catalog(), keys, stored);
+
+    // A store that has keys but no applied position has lost that row, and must not start over.
+    boolean bootstraps =
+        settings.isFirstMember() && (ring.isEmpty() || applier.applied().index() > 0);
+    if (bootstraps && ring.isEmpty()) {
+      raftCipher.offer(generator.bootstrap(stored));
+    }
+    log =
+        closeables.add(
+            startLog.apply(
+                new LogContext(applier, raftCipher, stored, bootstraps, this::notReadyReason)));
+    sessions = new WriterSessions(settings.name(), keys.keystore(), log, state(), entropy);
+  }
+
+  private Optional<String> notReadyReason() {
+    return raftCipher.canLead()
+        ? keys.problem().map(Fault::getMessage)
+        : Optional.of("It has no raft key yet.");
+  }
+
+  /**
+   * Proposes the initial keys if this member leads a new cluster, and {@linkplain #adoptLatestKeys
+   * adopts the latest ones}. Blocks, and must be called periodically.
+   */
+  public void maintainKeys() {
+    try {
+      proposeFirstKeys();
+      adoptLatestKeys().join();
+    } catch (RuntimeException e) {
+      Throwable cause = Throwables.getRootCause(e);
+      boolean isRoutine = cause instanceof Fault fault && fault.sentinel() == Sentinel.NO_LEADER;
+      if (!isRoutine) {
+        LOG.warn("Cannot start using the cluster's latest keys. The node will retry.", e);
+      }
+    }
+  }
+
+  private void proposeFirstKeys() {
+    if (KeyTable.ring(stored).isEmpty() && log.status().role() == MemberRole.LEADER) {
+      RequestId id = entropy.requestId(stored.revision());
+      raftCipher.bootstrap().ifPresent(first -> log.propose(new Proposal(id, first)).join());
+    }
+  }
+
+  /**
+   * Unwraps newly added keys, and registers an epoch under the active raft key, so that this member
+   * can append as soon as it is elected. May block on the KEK, but not on the log.
+   */
+  public CompletableFuture<?> adoptLatestKeys() {
+    Optional<KeyRing> ring = KeyTable.ring(stored);
+    if (ring.isEmpty()) {
+      return completedFuture(null);
+    }
+    keys.refresh(ring.get());
+    destroyRetiredKeys(ring.get());
+    return raftCipher.sealUnder(ring.get().activeRaft(), sessions);
+  }
+
+  /** A key that is missing from the ring may also belong to an entry that has yet to be applied. */
+  private void destroyRetiredKeys(KeyRing ring) {
+    for (DekId id : keys.keystore().ids()) {
+      if (ring.find(id).isEmpty() && KeyTable.isRetired(stored, id)) {
+        keys.keystore().remove(id);
+        sessions.forget(id);
+      }
+    }
+  }
+
+  /** What this member has applied. Reads fail while it installs a snapshot. */
+  public State state() {
+    return applier.readableState();
+  }
+
+  /**
+   * Like {@link #state}, but lacks rows while a snapshot is being installed, instead of failing.
+   */
+  public State storedState() {
+    return stored;
+  }
+
+  public ReplicatedLog log() {
+    return log;
+  }
+
+  public StoreApplier applier() {
+    return applier;
+  }
+
+  public UnwrappedKeys keys() {
+    return keys;
+  }
+
+  public KeyGenerator generator() {
+    return generator;
+  }
+
+  public RaftCipher raftCipher() {
+    return raftCipher;
+  }
+
+  public WriterSessions sessions() {
+    return sessions;
+  }
+
+  /** Stops the log, zeroes the keys, and closes the store. */
+  @Override
+  public void close() {
+    closeables.close();
+  }
+}

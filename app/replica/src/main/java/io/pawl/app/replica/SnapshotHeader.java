@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.replica;
+
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.key.RingKey;
+import io.pawl.domain.key.WrappedDek;
+import io.pawl.domain.seal.KeyBinding;
+import io.pawl.domain.seal.SecretBytes;
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.ByteWriter;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.domain.wire.Decoded;
+import io.pawl.ports.support.StreamingCipher;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+
+/**
+ * The unencrypted start of a {@link SnapshotFile}. It carries the cluster's active raft key,
+ * wrapped as in the snapshot's own key ring, so the file and the KEK are enough to read it. All of
+ * it is authenticated, as the associated data of the stream that follows.
+ *
+ * <pre>
+ * "PAWLSNP1" | version u8 = 2 | cluster_id 16 | dek_id u32 | wrapped_len u32 | wrapped
+ * </pre>
+ */
+record SnapshotHeader(ClusterId cluster, DekId key, WrappedDek wrapped) {
+  static final Bytes MAGIC = Bytes.utf8("PAWLSNP1");
+
+  private static final int VERSION = 2;
+
+  /** More than the length of any header. */
+  private static final int READ_AHEAD = 2 * WrappedDek.MAX_LENGTH;
+
+  static SnapshotHeader of(ClusterId cluster, KeyRing ring) {
+    RingKey raft = ring.active(Purpose.RAFT);
+    return new SnapshotHeader(cluster, raft.id(), raft.wrapped());
+  }
+
+  /** Decodes the header at the start of a stream, and may read beyond it. */
+  static SnapshotHeader read(Path file, InputStream in) throws IOException {
+    Bytes start = Bytes.wrap(in.readNBytes(READ_AHEAD));
+    return Decoded.parse(start, Sentinel.SNAPSHOT_MALFORMED, SnapshotHeader::parse)
+        .orElse(
+            malformed -> {
+              throw new Fault(malformed.sentinel(), file + ": " + malformed.detail());
+            });
+  }
+
+  private static SnapshotHeader parse(ByteReader in) {
+    in.require(
+        in.bytes(MAGIC.length(), "magic").equals(MAGIC), "Not a Pawl snapshot (bad magic number).");
+    int version = in.u8("version");
+    in.require(
+        version == VERSION,
+        Sentinel.SNAPSHOT_VERSION_UNKNOWN,
+        "Unsupported format version %s.",
+        version);
+    SnapshotHeader header =
+        new SnapshotHeader(
+            new ClusterId(in.u64("cluster_id"), in.u64("cluster_id")),
+            new DekId(in.u32("dek_id")),
+            new WrappedDek(in.bytes(in.u32("wrapped_len"), "wrapped")));
+    in.bytes(in.remaining(), "ciphertext");
+    return header;
+  }
+
+  Bytes encode() {
+    return new ByteWriter()
+        .bytes(MAGIC)
+        .u8(VERSION)
+        .u64(cluster.high())
+        .u64(cluster.low())
+        .u32(key.value())
+        .u32(wrapped.bytes().length())
+        .bytes(wrapped.bytes())
+        .toBytes();
+  }
+
+  /** Returns the cipher for the rest of the file. */
+  StreamingCipher cipher(Path file, KeyUnwrapper keys) {
+    try (SecretBytes secret =
+        keys.unwrap(new KeyBinding(cluster, key, Purpose.RAFT), wrapped)
+            .orElseThrow(
+                () ->
+                    new Fault(
+                        Sentinel.KEK_MISMATCH,
+                        "Cannot unwrap key %s of %s. It needs another KEK, or its header is corrupt."
+                            .formatted(key, file)))) {
+      return new StreamingCipher(secret, encode());
+    }
+  }
+}

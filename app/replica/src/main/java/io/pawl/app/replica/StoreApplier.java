@@ -1,0 +1,268 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.replica;
+
+import static java.util.Objects.requireNonNull;
+
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Catalog;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.machine.StateMachine;
+import io.pawl.domain.registry.KeyChange;
+import io.pawl.domain.registry.KeyTable;
+import io.pawl.domain.row.OrderedBytes;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.Applier;
+import io.pawl.ports.WriterRegistryStore;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Runs the {@link StateMachine} on this member's store. Nothing else writes to the store. */
+public final class StoreApplier implements Applier {
+  /** The number of recent digests to keep, which covers a few seconds under full load. */
+  private static final int DIGESTS = 1 << 14;
+
+  private final Catalog catalog;
+  private final ClusterId cluster;
+  private final WriterRegistryStore store;
+  private final KeyUnwrapper snapshotKeys;
+  private final long reservedBytes;
+  private final Consumer<ClusterVersion> beforeUpgrade;
+  private final State stored;
+  private final State readableState;
+
+  /** Incremented before and after a snapshot is installed, so it is odd during an installation. */
+  private final AtomicLong installations = new AtomicLong();
+
+  private final AtomicReference<CompletableFuture<Void>> nextCommit =
+      new AtomicReference<>(new CompletableFuture<>());
+  private volatile long revision;
+  private volatile ClusterVersion clusterVersion = ClusterVersion.INITIAL;
+
+  /** A ring buffer of recent digests, indexed by log index. */
+  private final AtomicReferenceArray<Digest> digests = new AtomicReferenceArray<>(DIGESTS);
+
+  private record Digest(long index, long value) {}
+
+  public StoreApplier(
+      Catalog catalog, ClusterId cluster, WriterRegistryStore store, KeyUnwrapper snapshotKeys) {
+    this(catalog, cluster, store, snapshotKeys, 0, version -> {});
+  }
+
+  /**
+   * Creates the applier of a running member.
+   *
+   * @param reservedBytes the disk space that snapshots must leave free for the log, in bytes
+   * @param beforeUpgrade receives each higher cluster version before the store does, and that of
+   *     the store itself
+   * @throws Fault {@code RELEASE_TOO_OLD}
+   */
+  public StoreApplier(
+      Catalog catalog,
+      ClusterId cluster,
+      WriterRegistryStore store,
+      KeyUnwrapper snapshotKeys,
+      long reservedBytes,
+      Consumer<ClusterVersion> beforeUpgrade) {
+    this.catalog = catalog;
+    this.cluster = cluster;
+    this.store = store;
+    this.snapshotKeys = snapshotKeys;
+    this.reservedBytes = reservedBytes;
+    this.beforeUpgrade = beforeUpgrade;
+    this.stored = catalog.state(store);
+    this.readableState = catalog.state(new ConsistentView());
+    adopt(stored.clusterVersion());
+    publish(stored);
+  }
+
+  /**
+   * The state for readers. While a snapshot is being installed, rows are missing from the store, so
+   * reads fail with {@code NO_LEADER} instead.
+   */
+  public State readableState() {
+    return readableState;
+  }
+
+  /** The last applied revision. */
+  public long revision() {
+    return revision;
+  }
+
+  /** Completes after the next entry or snapshot, on the applying thread, which must not block. */
+  public CompletableFuture<?> nextCommit() {
+    return requireNonNull(nextCommit.get());
+  }
+
+  private void publish(State state) {
+    long index = state.applied().index();
+    digests.set((int) (index % DIGESTS), new Digest(index, state.digest()));
+    revision = state.revision();
+    requireNonNull(nextCommit.getAndSet(new CompletableFuture<>())).complete(null);
+  }
+
+  /** The state digest after an entry, or empty if it is not among the recent ones. */
+  public Optional<Long> digestAt(long index) {
+    return Optional.ofNullable(digests.get(Math.floorMod(index, DIGESTS)))
+        .filter(digest -> digest.index() == index)
+        .map(Digest::value);
+  }
+
+  @Override
+  public Catalog catalog() {
+    return catalog;
+  }
+
+  @Override
+  public LogPosition applied() {
+    return stored.applied();
+  }
+
+  @Override
+  public ClusterVersion clusterVersion() {
+    return clusterVersion;
+  }
+
+  /** A release that cannot follow an upgrade halts before it, and leaves the store unchanged. */
+  private void adopt(ClusterVersion version) {
+    version.requireSupported("The cluster");
+    if (version.isAfter(clusterVersion)) {
+      beforeUpgrade.accept(version);
+      clusterVersion = version;
+    }
+  }
+
+  @Override
+  public List<Result> apply(LogPosition position, List<Proposal> proposals) {
+    if (!position.isAfter(stored.applied())) {
+      return List.of();
+    }
+    StateMachine machine = new StateMachine(stored);
+    List<Result> results = machine.apply(position, proposals);
+    if (machine.pendingWrites().containsKey(State.CLUSTER_VERSION)) {
+      adopt(machine.state().clusterVersion());
+    }
+    store.commit(machine.pendingWrites());
+    publish(machine.state());
+    return results;
+  }
+
+  @Override
+  public LogPosition writeSnapshot(Path file) {
+    LogPosition position = SnapshotFile.write(file, cluster, store, snapshotKeys, reservedBytes);
+    store.sync();
+    return position;
+  }
+
+  @Override
+  public void readSnapshot(Path file) {
+    install(verified(file));
+  }
+
+  @Override
+  public void verifySnapshot(Path file) {
+    var unused = verified(file);
+  }
+
+  private SnapshotFile verified(Path file) {
+    SnapshotFile snapshot = SnapshotFile.verify(file, snapshotKeys);
+    if (!snapshot.cluster().equals(cluster)) {
+      throw new Fault(
+          Sentinel.SNAPSHOT_FOREIGN,
+          "%s belongs to cluster %s, not %s.".formatted(file, snapshot.cluster(), cluster));
+    }
+    // The header alone vouches for its key, and can be copied from an earlier snapshot.
+    if (KeyTable.isRetired(stored, snapshot.key())) {
+      throw new Fault(
+          Sentinel.SNAPSHOT_MALFORMED,
+          "%s is encrypted under key %s, which has been retired.".formatted(file, snapshot.key()));
+    }
+    return snapshot;
+  }
+
+  /**
+   * Installs a backup as the initial state of this cluster.
+   *
+   * @param keys generates the new active keys, whose ids must differ from those in the backup
+   * @see StateMachine#restore
+   */
+  public void restore(Path backup, boolean keepCredentials, Supplier<KeyChange.Bootstrap> keys) {
+    SnapshotFile snapshot = SnapshotFile.verify(backup, snapshotKeys);
+    install(snapshot);
+    KeyChange.Bootstrap newKeys = keys.get();
+    StateMachine machine = new StateMachine(stored);
+    machine.restore(tx -> newKeys.activateInBackup(tx, snapshot.cluster()), keepCredentials);
+    store.commit(machine.pendingWrites());
+    store.sync();
+  }
+
+  /**
+   * Replaces every row. The applied position is removed first, because it has the smallest key, and
+   * written last. A crash in between therefore leaves a store that counts as empty.
+   */
+  private void install(SnapshotFile snapshot) {
+    adopt(snapshot.clusterVersion());
+    // It is odd already if the previous installation failed.
+    installations.updateAndGet(count -> count | 1);
+    BatchWriter install = new BatchWriter(store);
+    store.scan(
+        Bytes.EMPTY,
+        (key, row) -> {
+          install.put(key, Optional.empty());
+          return true;
+        });
+    install.commit();
+    Map<Bytes, Optional<Bytes>> last = new HashMap<>();
+    snapshot.forEachRow(
+        (key, row) -> {
+          if (key.equals(State.APPLIED)) {
+            last.put(key, Optional.of(row));
+          } else {
+            install.put(key, Optional.of(row));
+          }
+        });
+    install.commit();
+    store.commit(last);
+    store.sync();
+    installations.incrementAndGet();
+    publish(stored);
+  }
+
+  private final class ConsistentView implements OrderedBytes {
+    @Override
+    public Optional<Bytes> get(Bytes key) {
+      long before = installations.get();
+      Optional<Bytes> row = store.get(key);
+      requireNoInstallationSince(before);
+      return row;
+    }
+
+    @Override
+    public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
+      long before = installations.get();
+      store.scan(from, visitor);
+      requireNoInstallationSince(before);
+    }
+
+    private void requireNoInstallationSince(long before) {
+      if (before % 2 != 0 || installations.get() != before) {
+        throw new Fault(Sentinel.NO_LEADER, "This member is installing a snapshot.");
+      }
+    }
+  }
+}

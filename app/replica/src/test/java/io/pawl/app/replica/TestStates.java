@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.replica;
+
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.key.CreatedAt;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.key.WrappedKey;
+import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.log.RequestId;
+import io.pawl.domain.machine.Catalog;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.registry.KeyChange;
+import io.pawl.domain.registry.RegistrySlice;
+import io.pawl.domain.row.OrderedBytes;
+import io.pawl.domain.seal.KeyBinding;
+import io.pawl.domain.seal.SecretBytes;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.Entropy;
+import io.pawl.ports.Kek;
+import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.WriterRegistryStore.Engine;
+import io.pawl.ports.support.SystemEntropy;
+import io.pawl.ports.testkit.InMemoryKek;
+import io.pawl.ports.testkit.InMemoryStore;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Builds replicated states whose keys a KEK can unwrap, without a log. */
+public final class TestStates {
+  public static final ClusterId CLUSTER = new ClusterId(1, 2);
+  static final Catalog CATALOG = new Catalog(List.of(new RegistrySlice()));
+  static final Kek KEK = new InMemoryKek(1);
+  static final Entropy ENTROPY = new SystemEntropy();
+
+  private TestStates() {}
+
+  /** Opens an in-memory store as a member would open the files of an engine. */
+  static WriterRegistryStore authenticate(InMemoryStore disk, Kek kek) {
+    Engine engine =
+        new Engine() {
+          @Override
+          public String name() {
+            return "memory";
+          }
+
+          @Override
+          public WriterRegistryStore open(Path directory) {
+            return disk;
+          }
+        };
+    return new AuthenticatedEngine(engine, CLUSTER, kek, ENTROPY).open(Path.of("unused"));
+  }
+
+  static StoreApplier bootstrap(WriterRegistryStore store) {
+    return bootstrap(CATALOG, store, KEK);
+  }
+
+  /** Applies a bootstrap to an empty store, as entry 1. */
+  public static StoreApplier bootstrap(Catalog catalog, WriterRegistryStore store, Kek kek) {
+    StoreApplier applier = new StoreApplier(catalog, CLUSTER, store, kek::unwrap);
+    apply(
+        applier,
+        new KeyChange.Bootstrap(
+            new CreatedAt.Recorded(1),
+            newKey(kek, 1, Purpose.STORAGE),
+            newKey(kek, 2, Purpose.RAFT),
+            List.of()));
+    return applier;
+  }
+
+  /** Applies a command as the next entry, and requires that it is accepted. */
+  public static void apply(StoreApplier applier, Command command) {
+    long index = applier.applied().index() + 1;
+    Proposal proposal = new Proposal(new RequestId(0, 0, index), command);
+    var unused = applier.apply(new LogPosition(1, index), List.of(proposal)).get(0).orThrow();
+  }
+
+  static WrappedKey newKey(Kek kek, long id, Purpose purpose) {
+    KeyBinding binding = new KeyBinding(CLUSTER, new DekId(id), purpose);
+    try (SecretBytes key = SecretBytes.filledBy(ENTROPY::fill)) {
+      return new WrappedKey(binding.id(), kek.wrap(binding, key));
+    }
+  }
+
+  static Map<Bytes, Bytes> rows(OrderedBytes store) {
+    Map<Bytes, Bytes> rows = new TreeMap<>();
+    store.scan(Bytes.EMPTY, (key, row) -> rows.put(key, row) == null);
+    return rows;
+  }
+}

@@ -1,0 +1,255 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server;
+
+import static com.google.common.base.Preconditions.checkState;
+
+import com.google.common.collect.ClassToInstanceMap;
+import com.google.common.collect.MutableClassToInstanceMap;
+import io.pawl.app.api.MemberStatus;
+import io.pawl.app.replica.Replica;
+import io.pawl.app.server.http.Routes;
+import io.pawl.app.server.http.v1.AccessRoutes;
+import io.pawl.app.server.http.v1.ClusterRoutes;
+import io.pawl.app.server.http.v1.InitRoutes;
+import io.pawl.app.server.http.v1.KeyRoutes;
+import io.pawl.app.server.http.v1.NativeApi;
+import io.pawl.app.server.http.vault.MountRoutes;
+import io.pawl.app.server.http.vault.PolicyRoutes;
+import io.pawl.app.server.http.vault.SysRoutes;
+import io.pawl.app.server.http.vault.TokenRoutes;
+import io.pawl.app.server.http.vault.VaultApi;
+import io.pawl.app.server.pipeline.Environment;
+import io.pawl.app.server.pipeline.Pipeline;
+import io.pawl.app.server.ports.Peers;
+import io.pawl.app.server.service.access.AccessService;
+import io.pawl.app.server.service.access.MountService;
+import io.pawl.app.server.service.access.PolicyService;
+import io.pawl.app.server.service.access.TokenService;
+import io.pawl.app.server.service.background.Job;
+import io.pawl.app.server.service.background.LeaderLoop;
+import io.pawl.app.server.service.background.Reencryption;
+import io.pawl.app.server.service.background.RingRotation;
+import io.pawl.app.server.service.background.Sweeper;
+import io.pawl.app.server.service.cluster.BackupService;
+import io.pawl.app.server.service.cluster.ClockMonitor;
+import io.pawl.app.server.service.cluster.ClusterView;
+import io.pawl.app.server.service.cluster.CompactionService;
+import io.pawl.app.server.service.cluster.DiskReserve;
+import io.pawl.app.server.service.cluster.InitService;
+import io.pawl.app.server.service.cluster.MembershipService;
+import io.pawl.app.server.service.cluster.PeriodicSurvey;
+import io.pawl.app.server.service.cluster.SingleFlight;
+import io.pawl.app.server.service.cluster.StatusService;
+import io.pawl.app.server.service.cluster.UpgradeService;
+import io.pawl.app.server.service.keys.KeyService;
+import io.pawl.app.server.service.keys.RetirementService;
+import io.pawl.app.server.service.keys.StorageCipher;
+import io.pawl.app.server.service.keys.WriterService;
+import io.pawl.app.server.spi.Feature;
+import io.pawl.app.server.spi.Host;
+import io.pawl.app.server.state.access.AccessSlice;
+import io.pawl.app.server.state.mount.Mountable;
+import io.pawl.domain.machine.Catalog;
+import io.pawl.domain.machine.Slice;
+import io.pawl.domain.registry.RegistrySlice;
+import io.pawl.ports.Member;
+import io.pawl.ports.MemberRole;
+import io.pawl.ports.support.ResourceStack;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * Assembles what a member serves on top of its replica: the pipeline, both APIs, the features and
+ * the background tasks. It opens no socket and starts no thread, so production, the simulation and
+ * the fuzzer all use this one wiring.
+ */
+public final class Server implements Host, AutoCloseable {
+  private static final Duration JOB_INTERVAL = Duration.ofSeconds(1);
+
+  private final Replica replica;
+  private final Environment environment;
+  private final StorageCipher cipher;
+  private final Pipeline pipeline;
+  private final Routes vaultRoutes = VaultApi.ofMember();
+  private final Routes nativeRoutes = NativeApi.ofMember();
+  private final ClassToInstanceMap<Object> services = MutableClassToInstanceMap.create();
+  private final List<Task> jobs = new ArrayList<>();
+  private final List<Task> monitors = new ArrayList<>();
+  private final ResourceStack closeables = new ResourceStack();
+
+  /**
+   * What the server needs from the process around it.
+   *
+   * @param disk the admission control of the replica's log
+   * @param certificateProblem why the node's certificate cannot be used at the moment
+   */
+  public record Platform(
+      Member self,
+      Peers peers,
+      Supplier<MemberStatus> status,
+      DiskReserve disk,
+      Supplier<Optional<String>> certificateProblem,
+      BackupService.Spool backups,
+      InitService init) {}
+
+  /** Work that the caller must run periodically. */
+  public record Task(Duration interval, Runnable action) {}
+
+  /** The state machine of a server with these features. */
+  public static Catalog catalogOf(List<Feature> features) {
+    List<Slice> slices = new ArrayList<>(List.of(new RegistrySlice(), new AccessSlice()));
+    features.forEach(feature -> slices.add(feature.slice()));
+    return new Catalog(slices);
+  }
+
+  /**
+   * Assembles a server.
+   *
+   * @param replica must have the {@linkplain #catalogOf catalog} of the features
+   * @param node the environment of the node, which has no log yet
+   */
+  public Server(List<Feature> features, Replica replica, Environment node, Platform platform) {
+    this.replica = replica;
+    this.environment = node.with(replica.log(), replica.state());
+    this.cipher = new StorageCipher(replica.keys(), replica.sessions());
+    this.pipeline = new Pipeline(environment);
+    ClusterView cluster =
+        provide(
+            ClusterView.class,
+            new ClusterView(
+                replica.log(), platform.peers(), platform.status(), replica.applier()::digestAt));
+    installCluster(cluster, platform);
+    installMonitors(cluster, platform);
+    installAccess();
+    installKeys(cluster);
+    features.forEach(feature -> feature.install(this));
+  }
+
+  private void installCluster(ClusterView cluster, Platform platform) {
+    // The stored state, because probes must respond while a snapshot is being installed.
+    StatusService status =
+        new StatusService(
+            cluster,
+            new SingleFlight<>(),
+            replica.storedState(),
+            () -> replica.keys().problem().isEmpty(),
+            replica.raftCipher()::canSeal,
+            platform.certificateProblem(),
+            environment.auditLog(),
+            environment.metrics());
+    provide(StatusService.class, status);
+    new SysRoutes(status, platform.peers()::url).addTo(vaultRoutes);
+    new ClusterRoutes(
+            status,
+            new MembershipService(replica.keys().keystore().cluster(), replica.log()),
+            new CompactionService(cluster),
+            new UpgradeService(cluster),
+            new BackupService(replica.log(), platform.backups()))
+        .addTo(nativeRoutes);
+    new InitRoutes(platform.init()).addTo(nativeRoutes);
+  }
+
+  private void installMonitors(ClusterView cluster, Platform platform) {
+    ClockMonitor clocks =
+        new ClockMonitor(platform.self(), environment.clock(), environment.scheduler(), cluster);
+    PeriodicSurvey survey =
+        new PeriodicSurvey(
+            cluster::memberStatuses,
+            () -> replica.log().status().role() == MemberRole.LEADER,
+            List.of(platform.disk()::observe, clocks::observe));
+    monitors.add(new Task(ClockMonitor.STARTUP_INTERVAL, clocks::surveyIfUnchecked));
+    monitors.add(new Task(PeriodicSurvey.INTERVAL, provide(PeriodicSurvey.class, survey)));
+  }
+
+  private void installAccess() {
+    TokenService tokens = provide(TokenService.class, new TokenService(environment.entropy()));
+    new MountRoutes(new MountService(), Mountable.allTypes(replica.state().slices()))
+        .addTo(vaultRoutes);
+    new PolicyRoutes(new PolicyService()).addTo(vaultRoutes);
+    new TokenRoutes(tokens).addTo(vaultRoutes);
+    new AccessRoutes(tokens, new AccessService()).addTo(nativeRoutes);
+    onLeader(JOB_INTERVAL, new Sweeper());
+  }
+
+  private void installKeys(ClusterView cluster) {
+    new KeyRoutes(
+            provide(KeyService.class, new KeyService(replica.generator(), cluster)),
+            new RetirementService(cluster, replica.raftCipher()::sealsUnder),
+            new WriterService())
+        .addTo(nativeRoutes);
+    onLeader(JOB_INTERVAL, new RingRotation(replica.generator()));
+    onLeader(JOB_INTERVAL, new Reencryption(cipher));
+  }
+
+  public Pipeline pipeline() {
+    return pipeline;
+  }
+
+  /** The tasks that act only while this member is the leader. */
+  public List<Task> jobs() {
+    return List.copyOf(jobs);
+  }
+
+  /** The tasks that watch the other members' clocks and disks. */
+  public List<Task> monitors() {
+    return List.copyOf(monitors);
+  }
+
+  @Override
+  public Environment environment() {
+    return environment;
+  }
+
+  @Override
+  public StorageCipher storageCipher() {
+    return cipher;
+  }
+
+  @Override
+  public CompletableFuture<?> nextCommit() {
+    return replica.applier().nextCommit();
+  }
+
+  @Override
+  public Routes vaultRoutes() {
+    return vaultRoutes;
+  }
+
+  @Override
+  public Routes nativeRoutes() {
+    return nativeRoutes;
+  }
+
+  @Override
+  public void onLeader(Duration interval, Job job) {
+    jobs.add(new Task(interval, new LeaderLoop(job, environment)::start));
+  }
+
+  @Override
+  public void onClose(AutoCloseable resource) {
+    closeables.add(resource);
+  }
+
+  @Override
+  public <T> T provide(Class<T> type, T service) {
+    services.putIfAbsent(type, service);
+    return require(type);
+  }
+
+  @Override
+  public <T> T require(Class<T> type) {
+    T service = services.getInstance(type);
+    checkState(
+        service != null, "No earlier feature provides %s. Check the order of the features.", type);
+    return service;
+  }
+
+  @Override
+  public void close() {
+    closeables.close();
+  }
+}

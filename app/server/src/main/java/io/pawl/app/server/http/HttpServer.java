@@ -1,0 +1,207 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server.http;
+
+import com.google.common.base.Suppliers;
+import com.google.common.net.InetAddresses;
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.IoEventLoop;
+import io.netty.channel.IoHandlerFactory;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.ServerChannelRecvByteBufAllocator;
+import io.netty.channel.SingleThreadIoEventLoop;
+import io.netty.channel.WriteBufferWaterMark;
+import io.netty.channel.epoll.Epoll;
+import io.netty.channel.epoll.EpollIoHandler;
+import io.netty.channel.epoll.EpollServerSocketChannel;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.util.concurrent.RejectedExecutionHandlers;
+import io.pawl.app.api.tls.Credentials;
+import io.pawl.app.server.http.HttpConnection.Transport;
+import io.pawl.app.server.http.TlsHandler.Handshakes;
+import io.pawl.app.server.pipeline.Account;
+import io.pawl.app.server.pipeline.FairQueue;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+
+/** A non-blocking HTTP/1.1 server. */
+public final class HttpServer implements AutoCloseable {
+  /** The socket's send buffer. By default, a client that stops reading would pin megabytes. */
+  private static final int SEND_BUFFER_BYTES = 1 << 18;
+
+  /**
+   * An upload gives way to the other connections of its event loop after every read. A request
+   * needs several turns of the loop, and in each it waits while every upload is decrypted.
+   */
+  private static final int READS_PER_TURN = 1;
+
+  private static final int BACKLOG = 1024;
+  private static final int MAX_READ_BYTES = 32 << 10;
+
+  /**
+   * How long an event loop runs tasks before it polls its sockets. Busy streams never run out of
+   * tasks, and Netty's default would delay every request by a second.
+   */
+  private static final long TASK_QUANTUM_MILLIS = 10;
+
+  /** Matches the time for which the pipeline retries a request. */
+  private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(10);
+
+  private static final Duration DRAIN_POLL_INTERVAL = Duration.ofMillis(10);
+
+  private final EventLoopGroup threads;
+  private final Channel listener;
+  private final ConnectionLimiter connections;
+
+  private HttpServer(EventLoopGroup threads, Channel listener, ConnectionLimiter connections) {
+    this.threads = threads;
+    this.listener = listener;
+    this.connections = connections;
+  }
+
+  /**
+   * The server's TLS configuration.
+   *
+   * @param context holds this node's certificate, and trusts both clients and members
+   * @param members trusts only members
+   */
+  public record Tls(SSLContext context, Credentials members) {}
+
+  /**
+   * Starts listening on the address.
+   *
+   * @param tls null to serve without TLS
+   * @param router called for each request, because it changes when the node joins a cluster
+   * @throws Fault {@code ADDRESS_UNAVAILABLE}
+   */
+  public static HttpServer start(
+      InetSocketAddress address, @Nullable Tls tls, Supplier<Router> router) {
+    boolean epoll = Epoll.isAvailable();
+    // The other half of the cores is for the log, the store and the garbage collector.
+    int loops = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+    EventLoopGroup threads =
+        eventLoops(loops, epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
+    Handshakes handshakes =
+        new Handshakes(pool("pawl-handshake", loops, threads), new FairQueue(loops));
+    Executor largeRequests = pool("pawl-large-request", loops, threads);
+    ConnectionLimiter connections = ConnectionLimiter.forThisProcess();
+    threads.scheduleWithFixedDelay(
+        () -> connections.closeTimedOut(System.nanoTime()), 1, 1, TimeUnit.SECONDS);
+    ServerBootstrap server =
+        new ServerBootstrap()
+            .group(threads)
+            .channel(epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class)
+            .option(ChannelOption.SO_BACKLOG, BACKLOG)
+            // Empties the backlog in every turn. By default, the epoll transport accepts only one
+            // connection per turn, so that on a busy event loop a new client waits for seconds.
+            .option(
+                ChannelOption.RECVBUF_ALLOCATOR,
+                new ServerChannelRecvByteBufAllocator()
+                    .respectMaybeMoreData(false)
+                    .maxMessagesPerRead(BACKLOG))
+            .childOption(ChannelOption.TCP_NODELAY, true)
+            .childOption(ChannelOption.SO_SNDBUF, SEND_BUFFER_BYTES)
+            .childOption(
+                ChannelOption.WRITE_BUFFER_WATER_MARK, new WriteBufferWaterMark(1 << 15, 1 << 16))
+            .childOption(
+                ChannelOption.RECVBUF_ALLOCATOR,
+                new AdaptiveRecvByteBufAllocator(64, 2048, MAX_READ_BYTES)
+                    .maxMessagesPerRead(READS_PER_TURN))
+            .childHandler(pipeline(tls, handshakes, largeRequests, connections, router));
+    try {
+      return new HttpServer(
+          threads, server.bind(address).syncUninterruptibly().channel(), connections);
+    } catch (Exception e) {
+      // Netty rethrows the checked exception from bind without declaring it.
+      threads.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+      throw new Fault(
+          Sentinel.ADDRESS_UNAVAILABLE,
+          "Cannot serve HTTP on %s: %s.".formatted(address, e.getMessage()),
+          e);
+    }
+  }
+
+  /** Returns a pool for work that would stall the event loops. It stops when they do. */
+  private static Executor pool(String name, int size, EventLoopGroup loops) {
+    ExecutorService pool = Executors.newFixedThreadPool(size, task -> new Thread(task, name));
+    loops.terminationFuture().addListener(terminated -> pool.shutdownNow());
+    return pool;
+  }
+
+  private static EventLoopGroup eventLoops(int count, IoHandlerFactory io) {
+    return new MultiThreadIoEventLoopGroup(count, io) {
+      @Override
+      protected IoEventLoop newChild(Executor executor, IoHandlerFactory factory, Object... args) {
+        return new SingleThreadIoEventLoop(
+            this,
+            executor,
+            factory,
+            /* maxPendingTasks= */ Integer.MAX_VALUE,
+            RejectedExecutionHandlers.reject(),
+            TASK_QUANTUM_MILLIS);
+      }
+    };
+  }
+
+  private static ChannelHandler pipeline(
+      @Nullable Tls tls,
+      Handshakes handshakes,
+      Executor largeRequests,
+      ConnectionLimiter connections,
+      Supplier<Router> router) {
+    return new ChannelInitializer<SocketChannel>() {
+      @Override
+      protected void initChannel(SocketChannel channel) {
+        // A connection that the client has already reset has no address.
+        InetSocketAddress remote = channel.remoteAddress();
+        String address = remote == null ? "" : InetAddresses.toAddrString(remote.getAddress());
+        ConnectionLimiter.Tracked tracked = connections.track(channel, address);
+        channel.pipeline().addLast(tracked);
+        Transport transport = new Transport(address, Optional::empty, () -> 0);
+        if (tls != null) {
+          TlsHandler handler =
+              new TlsHandler(tls, handshakes.executorFor(channel, Account.anonymous(address)));
+          channel.pipeline().addLast(handler);
+          transport =
+              new Transport(address, Suppliers.memoize(handler::certificate), handler::footprint);
+        }
+        HttpConnection.serve(channel, tracked, transport, largeRequests, router);
+      }
+    };
+  }
+
+  /** Closes each connection after its next response, so that its client connects anew. */
+  public void disableKeepAlive() {
+    connections.disableKeepAlive();
+  }
+
+  /** Stops listening, and gives the requests in progress up to ten seconds to finish. */
+  @Override
+  public void close() {
+    disableKeepAlive();
+    listener.close().syncUninterruptibly();
+    long deadline = System.nanoTime() + DRAIN_TIMEOUT.toNanos();
+    while (!connections.drain(System.nanoTime()) && System.nanoTime() - deadline < 0) {
+      Uninterruptibles.sleepUninterruptibly(DRAIN_POLL_INTERVAL);
+    }
+    threads.shutdownGracefully(0, 5, TimeUnit.SECONDS).syncUninterruptibly();
+  }
+}

@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server.http;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.netty.handler.codec.http.DefaultHttpHeaders;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaderValues;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.pawl.app.api.Api;
+import io.pawl.app.api.json.Json;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.wire.Bytes;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * An HTTP response. No cache may store it, because it may contain a secret.
+ *
+ * @param chunks if present, the body is this endless stream. It is called for the next chunk once
+ *     the client has read the previous one. A failed future ends the response
+ */
+public record Response(
+    int status,
+    HttpHeaders headers,
+    Bytes body,
+    Optional<Supplier<CompletableFuture<Bytes>>> chunks) {
+
+  /** While a body is written, the socket's buffer holds a second copy. */
+  static final long COPIES = 2;
+
+  public static Response of(int status) {
+    return new Response(status, uncacheable(), Bytes.EMPTY, Optional.empty());
+  }
+
+  public static Response of(int status, String type, Bytes body) {
+    return new Response(status, uncacheable(), body, Optional.empty()).with("content-type", type);
+  }
+
+  public static Response stream(String type, Supplier<CompletableFuture<Bytes>> chunks) {
+    return new Response(200, uncacheable(), Bytes.EMPTY, Optional.of(chunks))
+        .with("content-type", type);
+  }
+
+  public static Response json(Object document) {
+    return json(200, document);
+  }
+
+  public static Response json(int status, Object document) {
+    return of(status, "application/json", Bytes.utf8(Json.write(document) + "\n"));
+  }
+
+  /** A problem document (RFC 9457). */
+  public static Response problem(Fault fault) {
+    Sentinel sentinel = fault.sentinel();
+    int status = statusOf(sentinel);
+    Api.Problem document =
+        new Api.Problem(
+            sentinel.description(), status, fault.detail(), sentinel.name(), sentinel.remedy());
+    Response problem = json(status, document).with("content-type", Api.PROBLEM_TYPE);
+    return status == 503 ? problem.with("retry-after", 1) : problem;
+  }
+
+  public static int statusOf(Sentinel sentinel) {
+    return switch (sentinel.kind()) {
+      case INVALID -> 400;
+      case UNAUTHENTICATED -> 401;
+      case FORBIDDEN -> 403;
+      case NOT_FOUND -> 404;
+      case UNSUPPORTED -> 405;
+      case CONFLICT, CORRUPT, ENVIRONMENT, NOT_ADMITTED -> 409;
+      case GONE -> 410;
+      case PRECONDITION_FAILED -> 412;
+      case REQUEST_TOO_LARGE -> 413;
+      case RESULT_TOO_LARGE -> 422;
+      case PRECONDITION_REQUIRED -> 428;
+      case OVERLOADED, RATE_LIMITED -> 429;
+      case BUG -> 500;
+      case STALE, NO_QUORUM, UNRESOLVED, DEPENDENCY_FAILED, NOT_SERVING, STORE_FAILED -> 503;
+      case NO_SPACE -> 507;
+    };
+  }
+
+  /** How long an overloaded node ignores the connection after this response; usually zero. */
+  int backoffSeconds() {
+    return status == 429 ? headers.getInt(HttpHeaderNames.RETRY_AFTER, 0) : 0;
+  }
+
+  @CanIgnoreReturnValue
+  public Response with(String name, Object value) {
+    headers.set(name, value);
+    return this;
+  }
+
+  private static HttpHeaders uncacheable() {
+    return new DefaultHttpHeaders().set(HttpHeaderNames.CACHE_CONTROL, HttpHeaderValues.NO_STORE);
+  }
+}

@@ -1,0 +1,148 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server.http.v1;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import com.google.common.collect.Lists;
+import io.pawl.app.api.AccessApi;
+import io.pawl.app.api.Api;
+import io.pawl.app.api.json.Json;
+import io.pawl.app.server.http.Call;
+import io.pawl.app.server.http.Response;
+import io.pawl.app.server.http.Routes;
+import io.pawl.app.server.pipeline.Operation;
+import io.pawl.app.server.service.access.AccessService;
+import io.pawl.app.server.service.access.TokenRef;
+import io.pawl.app.server.service.access.TokenService;
+import io.pawl.app.server.state.policy.Identity;
+import io.pawl.app.server.state.policy.Policy;
+import io.pawl.app.server.state.policy.PolicyName;
+import io.pawl.app.server.state.policy.Rule;
+import io.pawl.app.server.state.token.Token;
+import io.pawl.app.server.state.token.TokenSpec;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.log.Result.Done;
+import io.pawl.domain.row.Page;
+import io.pawl.domain.wire.Bytes;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/** {@code /v1/tokens} and {@code /v1/access}. */
+public record AccessRoutes(TokenService tokens, AccessService access) {
+
+  public void addTo(Routes routes) {
+    routes.get("/v1/tokens", this::listTokens);
+    routes.post("/v1/tokens", this::createToken);
+    routes.delete(
+        "/v1/tokens/*",
+        call ->
+            changed(
+                tokens
+                    .revoke(new TokenRef.ByAccessor(call.wildcard()))
+                    .map(AccessRoutes::revoked)));
+
+    routes.get(
+        "/v1/access",
+        call -> access.list(call.parameter("after").orElse("")).map(AccessRoutes::ruleList));
+    routes.get(
+        "/v1/access/*?path",
+        call ->
+            access
+                .explain(principal(call), call.parameter("path").orElseThrow())
+                .map(AccessRoutes::explanation));
+    routes.post("/v1/access/*?restore=true", call -> changed(access.restore(principal(call))));
+    routes.delete("/v1/access/*", this::deny);
+  }
+
+  private Operation<Response> listTokens(Call call) {
+    String after = call.parameter("after").orElse("");
+    checkArgument(after.matches("([0-9a-f]{64})?"), "?after must be the next field of a page.");
+    return tokens.list(Bytes.ofHex(after)).map(AccessRoutes::tokenList);
+  }
+
+  private Operation<Response> createToken(Call call) {
+    AccessApi.CreateTokenRequest spec = call.json(AccessApi.CreateTokenRequest.class);
+    checkArgument(
+        spec.ttlSeconds().orElse(1L) > 0, "ttl_seconds must be positive. Omit it for no expiry.");
+    long ttl = TimeUnit.SECONDS.toMillis(spec.ttlSeconds().orElse(0L));
+    return tokens
+        .create(TokenSpec.of(Identity.named(spec.name(), spec.operator()), ttl))
+        .map(
+            issued ->
+                Response.json(
+                    new AccessApi.CreateTokenResponse(issued.secret(), issued.token().accessor())));
+  }
+
+  private static Done revoked(Optional<Done> revocation) {
+    return revocation.orElseThrow(
+        () -> new Fault(Sentinel.TOKEN_NOT_FOUND, "No token has this id."));
+  }
+
+  private Operation<Response> deny(Call call) {
+    // A misspelled ?prefix must not revoke everything.
+    checkArgument(!call.hasParameters(), "The only query parameter is ?prefix.");
+    return changed(access.deny(principal(call)));
+  }
+
+  public static String principal(Call call) {
+    checkArgument(!call.wildcard().isEmpty(), "The path must end with the name of a principal.");
+    return call.wildcard();
+  }
+
+  public static Operation<Response> changed(Operation<Done> change) {
+    return change.map(done -> Response.json(new Api.WriteResponse(done.revision())));
+  }
+
+  private static Response tokenList(TokenService.Listing page) {
+    return Response.json(
+        new AccessApi.TokenList(
+            Lists.transform(page.tokens(), AccessRoutes::token), page.next().map(Bytes::toHex)));
+  }
+
+  private static AccessApi.TokenInfo token(Token token) {
+    return new AccessApi.TokenInfo(
+        token.accessor(),
+        token.identity().name(),
+        names(token.identity().policies()),
+        Instant.ofEpochMilli(token.createdAt()),
+        token.expiry().map(Instant::ofEpochMilli));
+  }
+
+  private static Response ruleList(Page<Policy> page) {
+    return Response.json(
+        new AccessApi.RuleList(
+            Lists.transform(page.items(), AccessRoutes::rules),
+            page.next(policy -> policy.name().owner())));
+  }
+
+  private static AccessApi.PrincipalRules rules(Policy policy) {
+    return new AccessApi.PrincipalRules(
+        policy.name().owner(),
+        policy.suspendsOwner(),
+        Lists.transform(policy.rules(), AccessRoutes::rule));
+  }
+
+  private static Response explanation(AccessService.Explanation found) {
+    return Response.json(
+        new AccessApi.Explanation(
+            found.identity().name(),
+            names(found.identity().policies()),
+            found.isSuspended(),
+            Lists.transform(
+                found.matches(),
+                match -> new AccessApi.Match(rule(match.rule()), names(match.policies())))));
+  }
+
+  private static List<String> names(Set<PolicyName> policies) {
+    return policies.stream().map(PolicyName::value).toList();
+  }
+
+  private static AccessApi.PathRule rule(Rule rule) {
+    return new AccessApi.PathRule(
+        rule.pattern().text(), rule.capabilities().stream().map(Json::name).toList());
+  }
+}

@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server.http.v1;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import com.google.common.collect.Lists;
+import io.pawl.app.api.Api;
+import io.pawl.app.api.ClusterApi;
+import io.pawl.app.server.http.Call;
+import io.pawl.app.server.http.Response;
+import io.pawl.app.server.http.Routes;
+import io.pawl.app.server.pipeline.Operation;
+import io.pawl.app.server.service.cluster.BackupService;
+import io.pawl.app.server.service.cluster.ClusterView;
+import io.pawl.app.server.service.cluster.CompactionService;
+import io.pawl.app.server.service.cluster.MembershipService;
+import io.pawl.app.server.service.cluster.StatusService;
+import io.pawl.app.server.service.cluster.UpgradeService;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.Member;
+import java.util.List;
+
+/** Probes, status, members and backups. */
+public record ClusterRoutes(
+    StatusService status,
+    MembershipService membership,
+    CompactionService compaction,
+    UpgradeService upgrades,
+    BackupService backups) {
+  private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";
+
+  public void addTo(Routes routes) {
+    routes.get("/healthz", call -> Routes.probe(readiness(List.of())));
+    routes.get("/readyz", call -> status.readiness().map(ClusterRoutes::readiness));
+    routes.get(
+        "/metrics",
+        call -> status.export().map(text -> Response.of(200, PROMETHEUS, Bytes.utf8(text))));
+    routes.get(
+        "/v1/status", call -> status.status().map(ClusterApi.Member::of).map(Response::json));
+    routes.get("/v1/revision", call -> status.revision().map(ClusterRoutes::revision));
+    routes.get(
+        "/v1/digest",
+        call ->
+            status
+                .digest(call.number("index").orElse(0L))
+                .map(digest -> Response.json(new ClusterApi.Digest(digest))));
+
+    routes.get("/v1/members", call -> status.members().map(ClusterRoutes::members));
+    routes.post("/v1/members", this::join);
+    routes.delete(
+        "/v1/members/*", call -> membership.remove(memberId(call)).map(ClusterRoutes::revision));
+
+    routes.post(
+        "/v1/cluster/upgrade",
+        call ->
+            upgrades
+                .upgrade()
+                .map(
+                    it ->
+                        Response.json(new ClusterApi.Upgraded(it.version().value(), it.raised()))));
+    routes.post("/v1/snapshot", call -> backups.snapshot().map(Response::json));
+    routes.post(
+        "/v1/compaction?member",
+        call ->
+            compaction
+                .compactLocally(call.parameter("member").orElseThrow())
+                .map(name -> Response.json(new ClusterApi.Compacted(List.of(name)))));
+    routes.post(
+        "/v1/compaction",
+        call -> compaction.compactAll().map(ClusterApi.Compacted::new).map(Response::json));
+    routes.post(
+        "/v1/backup",
+        call ->
+            backups.create().map(it -> Response.json(new ClusterApi.Backup(it.id(), it.length()))));
+    routes.get(
+        "/v1/backup",
+        call ->
+            backups
+                .download(call.parameter("id").orElse(""), call.number("from").orElse(0L))
+                .map(part -> Response.of(200, "application/octet-stream", part)));
+  }
+
+  static Response readiness(List<String> problems) {
+    return problems.isEmpty()
+        ? Response.of(200, "text/plain", Bytes.utf8("ok\n"))
+        : Response.of(503, "text/plain", Bytes.utf8(String.join("\n", problems) + "\n"));
+  }
+
+  private static Response revision(long revision) {
+    return Response.json(new Api.WriteResponse(revision));
+  }
+
+  static Response members(List<ClusterView.Report> reports) {
+    return Response.json(
+        new ClusterApi.MemberList(Lists.transform(reports, ClusterRoutes::member)));
+  }
+
+  private static ClusterApi.Member member(ClusterView.Report report) {
+    return report
+        .status()
+        .map(ClusterApi.Member::of)
+        .orElseGet(() -> ClusterApi.Member.down(report.member()));
+  }
+
+  private Operation<Response> join(Call call) {
+    ClusterApi.JoinRequest node = call.json(ClusterApi.JoinRequest.class);
+    return membership
+        .join(
+            new Member(node.id(), node.listen(), node.address()),
+            node.cluster(),
+            new ClusterVersion(node.supportedVersion()),
+            node.member())
+        .map(acknowledged -> Response.json(new ClusterApi.JoinResponse(acknowledged)));
+  }
+
+  private static String memberId(Call call) {
+    checkArgument(!call.wildcard().isEmpty(), "The path must end with the id of a member.");
+    return call.wildcard();
+  }
+}

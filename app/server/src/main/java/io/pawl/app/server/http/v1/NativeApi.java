@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server.http.v1;
+
+import io.pawl.app.api.ClusterApi;
+import io.pawl.app.server.http.Call;
+import io.pawl.app.server.http.Response;
+import io.pawl.app.server.http.Routes;
+import io.pawl.app.server.service.cluster.InitService;
+import io.pawl.app.server.service.cluster.StandbyService;
+import io.pawl.domain.fault.Fault;
+import java.util.List;
+import java.util.Optional;
+
+/** Assembles the routes of Pawl's own API. Its errors are problem documents. */
+public final class NativeApi {
+  private NativeApi() {}
+
+  /** The API of a member of a cluster, to which the server and its features add their routes. */
+  public static Routes ofMember() {
+    return new Routes(call -> true, (call, fault) -> Response.problem(fault));
+  }
+
+  /** The API of a node that belongs to no cluster, or whose member is suspended. */
+  public static Routes ofStandby(StandbyService standby, InitService init) {
+    Routes routes =
+        new Routes(
+            call -> true,
+            (call, fault) ->
+                Response.problem(needsState(call, fault) ? standby.reason().get() : fault));
+    new InitRoutes(init).addTo(routes);
+    routes.get("/healthz", call -> Routes.probe(ClusterRoutes.readiness(List.of())));
+    routes.get(
+        "/readyz",
+        call -> {
+          String problem = String.valueOf(standby.reason().get().getMessage());
+          return Routes.probe(ClusterRoutes.readiness(List.of(problem)));
+        });
+    // Clients take the current revision from the status, so by default they must fail over.
+    routes.get(
+        "/v1/status",
+        call ->
+            call.parameter("suspended").equals(Optional.of("true"))
+                ? standby.status().map(ClusterApi.Member::of).map(Response::json)
+                : standby.refuse());
+    routes.get("/v1/members", call -> standby.members().map(ClusterRoutes::members));
+    routes.post("/v1/members", call -> standby.refuse());
+    routes.otherwise(call -> standby.refuse());
+    return routes;
+  }
+
+  /**
+   * Whether a request was denied only because this node cannot verify its token. The client must
+   * then try another member, not give up.
+   */
+  private static boolean needsState(Call call, Fault fault) {
+    return switch (fault.sentinel()) {
+      case TOKEN_UNKNOWN -> true;
+      case NOT_AUTHENTICATED -> call.method().equals("GET") && call.token().isPresent();
+      default -> false;
+    };
+  }
+}

@@ -1,0 +1,216 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server.http.vault;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import com.google.common.base.CharMatcher;
+import com.google.common.collect.Lists;
+import io.pawl.app.api.json.Json;
+import io.pawl.app.server.http.Call;
+import io.pawl.app.server.http.Response;
+import io.pawl.app.server.http.Routes;
+import io.pawl.app.server.pipeline.Operation;
+import io.pawl.app.server.service.access.MountService;
+import io.pawl.app.server.service.access.MountService.Endpoint;
+import io.pawl.app.server.service.access.MountService.Target;
+import io.pawl.app.server.state.mount.Mount;
+import io.pawl.app.server.state.mount.Mount.Settings;
+import io.pawl.app.server.state.mount.MountType;
+import io.pawl.app.server.state.token.Lifetime;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** {@code /v1/sys/mounts}, {@code /v1/sys/auth}, and the lookup with which KV clients start. */
+public record MountRoutes(MountService mounts, List<MountType> types) {
+  private static final String TOKEN_TYPE = "default-service";
+
+  private record Description(
+      String type,
+      String accessor,
+      String description,
+      Config config,
+      @Nullable Map<String, String> options,
+      boolean local,
+      boolean sealWrap,
+      boolean externalEntropyAccess) {
+    static Description of(Mount mount) {
+      MountType type = mount.type();
+      return of(
+          type.name(),
+          mount.id(),
+          mount.settings(),
+          type.isLoginMethod(),
+          type.version() == 0 ? null : Map.of("version", Integer.toString(type.version())));
+    }
+
+    static Description of(
+        String type,
+        long id,
+        Settings settings,
+        boolean isLogin,
+        @Nullable Map<String, String> options) {
+      return new Description(
+          type,
+          "%s%s_%08x".formatted(isLogin ? "auth_" : "", type, id),
+          settings.description(),
+          new Config(
+              MILLISECONDS.toSeconds(settings.defaultTtl()),
+              MILLISECONDS.toSeconds(settings.maxTtl()),
+              false,
+              isLogin ? Optional.of(TOKEN_TYPE) : Optional.empty()),
+          options,
+          false,
+          false,
+          false);
+    }
+  }
+
+  private record Config(
+      long defaultLeaseTtl, long maxLeaseTtl, boolean forceNoCache, Optional<String> tokenType) {}
+
+  public void addTo(Routes routes) {
+    for (Endpoint endpoint : Endpoint.values()) {
+      String root = "/v1/" + endpoint.path();
+      routes.get(root, call -> mounts.list(endpoint).map(all -> listing(endpoint, all)));
+      routes.get(
+          root + "/*/tune",
+          call -> mounts.getTuning(target(endpoint, call)).map(MountRoutes::tuning));
+      routes.post(root + "/*/tune", call -> tune(target(endpoint, call), call));
+      routes.get(
+          root + "/*", call -> mounts.get(target(endpoint, call)).map(MountRoutes::describe));
+      routes.post(
+          root + "/*", call -> Fields.read(call, fields -> add(target(endpoint, call), fields)));
+      routes.delete(
+          root + "/*", call -> VaultResponse.noContent(mounts.remove(target(endpoint, call))));
+    }
+    routes.get(
+        "/v1/sys/internal/ui/mounts/*",
+        call -> mounts.covering(call.wildcard()).map(MountRoutes::describe));
+  }
+
+  private static Target target(Endpoint endpoint, Call call) {
+    return new Target(endpoint, CharMatcher.is('/').trimTrailingFrom(call.wildcard()));
+  }
+
+  private Operation<Response> add(Target target, Fields fields) {
+    // Without replication between clusters, every mount is local.
+    fields.ignore("local");
+    Settings described = description(fields).apply(Settings.UNSET);
+    Settings settings = fields.object("config", MountRoutes::config).apply(described);
+    MountType type = type(fields.required("type"), version(fields).orElse(1L));
+    return VaultResponse.noContent(mounts.add(target, type, settings));
+  }
+
+  private Operation<Response> tune(Target target, Call call) {
+    UnaryOperator<Mount> change =
+        Fields.read(
+            call,
+            fields -> {
+              Optional<Long> version = version(fields);
+              var settings = description(fields).andThen(config(fields));
+              return mount ->
+                  new Mount(
+                      mount.path(),
+                      mount.id(),
+                      version.map(number -> withVersion(mount.type(), number)).orElse(mount.type()),
+                      settings.apply(mount.settings()));
+            });
+    return VaultResponse.noContent(mounts.tune(target, change));
+  }
+
+  private static Optional<Long> version(Fields fields) {
+    return fields
+        .object("options", options -> options.number("version"))
+        .filter(number -> number != 0);
+  }
+
+  /** A name such as {@code kv-v2} includes the version, and overrides the option. */
+  private MountType type(String name, long version) {
+    for (MountType type : types) {
+      if (name.equals(fullName(type))) {
+        return type;
+      }
+      if (name.equals(type.name())) {
+        return withVersion(type, version);
+      }
+    }
+    throw new IllegalArgumentException(
+        "Pawl supports only the types %s."
+            .formatted(String.join(", ", Lists.transform(types, MountRoutes::fullName))));
+  }
+
+  private static String fullName(MountType type) {
+    return type.version() == 0 ? type.name() : type.name() + "-v" + type.version();
+  }
+
+  private MountType withVersion(MountType base, long version) {
+    return types.stream()
+        .filter(type -> type.name().equals(base.name()) && type.version() == version)
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "The type %s has no version %s.".formatted(base.name(), version)));
+  }
+
+  private static UnaryOperator<Settings> description(Fields fields) {
+    Optional<String> text = fields.string("description");
+    return old ->
+        new Settings(text.orElse(old.description()), old.defaultTtl(), old.maxTtl(), old.values());
+  }
+
+  private static UnaryOperator<Settings> config(Fields fields) {
+    fields.require("token_type", TOKEN_TYPE, "service");
+    fields.require("listing_visibility", "hidden");
+    Optional<Long> defaultTtl = ttl(fields, "default_lease_ttl");
+    Optional<Long> maxTtl = ttl(fields, "max_lease_ttl");
+    return old ->
+        new Settings(
+            old.description(),
+            defaultTtl.orElse(old.defaultTtl()),
+            maxTtl.orElse(old.maxTtl()),
+            old.values());
+  }
+
+  /** An empty string leaves a TTL unchanged, and {@code system} resets it. */
+  private static Optional<Long> ttl(Fields fields, String name) {
+    return fields
+        .string(name)
+        .filter(text -> !text.isEmpty())
+        .flatMap(text -> text.equals("system") ? Optional.of(0L) : fields.millis(name));
+  }
+
+  private static Response listing(Endpoint endpoint, List<Mount> all) {
+    Map<String, Description> byPath = new TreeMap<>();
+    if (endpoint == Endpoint.AUTH) {
+      List.of("token", "cert")
+          .forEach(
+              type -> byPath.put(type + "/", Description.of(type, 0, Settings.UNSET, true, null)));
+    }
+    int prefix = endpoint == Endpoint.AUTH ? Mount.AUTH.length() : 0;
+    all.forEach(mount -> byPath.put(mount.path().substring(prefix), Description.of(mount)));
+    return VaultResponse.dataAlsoAtTopLevel(byPath);
+  }
+
+  private static Response describe(Mount mount) {
+    Map<String, @Nullable Object> data = new LinkedHashMap<>(Json.fields(Description.of(mount)));
+    data.put("path", mount.path());
+    return VaultResponse.data(data);
+  }
+
+  /** Unlike a description, this shows the TTLs that are in effect. */
+  private static Response tuning(Mount mount) {
+    Description description = Description.of(mount);
+    Map<String, @Nullable Object> data = new LinkedHashMap<>(Json.fields(description.config()));
+    List.of("default_lease_ttl", "max_lease_ttl")
+        .forEach(ttl -> data.replace(ttl, 0L, MILLISECONDS.toSeconds(Lifetime.DEFAULT_TTL)));
+    data.put("description", description.description());
+    data.put("options", description.options());
+    return VaultResponse.dataAlsoAtTopLevel(data);
+  }
+}

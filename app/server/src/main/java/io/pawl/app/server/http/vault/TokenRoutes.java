@@ -1,0 +1,245 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server.http.vault;
+
+import io.pawl.app.server.http.Call;
+import io.pawl.app.server.http.Response;
+import io.pawl.app.server.http.Routes;
+import io.pawl.app.server.pipeline.Operation;
+import io.pawl.app.server.service.access.TokenRef;
+import io.pawl.app.server.service.access.TokenRequest;
+import io.pawl.app.server.service.access.TokenService;
+import io.pawl.app.server.state.policy.PolicyName;
+import io.pawl.app.server.state.token.Lifetime;
+import io.pawl.app.server.state.token.Token;
+import io.pawl.app.server.state.token.TokenSpec;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** {@code /v1/auth/token/}, and the login with a client certificate. */
+public record TokenRoutes(TokenService tokens) {
+  private static final String PATH = "/v1/auth/token/";
+
+  private record Lookup(
+      String id,
+      String accessor,
+      String displayName,
+      List<String> policies,
+      @Nullable Map<String, String> meta,
+      String path,
+      boolean orphan,
+      long numUses,
+      long ttl,
+      long creationTtl,
+      long explicitMaxTtl,
+      Optional<Long> period,
+      boolean renewable,
+      long creationTime,
+      Instant issueTime,
+      @Nullable Instant expireTime,
+      String entityId,
+      String type) {
+    /** Omits the token. */
+    @Override
+    public String toString() {
+      return "token " + accessor;
+    }
+  }
+
+  private record Auth(
+      String clientToken,
+      String accessor,
+      List<String> policies,
+      List<String> tokenPolicies,
+      Map<String, String> metadata,
+      long leaseDuration,
+      boolean renewable,
+      boolean orphan,
+      long numUses,
+      String entityId,
+      String tokenType) {
+    /** Omits the token. */
+    @Override
+    public String toString() {
+      return "token " + accessor;
+    }
+  }
+
+  /**
+   * The token that a request concerns.
+   *
+   * @param secret echoed in the response, because clients such as {@code vault login} store it from
+   *     there. Empty if the request has only the accessor
+   */
+  private record Subject(TokenRef ref, String secret) {
+    /** Omits the token. */
+    @Override
+    public String toString() {
+      return "token" + ref.suffix();
+    }
+  }
+
+  public void addTo(Routes routes) {
+    routes.post(
+        "/v1/auth/cert/login",
+        call -> tokens.loginWithCertificate().map(TokenRoutes::certificateLogin));
+    routes.post(PATH + "create", call -> tokens.derive(request(call)).map(TokenRoutes::issued));
+    routes.post(
+        PATH + "create-orphan",
+        call -> tokens.deriveOrphan(request(call)).map(TokenRoutes::issued));
+    routes.get(
+        PATH + "lookup-self",
+        call -> tokens.lookupSelf().map(lease -> lookup(call.token().orElse(""), lease)));
+    routes.add(
+        "LIST",
+        PATH + "accessors",
+        call -> tokens.accessors().map(keys -> VaultResponse.data(Map.of("keys", keys))));
+    for (String suffix : List.of("", "-accessor")) {
+      routes.post(PATH + "lookup" + suffix, this::lookup);
+    }
+    for (String suffix : List.of("", "-accessor", "-self")) {
+      routes.post(PATH + "renew" + suffix, this::renew);
+      routes.post(PATH + "revoke" + suffix, this::revoke);
+    }
+  }
+
+  private static TokenRequest request(Call call) {
+    return Fields.read(
+        call,
+        fields -> {
+          fields.require("type", "service");
+          return new TokenRequest(
+              requestedPolicies(fields),
+              fields.flag("no_default_policy").orElse(false),
+              fields.flag("no_parent").orElse(false),
+              fields.millis("ttl").orElse(0L),
+              fields.millis("explicit_max_ttl").orElse(0L),
+              fields.millis("period").orElse(0L),
+              fields.flag("renewable").orElse(true),
+              fields.number("num_uses").orElse(0L),
+              fields
+                  .string("display_name")
+                  .filter(name -> !name.isEmpty())
+                  .map(
+                      name ->
+                          ("token-" + name).replaceAll("[^a-zA-Z0-9]", "-").replaceAll("-$", ""))
+                  .orElse("token"),
+              fields.stringMap("meta").orElseGet(TreeMap::new));
+        });
+  }
+
+  /** A blank name, as from an unset shell variable, must not select all the creator's policies. */
+  private static Set<PolicyName> requestedPolicies(Fields fields) {
+    Set<PolicyName> named = fields.policies("policies").orElse(Set.of());
+    boolean hasOnlyBlanks =
+        named.isEmpty() && !fields.strings("policies").orElse(List.of()).isEmpty();
+    return hasOnlyBlanks ? Set.of(PolicyName.DEFAULT) : named;
+  }
+
+  private static Subject subject(Call call, Fields fields) {
+    if (call.path().endsWith("-self")) {
+      fields.ignore("token");
+      return new Subject(new TokenRef.Self(), call.token().orElse(""));
+    }
+    if (call.path().endsWith("-accessor")) {
+      return new Subject(new TokenRef.ByAccessor(fields.required("accessor")), "");
+    }
+    String secret = fields.required("token");
+    return new Subject(new TokenRef.ByDigest(Token.digestOf(secret)), secret);
+  }
+
+  private Operation<Response> lookup(Call call) {
+    Subject subject = Fields.read(call, fields -> subject(call, fields));
+    return tokens.lookup(subject.ref()).map(lease -> lookup(subject.secret(), lease));
+  }
+
+  private Operation<Response> renew(Call call) {
+    return Fields.read(
+        call,
+        fields -> {
+          Subject subject = subject(call, fields);
+          return tokens
+              .renew(subject.ref(), fields.millis("increment").orElse(0L))
+              .map(lease -> auth(subject.secret(), lease, lease.token().spec().metadata()));
+        });
+  }
+
+  private Operation<Response> revoke(Call call) {
+    return VaultResponse.noContent(
+        tokens.revoke(Fields.read(call, fields -> subject(call, fields)).ref()));
+  }
+
+  /** The response to a login, or to the creation of a token. */
+  public static Response issued(TokenService.Issued issued) {
+    return issued(issued, issued.token().spec().metadata());
+  }
+
+  private static Response certificateLogin(TokenService.Issued issued) {
+    return issued(issued, Map.of("cert_name", issued.token().identity().name()));
+  }
+
+  private static Response issued(TokenService.Issued issued, Map<String, String> metadata) {
+    return auth(
+        issued.secret(),
+        new TokenService.Lease(issued.token(), issued.token().createdAt()),
+        metadata);
+  }
+
+  private static Response auth(
+      String secret, TokenService.Lease lease, Map<String, String> metadata) {
+    Token token = lease.token();
+    Auth auth =
+        new Auth(
+            secret,
+            token.accessor(),
+            policies(token),
+            policies(token),
+            metadata,
+            lease.remainingSeconds(),
+            token.spec().lifetime().renewable(),
+            token.parent().isEmpty(),
+            usesLeft(token),
+            "",
+            "service");
+    return VaultResponse.of(200, null, auth);
+  }
+
+  private static Response lookup(String secret, TokenService.Lease lease) {
+    Token token = lease.token();
+    TokenSpec spec = token.spec();
+    Lifetime lifetime = spec.lifetime();
+    return VaultResponse.data(
+        new Lookup(
+            secret,
+            token.accessor(),
+            spec.displayName(),
+            policies(token),
+            spec.metadata().isEmpty() ? null : spec.metadata(),
+            spec.login().map(login -> login.mountPath() + "login").orElse("auth/token/create"),
+            token.parent().isEmpty(),
+            usesLeft(token),
+            lease.remainingSeconds(),
+            lifetime.ttl() / 1000,
+            lifetime.explicitMaxTtl() / 1000,
+            Optional.of(lifetime.period() / 1000).filter(period -> period > 0),
+            lifetime.renewable(),
+            token.createdAt() / 1000,
+            Instant.ofEpochMilli(token.createdAt()),
+            token.expiry().map(Instant::ofEpochMilli).orElse(null),
+            "",
+            "service"));
+  }
+
+  /** As in Vault, 0 means any number, and -1 that the current request is the last one. */
+  private static long usesLeft(Token token) {
+    return token.isUsedUp() ? -1 : token.spec().maxUses() - token.uses();
+  }
+
+  private static List<String> policies(Token token) {
+    return token.identity().policies().stream().map(PolicyName::value).toList();
+  }
+}

@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server.pipeline;
+
+import io.pawl.app.server.state.policy.Identity;
+import io.pawl.app.server.state.policy.Principal;
+import io.pawl.app.server.state.token.Token;
+import io.pawl.app.server.state.token.TokenTable;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.wire.Bytes;
+import java.util.Set;
+
+/**
+ * Verifies credentials.
+ *
+ * @param hasTls without TLS, a caller without a token is {@linkplain Principal#UNRESTRICTED
+ *     unrestricted}
+ * @param operators the certificate names that are operators
+ */
+public record Authenticator(boolean hasTls, Set<String> operators) {
+
+  /** Whom to charge for a request, judging by this state alone. It grants no permissions. */
+  Account accountOf(Caller caller, State state, long now) {
+    try {
+      return Account.of(
+          caller
+              .token()
+              .map(digest -> byToken(digest, state, now))
+              .map(token -> token.identity().principal())
+              .orElseGet(() -> byConnection(caller, now)));
+    } catch (Fault unverified) {
+      return Account.anonymous(caller.address());
+    }
+  }
+
+  /** The token with this digest. Throws {@code TOKEN_UNKNOWN}, which a later state may revise. */
+  Token byToken(Bytes digest, State state, long now) {
+    return TokenTable.valid(state, digest, now)
+        .orElseThrow(
+            () -> new Fault(Sentinel.TOKEN_UNKNOWN, "The token is invalid, expired or revoked."));
+  }
+
+  /** The principal of the connection. Throws {@code NOT_AUTHENTICATED}, which is final. */
+  Principal byConnection(Caller caller, long now) {
+    if (!hasTls) {
+      return Principal.UNRESTRICTED;
+    }
+    Caller.Certificate certificate =
+        caller
+            .certificate()
+            .orElseThrow(() -> new Fault(Sentinel.NOT_AUTHENTICATED, "No client certificate."));
+    if (certificate.expiresAt() <= now) {
+      throw new Fault(
+          Sentinel.NOT_AUTHENTICATED,
+          "The certificate of %s has expired.".formatted(certificate.name()));
+    }
+    if (certificate.isMember()) {
+      return new Principal(certificate.name(), Principal.Kind.MEMBER);
+    }
+    if (!Principal.isAvailable(certificate.name())) {
+      throw new Fault(
+          Sentinel.NOT_AUTHENTICATED,
+          "The certificate's name is too long, or starts with %s.".formatted(Principal.ASSIGNED));
+    }
+    return Principal.client(certificate.name(), operators.contains(certificate.name()));
+  }
+
+  /** The identity of a client certificate with this name. */
+  Identity identityOf(String name) {
+    return Identity.named(name, operators.contains(name));
+  }
+}

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server.pipeline;
+
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * How the other members' wall clocks compare with this member's.
+ *
+ * @param offsets for each member that reported its clock, how far it is ahead of this member's
+ * @param abstaining how many members responded without a clock, as release 1.0 does
+ * @param unreachable how many members did not respond
+ */
+public record ClockComparison(List<Duration> offsets, int abstaining, int unreachable) {
+
+  /** Clocks that differ by no more than this agree. A larger step of one clock is a jump. */
+  public static final Duration TOLERANCE = Duration.ofSeconds(5);
+
+  /** Whether a majority agrees with this member, and includes at least one other member. */
+  boolean confirms() {
+    long agreeing = offsets.size() - ahead() - behind();
+    return agreeing > 0 && isMajority(agreeing + 1);
+  }
+
+  /** Whether a majority is ahead of this member, or a majority is behind it. */
+  boolean refutes() {
+    return isMajority(Math.max(ahead(), behind()));
+  }
+
+  /** Whether any member disagrees with this one. */
+  boolean isDisputed() {
+    return ahead() + behind() > 0;
+  }
+
+  /** Whether the members that responded, including this one, are a majority of all members. */
+  boolean hasQuorum() {
+    return 1 + offsets.size() + abstaining > unreachable;
+  }
+
+  /** Where this member's clock is, as seen by most of the members that disagree. */
+  String direction() {
+    return ahead() > behind() ? "behind" : "ahead of";
+  }
+
+  private boolean isMajority(long members) {
+    return 2 * members > 1 + offsets.size() + unreachable;
+  }
+
+  private long ahead() {
+    return offsets.stream().filter(offset -> offset.compareTo(TOLERANCE) > 0).count();
+  }
+
+  private long behind() {
+    return offsets.stream().filter(offset -> offset.negated().compareTo(TOLERANCE) > 0).count();
+  }
+}

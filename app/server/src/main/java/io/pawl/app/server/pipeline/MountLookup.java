@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server.pipeline;
+
+import io.pawl.app.server.state.Rules;
+import io.pawl.app.server.state.access.Premise;
+import io.pawl.app.server.state.mount.Mount;
+import io.pawl.app.server.state.mount.MountTable;
+import io.pawl.domain.machine.State;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The only state that a route can see. The member may lag, so the pipeline repeats each lookup
+ * whenever it authorizes the request, and routes it again if a result differs.
+ */
+public final class MountLookup {
+  private final State state;
+  private final Map<String, Optional<Mount>> results = new HashMap<>();
+
+  /** As of the first lookup. Probes make none, and so work while the state cannot be read. */
+  private long rulesVersion;
+
+  MountLookup(State state) {
+    this.state = state;
+  }
+
+  /**
+   * The mount that serves a path, such as {@code secret/data/db}, without its settings. Only the
+   * operations that {@linkplain Context#withSettings ask for those} are affected when they change.
+   */
+  public Optional<Mount> covering(String path) {
+    if (results.isEmpty()) {
+      rulesVersion = Rules.version(state);
+    }
+    return results.computeIfAbsent(path, unused -> find(path, state));
+  }
+
+  private static Optional<Mount> find(String path, State state) {
+    return MountTable.covering(state, path).map(mount -> mount.with(Mount.Settings.UNSET));
+  }
+
+  /** A path without a mount needs no premise: only those that can never have one accept writes. */
+  Stream<Premise> premises() {
+    return results.values().stream().flatMap(Optional::stream).map(Premise.Mounted::of);
+  }
+
+  boolean isCurrentIn(State current) {
+    return results.isEmpty()
+        || Rules.version(current) == rulesVersion
+        || results.entrySet().stream()
+            .allMatch(result -> find(result.getKey(), current).equals(result.getValue()));
+  }
+}

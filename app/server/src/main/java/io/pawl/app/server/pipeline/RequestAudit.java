@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server.pipeline;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.pawl.app.server.pipeline.Operation.Trait;
+import io.pawl.app.server.ports.AuditMarkers;
+import io.pawl.app.server.ports.AuditRecord;
+import io.pawl.app.server.state.token.Token;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Marker;
+
+/** Writes the audit records of one request. */
+final class RequestAudit {
+  private static final Logger LOG = LoggerFactory.getLogger(RequestAudit.class);
+
+  private final Environment environment;
+  private final Request request;
+  private final Authorization authorization;
+
+  private Optional<Long> version = Optional.empty();
+  private boolean hasStarted;
+
+  RequestAudit(Environment environment, Request request, Authorization authorization) {
+    this.environment = environment;
+    this.request = request;
+    this.authorization = authorization;
+  }
+
+  /** The unchecked wall clock, so that records match the machine's other logs. */
+  static Instant now(Environment environment) {
+    return Instant.ofEpochMilli(environment.scheduler().millis());
+  }
+
+  /** Notes that the request continues with another operation, which is not authorized yet. */
+  void reset() {
+    hasStarted = false;
+  }
+
+  void accessed(long valueVersion) {
+    version = Optional.of(valueVersion);
+  }
+
+  /** Notes that the request is authorized. Audits the intent of a write, once for all attempts. */
+  CompletableFuture<Void> start(Operation<?> operation) {
+    boolean isFirstAttempt = !hasStarted;
+    hasStarted = true;
+    return isFirstAttempt && operation.writes()
+        ? append(operation, AuditRecord.STARTED)
+        : completedFuture(null);
+  }
+
+  CompletableFuture<Void> append(Operation<?> operation, String outcome) {
+    if (operation.is(Trait.AUDIT_ONLY_IF_DENIED) && authorization.denial().isEmpty()) {
+      return completedFuture(null);
+    }
+    AuditRecord record =
+        new AuditRecord(
+            now(environment),
+            authorization.principal().name(),
+            authorization.token().map(Token::accessor),
+            request.caller().address(),
+            operation.name(),
+            request.line(),
+            operation.resources(),
+            outcome,
+            version,
+            Optional.empty());
+    if (!hasStarted || operation.is(Trait.REFUSES)) {
+      return environment.auditLog().appendRejection(record);
+    }
+    CompletableFuture<Void> written = environment.auditLog().append(record);
+    return operation.is(Trait.OUTLASTS_AUDIT_LOG)
+        ? written.exceptionally(
+            failure -> {
+              LOG.warn(
+                  marker(), "The audit log cannot be written, so its record follows: {}", record);
+              return null;
+            })
+        : written;
+  }
+
+  private Marker marker() {
+    return switch (authorization.principal().kind()) {
+      case OPERATOR, MEMBER, UNRESTRICTED -> AuditMarkers.OPERATOR;
+      case CLIENT, ANONYMOUS -> AuditMarkers.CLIENT;
+    };
+  }
+}

@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server.ports;
+
+import io.pawl.domain.fault.Fault;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Records the requests that this member serves. Thread-safe. */
+public interface AuditLog {
+  /** Discards every record. */
+  AuditLog DISABLED = record -> CompletableFuture.completedFuture(null);
+
+  /**
+   * Appends a record. The future completes once the record would survive a crash of this process,
+   * and fails with {@code AUDIT_FAILED} if it cannot be written in time. Does not block.
+   */
+  CompletableFuture<Void> append(AuditRecord record);
+
+  /**
+   * Like {@link #append}, for a request that was rejected before it could read or change anything.
+   * Anyone can send these, so the log may count the record in a later summary instead.
+   */
+  default CompletableFuture<Void> appendRejection(AuditRecord record) {
+    return append(record);
+  }
+
+  /** Why the last write failed. Becomes empty by itself once the log can be written again. */
+  default Optional<Fault> problem() {
+    return Optional.empty();
+  }
+}

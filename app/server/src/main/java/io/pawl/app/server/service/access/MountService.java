@@ -1,0 +1,180 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server.service.access;
+
+import static com.google.common.base.Preconditions.checkArgument;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.pawl.app.server.pipeline.Context;
+import io.pawl.app.server.pipeline.Operation;
+import io.pawl.app.server.state.mount.Mount;
+import io.pawl.app.server.state.mount.MountChange;
+import io.pawl.app.server.state.mount.MountTable;
+import io.pawl.app.server.state.mount.MountType;
+import io.pawl.app.server.state.policy.Capability;
+import io.pawl.app.server.state.policy.Permission;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Command;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
+
+/** Lists, adds, tunes and removes secrets engines and login methods. */
+public final class MountService {
+  private static final int BYTES_PER_LISTED_MOUNT = 8 << 10;
+
+  /** Vault's two paths for mounts. */
+  public enum Endpoint {
+    /** For secrets engines. It also reads and tunes login methods, by their full paths. */
+    MOUNTS("sys/mounts", "", "No secret engine mount at %s."),
+    /** For login methods. Everything but the listing requires {@code sudo}. */
+    AUTH("sys/auth", Mount.AUTH, "No auth engine at %s.");
+
+    private final String path;
+    private final String prefix;
+
+    /** Terraform recognizes a missing mount by these words. */
+    private final String notFound;
+
+    Endpoint(String path, String prefix, String notFound) {
+      this.path = path;
+      this.prefix = prefix;
+      this.notFound = notFound;
+    }
+
+    public String path() {
+      return path;
+    }
+  }
+
+  /**
+   * A mount as a request names it.
+   *
+   * @param name the part of the request path after the endpoint, without a trailing slash
+   */
+  public record Target(Endpoint endpoint, String name) {
+    private String path() {
+      return endpoint.prefix + name + "/";
+    }
+
+    private Permission permission(String suffix, Capability capability) {
+      return Permission.on(endpoint.path + "/" + name + suffix, capability);
+    }
+
+    private <T> Operation<T> withResourceAndSudo(String suffix, Operation<T> operation) {
+      Operation<T> named = operation.withResources(path());
+      return endpoint == Endpoint.AUTH
+          ? named.requiring(permission(suffix, Capability.SUDO))
+          : named;
+    }
+
+    /** Otherwise, {@code sys/mounts/auth/} would enable and disable login methods without sudo. */
+    private void checkEndpoint() {
+      checkArgument(
+          endpoint == Endpoint.AUTH || !path().startsWith(Mount.AUTH),
+          "Login methods are enabled and disabled at sys/auth.");
+    }
+
+    private Mount find(Context context) {
+      return MountTable.get(context.state(), path())
+          .orElseThrow(
+              () -> new Fault(Sentinel.MOUNT_UNKNOWN, endpoint.notFound.formatted(name + "/")));
+    }
+  }
+
+  public Operation<List<Mount>> list(Endpoint endpoint) {
+    return Operation.read(
+        "mount.list",
+        Permission.on(endpoint.path, Capability.READ),
+        context -> context.blocking(() -> list(endpoint, context)));
+  }
+
+  private static List<Mount> list(Endpoint endpoint, Context context) {
+    List<Mount> mounts =
+        MountTable.all(context.state()).stream()
+            .filter(mount -> mount.type().isLoginMethod() == (endpoint == Endpoint.AUTH))
+            .toList();
+    context.reserve((long) BYTES_PER_LISTED_MOUNT * mounts.size());
+    return mounts;
+  }
+
+  public Operation<Mount> get(Target target) {
+    return read(target, "");
+  }
+
+  /** Like {@link #get}, for a caller that only learns the settings. */
+  public Operation<Mount> getTuning(Target target) {
+    return read(target, "/tune");
+  }
+
+  private static Operation<Mount> read(Target target, String suffix) {
+    return target.withResourceAndSudo(
+        suffix,
+        Operation.read(
+            "mount.get",
+            target.permission(suffix, Capability.READ),
+            context -> completedFuture(target.find(context))));
+  }
+
+  /** The mount that serves a path. A caller without access to it cannot tell whether it exists. */
+  public Operation<Mount> covering(String path) {
+    return Operation.read(
+            "mount.get",
+            Permission.CLIENT,
+            context ->
+                completedFuture(
+                    MountTable.covering(context.state(), path)
+                        .filter(mount -> context.permits(new Permission.Within(mount.path())))
+                        .orElseThrow(
+                            () ->
+                                new Fault(
+                                    Sentinel.NOT_PERMITTED,
+                                    "Nothing is mounted at this path, or no policy grants access to the mount."))))
+        .withResources(path);
+  }
+
+  public Operation<Void> add(Target target, MountType type, Mount.Settings settings) {
+    target.checkEndpoint();
+    // Otherwise, the permission to tune one mount would also add another.
+    checkArgument(!target.name().endsWith("/tune"), "A mount path must not end with /tune.");
+    Command add = new MountChange.Add(new Mount(target.path(), 0, type, settings));
+    ReservedPaths.checkAvailable(target.path());
+    return target.withResourceAndSudo(
+        "",
+        Operation.write(
+            "mount.add",
+            target.permission("", Capability.UPDATE),
+            context -> propose(add, context)));
+  }
+
+  /** Changes a mount. The proposal's guard ensures that no concurrent change is lost. */
+  public Operation<Void> tune(Target target, UnaryOperator<Mount> change) {
+    return target.withResourceAndSudo(
+        "/tune",
+        Operation.readThenWrite(
+            "mount.tune",
+            target.permission("/tune", Capability.UPDATE),
+            context -> propose(new MountChange.Tune(change.apply(target.find(context))), context)));
+  }
+
+  /** Removes a mount with all its data, if it exists. The tokens that it issued become invalid. */
+  public Operation<Void> remove(Target target) {
+    target.checkEndpoint();
+    Operation<Void> removal =
+        Operation.readThenWrite(
+            "mount.remove",
+            target.permission("", Capability.DELETE),
+            context ->
+                MountTable.get(context.unguardedState(), target.path()).isEmpty()
+                        && context.earlierResult().isEmpty()
+                    ? completedFuture(null)
+                    : propose(new MountChange.Remove(target.path()), context));
+    return target.withResourceAndSudo(
+        "", target.endpoint == Endpoint.AUTH ? removal.evenIfAuditFails() : removal);
+  }
+
+  private static CompletableFuture<Void> propose(Command command, Context context) {
+    return context.propose(command).thenAccept(Result::orThrow);
+  }
+}

@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server.service.access;
+
+import static com.google.common.base.Preconditions.checkArgument;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import com.google.common.base.CharMatcher;
+import com.google.common.collect.Maps;
+import io.pawl.app.server.pipeline.Context;
+import io.pawl.app.server.pipeline.Listings;
+import io.pawl.app.server.pipeline.Operation;
+import io.pawl.app.server.state.policy.Capability;
+import io.pawl.app.server.state.policy.Permission;
+import io.pawl.app.server.state.policy.Policy;
+import io.pawl.app.server.state.policy.PolicyChange;
+import io.pawl.app.server.state.policy.PolicyName;
+import io.pawl.app.server.state.policy.PolicyTable;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.log.Result.Done;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.State;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Reads and changes ACL policies. A change applies to existing tokens, on every member at once. */
+public final class PolicyService {
+  /** Vault's two paths for policies. Each needs its own permissions. */
+  public enum Endpoint {
+    CURRENT("sys/policies/acl/"),
+    LEGACY("sys/policy/");
+
+    private final String path;
+
+    Endpoint(String path) {
+      this.path = path;
+    }
+
+    public String path() {
+      return path;
+    }
+  }
+
+  /** The source of a policy. That of {@code root} is empty. */
+  public Operation<String> get(Endpoint endpoint, PolicyName name) {
+    return Operation.read(
+            "policy.get",
+            Permission.on(endpoint.path + name, Capability.READ),
+            context ->
+                completedFuture(name.equals(PolicyName.ROOT) ? "" : source(name, context.state())))
+        .withResources(name.value());
+  }
+
+  private static String source(PolicyName name, State state) {
+    return PolicyTable.get(state, name)
+        .orElseThrow(
+            () -> new Fault(Sentinel.POLICY_UNKNOWN, "There is no policy %s.".formatted(name)))
+        .source();
+  }
+
+  /** Lists the names of all policies. */
+  public Operation<Set<String>> list(Endpoint endpoint) {
+    return Operation.read(
+        "policy.list",
+        Permission.on(endpoint.path, Capability.LIST),
+        context ->
+            Listings.all(context, after -> PolicyTable.names(context.state(), after))
+                .thenApply(PolicyService::withBuiltIn));
+  }
+
+  private static Set<String> withBuiltIn(List<String> stored) {
+    Set<String> names = new TreeSet<>(stored);
+    names.add(PolicyName.DEFAULT.value());
+    names.add(PolicyName.ROOT.value());
+    return names;
+  }
+
+  public Operation<Done> put(Endpoint endpoint, Policy policy) {
+    return Operation.write(
+            "policy.put",
+            permissionToChange(endpoint, policy.name(), Capability.UPDATE),
+            context -> context.propose(new PolicyChange.Put(policy)).thenApply(Result::orThrow))
+        .withResources(policy.name().value());
+  }
+
+  /** Deletes a policy, if it exists. */
+  public Operation<Void> delete(Endpoint endpoint, PolicyName name) {
+    Command deletion = new PolicyChange.Delete(name);
+    return Operation.<Void>readThenWrite(
+            "policy.delete",
+            permissionToChange(endpoint, name, Capability.DELETE),
+            context ->
+                PolicyTable.get(context.unguardedState(), name).isEmpty()
+                        && context.earlierResult().isEmpty()
+                    ? completedFuture(null)
+                    : context.propose(deletion).thenAccept(Result::orThrow))
+        .withResources(name.value())
+        .evenIfAuditFails();
+  }
+
+  /** A principal's own policy can suspend an operator, so nobody else may change it. */
+  private static Permission permissionToChange(
+      Endpoint endpoint, PolicyName name, Capability capability) {
+    return name.isOwnedByPrincipal()
+        ? Permission.OPERATOR
+        : Permission.on(endpoint.path + name, capability);
+  }
+
+  /** What the caller may do on each path: {@code root}, {@code deny}, or some capabilities. */
+  public Operation<Map<String, List<String>>> ownCapabilities(List<String> paths) {
+    checkArgument(!paths.isEmpty() && paths.size() <= 100, "paths must name 1 to 100 paths.");
+    return Operation.read(
+        "policy.capabilities",
+        Permission.on("sys/capabilities-self", Capability.UPDATE),
+        context ->
+            completedFuture(
+                Maps.toMap(
+                    paths,
+                    path -> capabilities(CharMatcher.is('/').trimLeadingFrom(path), context))));
+  }
+
+  private static List<String> capabilities(String path, Context context) {
+    if (context.permits(Permission.OPERATOR)) {
+      return List.of(PolicyName.ROOT.value());
+    }
+    List<String> granted =
+        Arrays.stream(Capability.values())
+            .filter(capability -> context.permits(Permission.on(path, capability)))
+            .map(Capability::toString)
+            .sorted()
+            .toList();
+    return granted.isEmpty() ? List.of(Capability.DENY.toString()) : granted;
+  }
+}

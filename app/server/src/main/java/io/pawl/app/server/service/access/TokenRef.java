@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server.service.access;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.pawl.app.server.pipeline.Context;
+import io.pawl.app.server.state.token.Token;
+import io.pawl.app.server.state.token.TokenTable;
+import io.pawl.domain.wire.Bytes;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** How a request names the token that it concerns. Each way has its own path in policies. */
+public sealed interface TokenRef {
+  /** Ends the name of the operation, as in {@code renew-self}. */
+  String suffix();
+
+  /** The token, even if it is no longer valid. */
+  CompletableFuture<Optional<Token>> find(Context context);
+
+  /** The token's accessor for the audit log, unless it is the caller's own. */
+  Optional<String> resource();
+
+  /** The token that the request presents. */
+  record Self() implements TokenRef {
+    @Override
+    public String suffix() {
+      return "-self";
+    }
+
+    @Override
+    public CompletableFuture<Optional<Token>> find(Context context) {
+      return completedFuture(context.token());
+    }
+
+    @Override
+    public Optional<String> resource() {
+      return Optional.empty();
+    }
+  }
+
+  /** The token whose secret has this digest. */
+  record ByDigest(Bytes digest) implements TokenRef {
+    @Override
+    public String suffix() {
+      return "";
+    }
+
+    @Override
+    public CompletableFuture<Optional<Token>> find(Context context) {
+      return completedFuture(TokenTable.stored(context.state(), digest));
+    }
+
+    @Override
+    public Optional<String> resource() {
+      return Optional.of(Token.accessorOf(digest));
+    }
+  }
+
+  /** The token with this public id. */
+  record ByAccessor(String accessor) implements TokenRef {
+    @Override
+    public String suffix() {
+      return "-accessor";
+    }
+
+    /** An accessor is a prefix of the digest, so the token is the first one after it. */
+    @Override
+    public CompletableFuture<Optional<Token>> find(Context context) {
+      if (!Token.isAccessor(accessor)) {
+        return completedFuture(Optional.empty());
+      }
+      return context.blocking(
+          () ->
+              TokenTable.list(context.state(), Bytes.ofHex(accessor), 1).items().stream()
+                  .filter(token -> token.accessor().equals(accessor))
+                  .findFirst());
+    }
+
+    /** Anything else may be a secret that was pasted in the wrong place. */
+    @Override
+    public Optional<String> resource() {
+      return Optional.of(accessor).filter(Token::isAccessor);
+    }
+  }
+}

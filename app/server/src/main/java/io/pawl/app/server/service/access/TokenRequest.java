@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server.service.access;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import com.google.common.collect.ImmutableSortedSet;
+import io.pawl.app.server.state.policy.PolicyName;
+import io.pawl.app.server.state.token.Lifetime;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * A request for a token that derives from its creator's permissions. Durations are in milliseconds,
+ * and 0 selects the default.
+ *
+ * @param policies empty for those of the creator
+ * @param maxUses 0 for any number
+ */
+public record TokenRequest(
+    Set<PolicyName> policies,
+    boolean omitsDefaultPolicy,
+    boolean isOrphan,
+    long ttl,
+    long explicitMaxTtl,
+    long period,
+    boolean renewable,
+    long maxUses,
+    String displayName,
+    SortedMap<String, String> metadata) {
+
+  /**
+   * The policies of the new token. Without {@code sudo}, they are a subset of the creator's.
+   *
+   * @param held the creator's policies
+   */
+  SortedSet<PolicyName> policiesFor(Set<PolicyName> held, boolean hasSudo) {
+    SortedSet<PolicyName> granted = new TreeSet<>(policies.isEmpty() ? held : policies);
+    checkArgument(hasSudo || held.containsAll(granted), "child policies must be subset of parent.");
+    if (granted.contains(PolicyName.ROOT)) {
+      checkArgument(
+          held.contains(PolicyName.ROOT),
+          "root tokens may not be created without parent token being root.");
+      return ImmutableSortedSet.of(PolicyName.ROOT);
+    }
+    if (omitsDefaultPolicy) {
+      granted.remove(PolicyName.DEFAULT);
+    } else if (held.contains(PolicyName.DEFAULT) || (hasSudo && !policies.isEmpty())) {
+      granted.add(PolicyName.DEFAULT);
+    }
+    return granted;
+  }
+
+  /** A root token without a TTL or a period lives until its explicit maximum, or forever. */
+  Lifetime lifetime(boolean isRoot, boolean creatorExpires) {
+    if (!isRoot || ttl > 0 || period > 0) {
+      return Lifetime.of(ttl, 0, explicitMaxTtl, period, renewable);
+    }
+    if (explicitMaxTtl > 0) {
+      return new Lifetime(explicitMaxTtl, explicitMaxTtl, explicitMaxTtl, 0, renewable);
+    }
+    checkArgument(
+        !creatorExpires, "expiring root tokens cannot create non-expiring root tokens. Set a ttl.");
+    return Lifetime.UNLIMITED;
+  }
+}

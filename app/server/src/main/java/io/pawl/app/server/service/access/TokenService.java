@@ -1,0 +1,346 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server.service.access;
+
+import static com.google.common.base.Preconditions.checkArgument;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import com.google.common.io.BaseEncoding;
+import io.pawl.app.server.pipeline.Context;
+import io.pawl.app.server.pipeline.Operation;
+import io.pawl.app.server.state.policy.Capability;
+import io.pawl.app.server.state.policy.Identity;
+import io.pawl.app.server.state.policy.Permission;
+import io.pawl.app.server.state.policy.PolicyName;
+import io.pawl.app.server.state.policy.Principal;
+import io.pawl.app.server.state.token.RoleOwner;
+import io.pawl.app.server.state.token.Token;
+import io.pawl.app.server.state.token.TokenChange;
+import io.pawl.app.server.state.token.TokenSpec;
+import io.pawl.app.server.state.token.TokenTable;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.log.Result.Done;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.row.Page;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.Entropy;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/** Issues, renews, lists and revokes tokens. The cluster stores only their digests. */
+public record TokenService(Entropy entropy) {
+  /** Vault's listing is not paginated, so it is refused beyond this many stored tokens. */
+  public static final int MAX_LISTED_ACCESSORS = 5000;
+
+  static final String PATH = "auth/token/";
+  private static final String SECRET_PREFIX = "pawl_";
+  private static final int SECRET_BYTES = 24;
+  private static final Duration CERTIFICATE_LOGIN_TTL = Duration.ofHours(12);
+
+  /**
+   * A token, as of a moment on this member's clock.
+   *
+   * @param now in Unix milliseconds
+   */
+  public record Lease(Token token, long now) {
+    /** The seconds until it expires, or 0 if it never does. */
+    public long remainingSeconds() {
+      return token.expiry().map(at -> Math.max(0, at - now) / 1000).orElse(0L);
+    }
+  }
+
+  /** A new token, and the only copy of its secret. */
+  public record Issued(String secret, Token token) {
+    @Override
+    public String toString() {
+      return token.toString();
+    }
+  }
+
+  /**
+   * A part of the list of valid tokens.
+   *
+   * @param next the digest after which the listing continues
+   */
+  public record Listing(List<Token> tokens, Optional<Bytes> next) {}
+
+  /** Issues a token to a named principal. It has no parent. */
+  public Operation<Issued> create(TokenSpec spec) {
+    String secret = generateSecret();
+    Principal owner = spec.identity().principal();
+    return Operation.write(
+            "token.create",
+            Permission.OPERATOR,
+            context -> issue(secret, spec, Optional.empty(), context))
+        .withResources(
+            owner.name() + (owner.kind() == Principal.Kind.OPERATOR ? " (operator)" : ""),
+            accessorOf(secret));
+  }
+
+  /** Issues a token with the caller's policies or some of them. It is a child of the caller's. */
+  public Operation<Issued> derive(TokenRequest request) {
+    return derive(PATH + "create", request, true);
+  }
+
+  /** Like {@link #derive(TokenRequest)}, for a token that outlives the caller's. */
+  public Operation<Issued> deriveOrphan(TokenRequest request) {
+    return derive(PATH + "create-orphan", request, false);
+  }
+
+  private Operation<Issued> derive(String path, TokenRequest request, boolean mayBeChild) {
+    String secret = generateSecret();
+    String accessor = accessorOf(secret);
+    return Operation.write(
+            "token.create",
+            Permission.on(path, Capability.UPDATE),
+            context -> {
+              boolean hasSudo = context.permits(Permission.on(path, Capability.SUDO));
+              checkArgument(
+                  hasSudo || !request.isOrphan(),
+                  "root or sudo privileges required to create orphan token.");
+              checkArgument(
+                  hasSudo || request.period() == 0,
+                  "root or sudo privileges required to create periodic token.");
+              checkArgument(
+                  context.token().filter(Token::hasUseLimit).isEmpty(),
+                  "restricted use token cannot generate child tokens.");
+              Optional<Bytes> parent =
+                  context
+                      .token()
+                      .filter(token -> mayBeChild && !request.isOrphan())
+                      .map(Token::digest);
+              return issue(secret, specify(request, accessor, hasSudo, context), parent, context);
+            })
+        .withResources(accessor);
+  }
+
+  /**
+   * A derived token acts for its creator, so that creating tokens escapes neither {@code pawl deny}
+   * nor any limit. The exception is a token that an operator hands to an application, which is a
+   * principal of its own.
+   */
+  private static TokenSpec specify(
+      TokenRequest request, String accessor, boolean hasSudo, Context context) {
+    Identity creator = self(context);
+    SortedSet<PolicyName> policies = request.policiesFor(creator.policies(), hasSudo);
+    boolean isRoot = policies.contains(PolicyName.ROOT);
+    boolean isDelegated = creator.policies().contains(PolicyName.ROOT) && !isRoot;
+    return new TokenSpec(
+        new Identity(isDelegated ? PATH + accessor : creator.name(), policies),
+        request.lifetime(isRoot, context.token().flatMap(Token::expiry).isPresent()),
+        request.maxUses(),
+        request.displayName(),
+        request.metadata(),
+        Optional.empty());
+  }
+
+  /** A caller without a credential, on a node without TLS, counts as an operator. */
+  private static Identity self(Context context) {
+    return context.identity().orElseGet(() -> Identity.named("operator", true));
+  }
+
+  /** Issues a token to the holder of a client certificate. */
+  public Operation<Issued> loginWithCertificate() {
+    String secret = generateSecret();
+    return Operation.readThenWrite(
+            "token.login",
+            Permission.CLIENT,
+            context -> {
+              Identity client =
+                  context
+                      .identity()
+                      .orElseThrow(
+                          () -> new Fault(Sentinel.NOT_AUTHENTICATED, "This login requires TLS."));
+              TokenSpec spec = TokenSpec.of(client, CERTIFICATE_LOGIN_TTL.toMillis());
+              return issue(secret, spec, Optional.empty(), context);
+            })
+        .withResources(accessorOf(secret))
+        .certificateOnly();
+  }
+
+  private static String accessorOf(String secret) {
+    return Token.accessorOf(Token.digestOf(secret));
+  }
+
+  /** Generate it once per request, so that every attempt stores the same digest. */
+  public String generateSecret() {
+    return SECRET_PREFIX + BaseEncoding.base64Url().encode(entropy.nextBytes(SECRET_BYTES).array());
+  }
+
+  private static CompletableFuture<Issued> issue(
+      String secret, TokenSpec spec, Optional<Bytes> parent, Context context) {
+    Token token = Token.issue(Token.digestOf(secret), spec, parent, context.now());
+    // The secret is never stored, so a client's retry must not replay an earlier result.
+    return context
+        .proposeFresh(new TokenChange.Create(token))
+        .thenApply(Result::orThrow)
+        .thenApply(done -> new Issued(secret, token));
+  }
+
+  /** Describes the caller's token. A caller without one is described as if it had one. */
+  public Operation<Lease> lookupSelf() {
+    return Operation.read(
+        "token.lookup-self",
+        Permission.on(PATH + "lookup-self", Capability.READ),
+        context -> {
+          Token token =
+              context
+                  .token()
+                  .orElseGet(
+                      () ->
+                          Token.issue(
+                              Token.digestOf(""),
+                              TokenSpec.of(self(context), 0),
+                              Optional.empty(),
+                              0));
+          return completedFuture(new Lease(token, context.now()));
+        });
+  }
+
+  public Operation<Lease> lookup(TokenRef ref) {
+    return withAccessor(
+        ref,
+        Operation.read(
+            "token.lookup" + ref.suffix(),
+            permission("lookup", ref),
+            context ->
+                findValid(ref, context).thenApply(token -> new Lease(token, context.now()))));
+  }
+
+  /**
+   * Extends a token's TTL, as far as its maximum TTL allows.
+   *
+   * @param increment in milliseconds from now, or 0 for the token's own TTL
+   */
+  public Operation<Lease> renew(TokenRef ref, long increment) {
+    return withAccessor(
+        ref,
+        Operation.readThenWrite(
+            "token.renew" + ref.suffix(),
+            permission("renew", ref),
+            context ->
+                findValid(ref, context).thenCompose(token -> renew(token, increment, context))));
+  }
+
+  private static CompletableFuture<Lease> renew(Token token, long increment, Context context) {
+    checkArgument(
+        token.spec().login().map(login -> hasRole(login, context.state())).orElse(true),
+        "The role that issued this token has been deleted, so the token cannot be renewed.");
+    long now = context.now();
+    return context
+        .proposeFresh(new TokenChange.Renew(token.digest(), now, increment))
+        .thenApply(Result::orThrow)
+        .thenApply(done -> new Lease(token.renewed(now, increment), now));
+  }
+
+  private static boolean hasRole(TokenSpec.Login login, State state) {
+    return RoleOwner.find(state, login).isPresent();
+  }
+
+  static CompletableFuture<Token> findValid(TokenRef ref, Context context) {
+    return ref.find(context)
+        .thenApply(
+            found ->
+                found
+                    .filter(token -> isUsable(token, context.unguardedState(), context.now()))
+                    .orElseThrow(
+                        () ->
+                            new Fault(Sentinel.TOKEN_NOT_FOUND, "There is no such valid token.")));
+  }
+
+  private static boolean isUsable(Token token, State state, long now) {
+    return !token.isUsedUp() && TokenTable.isValid(state, token, now);
+  }
+
+  /** Revokes a token and its descendants. The result is empty if there is no such token. */
+  public Operation<Optional<Done>> revoke(TokenRef ref) {
+    String name = "token.revoke" + ref.suffix();
+    Operation.Body<Optional<Done>> body =
+        context -> ref.find(context).thenCompose(token -> revoke(ref, token, context));
+    // Without a barrier, so that a token which has revoked itself is not checked again.
+    return ref instanceof TokenRef.Self
+        ? Operation.write(name, permission("revoke", ref), body)
+        : withAccessor(ref, Operation.readThenWrite(name, permission("revoke", ref), body))
+            .evenIfAuditFails();
+  }
+
+  private static CompletableFuture<Optional<Done>> revoke(
+      TokenRef ref, Optional<Token> found, Context context) {
+    Optional<Command> revocation =
+        found
+            .filter(token -> !token.isRevoked())
+            .map(token -> new TokenChange.Revoke(token.digest()));
+    if (revocation.isEmpty()) {
+      // An earlier attempt may be the reason why it is gone.
+      return completedFuture(context.earlierResult().map(Result::orThrow));
+    }
+    // A principal's tokens share one scope, so the client's key could replay another revocation.
+    CompletableFuture<Result> proposed =
+        ref instanceof TokenRef.Self
+            ? context.proposeFresh(revocation.get())
+            : context.propose(revocation.get());
+    return proposed.thenApply(result -> Optional.of(result.orThrow()));
+  }
+
+  private static Permission permission(String verb, TokenRef ref) {
+    return Permission.on(PATH + verb + ref.suffix(), Capability.UPDATE);
+  }
+
+  private static <T> Operation<T> withAccessor(TokenRef ref, Operation<T> operation) {
+    return ref.resource().map(operation::withResources).orElse(operation);
+  }
+
+  /** Lists the valid tokens whose digests follow {@code after}. */
+  public Operation<Listing> list(Bytes after) {
+    return listing(context -> list(after, context.state(), context.now()));
+  }
+
+  /** Lists the accessors of all valid tokens. */
+  public Operation<List<String>> accessors() {
+    return listing(context -> accessors(context.state(), context.now()));
+  }
+
+  private static <T> Operation<T> listing(Function<Context, T> scan) {
+    String path = PATH + "accessors/";
+    return Operation.read(
+            "token.list",
+            Permission.on(path, Capability.LIST),
+            context -> context.blocking(() -> scan.apply(context)))
+        .requiring(Permission.on(path, Capability.SUDO))
+        .evenIfAuditFails();
+  }
+
+  private static List<String> accessors(State state, long now) {
+    List<String> accessors = new ArrayList<>();
+    int scanned = 0;
+    Optional<Bytes> after = Optional.of(Bytes.EMPTY);
+    while (after.isPresent()) {
+      Page<Token> page = TokenTable.list(state, after.get(), Page.MAX_ITEMS);
+      scanned += page.items().size();
+      if (scanned > MAX_LISTED_ACCESSORS) {
+        throw new Fault(
+            Sentinel.DIRECTORY_TOO_LARGE,
+            "There are more than %s tokens.".formatted(MAX_LISTED_ACCESSORS));
+      }
+      page.items().stream()
+          .filter(token -> isUsable(token, state, now))
+          .forEach(token -> accessors.add(token.accessor()));
+      after = page.next(Token::digest);
+    }
+    return accessors;
+  }
+
+  private static Listing list(Bytes after, State state, long now) {
+    Page<Token> page = TokenTable.list(state, after, Page.MAX_ITEMS);
+    return new Listing(
+        page.items().stream().filter(token -> isUsable(token, state, now)).toList(),
+        page.next(Token::digest));
+  }
+}

@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server.service.background;
+
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.State;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Work that a {@link LeaderLoop} runs. A job derives what is left to do from the replicated state,
+ * so a new leader simply plans again. Its commands must be harmless if they are late or if two
+ * leaders propose them.
+ */
+public interface Job {
+
+  /** Returns the steps that are due, lazily. Both planning and starting a step may block. */
+  Stream<Step> plan(State state, long now);
+
+  /** A bounded amount of work. If it fails, the rest of the plan is abandoned. */
+  interface Step {
+    CompletableFuture<?> run(Function<Command, CompletableFuture<Result>> propose);
+  }
+}

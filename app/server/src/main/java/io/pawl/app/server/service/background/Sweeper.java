@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server.service.background;
+
+import io.pawl.app.server.state.Sweepable;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.State;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Removes what is no longer valid, one bounded batch at a time. Nothing depends on when it runs,
+ * because apply checks every item again, and requests ignore the ones that are still there.
+ */
+public final class Sweeper implements Job {
+
+  @Override
+  public Stream<Step> plan(State state, long now) {
+    return Stream.generate(() -> next(state, now))
+        .takeWhile(Optional::isPresent)
+        .map(batch -> propose -> propose.apply(batch.orElseThrow()).thenApply(Result::orThrow));
+  }
+
+  private static Optional<Command> next(State state, long now) {
+    return state.slices().implementing(Sweepable.class).stream()
+        .flatMap(slice -> slice.nextSweep(state, now).stream())
+        .findFirst();
+  }
+}

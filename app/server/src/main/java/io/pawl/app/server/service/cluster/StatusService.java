@@ -1,0 +1,202 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server.service.cluster;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.pawl.app.api.DiskSpace;
+import io.pawl.app.api.MemberStatus;
+import io.pawl.app.server.pipeline.Operation;
+import io.pawl.app.server.ports.AuditLog;
+import io.pawl.app.server.ports.Metrics;
+import io.pawl.app.server.ports.Metrics.Gauge;
+import io.pawl.app.server.state.policy.Permission;
+import io.pawl.app.server.state.policy.Principal;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.registry.KeyTable;
+import io.pawl.ports.Member;
+import io.pawl.ports.ReplicatedLog;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/** Reports on this member and the cluster. Everything but {@link #revision} needs no quorum. */
+public record StatusService(
+    ClusterView cluster,
+    SingleFlight<List<ClusterView.Report>> surveys,
+    State state,
+    BooleanSupplier canUnwrapKeys,
+    BooleanSupplier canEncryptLog,
+    Supplier<Optional<String>> certificateProblem,
+    AuditLog auditLog,
+    Metrics metrics) {
+
+  /** A follower always learns of commits a little later than the leader. */
+  private static final long MAX_LAG = 1000;
+
+  private static final String NO_QUORUM = "This member cannot catch up with a quorum.";
+
+  /**
+   * What anyone may know about this member.
+   *
+   * @param problems why it is not ready to serve requests
+   */
+  public record Health(
+      MemberStatus status, Optional<Member> leader, boolean hasKeys, List<String> problems) {
+    public boolean isLeader() {
+      return leader.filter(it -> it.id().equals(status.member().id())).isPresent();
+    }
+  }
+
+  public Operation<Health> health() {
+    return Operation.localRead("health", Permission.PUBLIC, context -> completedFuture(check()))
+        .auditOnlyIfDenied();
+  }
+
+  /**
+   * Why this member cannot serve requests, or nothing if it can. If no problem is known, a read
+   * barrier confirms that the member can reach a quorum and keeps up with it.
+   */
+  public Operation<List<String>> readiness() {
+    return Operation.localRead("health", Permission.PUBLIC, context -> context.resume(problems()))
+        .auditOnlyIfDenied();
+  }
+
+  /** The result of {@link #readiness}, for this node's own use. */
+  public CompletableFuture<List<String>> problems() {
+    List<String> problems = check().problems();
+    return problems.isEmpty()
+        ? cluster
+            .log()
+            .readBarrier()
+            .thenApply(isCurrent -> isCurrent ? problems : List.of(NO_QUORUM))
+        : completedFuture(problems);
+  }
+
+  public Operation<MemberStatus> status() {
+    return monitor("status", context -> completedFuture(cluster.self().get()));
+  }
+
+  public Operation<List<ClusterView.Report>> members() {
+    return listMembers(surveys, cluster::memberStatuses);
+  }
+
+  /**
+   * Clients share a survey, so that they cannot multiply the load on the other members. Everyone
+   * else gets a fresh one, because a recovery relies on it.
+   */
+  static Operation<List<ClusterView.Report>> listMembers(
+      SingleFlight<List<ClusterView.Report>> shared,
+      Supplier<CompletableFuture<List<ClusterView.Report>>> survey) {
+    return monitor(
+        "member.list",
+        context -> {
+          boolean isClient = context.principal().kind() == Principal.Kind.CLIENT;
+          return context.resume(isClient ? shared.run(survey) : survey.get());
+        });
+  }
+
+  /** All metrics, in Prometheus' text format. */
+  public Operation<String> export() {
+    return monitor(
+        "metrics",
+        context ->
+            context
+                .resume(problems())
+                .thenApply(List::isEmpty)
+                .thenCompose(isReady -> context.blocking(() -> metrics.export(gauges(isReady)))));
+  }
+
+  /** The newest revision of the cluster. */
+  public Operation<Long> revision() {
+    return Operation.read(
+            "revision",
+            Permission.AUTHENTICATED,
+            context -> completedFuture(context.state().revision()))
+        .auditOnlyIfDenied();
+  }
+
+  /** This member's state digest after a log entry, if it still knows it. */
+  public Operation<Optional<Long>> digest(long index) {
+    return Operation.localRead(
+            "digest", Permission.MEMBER, context -> completedFuture(cluster.digests().apply(index)))
+        .auditOnlyIfDenied();
+  }
+
+  static <T> Operation<T> monitor(String name, Operation.Body<T> body) {
+    return Operation.localRead(name, Permission.AUTHENTICATED, body).auditOnlyIfDenied();
+  }
+
+  private Health check() {
+    MemberStatus status = cluster.self().get();
+    ReplicatedLog.Status log = status.log();
+    List<String> problems = new ArrayList<>();
+    certificateProblem.get().ifPresent(problems::add);
+    status.notReadyReason().ifPresent(problems::add);
+    // Without the detail, because anyone may ask.
+    auditLog.problem().ifPresent(fault -> problems.add(fault.sentinel().description()));
+    if (status.leader().isEmpty()) {
+      problems.add("No leader is known: see `pawl members`.");
+    }
+    if (status.notReadyReason().isEmpty()) {
+      // Otherwise, a missing key may be a mere consequence, for example of loading a snapshot.
+      missingKey().ifPresent(problems::add);
+    }
+    if (log.applied() + MAX_LAG < log.committed()) {
+      problems.add("Applied %s of %s log entries.".formatted(log.applied(), log.committed()));
+    }
+    return new Health(status, cluster.log().leader(), canUnwrapKeys.getAsBoolean(), problems);
+  }
+
+  private Optional<String> missingKey() {
+    if (KeyTable.activeStorageKey(state).isEmpty()) {
+      return Optional.of("The cluster has no keys yet.");
+    }
+    return canEncryptLog.getAsBoolean()
+        ? Optional.empty()
+        : Optional.of("This member cannot encrypt log entries yet.");
+  }
+
+  private List<Gauge> gauges(boolean isReady) {
+    Health health = check();
+    ReplicatedLog.Status log = health.status().log();
+    List<Gauge> gauges = new ArrayList<>();
+    gauges.add(gauge("ready", "1 if this member is ready.", isReady ? 1 : 0));
+    gauges.add(gauge("revision", "The last applied revision.", health.status().revision()));
+    gauges.add(gauge("raft_leader", "1 if this member leads.", health.isLeader() ? 1 : 0));
+    gauges.add(gauge("raft_members", "The number of members.", cluster.log().members().size()));
+    gauges.add(gauge("raft_term", "The current term.", log.term()));
+    gauges.add(gauge("raft_last_index", "The last entry in the log.", log.last().index()));
+    gauges.add(gauge("raft_commit_index", "The last committed entry.", log.committed()));
+    gauges.add(gauge("raft_applied_index", "The last applied entry.", log.applied()));
+    MemberStatus.Versions versions = health.status().versions();
+    gauges.add(gauge("cluster_version", "The cluster version.", versions.cluster().value()));
+    gauges.add(
+        gauge(
+            "supported_version",
+            "The highest cluster version of this release.",
+            versions.supported().value()));
+    DiskSpace disk = health.status().disk();
+    gauges.add(gauge("disk_free_bytes", "Free space for data.", disk.free()));
+    gauges.add(gauge("disk_reserve_bytes", "Writes stop below this free space.", disk.reserve()));
+    health.status().clock().map(StatusService::clockGauges).ifPresent(gauges::addAll);
+    health
+        .status()
+        .certificateExpiry()
+        .map(at -> gauge("certificate_expiry", "In Unix seconds.", at.getEpochSecond()))
+        .ifPresent(gauges::add);
+    return gauges;
+  }
+
+  private static List<Gauge> clockGauges(MemberStatus.Clock clock) {
+    return List.of(
+        gauge("clock_seconds", "The wall clock, in Unix seconds.", clock.time().getEpochSecond()),
+        gauge("clock_trusted", "1 if this member trusts its clock.", clock.trusted() ? 1 : 0));
+  }
+
+  private static Gauge gauge(String name, String help, long value) {
+    return new Gauge("pawl_" + name, help, (double) value);
+  }
+}

@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server.service.cluster;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.pawl.app.api.MemberStatus;
+import io.pawl.app.server.pipeline.Context;
+import io.pawl.app.server.pipeline.Operation;
+import io.pawl.app.server.service.cluster.ClusterView.Report;
+import io.pawl.app.server.state.policy.Permission;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Command;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Raises the cluster version once every member supports a higher one (ADR 0065). */
+public record UpgradeService(ClusterView cluster) {
+
+  /** The cluster version after an upgrade, and whether the request raised it. */
+  public record Upgraded(ClusterVersion version, boolean raised) {}
+
+  /**
+   * Moves to the highest version that any member supports, or names the members that prevent it.
+   */
+  public Operation<Upgraded> upgrade() {
+    return Operation.readThenWrite(
+        "cluster.upgrade",
+        Permission.OPERATOR,
+        context ->
+            context
+                .resume(cluster.memberStatuses())
+                .thenCompose(members -> upgrade(context, members)));
+  }
+
+  private static CompletableFuture<Upgraded> upgrade(Context context, List<Report> members) {
+    ClusterVersion current = context.state().clusterVersion();
+    ClusterVersion target =
+        members.stream()
+            .flatMap(member -> member.status().stream())
+            .map(status -> status.versions().supported())
+            .reduce(current, ClusterVersion::max);
+    if (target.equals(current)) {
+      return completedFuture(new Upgraded(current, false));
+    }
+    List<String> objections =
+        members.stream().flatMap(member -> objection(member, target).stream()).toList();
+    if (!objections.isEmpty()) {
+      throw new Fault(Sentinel.UPGRADE_BLOCKED, String.join(" ", objections));
+    }
+    List<String> ids = members.stream().map(report -> report.member().id()).toList();
+    return context
+        .propose(new Command.Upgrade(target, ids))
+        .thenApply(Result::orThrow)
+        .thenApply(done -> new Upgraded(target, true));
+  }
+
+  private static Optional<String> objection(Report report, ClusterVersion target) {
+    String node = report.member().node();
+    if (report.status().isEmpty()) {
+      return Optional.of(node + " is unreachable.");
+    }
+    return report
+        .status()
+        .map(MemberStatus::versions)
+        .filter(versions -> target.isAfter(versions.supported()))
+        .map(
+            versions ->
+                "%s runs %s, which supports cluster version %s, not %s."
+                    .formatted(node, versions.release(), versions.supported(), target));
+  }
+}

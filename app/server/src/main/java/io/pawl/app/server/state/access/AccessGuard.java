@@ -1,0 +1,146 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server.state.access;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import io.pawl.app.server.state.Rules;
+import io.pawl.app.server.state.token.Token;
+import io.pawl.app.server.state.token.TokenCodec;
+import io.pawl.app.server.state.token.TokenTable;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.machine.Guard;
+import io.pawl.domain.machine.Slices;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.ByteWriter;
+import io.pawl.domain.wire.Bytes;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * The state that a request was authorized against. The serving member may lag behind the leader, so
+ * every member checks the guard again when it applies the proposal. This spares writes a read
+ * barrier without letting a revoked credential through.
+ *
+ * <pre>
+ * none         00
+ * rules        01 | rules_version u64
+ * token        02 | rules_version u64 | token_digest 32 | at_ms u64
+ * premises     03 | rules_version u64 | count u16 | premises
+ *                | has_token u8 | [token_digest 32 | at_ms u64]
+ * </pre>
+ */
+public sealed interface AccessGuard extends Guard {
+
+  /** For a request without a token, at cluster version 1. Any change to a rule invalidates it. */
+  record ByRules(long rulesVersion) implements AccessGuard {
+    @Override
+    public boolean holdsIn(State state) {
+      return Rules.version(state) == rulesVersion;
+    }
+
+    @Override
+    public ByteWriter writeTo(ByteWriter out) {
+      return out.u8(1).u64(rulesVersion);
+    }
+
+    @Override
+    public ClusterVersion since() {
+      return ClusterVersion.INITIAL;
+    }
+  }
+
+  /**
+   * For the holder of a token, at cluster version 1.
+   *
+   * @param at the serving member's clock when it authorized the request, in Unix milliseconds
+   */
+  record ByToken(long rulesVersion, Bytes digest, long at) implements AccessGuard {
+    public ByToken {
+      checkArgument(digest.length() == Token.DIGEST_LENGTH, "Not a token digest.");
+    }
+
+    @Override
+    public boolean holdsIn(State state) {
+      return Rules.version(state) == rulesVersion
+          && TokenTable.valid(state, digest, at).isPresent();
+    }
+
+    @Override
+    public ByteWriter writeTo(ByteWriter out) {
+      return out.u8(2).u64(rulesVersion).bytes(digest).u64(at);
+    }
+
+    @Override
+    public ClusterVersion since() {
+      return ClusterVersion.INITIAL;
+    }
+  }
+
+  /**
+   * For any client's request, from cluster version 2. Changes to rules that the request does not
+   * rely on leave it valid.
+   *
+   * @param rulesVersion read before any premise was. While it is current, they need no check
+   */
+  record ByPremises(long rulesVersion, List<Premise> premises, Optional<Bearer> bearer)
+      implements AccessGuard {
+    public ByPremises {
+      premises = List.copyOf(premises);
+    }
+
+    @Override
+    public boolean holdsIn(State state) {
+      return bearer.stream().allMatch(token -> token.isValidIn(state))
+          && (Rules.version(state) == rulesVersion
+              || premises.stream().allMatch(premise -> premise.holdsIn(state)));
+    }
+
+    @Override
+    public ByteWriter writeTo(ByteWriter out) {
+      out.u8(3).u64(rulesVersion).u16(premises.size());
+      premises.forEach(premise -> premise.writeTo(out));
+      return out.optional(bearer, token -> out.bytes(token.digest()).u64(token.at()));
+    }
+
+    @Override
+    public ClusterVersion since() {
+      return ClusterVersion.V2;
+    }
+
+    private static ByPremises read(ByteReader in, Slices slices) {
+      return new ByPremises(
+          in.u64("rules_version"),
+          in.list(in.u16("count"), each -> Premise.read(each, slices)),
+          in.optional("has_token", Bearer::read));
+    }
+  }
+
+  /**
+   * The token that a request was authenticated with.
+   *
+   * @param at the serving member's clock when it authorized the request, in Unix milliseconds
+   */
+  record Bearer(Bytes digest, long at) {
+    public Bearer {
+      Token.requireDigest(digest);
+    }
+
+    private boolean isValidIn(State state) {
+      return TokenTable.valid(state, digest, at).isPresent();
+    }
+
+    private static Bearer read(ByteReader in) {
+      return new Bearer(in.bytes(Token.DIGEST_LENGTH, "token_digest"), in.u64("at_ms"));
+    }
+  }
+
+  static Map<Integer, Function<ByteReader, Guard>> decoders(Slices slices) {
+    return Map.of(
+        1, in -> new ByRules(in.u64("rules_version")),
+        2, in -> new ByToken(in.u64("rules_version"), TokenCodec.readDigest(in), in.u64("at_ms")),
+        3, in -> ByPremises.read(in, slices));
+  }
+}

@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server.state.access;
+
+import static com.google.common.base.Preconditions.checkArgument;
+import static io.pawl.domain.machine.CommandHeader.requireVersion2;
+
+import com.google.common.collect.Streams;
+import io.pawl.app.server.state.AccessRefusal;
+import io.pawl.app.server.state.Rules;
+import io.pawl.app.server.state.Sweepable;
+import io.pawl.app.server.state.mount.MountChange;
+import io.pawl.app.server.state.mount.MountCodec;
+import io.pawl.app.server.state.mount.MountTable;
+import io.pawl.app.server.state.mount.MountType;
+import io.pawl.app.server.state.mount.Mountable;
+import io.pawl.app.server.state.policy.PolicyChange;
+import io.pawl.app.server.state.policy.PolicyCodec;
+import io.pawl.app.server.state.policy.PolicyTable;
+import io.pawl.app.server.state.token.TokenChange;
+import io.pawl.app.server.state.token.TokenTable;
+import io.pawl.domain.fault.RefusalCode;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Guard;
+import io.pawl.domain.machine.Slice;
+import io.pawl.domain.machine.Slices;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.machine.Transaction;
+import io.pawl.domain.row.Table;
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.Bytes;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Tokens, policies and mounts: the state by which the server routes and authorizes requests. */
+public final class AccessSlice implements Slice, Rules.Owner, Sweepable {
+  @Override
+  public Map<Integer, Function<ByteReader, Command>> commands(Slices all) {
+    return Map.of(
+        TokenChange.OPCODE, TokenChange::read,
+        PolicyChange.Put.OPCODE, in -> new PolicyChange.Put(PolicyCodec.read(requireVersion2(in))),
+        PolicyChange.Delete.OPCODE,
+            in -> new PolicyChange.Delete(PolicyCodec.readName(requireVersion2(in))),
+        MountChange.Add.OPCODE,
+            in -> new MountChange.Add(MountCodec.read(requireVersion2(in), all)),
+        MountChange.Tune.OPCODE,
+            in -> new MountChange.Tune(MountCodec.read(requireVersion2(in), all)),
+        MountChange.Remove.OPCODE, in -> new MountChange.Remove(requireVersion2(in).string("path")),
+        MountChange.Sweep.OPCODE, in -> MountChange.Sweep.read(requireVersion2(in), all));
+  }
+
+  @Override
+  public List<Table> tables(Slices all) {
+    return Streams.concat(
+            TokenTable.tables(),
+            PolicyTable.tables(),
+            MountTable.tables(all),
+            Stream.of(Table.ofNumbers(Rules.VERSION)))
+        .toList();
+  }
+
+  @Override
+  public List<RefusalCode> refusals() {
+    return List.of(AccessRefusal.values());
+  }
+
+  @Override
+  public Map<Integer, Function<ByteReader, Guard>> guards(Slices all) {
+    return AccessGuard.decoders(all);
+  }
+
+  @Override
+  public void validate(Slices all) {
+    Set<Integer> codes = new HashSet<>();
+    Set<String> names = new HashSet<>();
+    for (MountType type : Mountable.allTypes(all)) {
+      checkArgument(
+          codes.add(type.code()) && names.add(type.toString()),
+          "The code or the name of mount type %s is used twice. Choose another.",
+          type);
+    }
+  }
+
+  @Override
+  public void restore(Transaction tx, boolean keepCredentials) {
+    if (!keepCredentials) {
+      TokenTable.removeCommitted(tx);
+    }
+  }
+
+  @Override
+  public List<Bytes> rulePrefixes() {
+    return List.of(PolicyTable.POLICIES, MountTable.MOUNTS);
+  }
+
+  /** Mounts come first, because their sweeps are the only ones that a full disk does not stop. */
+  @Override
+  public Optional<Command> nextSweep(State state, long now) {
+    return MountChange.Sweep.next(state)
+        .map(Command.class::cast)
+        .or(() -> TokenChange.Sweep.next(state, now));
+  }
+}

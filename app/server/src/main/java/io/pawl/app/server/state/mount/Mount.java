@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server.state.mount;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import com.google.common.base.Utf8;
+import java.util.regex.Pattern;
+
+/**
+ * A secrets engine or a login method at a path.
+ *
+ * @param path with a trailing slash. That of a login method starts with {@code auth/}
+ * @param id the revision that created it. Its data is stored under this id, so a later mount at the
+ *     same path starts empty
+ */
+public record Mount(String path, long id, MountType type, Settings settings) {
+  public static final int MAX_SEGMENTS = 5;
+  public static final String AUTH = "auth/";
+
+  private static final int MAX_PATH_LENGTH = 128;
+  private static final int MAX_DESCRIPTION_BYTES = 512;
+  private static final Pattern PATH = Pattern.compile("(\\w[\\w.-]*/){1," + MAX_SEGMENTS + "}");
+
+  /**
+   * What can be changed after mounting.
+   *
+   * @param defaultTtl of the tokens that a login method issues, in milliseconds; 0 if unset
+   * @param maxTtl of those tokens, in milliseconds; 0 if unset
+   * @param values the defaults for the values of a KV mount
+   */
+  public record Settings(String description, long defaultTtl, long maxTtl, ValueSettings values) {
+    public static final Settings UNSET = new Settings("", 0, 0, ValueSettings.UNSET);
+
+    public Settings {
+      checkArgument(
+          Utf8.encodedLength(description) <= MAX_DESCRIPTION_BYTES,
+          "A description must not exceed %s bytes.",
+          MAX_DESCRIPTION_BYTES);
+      checkArgument(defaultTtl >= 0 && maxTtl >= 0, "A TTL must not be negative.");
+      checkArgument(
+          maxTtl == 0 || defaultTtl <= maxTtl, "default_lease_ttl must not exceed max_lease_ttl.");
+    }
+  }
+
+  public Mount {
+    checkArgument(
+        path.length() <= MAX_PATH_LENGTH && PATH.matcher(path).matches(),
+        "A mount path must have at most %s segments and %s letters, digits or characters from ._-.",
+        MAX_SEGMENTS,
+        MAX_PATH_LENGTH);
+    checkArgument(
+        type.isLoginMethod() == path.startsWith(AUTH) && !path.equals(AUTH),
+        "Only login methods are mounted below auth/.");
+  }
+
+  public Mount with(Settings changed) {
+    return new Mount(path, id, type, changed);
+  }
+}

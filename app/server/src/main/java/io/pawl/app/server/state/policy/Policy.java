@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server.state.policy;
+
+import static com.google.common.base.Preconditions.checkArgument;
+import static java.util.stream.Collectors.joining;
+
+import com.google.common.base.Utf8;
+import java.util.List;
+
+/**
+ * An ACL policy, as in Vault. The serving member parses it, so apply never depends on a parser.
+ *
+ * @param source the HCL or JSON that the rules came from. It is returned verbatim, because tools
+ *     such as Terraform compare it with their own copy
+ */
+public record Policy(PolicyName name, String source, List<Rule> rules) {
+  public static final int MAX_SOURCE_BYTES = 60 << 10;
+  public static final int MAX_RULES = 1000;
+
+  /** In a principal's own policy, this rule suspends the principal. */
+  public static final Rule DENY_ALL = Rule.of("*", Capability.DENY);
+
+  /** The {@code default} policy, until somebody changes it. */
+  public static final Policy DEFAULT =
+      of(
+          PolicyName.DEFAULT,
+          List.of(
+              Rule.of("auth/token/lookup-self", Capability.READ),
+              Rule.of("auth/token/renew-self", Capability.UPDATE),
+              Rule.of("auth/token/revoke-self", Capability.UPDATE),
+              Rule.of("sys/capabilities-self", Capability.UPDATE)));
+
+  public Policy {
+    rules = List.copyOf(rules);
+    checkArgument(!name.equals(PolicyName.ROOT), "The root policy cannot be changed.");
+    checkArgument(
+        Utf8.encodedLength(source) <= MAX_SOURCE_BYTES && rules.size() <= MAX_RULES,
+        "A policy must not exceed %s bytes or %s rules. Split it, or use shorter prefixes.",
+        MAX_SOURCE_BYTES,
+        MAX_RULES);
+  }
+
+  /** A policy whose source is generated from its rules. */
+  public static Policy of(PolicyName name, List<Rule> rules) {
+    return new Policy(name, rules.stream().map(rule -> rule + "\n").collect(joining()), rules);
+  }
+
+  /** Whether this is a principal's own policy, and overrides all its others, even {@code root}. */
+  public boolean suspendsOwner() {
+    return name.isOwnedByPrincipal() && rules.contains(DENY_ALL);
+  }
+}

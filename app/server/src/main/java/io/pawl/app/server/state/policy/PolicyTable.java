@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server.state.policy;
+
+import com.google.common.collect.Comparators;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.machine.Transaction;
+import io.pawl.domain.row.Page;
+import io.pawl.domain.row.Rows;
+import io.pawl.domain.row.Table;
+import io.pawl.domain.wire.ByteWriter;
+import io.pawl.domain.wire.Bytes;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The ACL policies, encoded by {@link PolicyCodec}.
+ *
+ * <pre>
+ * "!policy|" name    the policy
+ * "!policy-bytes"    u64, the size of all policies
+ * </pre>
+ */
+public final class PolicyTable {
+  static final long MAX_BYTES = 64L << 20;
+
+  public static final Bytes POLICIES = Bytes.utf8("!policy|");
+
+  private static final Bytes SIZE = Bytes.utf8("!policy-bytes");
+
+  private PolicyTable() {}
+
+  public static Stream<Table> tables() {
+    return Stream.of(Table.of(POLICIES, PolicyCodec::read), Table.ofNumbers(SIZE));
+  }
+
+  public static Optional<Policy> get(State state, PolicyName name) {
+    return state
+        .get(key(name.value()), PolicyCodec::read)
+        .or(() -> Optional.of(Policy.DEFAULT).filter(builtIn -> builtIn.name().equals(name)));
+  }
+
+  /** Lists the stored policies whose names start with a prefix and follow {@code after}. */
+  public static Page<Policy> list(State state, String prefix, String after) {
+    return state.page(
+        key(prefix),
+        Comparators.max(key(prefix), Rows.successor(key(after))),
+        Page.MAX_ITEMS,
+        (name, row) -> Rows.parse(row, PolicyCodec::read));
+  }
+
+  /** Lists the names of the stored policies that follow {@code after}. */
+  public static Page<String> names(State state, String after) {
+    return state.page(
+        POLICIES, Rows.successor(key(after)), Page.MAX_ITEMS, (name, row) -> Rows.string(name));
+  }
+
+  static long bytes(State state) {
+    return state.counter(SIZE);
+  }
+
+  static void put(Transaction tx, Policy policy) {
+    tx.putCounted(
+        key(policy.name().value()), PolicyCodec.write(new ByteWriter(), policy).toBytes(), SIZE);
+  }
+
+  static void remove(Transaction tx, PolicyName name) {
+    tx.removeCounted(key(name.value()), SIZE);
+  }
+
+  private static Bytes key(String name) {
+    return POLICIES.concat(Bytes.utf8(name));
+  }
+}

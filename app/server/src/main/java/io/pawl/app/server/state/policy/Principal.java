@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server.state.policy;
+
+import com.google.common.base.Utf8;
+
+/**
+ * Who a request acts for, as established by a certificate or a token.
+ *
+ * @param name empty for {@link #ANONYMOUS} and {@link #UNRESTRICTED}
+ */
+public record Principal(String name, Kind kind) {
+  public static final Principal ANONYMOUS = new Principal("", Kind.ANONYMOUS);
+  public static final Principal UNRESTRICTED = new Principal("", Kind.UNRESTRICTED);
+
+  public static final int MAX_NAME_BYTES = 300;
+
+  /** Starts the names that Pawl assigns, such as {@code auth/approle/billing} for a role. */
+  public static final String ASSIGNED = "auth/";
+
+  /** What a principal is, which decides the permissions that policies cannot grant. */
+  public enum Kind {
+    /** Presented no valid credential. */
+    ANONYMOUS,
+    /** An application or a person, subject to its policies. */
+    CLIENT,
+    /** Has the {@code root} policy. */
+    OPERATOR,
+    /** A node, identified by the members' CA. It is never treated as a client of the same name. */
+    MEMBER,
+    /** Sent no token to a node without TLS, which cannot tell operators or members from others. */
+    UNRESTRICTED
+  }
+
+  public static Principal client(String name, boolean isOperator) {
+    return new Principal(name, isOperator ? Kind.OPERATOR : Kind.CLIENT);
+  }
+
+  static boolean isValidName(String name) {
+    return !name.isEmpty() && Utf8.encodedLength(name) <= MAX_NAME_BYTES;
+  }
+
+  /** Whether a certificate or an operator may choose this name. */
+  public static boolean isAvailable(String name) {
+    return isValidName(name) && !name.startsWith(ASSIGNED);
+  }
+
+  /** Whether policies apply to this principal. */
+  public boolean isClient() {
+    return kind == Kind.CLIENT || kind == Kind.OPERATOR;
+  }
+
+  boolean mayActAsMember() {
+    return kind == Kind.MEMBER || kind == Kind.UNRESTRICTED;
+  }
+}

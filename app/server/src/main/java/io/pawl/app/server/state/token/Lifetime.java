@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server.state.token;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
+
+/**
+ * How long a token lives. All durations are in milliseconds, and 0 means none.
+ *
+ * @param ttl from its creation, and from a renewal that asks for no increment
+ * @param maxTtl from its creation, however often it is renewed
+ * @param explicitMaxTtl as its creator requested it. {@code maxTtl} already takes it into account
+ * @param period replaces the increment of every renewal
+ */
+public record Lifetime(long ttl, long maxTtl, long explicitMaxTtl, long period, boolean renewable) {
+  /** The default and the maximum for tokens from Vault's API, as in Vault: 32 days. */
+  public static final long DEFAULT_TTL = TimeUnit.DAYS.toMillis(32);
+
+  /** A century. It keeps sums of timestamps and durations far from overflowing. */
+  public static final long LONGEST = TimeUnit.DAYS.toMillis(36_525);
+
+  public static final Lifetime UNLIMITED = fixed(0);
+
+  public Lifetime {
+    requireDurations(ttl, maxTtl, explicitMaxTtl, period);
+  }
+
+  /** Checks that each duration is between 0 and {@link #LONGEST}. */
+  public static void requireDurations(long... millis) {
+    checkArgument(
+        LongStream.of(millis).allMatch(it -> it >= 0 && it <= LONGEST),
+        "A duration must not be negative or exceed 100 years.");
+  }
+
+  /** A lifetime that cannot be extended. */
+  public static Lifetime fixed(long ttl) {
+    return new Lifetime(ttl, ttl, 0, 0, false);
+  }
+
+  /** Applies Vault's defaults and limits. Only an explicit maximum limits a periodic token. */
+  public static Lifetime of(
+      long ttl, long maxTtl, long explicitMaxTtl, long period, boolean renewable) {
+    long limit = maxTtl == 0 ? DEFAULT_TTL : maxTtl;
+    if (period > 0) {
+      long granted = shorter(period, limit);
+      return new Lifetime(
+          shorter(granted, explicitMaxTtl), explicitMaxTtl, explicitMaxTtl, granted, renewable);
+    }
+    long max = shorter(limit, explicitMaxTtl);
+    return new Lifetime(shorter(ttl, max), max, explicitMaxTtl, 0, renewable);
+  }
+
+  private static long shorter(long a, long b) {
+    return a == 0 || b == 0 ? Math.max(a, b) : Math.min(a, b);
+  }
+
+  /** When a token expires after it has been created or renewed, or {@link Token#NEVER}. */
+  long expiry(long createdAt, long now, long increment) {
+    if (ttl == 0) {
+      return Token.NEVER;
+    }
+    long requested = now + (period > 0 ? period : increment > 0 ? increment : ttl);
+    return maxTtl == 0 ? requested : Math.min(requested, createdAt + maxTtl);
+  }
+}

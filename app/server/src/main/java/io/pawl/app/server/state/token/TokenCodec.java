@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server.state.token;
+
+import com.google.common.collect.Comparators;
+import com.google.common.collect.ImmutableSortedSet;
+import io.pawl.app.server.state.policy.Identity;
+import io.pawl.app.server.state.policy.PolicyCodec;
+import io.pawl.app.server.state.policy.PolicyName;
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.ByteWriter;
+import io.pawl.domain.wire.Bytes;
+import java.util.Comparator;
+import java.util.List;
+import java.util.SortedSet;
+
+/**
+ * Encodes tokens and changes to them.
+ *
+ * <pre>
+ * command   opcode u8 = 08 | version u8 = 2 | change
+ * change    create 1  digest 32 | token
+ *           renew 2   digest 32 | at_ms u64 | increment_ms u64
+ *           use 3     digest 32 | at_ms u64
+ *           revoke 4  digest 32
+ *           sweep 5   at_ms u64 | digests
+ * token     spec | has_parent u8 | [digest 32] | created_at_ms u64 | expires_at_ms u64 | uses u64
+ * spec      principal | count u8 | policies | lifetime | max_uses u64 | display_name
+ *           | count u16 | each: key | value | has_login u8 | [mount_path | mount_id u64 | role]
+ * lifetime  ttl_ms u64 | max_ttl_ms u64 | explicit_max_ttl_ms u64 | period_ms u64 | renewable u8
+ * strings   length u16 | UTF-8. Policies and keys are in ascending order
+ * </pre>
+ */
+public final class TokenCodec {
+  private TokenCodec() {}
+
+  public static Bytes readDigest(ByteReader in) {
+    return in.bytes(Token.DIGEST_LENGTH, "digest");
+  }
+
+  /** Omits the digest, which is the key of the token's row. */
+  public static ByteWriter write(ByteWriter out, Token token) {
+    write(out, token.spec());
+    out.optional(token.parent(), out::bytes);
+    return out.u64(token.createdAt()).u64(token.expiresAt()).u64(token.uses());
+  }
+
+  public static Token readToken(Bytes digest, ByteReader in) {
+    return new Token(
+        digest,
+        readSpec(in),
+        in.optional("has_parent", TokenCodec::readDigest),
+        in.u64("created_at_ms"),
+        in.u64("expires_at_ms"),
+        in.u64("uses"));
+  }
+
+  private static void write(ByteWriter out, TokenSpec spec) {
+    write(out.string(spec.identity().name()), spec.identity().policies());
+    write(out, spec.lifetime());
+    out.u64(spec.maxUses()).string(spec.displayName()).strings(spec.metadata());
+    out.optional(
+        spec.login(),
+        login -> out.string(login.mountPath()).u64(login.mountId()).string(login.role()));
+  }
+
+  private static TokenSpec readSpec(ByteReader in) {
+    return new TokenSpec(
+        new Identity(in.string("principal"), readPolicies(in)),
+        readLifetime(in),
+        in.u64("max_uses"),
+        in.string("display_name"),
+        in.strings("metadata"),
+        in.optional("has_login", TokenCodec::readLogin));
+  }
+
+  private static TokenSpec.Login readLogin(ByteReader in) {
+    return new TokenSpec.Login(in.string("mount_path"), in.u64("mount_id"), in.string("role"));
+  }
+
+  public static void write(ByteWriter out, SortedSet<PolicyName> policies) {
+    out.u8(policies.size());
+    policies.forEach(policy -> out.string(policy.value()));
+  }
+
+  public static SortedSet<PolicyName> readPolicies(ByteReader in) {
+    List<PolicyName> policies = in.list(in.u8("count"), PolicyCodec::readName);
+    in.require(
+        Comparators.isInStrictOrder(policies, Comparator.naturalOrder()),
+        "The policies are not in ascending order.");
+    return ImmutableSortedSet.copyOf(policies);
+  }
+
+  static void write(ByteWriter out, Lifetime lifetime) {
+    out.u64(lifetime.ttl())
+        .u64(lifetime.maxTtl())
+        .u64(lifetime.explicitMaxTtl())
+        .u64(lifetime.period())
+        .flag(lifetime.renewable());
+  }
+
+  static Lifetime readLifetime(ByteReader in) {
+    return new Lifetime(
+        in.u64("ttl_ms"),
+        in.u64("max_ttl_ms"),
+        in.u64("explicit_max_ttl_ms"),
+        in.u64("period_ms"),
+        in.flag("renewable"));
+  }
+}

@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server.state.token;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import com.google.common.base.Utf8;
+import com.google.common.collect.ImmutableSortedMap;
+import io.pawl.app.server.state.policy.Identity;
+import io.pawl.app.server.state.policy.PolicyName;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/**
+ * The properties of a token that never change.
+ *
+ * @param displayName a label for people. It never selects a policy
+ * @param maxUses how many requests the token serves, or 0 for any number
+ * @param login the role that issued it, if it came from a login method
+ */
+public record TokenSpec(
+    Identity identity,
+    Lifetime lifetime,
+    long maxUses,
+    String displayName,
+    SortedMap<String, String> metadata,
+    Optional<Login> login) {
+
+  /** The limit for the display name and the metadata together. */
+  public static final int MAX_LABEL_BYTES = 2 << 10;
+
+  /**
+   * A role of a login method. Disabling the method revokes its tokens.
+   *
+   * @param mountId tells the method from a later one at the same path
+   */
+  public record Login(String mountPath, long mountId, String role) {
+    /** All logins to a role share a principal, and with it a share of each member's resources. */
+    public String principal() {
+      return mountPath + role;
+    }
+  }
+
+  public TokenSpec {
+    metadata = ImmutableSortedMap.copyOf(metadata);
+    checkArgument(maxUses >= 0, "The number of uses must not be negative.");
+    long labelBytes = sizeOf(displayName);
+    for (Map.Entry<String, String> entry : metadata.entrySet()) {
+      labelBytes += sizeOf(entry.getKey()) + sizeOf(entry.getValue());
+    }
+    checkArgument(
+        labelBytes <= MAX_LABEL_BYTES,
+        "A token's display name and metadata must not exceed %s bytes.",
+        MAX_LABEL_BYTES);
+    checkArgument(
+        login.isEmpty() || !identity.policies().contains(PolicyName.ROOT),
+        "A login method cannot issue root tokens.");
+  }
+
+  private static int sizeOf(String label) {
+    return Short.BYTES + Utf8.encodedLength(label);
+  }
+
+  /** A token for a named principal, which cannot be renewed. */
+  public static TokenSpec of(Identity identity, long ttl) {
+    return new TokenSpec(
+        identity,
+        Lifetime.fixed(ttl),
+        0,
+        identity.name(),
+        ImmutableSortedMap.of(),
+        Optional.empty());
+  }
+}

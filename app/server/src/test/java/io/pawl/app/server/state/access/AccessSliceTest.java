@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server.state.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.pawl.app.server.service.access.ReservedPaths;
+import io.pawl.app.server.state.mount.Mount;
+import io.pawl.app.server.state.mount.MountChange;
+import io.pawl.app.server.state.mount.MountTable;
+import io.pawl.app.server.state.mount.MountType;
+import io.pawl.app.server.state.mount.Mountable;
+import io.pawl.domain.fault.RefusalCode;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.RequestId;
+import io.pawl.domain.machine.Catalog;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.Slice;
+import io.pawl.domain.machine.Slices;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.machine.StateMachine;
+import io.pawl.domain.row.OrderedBytes;
+import io.pawl.domain.row.Table;
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.Decoded;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Mounts of a type that the server has never heard of. */
+final class AccessSliceTest {
+  private static final MountType TYPE = MountType.engine(99, "pki", ClusterVersion.V2);
+
+  private final Catalog catalog = catalogWith(TYPE);
+
+  private record Engine(List<MountType> mountTypes) implements Slice, Mountable {
+    @Override
+    public Map<Integer, Function<ByteReader, Command>> commands(Slices all) {
+      return Map.of();
+    }
+
+    @Override
+    public List<Table> tables(Slices all) {
+      return List.of();
+    }
+
+    @Override
+    public List<RefusalCode> refusals() {
+      return List.of();
+    }
+  }
+
+  @Test
+  void a_new_type_can_only_be_mounted_from_its_cluster_version() {
+    StateMachine machine = new StateMachine(catalog.state(OrderedBytes.EMPTY));
+    Proposal add = new Proposal(new RequestId(0, 0, 1), add("pki/"));
+
+    assertThatThrownBy(() -> machine.apply(add).orThrow())
+        .hasMessageStartingWith("UPGRADE_REQUIRED");
+    machine.apply(
+        new Proposal(new RequestId(0, 0, 2), new Command.Upgrade(ClusterVersion.V2, List.of())));
+    machine.apply(add).orThrow();
+
+    assertThat(MountTable.get(machine.state(), "pki/").map(Mount::type)).contains(TYPE);
+  }
+
+  @Test
+  void a_mount_stays_decodable_if_its_path_is_reserved_later() {
+    Command add = add("backup/");
+
+    assertThat(ReservedPaths.isNative("backup/")).isTrue();
+    assertThat(catalog.decodeCommand(add.encode()).orElseThrow()).isEqualTo(add);
+  }
+
+  @Test
+  void a_mount_of_an_unknown_type_is_malformed() {
+    assertThat(catalogWith().decodeCommand(add("pki/").encode()))
+        .isInstanceOf(Decoded.Malformed.class);
+  }
+
+  @Test
+  void a_sweep_cannot_name_a_row_that_belongs_to_no_mount() {
+    Command sweep = new MountChange.Sweep(1, List.of(State.APPLIED));
+
+    assertThat(catalog.decodeCommand(sweep.encode())).isInstanceOf(Decoded.Malformed.class);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"99, ssh", "98, pki"})
+  void two_types_cannot_share_a_code_or_a_name(int code, String name) {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> catalogWith(TYPE, MountType.engine(code, name, ClusterVersion.V2)))
+        .withMessageContaining("used twice");
+  }
+
+  private static Catalog catalogWith(MountType... types) {
+    return new Catalog(List.of(new AccessSlice(), new Engine(List.of(types))));
+  }
+
+  private static Command add(String path) {
+    return new MountChange.Add(new Mount(path, 0, TYPE, Mount.Settings.UNSET));
+  }
+}

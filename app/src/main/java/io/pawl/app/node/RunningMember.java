@@ -1,0 +1,238 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.node;
+
+import static java.util.stream.Collectors.joining;
+
+import com.google.common.base.Suppliers;
+import com.google.common.collect.Iterables;
+import io.pawl.adapters.ratis.RatisLog;
+import io.pawl.adapters.ratis.RatisSettings;
+import io.pawl.app.Features;
+import io.pawl.app.api.MemberStatus;
+import io.pawl.app.console.ConsoleFiles;
+import io.pawl.app.infra.BackupSpool;
+import io.pawl.app.replica.CachedStore;
+import io.pawl.app.replica.MonitoredStore;
+import io.pawl.app.replica.Replica;
+import io.pawl.app.server.Server;
+import io.pawl.app.server.http.Router;
+import io.pawl.app.server.service.cluster.ClusterView;
+import io.pawl.app.server.service.cluster.DiskReserve;
+import io.pawl.app.server.service.cluster.InitService;
+import io.pawl.app.server.service.cluster.PeriodicSurvey;
+import io.pawl.app.server.service.cluster.StatusService;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.registry.KeyTable;
+import io.pawl.ports.Member;
+import io.pawl.ports.MemberRole;
+import io.pawl.ports.ReplicatedLog;
+import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.support.ResourceStack;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * A member of a cluster in this process: a {@link Replica} and its {@link Server}, on the real
+ * adapters.
+ */
+final class RunningMember implements AutoCloseable {
+  private static final Duration DISK_CHECK_INTERVAL = Duration.ofMillis(100);
+  private static final Duration SPOOL_CHECK_INTERVAL = Duration.ofMinutes(1);
+  private static final Duration ADDRESS_CHECK_INTERVAL = Duration.ofSeconds(1);
+
+  private final MemberIdentity identity;
+  private final NodeResources node;
+  private final Supplier<String> joinProgress;
+  private final ResourceStack closeables;
+  private final Member self;
+  private final CompletableFuture<Fault> failure = new CompletableFuture<>();
+  private final MonitoredStore monitored;
+  private final DiskReserve disk;
+  private final Replica replica;
+  private final ReplicatedLog log;
+  private final Server server;
+
+  /**
+   * Starts the member stored in the data directory. If that fails, everything opened so far is
+   * closed.
+   *
+   * @param joinProgress why this node is not a member yet
+   * @throws Fault if the member cannot start
+   */
+  static RunningMember open(
+      MemberIdentity identity,
+      NodeResources node,
+      InitService init,
+      Supplier<String> joinProgress) {
+    ResourceStack closeables = new ResourceStack();
+    try {
+      return new RunningMember(identity, node, init, joinProgress, closeables);
+    } catch (RuntimeException | Error e) {
+      closeables.closeAfter(e);
+      throw e;
+    }
+  }
+
+  private RunningMember(
+      MemberIdentity identity,
+      NodeResources node,
+      InitService init,
+      Supplier<String> joinProgress,
+      ResourceStack closeables) {
+    this.identity = identity;
+    this.node = node;
+    this.joinProgress = joinProgress;
+    this.closeables = closeables;
+    self = node.settings().self(identity.id());
+    disk =
+        new DiskReserve(
+            self.node(), Suppliers.memoizeWithExpiration(node::diskSpace, DISK_CHECK_INTERVAL));
+    monitored =
+        new MonitoredStore(node.openStore(identity), failure::complete, node.scheduler()::nanos);
+    WriterRegistryStore store = new CachedStore(monitored, node.environment().entropy());
+    replica = closeables.add(Replica.open(replicaSettings(), store, this::startLog));
+    log = replica.log();
+    node.directory().deleteOtherStores(identity, node.engine());
+
+    Server.Platform platform =
+        new Server.Platform(
+            self, node.peers(), this::status, disk, node::certificateProblem, openSpool(), init);
+    server = closeables.add(new Server(Features.ALL, replica, node.environment(), platform));
+    closeables.add(node.scheduler().repeat(replica::maintainKeys, Replica.KEY_CHECK_INTERVAL));
+    for (Server.Task task : Iterables.concat(server.monitors(), server.jobs())) {
+      closeables.add(node.scheduler().repeat(task.action(), task.interval()));
+    }
+  }
+
+  private Replica.Settings replicaSettings() {
+    // The identity file is not authenticated, so its flag is not enough.
+    boolean isFirstMember =
+        identity.bootstrapper()
+            && identity.clusterId().isInitializedBy(node.settings().name().value());
+    return new Replica.Settings(
+        Features.CATALOG,
+        identity.clusterId(),
+        self.name(),
+        isFirstMember,
+        node.kek(),
+        node.environment().entropy(),
+        node.environment().clock()::millis,
+        node.diskSpace().floor(),
+        node.directory().version()::raiseTo);
+  }
+
+  private ReplicatedLog startLog(Replica.LogContext context) {
+    RatisSettings settings =
+        new RatisSettings(
+            self,
+            node.settings().listen().bind(),
+            context.bootstraps(),
+            node.directory().log(identity),
+            identity.clusterId(),
+            node.settings().limits().snapshotEvery(),
+            () -> node.shutdownNotice().get().or(context.notReadyReason()),
+            node.memberCredentials() == null ? null : node.memberCredentials().context(),
+            proposal -> disk.admit(proposal, context.stored()));
+    return RatisLog.start(
+        settings,
+        context.applier(),
+        context.cipher(),
+        failure::complete,
+        node.environment().clock()::instant);
+  }
+
+  /** Returns the routes that this member serves. */
+  Router router() {
+    Supplier<String> addresses =
+        Suppliers.memoizeWithExpiration(this::addresses, ADDRESS_CHECK_INTERVAL);
+    return new Router(
+        server.pipeline(),
+        List.of(ConsoleFiles.routes(), server.vaultRoutes(), server.nativeRoutes()),
+        node.settings().originCheck(),
+        response ->
+            response
+                .with("Pawl-Revision", replica.applier().revision())
+                .with("Pawl-Cluster", addresses.get()));
+  }
+
+  private BackupSpool openSpool() {
+    BackupSpool spool = new BackupSpool(node.directory().backup(), replica.applier());
+    closeables.add(
+        node.scheduler()
+            .repeat(() -> spool.discardIfAbandoned(System.nanoTime()), SPOOL_CHECK_INTERVAL));
+    return spool;
+  }
+
+  private String addresses() {
+    return identity.clusterId()
+        + log.members().stream().map(node.peers()::url).collect(joining(",", " ", ""));
+  }
+
+  MemberStatus status() {
+    ReplicatedLog.Status progress = log.status();
+    Optional<String> joining =
+        progress.role() == MemberRole.JOINING
+            ? Optional.of("Not a member yet. " + joinProgress.get())
+            : Optional.empty();
+    return node.status(
+        identity,
+        progress,
+        log.leader().map(Member::node),
+        replica.applier().revision(),
+        replica.applier().clusterVersion(),
+        replica
+            .keys()
+            .problem()
+            .map(Fault::getMessage)
+            .or(log::problem)
+            .or(monitored::problem)
+            .or(() -> joining));
+  }
+
+  /** Blocks for as long as a readiness probe does. */
+  NodeObserver.Observation observe() {
+    List<String> problems = server.require(StatusService.class).problems().join();
+    return new NodeObserver.Observation(
+        problems,
+        Optional.of(
+            new ClusterObservation(
+                status(),
+                log.members(),
+                server.require(PeriodicSurvey.class).latest(),
+                KeyTable.ring(replica.storedState()))));
+  }
+
+  /** Completes with the first reason why this member cannot continue. Callbacks must not block. */
+  CompletableFuture<Fault> failure() {
+    return failure;
+  }
+
+  Member self() {
+    return self;
+  }
+
+  ReplicatedLog log() {
+    return log;
+  }
+
+  /** Blocks until another member has taken over as the leader, or none can. */
+  void transferLeadership() {
+    var unused = server.require(ClusterView.class).transferLeadership().join();
+  }
+
+  /** Returns a fault if this member's state has diverged from that of the others. */
+  Optional<Fault> checkDivergence() {
+    return server
+        .require(ClusterView.class)
+        .compareDigests(replica.applier().applied().index())
+        .join();
+  }
+
+  @Override
+  public void close() {
+    closeables.close();
+  }
+}

@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server.http.v1;
+
+import io.pawl.app.server.http.vault.VaultApi;
+import io.pawl.app.server.service.cluster.StandbyService;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.machine.State;
+import java.util.List;
+import java.util.Optional;
+
+/** Violates five rules: it reads the state, and uses the other API, Ratis, Tink and Nimbus. */
+public final class RouteViolations {
+  private RouteViolations() {}
+
+  static List<Object> leak(State state, org.apache.ratis.server.leader.LogAppender appender) {
+    return List.of(
+        state.revision(),
+        VaultApi.ofStandby(
+            new StandbyService(() -> new Fault(Sentinel.NOT_INITIALIZED, ""), Optional::empty)),
+        appender.getCallId(),
+        com.google.crypto.tink.Version.class,
+        com.nimbusds.jwt.SignedJWT.class);
+  }
+}

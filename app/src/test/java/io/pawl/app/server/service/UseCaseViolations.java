@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server.service;
+
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import io.pawl.app.server.ports.AuditLog;
+import io.pawl.app.server.ports.AuditRecord;
+import io.pawl.app.server.state.policy.Acl;
+import io.pawl.app.server.state.policy.Capability;
+import io.pawl.app.server.state.policy.Permission;
+import io.pawl.app.server.state.policy.Principal;
+import io.pawl.ports.Scheduler;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * Violates every rule for use cases: it reads a file and the clock, caches, authorizes and audits.
+ */
+public final class UseCaseViolations {
+  private UseCaseViolations() {}
+
+  static long read(Path file) throws IOException {
+    return Files.size(file) + System.currentTimeMillis();
+  }
+
+  static boolean authorize(Principal principal, AuditLog log, AuditRecord record) {
+    log.append(record);
+    return Permission.OPERATOR.isGrantedTo(principal, Acl.ROOT);
+  }
+
+  static long trustsTheWallClock(Scheduler scheduler) {
+    return scheduler.millis();
+  }
+
+  static Cache<String, String> cachesByHashCode() {
+    return CacheBuilder.newBuilder().build();
+  }
+
+  boolean evaluatesPolicies(Acl acl) {
+    return acl.permits("sys/mounts", Capability.READ);
+  }
+}

@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.state;
+
+import static io.pawl.app.state.LoginFixtures.configure;
+import static io.pawl.app.state.LoginFixtures.createSecretId;
+import static io.pawl.app.state.LoginFixtures.deleteRole;
+import static io.pawl.app.state.LoginFixtures.putRole;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.app.features.kv.state.KvMounts;
+import io.pawl.app.server.state.mount.Mount;
+import io.pawl.app.server.state.mount.MountChange;
+import io.pawl.app.server.state.policy.Policy;
+import io.pawl.app.server.state.policy.PolicyChange;
+import io.pawl.app.server.state.token.Token;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.RequestId;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.StateMachine;
+import io.pawl.domain.registry.KeyChange;
+import io.pawl.domain.registry.Register;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+/** Checks docs/reference/formats.md against the code. */
+class FormatsPageTest {
+  private static final Path REFERENCE = Path.of("..", "docs", "reference");
+
+  @Test
+  void the_documented_layouts_match_the_javadoc() throws IOException {
+    String page = page();
+    List<String> sources = findAll("\\((\\.\\./[^)]*\\.java)\\)", page);
+
+    assertThat(sources).isNotEmpty();
+    for (String source : sources) {
+      String code = Files.readString(REFERENCE.resolve(source));
+      for (String layout : findAll("(?s)<pre>\\n(.*?)\\n *\\* </pre>", code)) {
+        String text =
+            layout
+                .replaceAll("(?m)^ *\\* ?", "")
+                .replaceAll(",? see \\{@link \\w+}", "")
+                .replaceAll("(?m) +$", "");
+        assertThat(page).as(source).contains("```\n" + text + "\n```");
+      }
+    }
+  }
+
+  @Test
+  void the_documented_tables_are_exactly_the_stored_ones() throws IOException {
+    TestState state = TestState.bootstrapped();
+    state.execute(new Register(TestState.registration(TestState.STORAGE, 1)));
+    state.write(TestState.put("a".repeat(512)), TestState.put("b".repeat(512)));
+    state.execute(TestState.rotation(Purpose.RAFT, new DekId(9)));
+    state.execute(new KeyChange.Retire(TestState.RAFT));
+    state.execute(new KeyChange.ScheduleRotation(0));
+    state.execute(new Command.Upgrade(new ClusterVersion(2), List.of()));
+    state.execute(new PolicyChange.Put(Policy.DEFAULT));
+    state.execute(new MountChange.Add(new Mount("a/", 0, KvMounts.V2, Mount.Settings.UNSET)));
+    state.execute(new MountChange.Remove(KvMounts.DEFAULT.path()));
+    Token parent = TestState.token(0, 10, Optional.empty());
+    state.execute(TestState.create(parent));
+    state.execute(TestState.create(TestState.token(1, 10, Optional.of(parent))));
+    List.of(
+            putRole("web"),
+            createSecretId("a", 1),
+            deleteRole(),
+            putRole("web"),
+            createSecretId("a", 1),
+            configure(),
+            TransitFixtures.createKey(100))
+        .forEach(state::execute);
+    state.putCounter("!transit-restored", 1);
+    // Triggers a cleanup, which writes its cursor.
+    state.skipTo(StateMachine.RESULT_RETENTION + 999);
+    state.apply(
+        List.of(
+            new Proposal(
+                new RequestId(999, 0, 0),
+                new Register(TestState.registration(TestState.STORAGE, 2)))));
+
+    assertThat(new TreeSet<>(findAll("(?m)^\"(![a-z|-]+)\"", page())))
+        .isEqualTo(
+            state.rows().keySet().stream()
+                .map(key -> new String(key.toArray(), StandardCharsets.ISO_8859_1))
+                .map(key -> findAll("^(![a-z-]+\\|?)", key).get(0))
+                // The key ring and the writers are documented with their codecs.
+                .filter(table -> !table.equals("!encryption|"))
+                .collect(Collectors.toCollection(TreeSet::new)));
+  }
+
+  private static String page() throws IOException {
+    return Files.readString(REFERENCE.resolve("formats.md"));
+  }
+
+  private static List<String> findAll(String pattern, String text) {
+    return Pattern.compile(pattern)
+        .matcher(text)
+        .results()
+        .map((MatchResult found) -> found.group(1))
+        .toList();
+  }
+}

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.state;
+
+import com.google.common.hash.Hasher;
+import com.google.common.hash.Hashing;
+import io.pawl.app.Features;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.row.OrderedBytes;
+import io.pawl.domain.wire.Bytes;
+import java.nio.file.Path;
+import java.util.stream.IntStream;
+
+/**
+ * Recorded runs of the model, one file per cluster version. Together, its runs accept every kind of
+ * command and reach nearly every refusal. A file is compressed text with one step per line:
+ *
+ * <pre>
+ * start                      an empty state
+ * entry HEX                  a log entry
+ * restore KEEP_TOKENS HEX    a restore, and its bootstrap command
+ * end FINGERPRINT            the expected state
+ * </pre>
+ */
+public final class GoldenHistories {
+  /** The highest cluster version that has been released. The formats of a later one may change. */
+  private static final ClusterVersion FROZEN = ClusterVersion.INITIAL;
+
+  private GoldenHistories() {}
+
+  /** The cluster versions that must have golden files. */
+  public static IntStream frozenVersions() {
+    return IntStream.rangeClosed(1, FROZEN.value());
+  }
+
+  static Path file(int clusterVersion) {
+    return Path.of("src/test/golden/v%s.txt.gz".formatted(clusterVersion));
+  }
+
+  /** The running digest, which covers every intermediate write, and a hash of the final rows. */
+  public static String fingerprint(OrderedBytes rows) {
+    Hasher hash = Hashing.sha256().newHasher();
+    rows.scan(
+        Bytes.EMPTY,
+        (key, row) -> {
+          hash.putInt(key.length())
+              .putBytes(key.toArray())
+              .putInt(row.length())
+              .putBytes(row.toArray());
+          return true;
+        });
+    return "%016x/%s".formatted(Features.CATALOG.state(rows).digest(), hash.hash());
+  }
+}

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.state;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.base.Splitter;
+import io.pawl.app.Features;
+import io.pawl.domain.registry.KeyChange;
+import io.pawl.domain.wire.Bytes;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Members of different releases apply the same log, so a release must not change what an existing
+ * command does. If this test fails, do not record the file again: gate the change behind a new
+ * cluster version.
+ */
+class GoldenHistoriesTest {
+  static IntStream clusterVersions() {
+    return GoldenHistories.frozenVersions();
+  }
+
+  @ParameterizedTest
+  @MethodSource("clusterVersions")
+  void every_recorded_history_leads_to_the_recorded_state(int version) throws IOException {
+    List<String> lines;
+    try (InputStream in =
+        new GZIPInputStream(Files.newInputStream(GoldenHistories.file(version)))) {
+      lines = new String(in.readAllBytes(), UTF_8).lines().toList();
+    }
+    assertThat(lines).last().asString().startsWith("end ");
+
+    StateMachineProperties.InMemory system = new StateMachineProperties.InMemory();
+    for (int i = 0; i < lines.size(); i++) {
+      List<String> words = Splitter.on(' ').splitToList(lines.get(i));
+      switch (words.get(0)) {
+        case "start" -> system = new StateMachineProperties.InMemory();
+        case "entry" ->
+            system.apply(Features.CATALOG.decodeEntry(Bytes.ofHex(words.get(1))).orElseThrow());
+        case "restore" ->
+            system.restoreFromBackup(
+                (KeyChange.Bootstrap)
+                    Features.CATALOG.decodeCommand(Bytes.ofHex(words.get(2))).orElseThrow(),
+                Boolean.parseBoolean(words.get(1)));
+        default ->
+            assertThat(GoldenHistories.fingerprint(system.rows()))
+                .as("line %s", i + 1)
+                .isEqualTo(words.get(1));
+      }
+    }
+  }
+}

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.log;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.ByteWriter;
+
+/**
+ * The generation of commands, rows and rules that a cluster uses (ADR 0065). It is part of the
+ * replicated state, and only increases. A release understands every version up to its own {@link
+ * #SUPPORTED} one, and behaves like an older release until the cluster version has been raised.
+ */
+public record ClusterVersion(int value) {
+  /** The version of Pawl 1.0, and of its clusters until they are upgraded. */
+  public static final ClusterVersion INITIAL = new ClusterVersion(1);
+
+  /** The version of the release after 1.0. */
+  public static final ClusterVersion V2 = new ClusterVersion(2);
+
+  /** The highest version that this release supports. */
+  public static final ClusterVersion SUPPORTED = V2;
+
+  public ClusterVersion {
+    checkArgument(value >= 1 && value <= 0xffff, "Invalid cluster version %s.", value);
+  }
+
+  public static ClusterVersion read(ByteReader in) {
+    return new ClusterVersion(in.u16("cluster_version"));
+  }
+
+  public ByteWriter writeTo(ByteWriter out) {
+    return out.u16(value);
+  }
+
+  public boolean isAfter(ClusterVersion other) {
+    return value > other.value;
+  }
+
+  public boolean isAtLeast(ClusterVersion other) {
+    return value >= other.value;
+  }
+
+  public ClusterVersion max(ClusterVersion other) {
+    return isAfter(other) ? this : other;
+  }
+
+  /**
+   * Checks that this release can work with data of this version.
+   *
+   * @param subject what has this version, as the start of a sentence
+   * @throws Fault {@code RELEASE_TOO_OLD}
+   */
+  public void requireSupported(String subject) {
+    if (isAfter(SUPPORTED)) {
+      throw new Fault(
+          Sentinel.RELEASE_TOO_OLD,
+          "%s requires cluster version %s, but this release supports only %s."
+              .formatted(subject, this, SUPPORTED));
+    }
+  }
+
+  @Override
+  public String toString() {
+    return Integer.toString(value);
+  }
+}

@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.machine;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import io.pawl.domain.fault.RefusalCode;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.log.RequestId;
+import io.pawl.domain.row.OrderedBytes;
+import io.pawl.domain.row.Table;
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.domain.wire.Decoded;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The slices that make up a state machine. Every member must have the same ones, so a catalog is a
+ * fixed list in the code, and never depends on a setting or on the class path. Immutable.
+ */
+public final class Catalog {
+  private final Slices slices;
+  private final Map<Integer, Function<ByteReader, Command>> commands = new HashMap<>();
+  private final Map<Integer, Function<ByteReader, Guard>> guards = new HashMap<>();
+  private final NavigableMap<Bytes, Table> tables = new TreeMap<>();
+
+  /**
+   * Combines slices with the state machine's own.
+   *
+   * @throws IllegalArgumentException if two claim the same opcode, guard, refusal code or row
+   */
+  public Catalog(List<Slice> contents) {
+    slices = new Slices(Stream.concat(Stream.of(new MachineSlice()), contents.stream()).toList());
+    Map<Integer, RefusalCode> refusals = new HashMap<>();
+    for (Slice slice : slices.implementing(Slice.class)) {
+      slice
+          .commands(slices)
+          .forEach((opcode, decoder) -> claim("Opcode", commands, opcode, decoder));
+      slice.guards(slices).forEach((kind, decoder) -> claim("Guard", guards, kind, decoder));
+      slice.refusals().forEach(it -> claim("Refusal code", refusals, it.format().code(), it));
+      slice.tables(slices).forEach(this::claim);
+      slice.validate(slices);
+    }
+  }
+
+  private static <T> void claim(String what, Map<Integer, T> claimed, int code, T value) {
+    checkArgument(
+        claimed.putIfAbsent(code, value) == null,
+        "%s %s is used twice. Choose another.",
+        what,
+        code);
+  }
+
+  private void claim(Table table) {
+    Bytes prefix = table.prefix();
+    checkArgument(
+        tables.keySet().stream().noneMatch(it -> it.startsWith(prefix) || prefix.startsWith(it)),
+        "Table %s overlaps another. Choose another prefix.",
+        table.name());
+    tables.put(prefix, table);
+  }
+
+  public Slices slices() {
+    return slices;
+  }
+
+  /** Presents rows as the state of this catalog's state machine. */
+  public State state(OrderedBytes rows) {
+    return new State(rows, slices);
+  }
+
+  /** The table that claims a row. */
+  public Optional<Table> tableOf(Bytes key) {
+    return Optional.ofNullable(tables.floorEntry(key))
+        .map(Map.Entry::getValue)
+        .filter(table -> key.startsWith(table.prefix()));
+  }
+
+  /** The inverse of {@link Proposal#encode}. */
+  public Decoded<List<Proposal>> decodeEntry(Bytes entry) {
+    return Decoded.parse(entry, Sentinel.ENTRY_MALFORMED, in -> in.listToEnd(this::readProposal));
+  }
+
+  /** The inverse of {@link Command#encode}. */
+  public Decoded<Command> decodeCommand(Bytes command) {
+    return Decoded.parse(
+        command,
+        Sentinel.ENTRY_MALFORMED,
+        in -> dispatch(in, "opcode", commands, Sentinel.ENTRY_OPCODE_UNKNOWN));
+  }
+
+  private Proposal readProposal(ByteReader in) {
+    RequestId id = RequestId.read(in);
+    Guard guard = dispatch(in, "guard", guards, Sentinel.ENTRY_MALFORMED);
+    return new Proposal(id, decodeCommand(in.blob("command")).orElseThrow(), guard);
+  }
+
+  private static <T> T dispatch(
+      ByteReader in,
+      String field,
+      Map<Integer, Function<ByteReader, T>> decoders,
+      Sentinel unknown) {
+    int code = in.u8(field);
+    Function<ByteReader, T> decoder = decoders.get(code);
+    if (decoder == null) {
+      throw in.malformed(unknown, "Unknown %s %02x.", field, code);
+    }
+    return decoder.apply(in);
+  }
+}

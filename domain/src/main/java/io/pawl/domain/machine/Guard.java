@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.machine;
+
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.wire.ByteWriter;
+
+/**
+ * What a proposal assumes about the state, such as the validity of a credential. The proposer may
+ * lag behind the leader, so every member checks the guard when it applies the proposal. This spares
+ * writes a read barrier.
+ */
+public interface Guard {
+  Guard NONE = new None();
+
+  boolean holdsIn(State state);
+
+  /** Writes the byte that selects its {@linkplain Slice#guards decoder}, and the fields. */
+  ByteWriter writeTo(ByteWriter out);
+
+  /** The cluster version that introduced this guard. */
+  ClusterVersion since();
+
+  /** For a member's own proposals. It is encoded as one zero byte. */
+  record None() implements Guard {
+    static final int KIND = 0;
+
+    @Override
+    public boolean holdsIn(State state) {
+      return true;
+    }
+
+    @Override
+    public ByteWriter writeTo(ByteWriter out) {
+      return out.u8(KIND);
+    }
+
+    @Override
+    public ClusterVersion since() {
+      return ClusterVersion.INITIAL;
+    }
+  }
+}

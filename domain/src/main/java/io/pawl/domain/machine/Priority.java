@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.machine;
+
+/** Why a leader that is short of memory or disk space should still admit a command. */
+public enum Priority {
+  ROUTINE,
+  /** May remove a client's data for good, and stores none. */
+  PURGE,
+  /** Removes data that is already unreachable. Only the leader proposes it. */
+  SWEEP,
+  /** Withdraws access. */
+  REVOCATION,
+  /** Only a member or an operator can propose it, and it must always be possible. */
+  ESSENTIAL;
+
+  public boolean bypassesFullQueue() {
+    return switch (this) {
+      case REVOCATION, ESSENTIAL -> true;
+      case ROUTINE, PURGE, SWEEP -> false;
+    };
+  }
+}

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.machine;
+
+import io.pawl.domain.fault.RefusalCode;
+import io.pawl.domain.log.RequestId;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.log.StoredResult;
+import io.pawl.domain.wire.ByteWriter;
+import io.pawl.domain.wire.Bytes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The results of recent proposals, which make retries idempotent.
+ *
+ * <pre>
+ * "!forgotten"                       the key of the last result that was removed
+ * "!result|" seen u64 | digest 16    the result of a proposal, see {@link StoredResult}
+ * </pre>
+ */
+final class ResultTable {
+  static final Bytes RESULTS = Bytes.utf8("!result|");
+  static final Bytes LAST_REMOVED = Bytes.utf8("!forgotten");
+
+  private ResultTable() {}
+
+  static Optional<Result> get(State state, RequestId id) {
+    return state.get(key(id)).map(row -> decode(row, state.slices()));
+  }
+
+  static Result decode(Bytes row, Slices slices) {
+    Stream<RefusalCode> known =
+        slices.implementing(Slice.class).stream().flatMap(slice -> slice.refusals().stream());
+    return StoredResult.decode(row, known).orElseThrow().toResult();
+  }
+
+  static String describeLastRemoved(Bytes row) {
+    return "last evicted result " + row.suffix(Math.min(row.length(), RESULTS.length())).toHex();
+  }
+
+  static void put(Transaction tx, RequestId id, StoredResult result) {
+    tx.put(key(id), result.encode());
+  }
+
+  /** Removes up to {@code limit} results whose ids precede a revision, oldest first. */
+  static void removeBefore(Transaction tx, long revision, int limit) {
+    if (revision <= 0) {
+      return;
+    }
+    Bytes end = key(new RequestId(revision, 0, 0));
+    List<Bytes> removed = new ArrayList<>();
+    // Resume where the last cleanup stopped, because skipping tombstones is slow in an LSM tree.
+    tx.scan(
+        tx.get(LAST_REMOVED).orElse(RESULTS),
+        (key, row) -> key.compareTo(end) < 0 && removed.size() < limit && removed.add(key));
+    removed.forEach(tx::remove);
+    if (!removed.isEmpty()) {
+      tx.put(LAST_REMOVED, removed.get(removed.size() - 1));
+    }
+  }
+
+  private static Bytes key(RequestId id) {
+    return id.writeTo(new ByteWriter().bytes(RESULTS)).toBytes();
+  }
+}

@@ -1,0 +1,169 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.machine;
+
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.row.OrderedBytes;
+import io.pawl.domain.row.Page;
+import io.pawl.domain.row.Rows;
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.Bytes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * A read-only view of the replicated state, which is an ordered map of bytes. Each slice reads its
+ * rows through its own table classes. As thread-safe as the rows that it shows.
+ *
+ * <p>Three rows belong to the state machine itself:
+ *
+ * <pre>
+ * "!applied"          term u64 | index u64 | digest u64, of the last applied log entry
+ * "!cluster-version"  u16; absent while it is 1
+ * "!revision"         u64, the current revision
+ * </pre>
+ */
+public sealed class State implements OrderedBytes permits Transaction {
+
+  /** The smallest key. A store without this row is considered empty. */
+  public static final Bytes APPLIED = Bytes.utf8("!applied");
+
+  /** The key of the row that {@link #readClusterVersion} decodes. */
+  public static final Bytes CLUSTER_VERSION = Bytes.utf8("!cluster-version");
+
+  public static final Bytes REVISION = Bytes.utf8("!revision");
+  private static final int DIGEST_OFFSET = 2 * Long.BYTES;
+
+  private final OrderedBytes rows;
+  private final Slices slices;
+
+  State(OrderedBytes rows, Slices slices) {
+    this.rows = rows;
+    this.slices = slices;
+  }
+
+  public Slices slices() {
+    return slices;
+  }
+
+  /** The current revision, which increases by one for each stored result and jumps on a restore. */
+  public long revision() {
+    return counter(REVISION);
+  }
+
+  /** The version that decides which commands are accepted, and by which rules. */
+  public ClusterVersion clusterVersion() {
+    return get(CLUSTER_VERSION).map(State::readClusterVersion).orElse(ClusterVersion.INITIAL);
+  }
+
+  /** Decodes the {@link #CLUSTER_VERSION} row. */
+  public static ClusterVersion readClusterVersion(Bytes row) {
+    return Rows.parse(row, ClusterVersion::read);
+  }
+
+  /** The position of the last applied entry, or (0, 0) if there is none. */
+  public LogPosition applied() {
+    return get(APPLIED).map(State::readApplied).orElse(new LogPosition(0, 0));
+  }
+
+  /** Decodes the position in the {@link #APPLIED} row. */
+  public static LogPosition readApplied(Bytes row) {
+    return Rows.parse(
+        row.prefix(DIGEST_OFFSET), in -> new LogPosition(in.u64("term"), in.u64("index")));
+  }
+
+  /** The {@link StateDigest} as of the last applied entry. */
+  public long digest() {
+    return get(APPLIED).map(row -> Rows.number(row.suffix(DIGEST_OFFSET))).orElse(0L);
+  }
+
+  @Override
+  public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
+    rows.scan(from, visitor);
+  }
+
+  @Override
+  public Optional<Bytes> get(Bytes key) {
+    return rows.get(key);
+  }
+
+  /** Reads and decodes a row. */
+  public <T> Optional<T> get(Bytes key, Function<ByteReader, T> parser) {
+    return get(key).map(row -> Rows.parse(row, parser));
+  }
+
+  /** Reads a row that holds one number. A missing row counts as 0. */
+  public long counter(Bytes key) {
+    return get(key).map(Rows::number).orElse(0L);
+  }
+
+  /**
+   * Decodes a page of the rows with a key prefix, from a key onward.
+   *
+   * @param limit the maximum number of rows, at least 1
+   * @param decoder receives the key without the prefix, and the row
+   */
+  public <T> Page<T> page(
+      Bytes prefix, Bytes from, int limit, BiFunction<Bytes, Bytes, T> decoder) {
+    return page(prefix, from, limit, key -> true, decoder);
+  }
+
+  /** Decodes a page as if only the rows whose keys pass a filter existed. */
+  public <T> Page<T> page(
+      Bytes prefix,
+      Bytes from,
+      int limit,
+      Predicate<Bytes> filter,
+      BiFunction<Bytes, Bytes, T> decoder) {
+    var visitor =
+        new BiPredicate<Bytes, Bytes>() {
+          final List<T> items = new ArrayList<>();
+          int bytes;
+          boolean hasMore;
+
+          @Override
+          public boolean test(Bytes key, Bytes row) {
+            if (!key.startsWith(prefix)) {
+              return false;
+            }
+            if (!filter.test(key)) {
+              return true;
+            }
+            if (items.size() == limit || bytes >= Page.MAX_BYTES) {
+              hasMore = true;
+              return false;
+            }
+            items.add(decoder.apply(key.suffix(prefix.length()), row));
+            bytes += key.length() + row.length();
+            return true;
+          }
+        };
+    scan(from, visitor);
+    return new Page<>(visitor.items, visitor.hasMore);
+  }
+
+  /** A view that reports each lookup, whether or not the row exists. Scans are not reported. */
+  public State observedBy(BiConsumer<Bytes, Optional<Bytes>> observer) {
+    return new State(
+        new OrderedBytes() {
+          @Override
+          public Optional<Bytes> get(Bytes key) {
+            Optional<Bytes> row = rows.get(key);
+            observer.accept(key, row);
+            return row;
+          }
+
+          @Override
+          public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
+            rows.scan(from, visitor);
+          }
+        },
+        slices);
+  }
+}

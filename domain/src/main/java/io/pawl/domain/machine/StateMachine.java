@@ -1,0 +1,196 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.machine;
+
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.log.RequestId;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.log.Result.Done;
+import io.pawl.domain.log.Result.Refused;
+import io.pawl.domain.log.StoredResult;
+import io.pawl.domain.row.Rows;
+import io.pawl.domain.wire.ByteWriter;
+import io.pawl.domain.wire.Bytes;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * The replicated state machine: a pure function from a {@link State} and a log entry to results and
+ * {@linkplain #pendingWrites pending writes}, which the caller commits atomically. Instances are
+ * cheap, and not thread-safe.
+ *
+ * <p>Each new proposal gets the next revision, and takes effect at most once however often it is
+ * retried. Its result is part of the state, so deduplication survives restarts, snapshots and
+ * leader changes. A result is retained for {@value #RESULT_RETENTION} revisions after the one in
+ * its {@link RequestId}. A later retry is refused, because it can no longer be told from a first
+ * attempt.
+ */
+public final class StateMachine {
+  public static final long RESULT_RETENTION = 1_000_000;
+
+  private static final int CLEANUP_INTERVAL = 1000;
+
+  /** Far more than a cluster is likely to commit between a backup and its restore. */
+  private static final long REVISIONS_SKIPPED_BY_RESTORE = 1L << 32;
+
+  private final State committed;
+  private final WriteBuffer pending;
+  private final State state;
+
+  public StateMachine(State committed) {
+    this.committed = committed;
+    this.pending = new WriteBuffer(committed);
+    this.state = new State(pending, committed.slices());
+  }
+
+  /** The state with the pending writes. */
+  public State state() {
+    return state;
+  }
+
+  /** The writes of everything that has been applied. An empty value deletes its key. */
+  public Map<Bytes, Optional<Bytes>> pendingWrites() {
+    return Collections.unmodifiableMap(pending.writes());
+  }
+
+  /**
+   * Applies a log entry. Each proposal sees the effects of those before it.
+   *
+   * @return one result per proposal
+   */
+  public List<Result> apply(LogPosition position, List<Proposal> entry) {
+    List<Result> results = new ArrayList<>();
+    for (Proposal proposal : entry) {
+      results.add(apply(proposal));
+    }
+    putApplied(position);
+    return results;
+  }
+
+  /** Applies one proposal, without advancing the log position. */
+  public Result apply(Proposal proposal) {
+    return resultWithoutDeciding(state, proposal).orElseGet(() -> decide(proposal));
+  }
+
+  /**
+   * Turns the state of a backup into the initial state of a new cluster. Clients may have seen
+   * later revisions and epochs than the backup contains, so the revision jumps ahead and new keys
+   * become active.
+   *
+   * @see Slice#restore
+   */
+  public void restore(Consumer<Transaction> activateNewKeys, boolean keepCredentials) {
+    long revision = state.revision() + REVISIONS_SKIPPED_BY_RESTORE;
+    Transaction tx = new Transaction(pending, state.slices(), revision);
+    activateNewKeys.accept(tx);
+    slices().forEach(slice -> slice.restore(tx, keepCredentials));
+    tx.put(State.REVISION, Rows.u64(revision));
+    putApplied(new LogPosition(1, 1));
+  }
+
+  /**
+   * Returns the result of a proposal that must not be decided now: its guard no longer holds, its
+   * command is gated, or an earlier attempt was decided. The first two are not remembered, so the
+   * member can propose the request again under the same id.
+   */
+  public static Optional<Result> resultWithoutDeciding(State state, Proposal proposal) {
+    return proposal.guard().holdsIn(state)
+        ? gate(state, proposal).or(() -> earlierResult(state, proposal.id()))
+        : Optional.of(new Refused(Sentinel.AUTHORIZATION_STALE, ""));
+  }
+
+  /** Refuses a proposal whose command or guard is newer than the cluster version. */
+  public static Optional<Result> gate(State state, Proposal proposal) {
+    ClusterVersion needed = proposal.since();
+    if (needed.equals(ClusterVersion.INITIAL) || !needed.isAfter(state.clusterVersion())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Refused(
+            Sentinel.UPGRADE_REQUIRED,
+            "The request needs cluster version %s, but the cluster is at %s."
+                .formatted(needed, state.clusterVersion())));
+  }
+
+  /**
+   * Returns the result of an earlier attempt, or a refusal if the id is outside the retained range.
+   * Empty if there certainly was no earlier attempt.
+   */
+  public static Optional<Result> earlierResult(State state, RequestId id) {
+    long revision = state.revision();
+    if (id.seenRevision() > revision) {
+      return Optional.of(
+          new Refused(
+              Sentinel.INPUT_MALFORMED,
+              "The idempotency key refers to revision %s, but the latest is %s."
+                  .formatted(id.seenRevision(), revision)));
+    }
+    if (id.seenRevision() < revision - RESULT_RETENTION) {
+      return Optional.of(
+          new Refused(
+              Sentinel.REQUEST_FORGOTTEN,
+              "Results from revision %s are no longer retained.".formatted(id.seenRevision())));
+    }
+    return ResultTable.get(state, id);
+  }
+
+  /** Whether a row is usually read only once, so that caching it would just evict others. */
+  public static boolean isReadOnce(Bytes key) {
+    return key.startsWith(ResultTable.RESULTS);
+  }
+
+  /** The result of a command, and the writes that take effect with it: none if it is refused. */
+  public record Decision(StoredResult result, Map<Bytes, Optional<Bytes>> writes) {}
+
+  /** Decides a command as if it came next, without changing the state. */
+  public static Decision dryRun(State state, Command command) {
+    return run(state, command, state.revision() + 1);
+  }
+
+  private static Decision run(State state, Command command, long revision) {
+    WriteBuffer scratch = new WriteBuffer(state);
+    StoredResult result = command.decide(new Transaction(scratch, state.slices(), revision));
+    return new Decision(result, result instanceof Done ? scratch.writes() : Map.of());
+  }
+
+  private Result decide(Proposal proposal) {
+    long revision = state.revision() + 1;
+    Decision decision = run(state, proposal.command(), revision);
+    Result result = decision.result().toResult();
+    if (result instanceof Refused refused && refused.sentinel() == Sentinel.KEY_REPLACED) {
+      // Not remembered: the member encrypts again under the new key, and retries with this id.
+      return result;
+    }
+    pending.writes().putAll(decision.writes());
+    Transaction tx = new Transaction(pending, state.slices(), revision);
+    ResultTable.put(tx, proposal.id(), decision.result());
+    tx.put(State.REVISION, Rows.u64(revision));
+    if (revision % CLEANUP_INTERVAL == 0) {
+      cleanUp(tx);
+    }
+    return result;
+  }
+
+  private void cleanUp(Transaction tx) {
+    slices().forEach(slice -> slice.cleanUp(tx, CLEANUP_INTERVAL));
+    // A scan misses the results of the current entry, so the bound must exclude them too.
+    // Removing more results than an interval adds lets the cleanup catch up with a backlog.
+    ResultTable.removeBefore(tx, committed.revision() - RESULT_RETENTION, 2 * CLEANUP_INTERVAL);
+  }
+
+  /** Must be the last write of an entry, because the digest covers all the others. */
+  private void putApplied(LogPosition position) {
+    long digest = StateDigest.after(state.digest(), position, pending.writes());
+    Bytes row = new ByteWriter().u64(position.term()).u64(position.index()).u64(digest).toBytes();
+    pending.writes().put(State.APPLIED, Optional.of(row));
+  }
+
+  private List<Slice> slices() {
+    return state.slices().implementing(Slice.class);
+  }
+}

@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.machine;
+
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.row.Rows;
+import io.pawl.domain.wire.ByteWriter;
+import io.pawl.domain.wire.Bytes;
+import java.util.Optional;
+
+/**
+ * The only way to change the state. The {@link StateMachine} creates one for each command, and
+ * discards it if the command is refused.
+ *
+ * <p>Point reads see all earlier writes. Scans miss those of the current log entry, so a decision
+ * must not depend on a scan: it would vary with the way that proposals are batched.
+ */
+public final class Transaction extends State {
+  private final WriteBuffer buffer;
+  private final long newRevision;
+
+  Transaction(WriteBuffer buffer, Slices slices, long newRevision) {
+    super(buffer, slices);
+    this.buffer = buffer;
+    this.newRevision = newRevision;
+  }
+
+  /** The revision at which this transaction takes effect. */
+  public long newRevision() {
+    return newRevision;
+  }
+
+  /** The result of a command that succeeds, and has nothing else to report. */
+  public Result.Done done() {
+    return new Result.Done(newRevision, 0);
+  }
+
+  public void put(Bytes key, Bytes row) {
+    buffer.writes().put(key, Optional.of(row));
+  }
+
+  public void remove(Bytes key) {
+    buffer.writes().put(key, Optional.empty());
+  }
+
+  /** Adds to a {@linkplain #counter counter}. */
+  public void add(Bytes counter, long delta) {
+    if (delta == 0) {
+      return;
+    }
+    long sum = counter(counter) + delta;
+    if (sum == 0) {
+      remove(counter);
+    } else {
+      put(counter, Rows.u64(sum));
+    }
+  }
+
+  /** Writes a row whose size, with that of its key, is part of a counter. */
+  public void putCounted(Bytes key, Bytes row, Bytes counter) {
+    add(counter, key.length() + row.length() - sizeOf(key));
+    put(key, row);
+  }
+
+  public void removeCounted(Bytes key, Bytes counter) {
+    add(counter, -sizeOf(key));
+    remove(key);
+  }
+
+  private int sizeOf(Bytes key) {
+    return get(key).map(row -> key.length() + row.length()).orElse(0);
+  }
+
+  /** Removes every committed row with a key prefix. This scans, so only a restore may use it. */
+  public void removeCommitted(Bytes prefix) {
+    scan(
+        prefix,
+        (key, row) -> {
+          boolean matches = key.startsWith(prefix);
+          if (matches) {
+            remove(key);
+          }
+          return matches;
+        });
+  }
+
+  /** Has no effect unless the target is higher. */
+  public void raiseClusterVersion(ClusterVersion target) {
+    if (target.isAfter(clusterVersion())) {
+      put(CLUSTER_VERSION, target.writeTo(new ByteWriter()).toBytes());
+    }
+  }
+}

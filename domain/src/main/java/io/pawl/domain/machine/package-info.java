@@ -1,0 +1,9 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * The replicated state machine, which slices extend. Start at {@link
+ * io.pawl.domain.machine.StateMachine}.
+ */
+@NullMarked
+package io.pawl.domain.machine;
+
+import org.jspecify.annotations.NullMarked;

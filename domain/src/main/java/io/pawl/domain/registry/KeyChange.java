@@ -1,0 +1,372 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.registry;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import com.google.common.collect.Lists;
+import io.pawl.domain.fault.CoreRefusal;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.key.CreatedAt;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.key.RingKey;
+import io.pawl.domain.key.WrappedDek;
+import io.pawl.domain.key.WrappedKey;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.Refusal;
+import io.pawl.domain.log.StoredResult;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.CommandHeader;
+import io.pawl.domain.machine.Priority;
+import io.pawl.domain.machine.Transaction;
+import io.pawl.domain.wire.ByteWriter;
+import io.pawl.domain.writer.Registration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/** A change to the key ring. {@link RegistryCodec} describes the encoding. */
+public sealed interface KeyChange extends Command {
+  /** The raft key that this command would add. It has no revision yet. */
+  default Optional<RingKey> addedRaftKey() {
+    return Optional.empty();
+  }
+
+  /**
+   * Adds the initial storage and Raft keys.
+   *
+   * @param cohort writers to register under them. The entry format allows any, but members send
+   *     none, and register when they first encrypt
+   * @param clusterVersion the version at which a new cluster starts. A restored cluster keeps the
+   *     version of its backup instead
+   */
+  record Bootstrap(
+      CreatedAt createdAt,
+      WrappedKey storage,
+      WrappedKey raft,
+      List<Registration> cohort,
+      ClusterVersion clusterVersion)
+      implements KeyChange {
+    static final int OPCODE = 0x04;
+    static final int OPCODE_WITH_VERSION = 0x17;
+
+    public static final int MAX_COHORT_SIZE = 16_384;
+
+    public Bootstrap {
+      cohort = List.copyOf(cohort);
+      checkArgument(
+          cohort.size() <= MAX_COHORT_SIZE,
+          "A cohort must not exceed %s writers.",
+          MAX_COHORT_SIZE);
+    }
+
+    /** The bootstrap of Pawl 1.0, which names no cluster version. */
+    public Bootstrap(
+        CreatedAt createdAt, WrappedKey storage, WrappedKey raft, List<Registration> cohort) {
+      this(createdAt, storage, raft, cohort, ClusterVersion.INITIAL);
+    }
+
+    @Override
+    public StoredResult decide(Transaction tx) {
+      Optional<KeyRing> existing = KeyTable.ring(tx);
+      if (existing.isPresent()) {
+        return Refusal.of(
+            CoreRefusal.ALREADY_BOOTSTRAPPED,
+            existing.get().activeStorage().value(),
+            existing.get().activeRaft().value());
+      }
+      for (WrappedKey key : List.of(storage, raft)) {
+        if (key.wrapped().isEmpty()) {
+          return Refusal.of(CoreRefusal.KEY_EMPTY, key.id().value());
+        }
+      }
+      RingKey storageKey = new RingKey(storage, Purpose.STORAGE, createdAt, tx.newRevision());
+      RingKey raftKey = new RingKey(raft, Purpose.RAFT, createdAt, tx.newRevision());
+      if (storageKey.conflictsWith(raftKey)) {
+        return conflict(storageKey, raftKey);
+      }
+      KeyTable.put(tx, KeyRing.initial(storageKey, raftKey));
+      tx.raiseClusterVersion(clusterVersion);
+      return register(tx, List.of(storage.id(), raft.id()), cohort);
+    }
+
+    @Override
+    public void writeTo(ByteWriter out) {
+      if (clusterVersion.equals(ClusterVersion.INITIAL)) {
+        out.u8(OPCODE);
+      } else {
+        clusterVersion.writeTo(out.u8(OPCODE_WITH_VERSION));
+      }
+      int version = RegistryCodec.writeHeader(out, createdAt);
+      RegistryCodec.write(out, storage);
+      RegistryCodec.write(out, raft);
+      out.u32(cohort.size());
+      cohort.forEach(writer -> RegistryCodec.write(out, writer, version));
+    }
+
+    @Override
+    public Priority priority() {
+      return Priority.ESSENTIAL;
+    }
+
+    @Override
+    public Optional<RingKey> addedRaftKey() {
+      return raft.wrapped().isEmpty()
+          ? Optional.empty()
+          : Optional.of(new RingKey(raft, Purpose.RAFT, createdAt, 0));
+    }
+
+    /**
+     * Activates these keys in a backup of another cluster. The backup may lack the latest epochs of
+     * its own keys, so those become decrypt-only.
+     */
+    public void activateInBackup(Transaction tx, ClusterId origin) {
+      RingKey storageKey = new RingKey(storage, Purpose.STORAGE, createdAt, tx.newRevision());
+      RingKey raftKey = new RingKey(raft, Purpose.RAFT, createdAt, tx.newRevision());
+      KeyRing ring = KeyTable.ring(tx).orElseThrow();
+      KeyTable.put(tx, ring.restoredFrom(origin).rotatedTo(storageKey).rotatedTo(raftKey));
+    }
+  }
+
+  /** Adds a key, activates it for its purpose, and registers the member that generated it. */
+  record Rotate(
+      CreatedAt createdAt, Kind kind, Purpose purpose, WrappedKey key, Registration proposer)
+      implements KeyChange {
+    /** Shared with {@link Rewrap}. */
+    static final int OPCODE = 0x05;
+
+    /**
+     * Only {@link #ROTATE} takes effect. The other kinds are reserved by the golden vectors (see
+     * {@code docs/reference/formats.md}): they would turn encryption on, which in Pawl is never
+     * off, so they are decoded but always refused.
+     */
+    public enum Kind {
+      ROTATE(1),
+      ENABLE_STORAGE_ENVELOPE(4),
+      ENABLE_RAFT_ENVELOPE(5);
+
+      private final int subtag;
+
+      Kind(int subtag) {
+        this.subtag = subtag;
+      }
+
+      int subtag() {
+        return subtag;
+      }
+
+      boolean allows(Purpose purpose, WrappedKey key) {
+        return key.wrapped().isEmpty() == (this != ROTATE)
+            && (this != ENABLE_STORAGE_ENVELOPE || purpose == Purpose.STORAGE)
+            && (this != ENABLE_RAFT_ENVELOPE || purpose == Purpose.RAFT);
+      }
+    }
+
+    public Rotate {
+      checkArgument(kind.allows(purpose, key), "Wrong purpose or key for %s.", kind);
+    }
+
+    @Override
+    public StoredResult decide(Transaction tx) {
+      DekId id = key.id();
+      if (kind != Rotate.Kind.ROTATE) {
+        return Refusal.of(CoreRefusal.ROTATION_UNSUPPORTED, kind.subtag(), id.value());
+      }
+      Optional<KeyRing> ring = KeyTable.ring(tx);
+      if (ring.isEmpty()) {
+        return Refusal.of(CoreRefusal.NOT_BOOTSTRAPPED);
+      }
+      KeyRing existing = ring.get();
+      RingKey added = new RingKey(key, purpose, createdAt, tx.newRevision());
+      Optional<RingKey> conflict = existing.conflictWith(added);
+      if (conflict.isPresent()) {
+        return conflict(conflict.get(), added);
+      }
+      if (KeyTable.isTaken(tx, id)) {
+        return Refusal.of(CoreRefusal.KEY_ID_IN_USE, id.value());
+      }
+      if (existing.isFull()) {
+        return Refusal.of(CoreRefusal.KEY_RING_FULL, existing.keys().size());
+      }
+      KeyTable.put(tx, existing.rotatedTo(added));
+      return register(tx, List.of(id), List.of(proposer));
+    }
+
+    @Override
+    public void writeTo(ByteWriter out) {
+      int version = RegistryCodec.writeHeader(out.u8(OPCODE), createdAt);
+      out.u8(kind.subtag()).u32(key.id().value()).u8(purpose.code()).blob(key.wrapped().bytes());
+      RegistryCodec.write(out, proposer, version);
+    }
+
+    @Override
+    public Optional<RingKey> addedRaftKey() {
+      return kind == Kind.ROTATE && purpose == Purpose.RAFT
+          ? Optional.of(new RingKey(key, purpose, createdAt, 0))
+          : Optional.empty();
+    }
+  }
+
+  /**
+   * Rewraps every key with a new KEK. The keys themselves and all registrations are unchanged.
+   *
+   * @param keys every key in the ring, in id order
+   */
+  record Rewrap(CreatedAt.Recorded createdAt, List<WrappedKey> keys) implements KeyChange {
+    static final int SUBTAG = 2;
+
+    public Rewrap {
+      keys = List.copyOf(keys);
+      checkArgument(
+          isValidCount(keys.size()), "A key ring must have 2 to %s keys.", KeyRing.MAX_KEYS);
+    }
+
+    static boolean isValidCount(long keys) {
+      return keys >= 2 && keys <= KeyRing.MAX_KEYS;
+    }
+
+    @Override
+    public StoredResult decide(Transaction tx) {
+      List<WrappedDek> wrapped = Lists.transform(keys, WrappedKey::wrapped);
+      Optional<KeyRing> ring = KeyTable.ring(tx);
+      if (ring.isEmpty()) {
+        return Refusal.of(CoreRefusal.NOT_BOOTSTRAPPED);
+      }
+      KeyRing existing = ring.get();
+      if (!Lists.transform(existing.keys(), RingKey::id)
+          .equals(Lists.transform(keys, WrappedKey::id))) {
+        return Refusal.of(CoreRefusal.KEY_RING_CHANGED, wrapped.size(), existing.keys().size());
+      }
+      for (WrappedKey key : keys) {
+        if (key.wrapped().isEmpty()) {
+          return Refusal.of(CoreRefusal.KEY_EMPTY, key.id().value());
+        }
+      }
+      if (Set.copyOf(wrapped).size() < wrapped.size()) {
+        return Refusal.of(CoreRefusal.REWRAP_DUPLICATE);
+      }
+      KeyTable.put(tx, existing.rewrapped(wrapped));
+      return tx.done();
+    }
+
+    @Override
+    public void writeTo(ByteWriter out) {
+      RegistryCodec.writeHeader(out.u8(Rotate.OPCODE), createdAt);
+      out.u8(SUBTAG).u32(keys.size());
+      keys.forEach(key -> RegistryCodec.write(out, key));
+    }
+  }
+
+  /** A rotation that applies only while a key is active, so that racing leaders cause only one. */
+  record AutoRotate(DekId replacing, Rotate rotation) implements KeyChange {
+    static final int OPCODE = 0x15;
+
+    @Override
+    public StoredResult decide(Transaction tx) {
+      Optional<DekId> active = KeyTable.ring(tx).map(ring -> ring.active(rotation.purpose()).id());
+      return active.equals(Optional.of(replacing))
+          ? rotation.decide(tx)
+          : Refusal.of(CoreRefusal.KEY_ALREADY_ROTATED, replacing.value());
+    }
+
+    @Override
+    public void writeTo(ByteWriter out) {
+      rotation.writeTo(CommandHeader.write(out, OPCODE).u32(replacing.value()));
+    }
+
+    @Override
+    public Optional<RingKey> addedRaftKey() {
+      return rotation.addedRaftKey();
+    }
+  }
+
+  /**
+   * Sets how old an active key may become before the leader replaces it.
+   *
+   * @param period in milliseconds; 0 turns the schedule off
+   */
+  record ScheduleRotation(long period) implements KeyChange {
+    static final int OPCODE = 0x14;
+
+    public static final long MIN_PERIOD = TimeUnit.HOURS.toMillis(1);
+
+    public ScheduleRotation {
+      checkArgument(
+          period == 0 || period >= MIN_PERIOD, "The rotation period must be at least an hour.");
+    }
+
+    @Override
+    public StoredResult decide(Transaction tx) {
+      KeyTable.putRotationPeriod(tx, period);
+      return tx.done();
+    }
+
+    @Override
+    public void writeTo(ByteWriter out) {
+      CommandHeader.write(out, OPCODE).u64(period);
+    }
+  }
+
+  /**
+   * Removes a key from the ring for good, unless it is active or encrypts stored data. The proposer
+   * must have checked that no member's log needs it, which the replicated state does not show.
+   */
+  record Retire(DekId key) implements KeyChange {
+    static final int OPCODE = 0x13;
+
+    /**
+     * Idempotent. The key's writers stay in the registry, as a record of the nonces it has used.
+     */
+    @Override
+    public StoredResult decide(Transaction tx) {
+      Optional<KeyRing> ring = KeyTable.ring(tx).filter(it -> it.find(key).isPresent());
+      if (ring.isEmpty()) {
+        return KeyTable.isRetired(tx, key)
+            ? tx.done()
+            : Refusal.of(CoreRefusal.KEY_NOT_IN_RING, key.value());
+      }
+      if (key.equals(ring.get().activeStorage())) {
+        return Refusal.of(CoreRefusal.STORAGE_KEY_ACTIVE, key.value());
+      }
+      if (key.equals(ring.get().activeRaft())) {
+        return Refusal.of(CoreRefusal.RAFT_KEY_ACTIVE, key.value());
+      }
+      long ciphertexts = KeyTable.ciphertextsUnder(tx, key);
+      if (ciphertexts > 0) {
+        return Refusal.of(CoreRefusal.KEY_HAS_CIPHERTEXTS, key.value(), ciphertexts);
+      }
+      KeyTable.put(tx, ring.get().without(key));
+      KeyTable.markRetired(tx, key, tx.newRevision());
+      return tx.done();
+    }
+
+    @Override
+    public void writeTo(ByteWriter out) {
+      CommandHeader.write(out, OPCODE).u32(key.value());
+    }
+  }
+
+  /** A command may register writers only under the keys that it adds. */
+  private static StoredResult register(
+      Transaction tx, List<DekId> added, List<Registration> writers) {
+    for (Registration writer : writers) {
+      StoredResult result =
+          added.contains(writer.dek())
+              ? new Register(writer).decide(tx)
+              : Refusal.of(
+                  CoreRefusal.WRITER_KEY_NOT_ADDED, writer.node().bits(), writer.dek().value());
+      if (result instanceof Refusal) {
+        return result;
+      }
+    }
+    return tx.done();
+  }
+
+  private static Refusal conflict(RingKey existing, RingKey proposed) {
+    return existing.id().equals(proposed.id())
+        ? Refusal.of(CoreRefusal.KEY_ID_IN_USE, proposed.id().value())
+        : Refusal.of(CoreRefusal.KEY_BYTES_IN_USE, proposed.id().value(), existing.id().value());
+  }
+}

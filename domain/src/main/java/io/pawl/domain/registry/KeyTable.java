@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.registry;
+
+import io.pawl.domain.fault.CoreRefusal;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.key.KeyRingCodec;
+import io.pawl.domain.key.RingKey;
+import io.pawl.domain.log.Refusal;
+import io.pawl.domain.log.StoredResult;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.machine.Transaction;
+import io.pawl.domain.row.Rows;
+import io.pawl.domain.row.Table;
+import io.pawl.domain.wire.ByteWriter;
+import io.pawl.domain.wire.Bytes;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The cluster's wrapped keys, in one row that {@link KeyRingCodec} encodes, and their lifecycle.
+ *
+ * <pre>
+ * "!retired|" dek_id u32    u64, the revision that retired the key
+ * "!rotation-period"        u64, in milliseconds
+ * </pre>
+ */
+public final class KeyTable {
+  private static final Bytes RETIRED = Bytes.utf8("!retired|");
+  private static final Bytes ROTATION_PERIOD = Bytes.utf8("!rotation-period");
+
+  private KeyTable() {}
+
+  static Stream<Table> tables() {
+    return Stream.of(
+        new Table(KeyRingCodec.KEY, (key, row) -> KeyRingCodec.decode(row).orElseThrow()),
+        Table.ofNumbers(RETIRED),
+        Table.ofNumbers(ROTATION_PERIOD));
+  }
+
+  /** The key ring, or empty before the bootstrap. */
+  public static Optional<KeyRing> ring(State state) {
+    return state.get(KeyRingCodec.KEY).map(row -> KeyRingCodec.decode(row).orElseThrow());
+  }
+
+  /** Looks up a key, whether or not it is active. */
+  public static Optional<RingKey> get(State state, DekId id) {
+    return ring(state).flatMap(ring -> ring.find(id));
+  }
+
+  /** The key that encrypts new data. Cheaper than {@link #ring}, which decodes every key. */
+  public static Optional<DekId> activeStorageKey(State state) {
+    return state.get(KeyRingCodec.KEY).map(KeyRingCodec::activeStorage);
+  }
+
+  /** Refuses an envelope under any but the active storage key, so that old keys gain no data. */
+  public static Optional<StoredResult> refusalUnlessActive(State state, DekId key) {
+    Optional<DekId> active = activeStorageKey(state);
+    if (active.isEmpty()) {
+      return Optional.of(Refusal.of(CoreRefusal.NO_ACTIVE_KEY, key.value()));
+    }
+    return active.get().equals(key)
+        ? Optional.empty()
+        : Optional.of(Refusal.of(CoreRefusal.KEY_REPLACED, key.value(), active.get().value()));
+  }
+
+  /** Whether a new key, in the ring or of a {@link KeyOwner}, must not have this id. */
+  public static boolean isTaken(State state, DekId id) {
+    return get(state, id).isPresent()
+        || isRetired(state, id)
+        || state.slices().implementing(KeyOwner.class).stream()
+            .anyMatch(it -> it.hasKey(state, id));
+  }
+
+  public static boolean isRetired(State state, DekId id) {
+    return state.get(retiredKey(id)).isPresent();
+  }
+
+  /** How many stored envelopes are encrypted under a key. */
+  public static long ciphertextsUnder(State state, DekId id) {
+    return state.slices().implementing(EnvelopeOwner.class).stream()
+        .mapToLong(slice -> slice.envelopesUnder(state, id))
+        .sum();
+  }
+
+  /** How old an active key may become, in milliseconds. 0 if there is no schedule. */
+  public static long rotationPeriod(State state) {
+    return state.counter(ROTATION_PERIOD);
+  }
+
+  static void put(Transaction tx, KeyRing ring) {
+    tx.put(KeyRingCodec.KEY, KeyRingCodec.encode(ring));
+  }
+
+  static void putRotationPeriod(Transaction tx, long millis) {
+    tx.put(ROTATION_PERIOD, Rows.u64(millis));
+  }
+
+  static void markRetired(Transaction tx, DekId id, long revision) {
+    tx.put(retiredKey(id), Rows.u64(revision));
+  }
+
+  private static Bytes retiredKey(DekId id) {
+    return new ByteWriter().bytes(RETIRED).u32(id.value()).toBytes();
+  }
+}

@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.registry;
+
+import static io.pawl.domain.machine.CommandHeader.requireVersion2;
+
+import io.pawl.domain.fault.CoreRefusal;
+import io.pawl.domain.fault.RefusalCode;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.CreatedAt;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.key.WrappedDek;
+import io.pawl.domain.key.WrappedKey;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.CommandHeader;
+import io.pawl.domain.machine.Slice;
+import io.pawl.domain.machine.Slices;
+import io.pawl.domain.registry.KeyChange.AutoRotate;
+import io.pawl.domain.registry.KeyChange.Bootstrap;
+import io.pawl.domain.registry.KeyChange.Retire;
+import io.pawl.domain.registry.KeyChange.Rewrap;
+import io.pawl.domain.registry.KeyChange.Rotate;
+import io.pawl.domain.registry.KeyChange.ScheduleRotation;
+import io.pawl.domain.row.Table;
+import io.pawl.domain.wire.ByteReader;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The writer registry and the key ring. Every encrypted state machine needs this slice. */
+public final class RegistrySlice implements Slice {
+  @Override
+  public Map<Integer, Function<ByteReader, Command>> commands(Slices all) {
+    return Map.of(
+        Register.OPCODE, Register::read,
+        Bootstrap.OPCODE, in -> readBootstrap(in, ClusterVersion.INITIAL),
+        Bootstrap.OPCODE_WITH_VERSION, RegistrySlice::readBootstrapWithVersion,
+        Rotate.OPCODE, RegistrySlice::readKeyChange,
+        Retire.OPCODE, in -> new Retire(RegistryCodec.readDekId(requireVersion2(in))),
+        ScheduleRotation.OPCODE, in -> new ScheduleRotation(requireVersion2(in).u64("period_ms")),
+        AutoRotate.OPCODE,
+            in -> new AutoRotate(RegistryCodec.readDekId(requireVersion2(in)), readRotation(in)));
+  }
+
+  @Override
+  public List<Table> tables(Slices all) {
+    return Stream.concat(KeyTable.tables(), WriterTable.tables()).toList();
+  }
+
+  @Override
+  public List<RefusalCode> refusals() {
+    return List.of(CoreRefusal.values());
+  }
+
+  private static Bootstrap readBootstrapWithVersion(ByteReader in) {
+    ClusterVersion first = ClusterVersion.read(in);
+    in.require(first.isAfter(ClusterVersion.INITIAL), "The cluster version must be at least 2.");
+    return readBootstrap(in, first);
+  }
+
+  private static Bootstrap readBootstrap(ByteReader in, ClusterVersion clusterVersion) {
+    int version = CommandHeader.readVersion(in);
+    return new Bootstrap(
+        RegistryCodec.readCreatedAt(in, version),
+        RegistryCodec.readKey(in),
+        RegistryCodec.readKey(in),
+        in.list(in.u32("count"), each -> RegistryCodec.readWriter(each, version)),
+        clusterVersion);
+  }
+
+  private static Rotate readRotation(ByteReader in) {
+    if (in.u8("opcode") == Rotate.OPCODE && readKeyChange(in) instanceof Rotate rotation) {
+      return rotation;
+    }
+    throw in.malformed(Sentinel.ENTRY_MALFORMED, "Expected a rotation.");
+  }
+
+  private static Command readKeyChange(ByteReader in) {
+    int version = CommandHeader.readVersion(in);
+    CreatedAt createdAt = RegistryCodec.readCreatedAt(in, version);
+    int subtag = in.u8("kind");
+    if (subtag == Rewrap.SUBTAG && createdAt instanceof CreatedAt.Recorded recorded) {
+      return new Rewrap(recorded, in.list(in.u32("count"), RegistryCodec::readKey));
+    }
+    Rotate.Kind kind =
+        Stream.of(Rotate.Kind.values())
+            .filter(candidate -> candidate.subtag() == subtag)
+            .findFirst()
+            .orElseThrow(
+                () -> in.malformed(Sentinel.ENTRY_SUBTAG_UNKNOWN, "Unknown kind %02x.", subtag));
+    DekId id = RegistryCodec.readDekId(in);
+    Purpose purpose = Purpose.ofCode(in.u8("purpose"));
+    WrappedKey key = new WrappedKey(id, new WrappedDek(in.blob("wrapped")));
+    return new Rotate(createdAt, kind, purpose, key, RegistryCodec.readWriter(in, version));
+  }
+}

@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.registry;
+
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.machine.Transaction;
+import io.pawl.domain.row.Page;
+import io.pawl.domain.row.Rows;
+import io.pawl.domain.row.Table;
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.ByteWriter;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.domain.writer.LocalEpoch;
+import io.pawl.domain.writer.NodeSlot;
+import io.pawl.domain.writer.StoredRow;
+import io.pawl.domain.writer.StoredRowCodec;
+import io.pawl.domain.writer.WriterKey;
+import io.pawl.domain.writer.WriterRow;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The writer registry: one row per key and slot, encoded by {@link StoredRowCodec}. Each key also
+ * has a summary, so that listing the keys does not read their writers.
+ *
+ * <pre>
+ * "!writers|" dek_id u32    writers u32 | highest epoch u16
+ * </pre>
+ */
+public final class WriterTable {
+  private static final Bytes SUMMARIES = Bytes.utf8("!writers|");
+
+  /** How many writers have registered under a key, and the highest epoch among them. */
+  public record Summary(long writers, int highestEpoch) {
+    /** The fewest epochs that any writer has left. */
+    public int epochsLeft() {
+      return writers == 0 ? LocalEpoch.MAX + 1 : new LocalEpoch(highestEpoch).remaining();
+    }
+
+    private static Summary read(ByteReader in) {
+      return new Summary(in.u32("writers"), in.u16("epoch"));
+    }
+  }
+
+  private WriterTable() {}
+
+  static Stream<Table> tables() {
+    Bytes writers = StoredRowCodec.NAMESPACE;
+    return Stream.of(
+        new Table(
+            writers, (key, row) -> StoredRowCodec.decode(writers.concat(key), row).orElseThrow()),
+        Table.of(SUMMARIES, Summary::read));
+  }
+
+  public static Optional<WriterRow> get(State state, WriterKey key) {
+    Bytes encoded = StoredRowCodec.encodeKey(key);
+    return state.get(encoded).map(row -> StoredRowCodec.decode(encoded, row).orElseThrow().row());
+  }
+
+  /** Lists the writers that have registered under a key, in slot order. */
+  public static Page<StoredRow> list(State state, DekId dek, Optional<NodeSlot> after) {
+    Bytes prefix = StoredRowCodec.dekPrefix(dek);
+    Bytes from =
+        after
+            .map(slot -> Rows.successor(StoredRowCodec.encodeKey(new WriterKey(dek, slot))))
+            .orElse(prefix);
+    return state.page(
+        prefix,
+        from,
+        Page.MAX_ITEMS,
+        (slot, row) -> StoredRowCodec.decode(prefix.concat(slot), row).orElseThrow());
+  }
+
+  public static Summary summary(State state, DekId dek) {
+    return state.get(summaryKey(dek), Summary::read).orElse(new Summary(0, 0));
+  }
+
+  static void put(Transaction tx, WriterKey key, WriterRow row) {
+    Summary before = summary(tx, key.dek());
+    long writers = before.writers() + (get(tx, key).isPresent() ? 0 : 1);
+    int highestEpoch = Math.max(before.highestEpoch(), row.lastEpoch().value());
+    tx.put(summaryKey(key.dek()), new ByteWriter().u32(writers).u16(highestEpoch).toBytes());
+    tx.put(StoredRowCodec.encodeKey(key), StoredRowCodec.encodeValue(row));
+  }
+
+  /** Forgets the writers of a key that no longer exists. The slots must be all of them. */
+  public static void remove(Transaction tx, DekId dek, List<NodeSlot> slots) {
+    slots.forEach(slot -> tx.remove(StoredRowCodec.encodeKey(new WriterKey(dek, slot))));
+    tx.remove(summaryKey(dek));
+  }
+
+  private static Bytes summaryKey(DekId dek) {
+    return new ByteWriter().bytes(SUMMARIES).u32(dek.value()).toBytes();
+  }
+}

@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.row;
+
+import io.pawl.domain.wire.Bytes;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+
+/** A read-only ordered map of bytes. Keys are compared as unsigned bytes. */
+public interface OrderedBytes {
+
+  OrderedBytes EMPTY =
+      new OrderedBytes() {
+        @Override
+        public Optional<Bytes> get(Bytes key) {
+          return Optional.empty();
+        }
+
+        @Override
+        public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
+          // Nothing to visit.
+        }
+      };
+
+  Optional<Bytes> get(Bytes key);
+
+  /**
+   * Visits the rows in order, starting at {@code from}, until the visitor returns false. The scan
+   * reads a consistent snapshot and does not see later commits.
+   */
+  void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor);
+}

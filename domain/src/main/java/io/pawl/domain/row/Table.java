@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.row;
+
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.Bytes;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/**
+ * The rows whose keys start with a prefix.
+ *
+ * @param decoder receives the rest of the key, and the row. Tools print its result, which must
+ *     therefore reveal no secret
+ */
+public record Table(Bytes prefix, BiFunction<Bytes, Bytes, ?> decoder) {
+  /** A table whose rows can be decoded without their keys. */
+  public static Table of(Bytes prefix, Function<ByteReader, ?> parser) {
+    return new Table(prefix, (key, row) -> Rows.parse(row, parser));
+  }
+
+  public static Table ofNumbers(Bytes prefix) {
+    return new Table(prefix, (key, row) -> Rows.number(row));
+  }
+
+  /** A table whose rows are empty, or mean nothing on their own. */
+  public static Table index(Bytes prefix) {
+    return new Table(prefix, (key, row) -> row);
+  }
+
+  /** The prefix up to its first separator, such as {@code !result}. */
+  public String name() {
+    return Rows.string(prefix).replaceFirst("[|].*", "");
+  }
+
+  public Object decode(Bytes key, Bytes row) {
+    return decoder.apply(key.suffix(prefix.length()), row);
+  }
+}

@@ -1,0 +1,6 @@
+// SPDX-License-Identifier: Apache-2.0
+/** The ordered map of bytes that holds the state, and how tables divide it. */
+@NullMarked
+package io.pawl.domain.row;
+
+import org.jspecify.annotations.NullMarked;
