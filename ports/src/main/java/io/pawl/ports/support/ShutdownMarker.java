@@ -2,6 +2,7 @@
 package io.pawl.ports.support;
 
 import com.google.common.collect.Sets;
+import com.google.common.io.MoreFiles;
 import io.pawl.domain.wire.Bytes;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -33,7 +34,8 @@ public final class ShutdownMarker {
   }
 
   /**
-   * @param glob selects the files in the directory that the checksum covers
+   * @param glob selects the files in the directory that the checksum covers. A subdirectory that
+   *     matches is covered in full
    */
   public ShutdownMarker(Path directory, String glob) {
     this.directory = directory;
@@ -76,11 +78,21 @@ public final class ShutdownMarker {
     CRC32C checksum = new CRC32C();
     try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, glob)) {
       for (Path file : Sets.newTreeSet(files)) {
-        try (FileInputStream in = new FileInputStream(file.toFile())) {
-          new CheckedInputStream(in, checksum).transferTo(OutputStream.nullOutputStream());
-        }
+        update(checksum, file);
       }
     }
     return Long.toHexString(checksum.getValue());
+  }
+
+  private static void update(CRC32C checksum, Path path) throws IOException {
+    if (Files.isDirectory(path)) {
+      for (Path child : Sets.newTreeSet(MoreFiles.listFiles(path))) {
+        update(checksum, child);
+      }
+    } else {
+      try (FileInputStream in = new FileInputStream(path.toFile())) {
+        new CheckedInputStream(in, checksum).transferTo(OutputStream.nullOutputStream());
+      }
+    }
   }
 }

@@ -32,4 +32,17 @@ final class ShutdownMarkerTest {
     marker.markCorrupted();
     assertThat(marker.verify()).isEqualTo(Verdict.CHANGED);
   }
+
+  @Test
+  void a_subdirectory_is_covered_in_full(@TempDir Path store) throws IOException {
+    Path file = Files.createDirectories(store.resolve("data/level0")).resolve("rows");
+    Files.writeString(file, "original");
+    ShutdownMarker marker = new ShutdownMarker(store, "data");
+    marker.markClosed();
+    assertThat(marker.verify()).isEqualTo(Verdict.UNCHANGED);
+
+    Files.writeString(file, "modified");
+
+    assertThat(marker.verify()).isEqualTo(Verdict.CHANGED);
+  }
 }

@@ -16,10 +16,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
@@ -86,22 +83,14 @@ abstract class StoreFilesContract {
   }
 
   @Test
-  void overwritten_rows_do_not_fill_the_disk() throws IOException {
+  void overwritten_rows_do_not_fill_the_disk() {
     try (WriterRegistryStore store = open()) {
       SummedRows rows = new SummedRows();
       for (int n = 0; n < 400; n++) {
         rows.commitTo(store);
       }
-      assertThat(sizeOf(directory)).isLessThan(60 << 20);
+      assertThat(StoreFiles.sizeOf(directory)).isLessThan(60 << 20);
     }
-  }
-
-  private static long sizeOf(Path directory) throws IOException {
-    long size = 0;
-    for (Path file : MoreFiles.listFiles(directory)) {
-      size += Files.size(file);
-    }
-    return size;
   }
 
   @Test
@@ -161,7 +150,7 @@ abstract class StoreFilesContract {
 
   @Test
   void corruption_is_reported_or_harmless() throws IOException {
-    Path intact = Files.createDirectory(directory.resolve("sound"));
+    Path intact = Files.createDirectory(directory.resolve("intact"));
     SummedRows rows = new SummedRows();
     for (int n = 0; n < 3; n++) {
       try (WriterRegistryStore store = engine().open(intact)) {
@@ -176,26 +165,11 @@ abstract class StoreFilesContract {
     }
     Random random = new Random();
     for (int round = 0; round < Integer.getInteger("pawl.damage.places", 80); round++) {
-      Path copy = Files.createDirectory(directory.resolve("copy" + round));
-      for (Path file : MoreFiles.listFiles(intact)) {
-        Files.copy(file, copy.resolve(file.getFileName()));
-      }
-      assertReportedOrHarmless(copy, corrupt(copy, random), expected);
+      Path copy = directory.resolve("copy" + round);
+      StoreFiles.copy(intact, copy);
+      assertReportedOrHarmless(copy, StoreFiles.corrupt(copy, random), expected);
       MoreFiles.deleteRecursively(copy, RecursiveDeleteOption.ALLOW_INSECURE);
     }
-  }
-
-  /** Flips bits in a random byte of a random file, or truncates the file at that byte. */
-  private static String corrupt(Path directory, Random random) throws IOException {
-    List<Path> files = new ArrayList<>(MoreFiles.listFiles(directory));
-    files.removeIf(file -> file.toFile().length() == 0);
-    Path file = files.get(random.nextInt(files.size()));
-    byte[] content = Files.readAllBytes(file);
-    int offset = random.nextInt(content.length);
-    int mask = random.nextInt(4) == 0 ? 0 : 1 + random.nextInt(0xFF);
-    content[offset] ^= (byte) mask;
-    Files.write(file, mask == 0 ? Arrays.copyOf(content, offset) : content);
-    return "%s, byte %s, mask %s".formatted(file.getFileName(), offset, mask);
   }
 
   /** The next open must report the corruption too, because that is what triggers a rebuild. */

@@ -6,7 +6,6 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;
 import io.pawl.ports.WriterRegistryStore.Engine;
-import io.pawl.ports.example.SortedFileEngine;
 import io.pawl.ports.support.GuardedStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -42,11 +41,11 @@ final class BrokenStores {
 
     @Override
     public WriterRegistryStore open(Path directory) {
-      return broken(correct(directory), directory.resolve("rows"));
+      return broken(correct(directory), FileStore.fileIn(directory));
     }
 
     WriterRegistryStore correct(Path directory) {
-      return new SortedFileEngine().open(directory);
+      return FileStore.open(directory);
     }
 
     WriterRegistryStore broken(WriterRegistryStore correct, Path file) {
@@ -74,40 +73,6 @@ final class BrokenStores {
 
     @Override
     void corruption_is_reported_or_harmless() {}
-  }
-
-  /** Forwards every call to a correct store. */
-  private static class ForwardingStore implements WriterRegistryStore {
-    private final WriterRegistryStore correct;
-
-    ForwardingStore(WriterRegistryStore correct) {
-      this.correct = correct;
-    }
-
-    @Override
-    public Optional<Bytes> get(Bytes key) {
-      return correct.get(key);
-    }
-
-    @Override
-    public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
-      correct.scan(from, visitor);
-    }
-
-    @Override
-    public void commit(Map<Bytes, Optional<Bytes>> changes) {
-      correct.commit(changes);
-    }
-
-    @Override
-    public void sync() {
-      correct.sync();
-    }
-
-    @Override
-    public void close() {
-      correct.close();
-    }
   }
 
   @Breaks("get_returns_the_latest_row_until_it_is_deleted")

@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.ports.testkit;
+
+import static io.pawl.ports.testkit.StoreFilesContract.bytes;
+import static io.pawl.ports.testkit.StoreFilesContract.rows;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import com.google.common.base.Splitter;
+import com.google.common.hash.Hashing;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.support.DirectoryLock;
+import io.pawl.ports.support.DurableFile;
+import io.pawl.ports.support.GuardedStore;
+import io.pawl.ports.support.ResourceStack;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The correct store into which {@link BrokenStores} injects defects. It keeps its rows in memory,
+ * and saves them to a checksummed file. The file is in a subdirectory, where the contract must find
+ * it.
+ */
+final class FileStore extends ForwardingStore {
+  private final Path file;
+  private final ResourceStack resources;
+
+  private FileStore(Path file, ResourceStack resources) {
+    super(new InMemoryStore());
+    this.file = file;
+    this.resources = resources;
+  }
+
+  static Path fileIn(Path directory) {
+    return directory.resolve("data/rows");
+  }
+
+  static WriterRegistryStore open(Path directory) {
+    ResourceStack resources = new ResourceStack();
+    try {
+      resources.add(DirectoryLock.acquire(directory, "lock"));
+      DurableFile.createDirectories(directory.resolve("data"));
+      FileStore store = new FileStore(fileIn(directory), resources);
+      store.load();
+      return new GuardedStore(store);
+    } catch (IOException e) {
+      resources.closeAfter(e);
+      throw new UncheckedIOException(e);
+    } catch (RuntimeException e) {
+      resources.closeAfter(e);
+      throw e;
+    }
+  }
+
+  private void load() throws IOException {
+    if (Files.notExists(file)) {
+      return;
+    }
+    String[] content = Files.readString(file, ISO_8859_1).split("\n", 2);
+    if (content.length < 2 || !content[0].equals(checksum(content[1]))) {
+      throw new Fault(Sentinel.STORE_CORRUPTED, "Checksum mismatch in " + file + ".");
+    }
+    Splitter.on('\n')
+        .omitEmptyStrings()
+        .withKeyValueSeparator('=')
+        .split(content[1])
+        .forEach((key, row) -> commit(Map.of(Bytes.ofHex(key), Optional.of(Bytes.ofHex(row)))));
+  }
+
+  @Override
+  public void sync() {
+    StringBuilder lines = new StringBuilder();
+    rows(this).forEach((key, row) -> lines.append(key.toHex() + "=" + row.toHex() + "\n"));
+    try {
+      DurableFile.replace(file, bytes(checksum(lines) + "\n" + lines));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static String checksum(CharSequence lines) {
+    return Hashing.crc32c().hashString(lines, ISO_8859_1).toString();
+  }
+
+  @Override
+  public void close() {
+    try (resources) {
+      sync();
+    }
+  }
+}
