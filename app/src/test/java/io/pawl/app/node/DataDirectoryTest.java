@@ -90,6 +90,25 @@ final class DataDirectoryTest {
   }
 
   @Test
+  void a_store_is_quarantined_and_deleted_with_its_subdirectories() throws IOException {
+    try (DataDirectory directory = open()) {
+      MemberIdentity member = createMember(directory);
+      Path store = directoryOf(member).resolve("store-mvstore");
+      write(store.resolve("level0/corrupt"));
+      directory.quarantineStore(member, ENGINE);
+      write(store.resolve("level0/partly-rebuilt"));
+      directory.quarantineStore(member, ENGINE);
+
+      assertThat(store).doesNotExist();
+      assertThat(directoryOf(member).resolve("corrupt-store/level0/corrupt")).exists();
+
+      directory.deleteQuarantinedStore(member);
+
+      assertThat(directory.hasQuarantinedStore(member)).isFalse();
+    }
+  }
+
+  @Test
   void a_link_in_place_of_a_previous_member_is_not_followed() throws IOException {
     Path victim = write(data.resolve("elsewhere/log/syslog"));
     try (DataDirectory directory = open()) {
