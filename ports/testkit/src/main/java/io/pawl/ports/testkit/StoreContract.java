@@ -1,6 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports.testkit;
 
+import static io.pawl.ports.testkit.StoreAssertions.assertFault;
+import static io.pawl.ports.testkit.StoreAssertions.assertGet;
+import static io.pawl.ports.testkit.StoreAssertions.assertRows;
+import static io.pawl.ports.testkit.StoreAssertions.assertVisited;
+import static io.pawl.ports.testkit.StoreAssertions.show;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -38,16 +43,16 @@ public abstract class StoreContract extends StoreFilesContract {
   @Test
   void get_returns_the_latest_row_until_it_is_deleted() {
     try (WriterRegistryStore store = open()) {
-      assertThat(store.get(bytes("key"))).isEmpty();
+      assertGet(store, bytes("key"), Optional.empty());
       put(store, "key", "old");
       put(store, "key2", "other");
       put(store, "key", "new");
-      assertThat(store.get(bytes("key"))).contains(bytes("new"));
+      assertGet(store, bytes("key"), Optional.of(bytes("new")));
 
       store.commit(Map.of(bytes("key"), Optional.empty(), bytes("none"), Optional.empty()));
 
-      assertThat(store.get(bytes("key"))).isEmpty();
-      assertThat(rows(store)).isEqualTo(Map.of(bytes("key2"), bytes("other")));
+      assertGet(store, bytes("key"), Optional.empty());
+      assertRows("a deletion", rows(store), Map.of(bytes("key2"), bytes("other")));
     }
   }
 
@@ -56,8 +61,8 @@ public abstract class StoreContract extends StoreFilesContract {
     try (WriterRegistryStore store = open()) {
       put(store, "empty", "");
 
-      assertThat(store.get(bytes("empty"))).contains(Bytes.EMPTY);
-      assertThat(rows(store)).isEqualTo(Map.of(bytes("empty"), Bytes.EMPTY));
+      assertGet(store, bytes("empty"), Optional.of(Bytes.EMPTY));
+      assertRows("a commit", rows(store), Map.of(bytes("empty"), Bytes.EMPTY));
     }
   }
 
@@ -73,11 +78,13 @@ public abstract class StoreContract extends StoreFilesContract {
       for (int first = 0; first < keys.size(); first++) {
         List<Bytes> seen = new ArrayList<>();
         store.scan(keys.get(first), (key, row) -> seen.add(row));
-        assertThat(seen).isEqualTo(keys.subList(first, keys.size()));
+        assertVisited(
+            "A scan from " + show(keys.get(first)), seen, keys.subList(first, keys.size()));
       }
       List<Bytes> afterMissing = new ArrayList<>();
       store.scan(Bytes.ofHex("7f80"), (key, row) -> afterMissing.add(key));
-      assertThat(afterMissing).isEqualTo(keys.subList(4, keys.size()));
+      assertVisited(
+          "A scan from the missing key 0x7f80", afterMissing, keys.subList(4, keys.size()));
     }
   }
 
@@ -89,7 +96,8 @@ public abstract class StoreContract extends StoreFilesContract {
 
       store.scan(bytes("b"), (key, row) -> seen.add(key) && seen.size() < 2);
 
-      assertThat(seen).containsExactly(bytes("b"), bytes("c"));
+      assertVisited(
+          "A scan that was stopped at its second row", seen, List.of(bytes("b"), bytes("c")));
     }
   }
 
@@ -130,11 +138,12 @@ public abstract class StoreContract extends StoreFilesContract {
       store.close();
       store.close();
 
-      assertFault(Sentinel.STORE_CLOSED, () -> store.get(bytes("a")));
-      assertFault(Sentinel.STORE_CLOSED, () -> rows(store));
-      assertFault(Sentinel.STORE_CLOSED, () -> put(store, "a", "2"));
-      assertFault(Sentinel.STORE_CLOSED, store::sync);
+      assertFault(Sentinel.STORE_CLOSED, "get() after close()", () -> store.get(bytes("a")));
+      assertFault(Sentinel.STORE_CLOSED, "scan() after close()", () -> rows(store));
+      assertFault(Sentinel.STORE_CLOSED, "commit() after close()", () -> put(store, "a", "2"));
+      assertFault(Sentinel.STORE_CLOSED, "sync() after close()", store::sync);
       assertThatThrownBy(() -> Deadline.join(reader))
+          .as("a read that was running during close()")
           .hasCauseInstanceOf(Fault.class)
           .hasMessageContaining("STORE_CLOSED");
     } finally {
@@ -157,7 +166,9 @@ public abstract class StoreContract extends StoreFilesContract {
       }
       store.sync();
       SummedRows.assertConsistent(store, () -> {});
-      assertThat(Thread.interrupted()).isTrue();
+      assertThat(Thread.interrupted())
+          .withFailMessage("The store cleared the thread's interrupt flag.")
+          .isTrue();
 
       SummedRows.assertConsistent(store, () -> {});
     }
@@ -170,7 +181,16 @@ public abstract class StoreContract extends StoreFilesContract {
     REOPEN
   }
 
-  record Step(Map<Bytes, Optional<Bytes>> changes, Then then) {}
+  record Step(Map<Bytes, Optional<Bytes>> changes, Then then) {
+    @Override
+    public String toString() {
+      List<String> rows =
+          changes.entrySet().stream()
+              .map(change -> show(change.getKey()) + " -> " + show(change.getValue()))
+              .toList();
+      return "commit " + rows + (then == Then.COMMIT ? "" : ", then " + then);
+    }
+  }
 
   @Provide
   Arbitrary<List<Step>> histories() {
@@ -209,9 +229,11 @@ public abstract class StoreContract extends StoreFilesContract {
           store.close();
           store = engine().open(directory);
         }
-        assertThat(rows(store).entrySet()).containsExactlyElementsOf(expected.entrySet());
+        Map<Bytes, Bytes> actual = rows(store);
+        assertRows(step.toString(), actual, expected);
+        assertVisited("A scan", actual.keySet(), expected.keySet());
         for (Bytes key : step.changes.keySet()) {
-          assertThat(store.get(key)).isEqualTo(Optional.ofNullable(expected.get(key)));
+          assertGet(store, key, Optional.ofNullable(expected.get(key)));
         }
       }
     } finally {

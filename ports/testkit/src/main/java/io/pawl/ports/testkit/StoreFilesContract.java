@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports.testkit;
 
+import static io.pawl.ports.testkit.StoreAssertions.assertFault;
+import static io.pawl.ports.testkit.StoreAssertions.assertRows;
+import static io.pawl.ports.testkit.StoreAssertions.assertSentinel;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.fail;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
@@ -20,7 +23,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -59,12 +61,6 @@ abstract class StoreFilesContract {
     return rows;
   }
 
-  static void assertFault(Sentinel expected, ThrowingCallable call) {
-    assertThatExceptionOfType(Fault.class)
-        .isThrownBy(call)
-        .satisfies(fault -> assertThat(fault.sentinel()).isEqualTo(expected));
-  }
-
   @Test
   void commits_survive_a_clean_restart() {
     open().close();
@@ -74,11 +70,11 @@ abstract class StoreFilesContract {
       put(store, "b", "2");
     }
     try (WriterRegistryStore store = open()) {
-      assertThat(rows(store)).isEqualTo(Map.of(bytes("a"), bytes("1"), bytes("b"), bytes("2")));
+      assertRows("a restart", rows(store), Map.of(bytes("a"), bytes("1"), bytes("b"), bytes("2")));
       put(store, "a", "3");
     }
     try (WriterRegistryStore store = open()) {
-      assertThat(rows(store)).isEqualTo(Map.of(bytes("a"), bytes("3"), bytes("b"), bytes("2")));
+      assertRows("a restart", rows(store), Map.of(bytes("a"), bytes("3"), bytes("b"), bytes("2")));
     }
   }
 
@@ -89,7 +85,9 @@ abstract class StoreFilesContract {
       for (int n = 0; n < 400; n++) {
         rows.commitTo(store);
       }
-      assertThat(StoreFiles.sizeOf(directory)).isLessThan(60 << 20);
+      assertThat(StoreFiles.sizeOf(directory) >> 20)
+          .as("MiB on disk after writing 80 MiB, of which 8 MiB are live")
+          .isLessThan(60);
     }
   }
 
@@ -103,7 +101,9 @@ abstract class StoreFilesContract {
             .redirectOutput(output.toFile())
             .start();
     try {
-      assertThat(process.waitFor()).as("%s", Files.readString(output)).isZero();
+      assertThat(process.waitFor())
+          .withFailMessage("A process with little free heap failed:%n%s", Files.readString(output))
+          .isZero();
     } finally {
       process.destroyForcibly();
     }
@@ -113,11 +113,12 @@ abstract class StoreFilesContract {
   void only_one_process_can_open_a_store() throws IOException {
     try (StoreProcess process = StoreProcess.start(getClass(), directory)) {
       process.awaitSync();
-      assertFault(Sentinel.STORE_LOCKED, this::open);
+      assertFault(
+          Sentinel.STORE_LOCKED, "Opening a store that another process has open", this::open);
     }
     Path other = Files.createDirectory(directory.resolve("other"));
     try (WriterRegistryStore store = engine().open(other)) {
-      assertFault(Sentinel.STORE_LOCKED, () -> engine().open(other));
+      assertFault(Sentinel.STORE_LOCKED, "Opening a store twice", () -> engine().open(other));
       assertThat(rows(store)).isEmpty();
     }
   }
@@ -135,16 +136,36 @@ abstract class StoreFilesContract {
         MILLISECONDS.sleep(random.nextInt(100));
         synced = Math.max(synced, process.kill());
       }
-      try (WriterRegistryStore store = open()) {
-        Map<Bytes, Bytes> rows = rows(store);
-        long commits = StoreProcess.commitsIn(store);
-        assertThat(commits).isGreaterThanOrEqualTo(synced);
-        assertThat(rows).isEqualTo(StoreProcess.rowsAfter(commits));
-      } catch (Fault fault) {
-        assertThat(fault.sentinel()).isEqualTo(Sentinel.STORE_CORRUPTED);
-        assertThat(survivesCrashes()).as("%s", fault).isFalse();
+      if (!verifyRecovery(directory, "a process kill", synced)) {
         return;
       }
+    }
+  }
+
+  /**
+   * Checks that a store holds a prefix of a {@link StoreProcess}'s commits, including all that were
+   * synced.
+   *
+   * @return false if the engine reported corruption instead, and is allowed to
+   */
+  private boolean verifyRecovery(Path crashed, String crash, long synced) {
+    try (WriterRegistryStore store = engine().open(crashed)) {
+      long commits = StoreProcess.commitsIn(store);
+      assertThat(commits)
+          .withFailMessage(
+              "sync() returned after %d commits, but only %d survived %s.", synced, commits, crash)
+          .isGreaterThanOrEqualTo(synced);
+      assertRows(
+          "recovering %d commits from %s".formatted(commits, crash),
+          rows(store),
+          StoreProcess.rowsAfter(commits));
+      return true;
+    } catch (Fault fault) {
+      if (survivesCrashes()) {
+        fail("The store did not recover from " + crash + ". " + fault.detail(), fault);
+      }
+      assertSentinel(Sentinel.STORE_CORRUPTED, "Opening the store after " + crash, fault);
+      return false;
     }
   }
 
@@ -173,14 +194,15 @@ abstract class StoreFilesContract {
   }
 
   /** The next open must report the corruption too, because that is what triggers a rebuild. */
-  private void assertReportedOrHarmless(Path copy, String description, Map<Bytes, Bytes> expected) {
+  private void assertReportedOrHarmless(Path copy, String damage, Map<Bytes, Bytes> expected) {
     try (WriterRegistryStore store = engine().open(copy)) {
-      assertThat(rows(store)).as(description).isEqualTo(expected);
-    } catch (Fault fault) {
-      assertThat(fault.sentinel())
-          .as("%s: %s", description, fault)
-          .isEqualTo(Sentinel.STORE_CORRUPTED);
-      assertFault(Sentinel.STORE_CORRUPTED, () -> engine().open(copy));
+      assertRows(damage + ", which the store did not report", rows(store), expected);
+    } catch (RuntimeException e) {
+      assertSentinel(Sentinel.STORE_CORRUPTED, "After " + damage + ", the store", e);
+      assertFault(
+          Sentinel.STORE_CORRUPTED,
+          "The store reported corruption after " + damage + ". Opening it again",
+          () -> engine().open(copy));
     }
   }
 }

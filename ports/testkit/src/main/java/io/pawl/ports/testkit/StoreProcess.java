@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports.testkit;
 
-import static com.google.common.base.Preconditions.checkState;
 import static io.pawl.ports.testkit.StoreFilesContract.bytes;
 
 import com.google.common.io.MoreFiles;
@@ -11,6 +10,7 @@ import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class StoreProcess implements AutoCloseable {
   private static final Bytes COMMITS = bytes("commits");
   private static final int COMMITS_PER_SYNC = 100;
+  private static final String LOG = "log";
 
   private final Process process;
   private final BufferedReader output;
@@ -42,7 +43,7 @@ final class StoreProcess implements AutoCloseable {
     Path scratch = Files.createTempDirectory("pawl-process");
     Process process =
         builder(StoreProcess.class, contract, directory, scratch)
-            .redirectError(ProcessBuilder.Redirect.INHERIT)
+            .redirectError(scratch.resolve(LOG).toFile())
             .start();
     StoreProcess started = new StoreProcess(process, scratch);
     started.awaitSync();
@@ -76,7 +77,11 @@ final class StoreProcess implements AutoCloseable {
   /** Waits for the process to report its next sync. */
   void awaitSync() throws IOException {
     @Nullable String line = output.readLine();
-    checkState(line != null, "The child process exited unexpectedly.");
+    if (line == null) {
+      throw new AssertionError(
+          "The process that writes to the store exited:\n"
+              + Files.readString(scratch.resolve(LOG)));
+    }
     synced = Long.parseLong(line);
   }
 
@@ -119,14 +124,17 @@ final class StoreProcess implements AutoCloseable {
   /** Takes a contract class name and a directory. Prints the commit count after each sync. */
   @SuppressWarnings("SystemOut")
   public static void main(String[] args) throws ReflectiveOperationException {
+    PrintStream progress = System.out;
+    // Keeps anything that the engine prints out of the progress reports.
+    System.setOut(System.err);
     WriterRegistryStore.Engine engine = engineOf(args[0]);
-    System.out.println(0);
+    progress.println(0);
     WriterRegistryStore store = engine.open(Path.of(args[1]));
     for (long n = commitsIn(store) + 1; true; n++) {
       store.commit(changes(n));
       if (n % COMMITS_PER_SYNC == 0) {
         store.sync();
-        System.out.println(n);
+        progress.println(n);
       }
     }
   }

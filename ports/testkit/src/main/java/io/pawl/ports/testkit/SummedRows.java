@@ -57,6 +57,10 @@ final class SummedRows {
           difference[0] += key.equals(SUM) ? -number : number;
           return true;
         });
-    assertThat(difference[0]).as("total of the rows minus the stored sum").isZero();
+    assertThat(difference[0])
+        .withFailMessage(
+            "A scan saw part of a commit. Commits must be atomic, and a scan must not see those"
+                + " that follow its start.")
+        .isZero();
   }
 }

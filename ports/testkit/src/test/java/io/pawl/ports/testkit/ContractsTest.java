@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
+import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.testkit.engine.EngineTestKit;
 import org.junit.platform.testkit.engine.Event;
@@ -50,7 +51,7 @@ final class ContractsTest {
   @FieldSource("BROKEN")
   void a_broken_implementation_fails_only_the_rule_it_violates(Class<?> broken) {
     assertThat(failures(broken, "junit-jupiter"))
-        .containsExactly(broken.getAnnotation(Breaks.class).value());
+        .containsOnlyKeys(broken.getAnnotation(Breaks.class).value());
   }
 
   /** The model-based property covers several rules, so it is checked separately. */
@@ -63,10 +64,17 @@ final class ContractsTest {
         BrokenStores.ForgetsUnsyncedCommits.class
       })
   void the_model_based_property_catches_a_broken_store(Class<?> broken) {
-    assertThat(failures(broken, "jqwik")).containsExactly(MODEL);
+    assertThat(failures(broken, "jqwik")).containsOnlyKeys(MODEL);
   }
 
-  private static Set<String> failures(Class<?> broken, String engine) {
+  @Test
+  void a_failure_shows_the_key_and_the_row() {
+    assertThat(failures(BrokenStores.KeepsRemovedRows.class, "junit-jupiter"))
+        .containsValue("get(\"key\") returned \"new\", but should return no row.");
+  }
+
+  /** Runs a contract, and returns the failure message for each rule that was violated. */
+  private static Map<String, String> failures(Class<?> broken, String engine) {
     return EngineTestKit.engine(engine)
         .enableImplicitConfigurationParameters(true)
         .configurationParameters(QUIET)
@@ -74,10 +82,20 @@ final class ContractsTest {
         .execute()
         .testEvents()
         .failed()
-        .map(Event::getTestDescriptor)
-        .flatMap(test -> test.getSource().stream())
-        .map(source -> ((MethodSource) source).getMethodName())
-        .collect(Collectors.toSet());
+        .stream()
+        .collect(Collectors.toMap(ContractsTest::rule, ContractsTest::message));
+  }
+
+  private static String rule(Event failure) {
+    return ((MethodSource) failure.getTestDescriptor().getSource().orElseThrow()).getMethodName();
+  }
+
+  private static String message(Event failure) {
+    return failure
+        .getRequiredPayload(TestExecutionResult.class)
+        .getThrowable()
+        .map(Throwable::getMessage)
+        .orElse("");
   }
 
   @ParameterizedTest
