@@ -23,11 +23,13 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The part of {@link StoreContract} that covers files, locking and crashes. */
 abstract class StoreFilesContract {
+  private static final int CRASH_ROUNDS = Integer.getInteger("pawl.crash.rounds", 3);
 
   @TempDir Path directory;
 
@@ -128,7 +130,7 @@ abstract class StoreFilesContract {
   void a_killed_process_loses_only_its_last_commits() throws IOException, InterruptedException {
     Random random = new Random();
     long synced = 0;
-    for (int kill = 0; kill < Integer.getInteger("pawl.crash.rounds", 3); kill++) {
+    for (int kill = 0; kill < CRASH_ROUNDS; kill++) {
       try (StoreProcess process = StoreProcess.start(getClass(), directory)) {
         if (kill > 0) {
           process.awaitSync();
@@ -139,6 +141,46 @@ abstract class StoreFilesContract {
       if (!verifyRecovery(directory, "a process kill", synced)) {
         return;
       }
+    }
+  }
+
+  /** The page cache outlives a killed process, so only this rule notices a missing fsync. */
+  @Test
+  @Tag("faults")
+  void a_power_loss_loses_only_unsynced_commits() throws IOException {
+    LoopDisk.assumeEnabled(getClass());
+    try (LoopDisk disk = LoopDisk.create(directory)) {
+      assertSyncIsDurable(disk);
+      assertCloseIsDurable(disk);
+    }
+  }
+
+  /** Stops the writer right after a sync, before a routine flush can make up for a missing one. */
+  private void assertSyncIsDurable(LoopDisk disk) throws IOException {
+    Path crashed = disk.createDirectory("crashed");
+    for (int round = 0; round < CRASH_ROUNDS; round++) {
+      long synced;
+      try (StoreProcess process = StoreProcess.start(getClass(), crashed)) {
+        process.awaitSync();
+        synced = process.kill();
+      }
+      disk.losePower();
+      if (!verifyRecovery(crashed, "a power loss", synced)) {
+        return;
+      }
+    }
+  }
+
+  private void assertCloseIsDurable(LoopDisk disk) throws IOException {
+    Path closed = disk.createDirectory("closed");
+    try (WriterRegistryStore store = engine().open(closed)) {
+      put(store, "a", "1");
+    }
+    disk.losePower();
+    try (WriterRegistryStore store = engine().open(closed)) {
+      assertRows("close() and a power loss", rows(store), Map.of(bytes("a"), bytes("1")));
+    } catch (Fault fault) {
+      fail("A closed store did not survive a power loss. " + fault.detail(), fault);
     }
   }
 

@@ -6,11 +6,13 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;
 import io.pawl.ports.WriterRegistryStore.Engine;
+import io.pawl.ports.support.DurableFile;
 import io.pawl.ports.support.GuardedStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -25,10 +27,12 @@ import java.util.function.BiPredicate;
 
 /** Engines that each violate one rule of {@link StoreContract}. {@link ContractsTest} runs them. */
 final class BrokenStores {
+  static final String POWER_LOSS_RULE = "a_power_loss_loses_only_unsynced_commits";
+
   private BrokenStores() {}
 
-  /** A correct engine, into which each subclass injects one defect. */
-  abstract static class Broken extends StoreContract implements Engine {
+  /** The contract, applied to an engine that a subclass defines by implementing {@code open}. */
+  abstract static class EngineUnderTest extends StoreContract implements Engine {
     @Override
     protected final Engine engine() {
       return this;
@@ -36,8 +40,16 @@ final class BrokenStores {
 
     @Override
     public final String name() {
-      return "broken";
+      return "test";
     }
+  }
+
+  /**
+   * A correct engine, into which each subclass injects a defect that shows without a power loss.
+   */
+  abstract static class Broken extends EngineUnderTest {
+    @Override
+    final void a_power_loss_loses_only_unsynced_commits() {}
 
     @Override
     public WriterRegistryStore open(Path directory) {
@@ -287,6 +299,23 @@ final class BrokenStores {
     }
   }
 
+  @Breaks(POWER_LOSS_RULE)
+  static final class NeverCallsFsync extends EngineUnderTest {
+    @Override
+    public WriterRegistryStore open(Path directory) {
+      return FileStore.open(
+          directory, BrokenStores::replaceWithoutFsync, BrokenStores::replaceWithoutFsync);
+    }
+  }
+
+  @Breaks(POWER_LOSS_RULE)
+  static final class ClosesWithoutFsync extends EngineUnderTest {
+    @Override
+    public WriterRegistryStore open(Path directory) {
+      return FileStore.open(directory, DurableFile::replace, BrokenStores::replaceWithoutFsync);
+    }
+  }
+
   @Breaks("corruption_is_reported_or_harmless")
   static final class IgnoresCorruption extends Broken {
     @Override
@@ -322,6 +351,11 @@ final class BrokenStores {
       return new InMemoryStore();
     }
     throw fault;
+  }
+
+  private static void replaceWithoutFsync(Path file, Bytes content) throws IOException {
+    Path temp = Files.write(file.resolveSibling("temp"), content.toArray());
+    Files.move(temp, file, StandardCopyOption.ATOMIC_MOVE);
   }
 
   private static byte[] read(Path file) {

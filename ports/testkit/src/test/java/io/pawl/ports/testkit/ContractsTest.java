@@ -50,8 +50,12 @@ final class ContractsTest {
   @ParameterizedTest
   @FieldSource("BROKEN")
   void a_broken_implementation_fails_only_the_rule_it_violates(Class<?> broken) {
-    assertThat(failures(broken, "junit-jupiter"))
-        .containsOnlyKeys(broken.getAnnotation(Breaks.class).value());
+    String rule = broken.getAnnotation(Breaks.class).value();
+    if (rule.equals(BrokenStores.POWER_LOSS_RULE)) {
+      LoopDisk.assumeEnabled(broken);
+    }
+
+    assertThat(failures(broken, "junit-jupiter")).containsOnlyKeys(rule);
   }
 
   /** The model-based property covers several rules, so it is checked separately. */

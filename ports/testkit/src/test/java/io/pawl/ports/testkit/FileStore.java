@@ -30,11 +30,20 @@ import java.util.Optional;
 final class FileStore extends ForwardingStore {
   private final Path file;
   private final ResourceStack resources;
+  private final Saver onSync;
+  private final Saver onClose;
 
-  private FileStore(Path file, ResourceStack resources) {
+  /** Replaces the content of a file atomically. */
+  interface Saver {
+    void save(Path file, Bytes content) throws IOException;
+  }
+
+  private FileStore(Path file, ResourceStack resources, Saver onSync, Saver onClose) {
     super(new InMemoryStore());
     this.file = file;
     this.resources = resources;
+    this.onSync = onSync;
+    this.onClose = onClose;
   }
 
   static Path fileIn(Path directory) {
@@ -42,11 +51,15 @@ final class FileStore extends ForwardingStore {
   }
 
   static WriterRegistryStore open(Path directory) {
+    return open(directory, DurableFile::replace, DurableFile::replace);
+  }
+
+  static WriterRegistryStore open(Path directory, Saver onSync, Saver onClose) {
     ResourceStack resources = new ResourceStack();
     try {
       resources.add(DirectoryLock.acquire(directory, "lock"));
       DurableFile.createDirectories(directory.resolve("data"));
-      FileStore store = new FileStore(fileIn(directory), resources);
+      FileStore store = new FileStore(fileIn(directory), resources, onSync, onClose);
       store.load();
       return new GuardedStore(store);
     } catch (IOException e) {
@@ -75,10 +88,14 @@ final class FileStore extends ForwardingStore {
 
   @Override
   public void sync() {
+    save(onSync);
+  }
+
+  private void save(Saver saver) {
     StringBuilder lines = new StringBuilder();
     rows(this).forEach((key, row) -> lines.append(key.toHex() + "=" + row.toHex() + "\n"));
     try {
-      DurableFile.replace(file, bytes(checksum(lines) + "\n" + lines));
+      saver.save(file, bytes(checksum(lines) + "\n" + lines));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -91,7 +108,7 @@ final class FileStore extends ForwardingStore {
   @Override
   public void close() {
     try (resources) {
-      sync();
+      save(onClose);
     }
   }
 }

@@ -1,5 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports.testkit;
 
+import io.pawl.ports.WriterRegistryStore;
+import java.nio.file.Path;
+
 /** Without an injected defect, the store behind {@link BrokenStores} passes every rule. */
-final class FileStoreTest extends BrokenStores.Broken {}
+final class FileStoreTest extends BrokenStores.EngineUnderTest {
+  @Override
+  public WriterRegistryStore open(Path directory) {
+    return FileStore.open(directory);
+  }
+}
