@@ -19,6 +19,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.writer.NodeName;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -100,8 +101,9 @@ final class ServeCommand extends PawlCommand {
   @Option(
       names = "--store",
       converter = InstalledEngine.class,
+      completionCandidates = EngineNames.class,
       paramLabel = "ENGINE",
-      description = "Storage engine: rocksdb or mvstore. Default: rocksdb.")
+      description = "Storage engine. Installed: ${COMPLETION-CANDIDATES}. Default: rocksdb.")
   private String store = "rocksdb";
 
   @Mixin private final KekOptions kek = new KekOptions();
@@ -225,6 +227,14 @@ final class ServeCommand extends PawlCommand {
       } catch (Fault unknown) {
         throw new TypeConversionException(unknown.detail());
       }
+    }
+  }
+
+  /** Lists the installed storage engines in the help. */
+  static final class EngineNames implements Iterable<String> {
+    @Override
+    public Iterator<String> iterator() {
+      return Node.engineNames().iterator();
     }
   }
 

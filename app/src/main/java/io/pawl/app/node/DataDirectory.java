@@ -27,7 +27,6 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -299,8 +298,7 @@ final class DataDirectory implements AutoCloseable {
 
   /** Looks up an installed storage engine by name. */
   static Engine engine(String name) {
-    List<Engine> installed = installedEngines();
-    return installed.stream()
+    return installedEngines().stream()
         .filter(engine -> engine.name().equals(name))
         .findFirst()
         .orElseThrow(
@@ -308,12 +306,11 @@ final class DataDirectory implements AutoCloseable {
                 new Fault(
                     Sentinel.STORE_UNSUPPORTED,
                     "Unknown storage engine '%s'. Available: %s."
-                        .formatted(
-                            name,
-                            installed.stream()
-                                .map(Engine::name)
-                                .sorted()
-                                .collect(Collectors.joining(", ")))));
+                        .formatted(name, String.join(", ", engineNames()))));
+  }
+
+  static List<String> engineNames() {
+    return installedEngines().stream().map(Engine::name).sorted().toList();
   }
 
   private static List<Engine> installedEngines() {

@@ -24,6 +24,7 @@ import io.pawl.ports.support.SystemEntropy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -170,6 +171,11 @@ public final class Node implements AutoCloseable {
   /** Looks up an installed storage engine by name. */
   public static Engine engine(String name) {
     return DataDirectory.engine(name);
+  }
+
+  /** Returns the names of the installed storage engines, in alphabetical order. */
+  public static List<String> engineNames() {
+    return DataDirectory.engineNames();
   }
 
   /** Returns the version in the jar's manifest, or {@code development} if not run from a jar. */

@@ -52,6 +52,12 @@ final class ServeCommandTest {
   }
 
   @Test
+  void the_help_lists_the_installed_engines() {
+    assertThat(Output.of("serve", "--help").out())
+        .containsIgnoringWhitespaces("Storage engine. Installed: mvstore, rocksdb.");
+  }
+
+  @Test
   void a_file_is_equivalent_to_the_same_options_on_the_command_line() throws IOException {
     String config =
         """
