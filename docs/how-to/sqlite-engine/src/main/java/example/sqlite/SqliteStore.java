@@ -1,0 +1,177 @@
+// SPDX-License-Identifier: Apache-2.0
+package example.sqlite;
+
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.support.DurableFile;
+import io.pawl.ports.support.ResourceStack;
+import io.pawl.ports.support.ShutdownMarker;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.BiPredicate;
+import org.sqlite.SQLiteErrorCode;
+
+/**
+ * Keeps the rows in one table. SQLite compares blobs as unsigned bytes, which is the order that a
+ * scan needs. In WAL mode, a query on its own connection reads a snapshot while commits continue.
+ */
+final class SqliteStore implements WriterRegistryStore {
+  private static final String CREATE =
+      "CREATE TABLE IF NOT EXISTS store (key BLOB PRIMARY KEY, value BLOB NOT NULL)";
+  private static final String GET = "SELECT value FROM store WHERE key = ?";
+  private static final String SCAN = "SELECT key, value FROM store WHERE key >= ? ORDER BY key";
+  private static final String PUT = "REPLACE INTO store VALUES (?, ?)";
+  private static final String DELETE = "DELETE FROM store WHERE key = ?";
+
+  private final Path file;
+  private final ShutdownMarker marker;
+  private final ResourceStack resources;
+  private final Connection writer;
+  private final Queue<Connection> idleReaders = new ConcurrentLinkedQueue<>();
+  private volatile boolean corrupted;
+
+  /** Opens or creates a database. Closing the store also closes {@code resources}. */
+  SqliteStore(Path file, ShutdownMarker marker, ResourceStack resources) throws SQLException {
+    this.file = file;
+    this.marker = marker;
+    this.resources = resources;
+    this.writer = resources.add(connect());
+    try (Statement statement = writer.createStatement()) {
+      statement.execute("PRAGMA journal_mode = WAL");
+      // Commits do not wait for the disk, but a crash still leaves a prefix of them.
+      statement.execute("PRAGMA synchronous = NORMAL");
+      statement.execute(CREATE);
+    }
+    writer.setAutoCommit(false);
+  }
+
+  private Connection connect() throws SQLException {
+    return DriverManager.getConnection("jdbc:sqlite:" + file.toUri());
+  }
+
+  @Override
+  public Optional<Bytes> get(Bytes key) {
+    try (Reader reader = new Reader();
+        PreparedStatement query = reader.connection.prepareStatement(GET)) {
+      query.setBytes(1, key.toArray());
+      ResultSet rows = query.executeQuery();
+      return rows.next() ? Optional.of(Bytes.wrap(rows.getBytes("value"))) : Optional.empty();
+    } catch (SQLException e) {
+      throw recordFailure("read", e);
+    }
+  }
+
+  @Override
+  public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
+    try (Reader reader = new Reader();
+        PreparedStatement query = reader.connection.prepareStatement(SCAN)) {
+      query.setBytes(1, from.toArray());
+      ResultSet rows = query.executeQuery();
+      while (rows.next()) {
+        if (!visitor.test(Bytes.wrap(rows.getBytes("key")), Bytes.wrap(rows.getBytes("value")))) {
+          return;
+        }
+      }
+    } catch (SQLException e) {
+      throw recordFailure("read", e);
+    }
+  }
+
+  @Override
+  public void commit(Map<Bytes, Optional<Bytes>> changes) {
+    try (PreparedStatement put = writer.prepareStatement(PUT);
+        PreparedStatement delete = writer.prepareStatement(DELETE)) {
+      for (Map.Entry<Bytes, Optional<Bytes>> change : changes.entrySet()) {
+        byte[] key = change.getKey().toArray();
+        if (change.getValue().isPresent()) {
+          put.setBytes(1, key);
+          put.setBytes(2, change.getValue().get().toArray());
+          put.executeUpdate();
+        } else {
+          delete.setBytes(1, key);
+          delete.executeUpdate();
+        }
+      }
+      writer.commit();
+    } catch (SQLException e) {
+      // Rolls back, and refuses later commits, which would leave a gap.
+      ResourceStack.closeAfter(e, writer);
+      throw recordFailure("write", e);
+    }
+  }
+
+  /** Syncs the write-ahead log directly, because a checkpoint would wait for running scans. */
+  @Override
+  public void sync() {
+    try {
+      DurableFile.sync(Path.of(file + "-wal"));
+    } catch (IOException e) {
+      throw recordFailure("sync", e);
+    }
+  }
+
+  @Override
+  public void close() {
+    try (resources) {
+      for (Connection reader : idleReaders) {
+        reader.close();
+      }
+      if (!corrupted && !writer.isClosed()) {
+        sync();
+        writer.close();
+        marker.markClosed();
+      }
+    } catch (IOException | SQLException e) {
+      throw fault("close", file, e);
+    }
+  }
+
+  /** Remembers corruption, so that the next open reports it and the member rebuilds the store. */
+  private synchronized Fault recordFailure(String action, Exception cause) {
+    if (isCorruption(cause)) {
+      corrupted = true;
+      ResourceStack.closeAfter(cause, marker::markCorrupted);
+    }
+    return fault(action, file, cause);
+  }
+
+  static Fault fault(String action, Path file, Exception cause) {
+    return new Fault(
+        isCorruption(cause) ? Sentinel.STORE_CORRUPTED : Sentinel.STORE_UNAVAILABLE,
+        "Cannot %s %s: %s.".formatted(action, file, cause.getMessage()),
+        cause);
+  }
+
+  private static boolean isCorruption(Exception failure) {
+    return failure instanceof SQLException e
+        && (e.getErrorCode() == SQLiteErrorCode.SQLITE_CORRUPT.code
+            || e.getErrorCode() == SQLiteErrorCode.SQLITE_NOTADB.code);
+  }
+
+  /** A connection that is borrowed for one query. */
+  private final class Reader implements AutoCloseable {
+    final Connection connection;
+
+    Reader() throws SQLException {
+      Connection idle = idleReaders.poll();
+      connection = idle == null ? connect() : idle;
+    }
+
+    @Override
+    public void close() {
+      idleReaders.add(connection);
+    }
+  }
+}

@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: Apache-2.0
+package example.sqlite;
+
+import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.testkit.StoreContract;
+
+final class SqliteEngineTest extends StoreContract {
+  @Override
+  protected WriterRegistryStore.Engine engine() {
+    return new SqliteEngine();
+  }
+}
