@@ -7,6 +7,7 @@ import static io.pawl.app.state.LoginFixtures.deleteRole;
 import static io.pawl.app.state.LoginFixtures.putRole;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.app.Features;
 import io.pawl.app.features.kv.state.KvMounts;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.mount.MountChange;
@@ -19,6 +20,8 @@ import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.Slice;
+import io.pawl.domain.machine.Slices;
 import io.pawl.domain.machine.StateMachine;
 import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.registry.Register;
@@ -98,6 +101,21 @@ class FormatsPageTest {
                 // The key ring and the writers are documented with their codecs.
                 .filter(table -> !table.equals("!encryption|"))
                 .collect(Collectors.toCollection(TreeSet::new)));
+  }
+
+  @Test
+  void the_documented_opcodes_of_each_slice_are_those_that_it_decodes() throws IOException {
+    String page = page();
+    Slices slices = Features.CATALOG.slices();
+
+    for (Slice slice : slices.implementing(Slice.class)) {
+      String name = slice.getClass().getSimpleName();
+      assertThat(findAll("(?m)^\\|([^|]*)\\| `" + name + "`", page))
+          .as(name)
+          .flatMap(cell -> findAll("`(\\w+)`", cell))
+          .containsExactlyInAnyOrderElementsOf(
+              slice.commands(slices).keySet().stream().map("%02x"::formatted).toList());
+    }
   }
 
   private static String page() throws IOException {
