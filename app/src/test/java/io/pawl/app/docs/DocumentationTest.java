@@ -94,6 +94,18 @@ final class DocumentationTest {
   }
 
   @Test
+  void the_adr_index_lists_every_record_by_its_title() {
+    List<String> entries =
+        pages.values().stream()
+            .filter(page -> page.path().toString().matches("docs/design/adr/\\d.*"))
+            .map(adr -> "[%s](%s)".formatted(adr.title(), adr.path().getFileName()))
+            .toList();
+
+    assertThat(entries).isNotEmpty();
+    assertThat(Page.read(Path.of("docs/design/adr/README.md")).text()).contains(entries);
+  }
+
+  @Test
   void every_code_block_in_a_guide_is_run_or_says_why_not() {
     String tests = sourcesMatching(".*Test\\.java");
     String ci = sourcesMatching("\\.ci/run");

@@ -51,6 +51,10 @@ record Page(Path path, String text) {
     }
   }
 
+  String title() {
+    return inProse(HEADING).findFirst().orElseThrow();
+  }
+
   Page section(String heading) {
     int start = text.indexOf("\n## " + heading + "\n");
     checkArgument(start >= 0, "%s has no section '%s'", path, heading);
