@@ -12,7 +12,7 @@ import net.jqwik.api.state.ActionChain;
 import net.jqwik.api.statistics.StatisticsReport;
 import net.jqwik.api.statistics.StatisticsReport.StatisticsReportMode;
 
-/** Runs the domain's model through {@link StoreApplier} on every storage engine, with faults. */
+/** Runs the reference model through {@link StoreApplier} on every storage engine, with faults. */
 class StoreApplierProperties {
 
   /** The seed is fixed, so that the coverage check cannot fail by chance. */

@@ -19,7 +19,7 @@ public record GoldenFiles(int clusterVersion, Path root) {
   /**
    * What the files must lead to, and what a client kept.
    *
-   * @param fingerprint of the state, see {@link GoldenHistories#fingerprint}
+   * @param fingerprint of the state, see {@link io.pawl.app.state.GoldenHistories#fingerprint}
    * @param token may read {@link #VALUE}
    * @param ciphertext of {@link #PLAINTEXT}, under the transit key {@code k}
    */

@@ -27,7 +27,7 @@ public final class AccessApi {
     }
   }
 
-  /** A {@linkplain Page page} of tokens, without their secrets. */
+  /** A page of tokens, without their secrets. */
   public record TokenList(List<TokenInfo> tokens, Optional<String> next) {}
 
   /** The metadata of a token, without its secret. */
@@ -49,7 +49,7 @@ public final class AccessApi {
   /** The rules of a principal's own policy. */
   public record PrincipalRules(String name, boolean denied, List<PathRule> rules) {}
 
-  /** A {@linkplain Page page} of the principals that have a policy of their own. */
+  /** A page of the principals that have a policy of their own. */
   public record RuleList(List<PrincipalRules> principals, Optional<String> next) {}
 
   /**

@@ -75,7 +75,7 @@ public final class KeyApi {
   /** Whether a member's log needs a key. */
   public record Needed(boolean needed) {}
 
-  /** A {@linkplain Page page} of the writers registered under a key. */
+  /** A page of the writers registered under a key. */
   public record WriterList(List<Writer> writers, Optional<String> next) {}
 
   /**

@@ -18,7 +18,7 @@ public interface Peers {
   /** Returns the member's state digest at a log index, or empty if it has none for that index. */
   CompletableFuture<Optional<Long>> digest(Member member, long index);
 
-  /** Makes a member {@linkplain ReplicatedLog#compact compact} its log, which can take minutes. */
+  /** Makes a member compact its log, which can take minutes. */
   CompletableFuture<?> compact(Member member);
 
   /** Asks whether a member's log needs a key, or may come to need it. This can take a minute. */
