@@ -389,6 +389,7 @@
               <include>*/src/*/java/**/*.java</include>
               <include>adapters-ratis/*/src/*/java/**/*.java</include>
               <include>app/*/src/*/java/**/*.java</include>
+              <include>docs/getting-started/notebook/src/*/java/**/*.java</include>
               <include>docs/how-to/sqlite-engine/src/*/java/**/*.java</include>
               <include>ports/*/src/*/java/**/*.java</include>
             </includes>

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+package example.notebook;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.pawl.app.replica.Replica;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.log.RequestId;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Catalog;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.registry.KeyTable;
+import io.pawl.domain.registry.RegistrySlice;
+import io.pawl.domain.seal.Sealer;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.Entropy;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Writes and reads notes on one member. Every method blocks, and fails with a {@link Fault}. */
+record Notebook(Replica replica, Entropy entropy) {
+  static final Catalog CATALOG = new Catalog(List.of(new RegistrySlice(), new NoteSlice()));
+
+  void write(String title, String content) {
+    submit(() -> new PutNote(encrypt(title, content)));
+  }
+
+  /** Sees every write that any member has acknowledged. */
+  Optional<String> read(String title) {
+    return Retries.call(() -> NoteTable.get(currentState(), title).map(this::decrypt));
+  }
+
+  /** Returns the active storage key, once the cluster has one and this member has caught up. */
+  DekId awaitActiveKey() {
+    return Retries.call(() -> keyRing(currentState()).activeStorage());
+  }
+
+  /**
+   * Replicates a command. All attempts share a request id, so at most one takes effect.
+   *
+   * @param command called for each attempt, because the active key may have changed
+   */
+  Result.Done submit(Supplier<Command> command) {
+    RequestId id = entropy.requestId(Retries.call(() -> currentState().revision()));
+    return Retries.call(
+        () -> replica.log().propose(new Proposal(id, command.get())).join().orThrow());
+  }
+
+  private Note encrypt(String title, String content) {
+    KeyRing ring = keyRing(currentState());
+    replica.keys().load(ring);
+    // The first use of a key registers an epoch, through the log.
+    Sealer sealer = replica.sessions().sealer(ring.activeStorage()).join();
+    byte[] envelope = sealer.seal(content.getBytes(UTF_8), Note.context(title).toArray());
+    return new Note(title, Bytes.wrap(envelope));
+  }
+
+  private String decrypt(Note note) {
+    replica.keys().load(keyRing(replica.state()));
+    return new String(note.content().open(replica.keys().keystore()), UTF_8);
+  }
+
+  private State currentState() {
+    if (!replica.log().readBarrier().join()) {
+      throw new Fault(Sentinel.NO_LEADER, "This member could not catch up with a leader.");
+    }
+    return replica.state();
+  }
+
+  private static KeyRing keyRing(State state) {
+    return KeyTable.ring(state)
+        .orElseThrow(
+            () -> new Fault(Sentinel.NO_LEADER, "No leader has committed the first keys yet."));
+  }
+}
