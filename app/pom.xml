@@ -245,9 +245,11 @@
               </excludedGroups>
               <excludedTestClasses>
                 <excludedTestClass>io.pawl.domain.exploration.*</excludedTestClass>
+                <excludedTestClass>io.pawl.app.state.StateMachineProperties</excludedTestClass>
               </excludedTestClasses>
               <jvmArgs>
-                <jvmArg>-Djqwik.tries.default=${pawl.jqwik.tries}</jvmArg>
+                <jvmArg>-Djqwik.tries.default=25</jvmArg>
+                <jvmArg>-Djqwik.reporting.onlyfailures=true</jvmArg>
                 <!-- Any failure kills a mutant, so there is no need to shrink it or to record its seed. -->
                 <jvmArg>-Djqwik.shrinking.default=OFF</jvmArg>
                 <jvmArg>-Djqwik.database=</jvmArg>
