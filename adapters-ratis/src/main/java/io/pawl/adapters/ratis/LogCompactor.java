@@ -2,7 +2,7 @@
 package io.pawl.adapters.ratis;
 
 import com.google.common.util.concurrent.Uninterruptibles;
-import io.pawl.adapters.ratis.patched.OpenSegment;
+import io.pawl.adapters.ratis.patched.reflect.OpenSegment;
 import io.pawl.adapters.ratis.stored.StoredLog;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;

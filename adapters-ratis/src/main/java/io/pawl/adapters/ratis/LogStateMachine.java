@@ -3,9 +3,10 @@ package io.pawl.adapters.ratis;
 
 import static com.google.common.base.Preconditions.checkState;
 
-import io.pawl.adapters.ratis.patched.LogHook;
+import com.google.common.base.Throwables;
 import io.pawl.adapters.ratis.patched.ReadConfirmation;
-import io.pawl.adapters.ratis.patched.SnapshotReload;
+import io.pawl.adapters.ratis.patched.reflect.LogHook;
+import io.pawl.adapters.ratis.patched.reflect.SnapshotReload;
 import io.pawl.adapters.ratis.sealed.SealedLog;
 import io.pawl.adapters.ratis.stored.ConfigurationMac;
 import io.pawl.adapters.ratis.stored.StoredLog;
@@ -23,11 +24,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import org.apache.ratis.io.CorruptedFileException;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.exceptions.ChecksumException;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -356,7 +359,7 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
   /** Halts the member, which can neither follow nor lead without its log. */
   @Override
   public void notifyLogFailed(Throwable cause, @Nullable LogEntryProto failedEntry) {
-    halt.accept(RatisLog.toFault(cause));
+    halt.accept(toFault(cause));
   }
 
   @Override
@@ -382,5 +385,22 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
   @Override
   public @Nullable SnapshotInfo getLatestSnapshot() {
     return snapshotter.reported();
+  }
+
+  /** Classifies a failure of Ratis. */
+  static Fault toFault(Throwable failure) {
+    for (Throwable cause : Throwables.getCausalChain(failure)) {
+      String message = String.valueOf(cause.getMessage());
+      if (cause instanceof Fault fault) {
+        return fault;
+      }
+      if (message.startsWith("Failed to bind to address")) {
+        return new Fault(Sentinel.ADDRESS_UNAVAILABLE, message + ".", failure);
+      }
+      if (cause instanceof ChecksumException || cause instanceof CorruptedFileException) {
+        return new Fault(Sentinel.LOG_DAMAGED, message, failure);
+      }
+    }
+    return new Fault(Sentinel.LOG_FAILED, failure.toString(), failure);
   }
 }

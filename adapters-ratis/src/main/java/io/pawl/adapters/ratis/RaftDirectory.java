@@ -2,6 +2,8 @@
 package io.pawl.adapters.ratis;
 
 import io.pawl.adapters.ratis.patched.SnapshotInbox;
+import io.pawl.adapters.ratis.stored.AuthenticatedHistory;
+import io.pawl.adapters.ratis.stored.LogAuthenticator;
 import io.pawl.adapters.ratis.stored.StoredLog;
 import io.pawl.adapters.ratis.stored.VoteFile;
 import io.pawl.domain.fault.Fault;

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis;
 
-import com.google.common.base.Throwables;
 import com.google.common.primitives.Ints;
-import io.pawl.adapters.ratis.patched.LogHook;
 import io.pawl.adapters.ratis.patched.PatchedRpc;
 import io.pawl.adapters.ratis.patched.ReadConfirmation;
-import io.pawl.adapters.ratis.patched.Signal;
-import io.pawl.adapters.ratis.patched.SnapshotReload;
+import io.pawl.adapters.ratis.patched.reflect.LogHook;
+import io.pawl.adapters.ratis.patched.reflect.Signal;
+import io.pawl.adapters.ratis.patched.reflect.SnapshotReload;
+import io.pawl.adapters.ratis.stored.AuthenticatedHistory;
+import io.pawl.adapters.ratis.stored.RequiredKeys;
 import io.pawl.adapters.ratis.stored.StoredLog;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
@@ -33,12 +34,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import org.apache.ratis.io.CorruptedFileException;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
-import org.apache.ratis.protocol.exceptions.ChecksumException;
 import org.apache.ratis.rpc.CallId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftConfiguration;
@@ -200,25 +199,8 @@ public final class RatisLog implements ReplicatedLog {
       if (log != null) {
         ResourceStack.closeAfter(e, log);
       }
-      throw toFault(e);
+      throw LogStateMachine.toFault(e);
     }
-  }
-
-  /** Classifies a failure of Ratis. */
-  static Fault toFault(Throwable failure) {
-    for (Throwable cause : Throwables.getCausalChain(failure)) {
-      String message = String.valueOf(cause.getMessage());
-      if (cause instanceof Fault fault) {
-        return fault;
-      }
-      if (message.startsWith("Failed to bind to address")) {
-        return new Fault(Sentinel.ADDRESS_UNAVAILABLE, message + ".", failure);
-      }
-      if (cause instanceof ChecksumException || cause instanceof CorruptedFileException) {
-        return new Fault(Sentinel.LOG_DAMAGED, message, failure);
-      }
-    }
-    return new Fault(Sentinel.LOG_FAILED, failure.toString(), failure);
   }
 
   /**

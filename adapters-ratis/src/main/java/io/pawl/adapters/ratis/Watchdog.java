@@ -2,7 +2,7 @@
 package io.pawl.adapters.ratis;
 
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
-import io.pawl.adapters.ratis.patched.LogHook;
+import io.pawl.adapters.ratis.patched.reflect.LogHook;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;

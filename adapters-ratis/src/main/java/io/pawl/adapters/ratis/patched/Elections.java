@@ -2,6 +2,7 @@
 package io.pawl.adapters.ratis.patched;
 
 import io.pawl.adapters.ratis.patched.FollowerAcks.RatisCall;
+import io.pawl.adapters.ratis.patched.reflect.RaftState;
 import java.io.IOException;
 import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;

@@ -2,6 +2,7 @@
 package io.pawl.adapters.ratis.patched;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.pawl.adapters.ratis.patched.reflect.RaftState;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;

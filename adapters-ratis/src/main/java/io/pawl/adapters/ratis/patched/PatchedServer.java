@@ -2,8 +2,9 @@
 package io.pawl.adapters.ratis.patched;
 
 import io.pawl.adapters.ratis.patched.FollowerAcks.RatisCall;
-import io.pawl.adapters.ratis.patched.Interceptor.Handler;
-import io.pawl.adapters.ratis.patched.Interceptor.Invocation;
+import io.pawl.adapters.ratis.patched.reflect.Interceptor;
+import io.pawl.adapters.ratis.patched.reflect.Interceptor.Handler;
+import io.pawl.adapters.ratis.patched.reflect.Interceptor.Invocation;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.util.Map;

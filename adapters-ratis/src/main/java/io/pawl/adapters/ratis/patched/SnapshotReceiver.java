@@ -2,6 +2,7 @@
 package io.pawl.adapters.ratis.patched;
 
 import io.pawl.adapters.ratis.patched.FollowerAcks.RatisCall;
+import io.pawl.adapters.ratis.patched.reflect.SnapshotReload;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.patched;
 
+import io.pawl.adapters.ratis.patched.reflect.LogHook;
+import io.pawl.adapters.ratis.patched.reflect.SnapshotStream;
 import java.io.IOException;
 import java.util.concurrent.TimeoutException;
 import org.apache.ratis.conf.RaftProperties;

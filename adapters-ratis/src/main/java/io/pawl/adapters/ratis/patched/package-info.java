@@ -182,4 +182,10 @@
 @NullMarked
 package io.pawl.adapters.ratis.patched;
 
+import io.pawl.adapters.ratis.patched.reflect.Interceptor;
+import io.pawl.adapters.ratis.patched.reflect.LogHook;
+import io.pawl.adapters.ratis.patched.reflect.OpenSegment;
+import io.pawl.adapters.ratis.patched.reflect.Signal;
+import io.pawl.adapters.ratis.patched.reflect.SnapshotReload;
+import io.pawl.adapters.ratis.patched.reflect.SnapshotStream;
 import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Reads a member's log from disk. Start with {@link io.pawl.adapters.ratis.stored.StoredLog}. */
+/**
+ * Reads a member's log from disk and authenticates it. Start with {@link
+ * io.pawl.adapters.ratis.stored.StoredLog}.
+ */
 @NullMarked
 package io.pawl.adapters.ratis.stored;
 

@@ -3,6 +3,7 @@ package io.pawl.adapters.ratis.patched;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.adapters.ratis.patched.reflect.Signal;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.adapters.ratis.patched;
+package io.pawl.adapters.ratis.patched.reflect;
 
-import static io.pawl.adapters.ratis.patched.Internals.field;
-import static io.pawl.adapters.ratis.patched.Internals.method;
+import static io.pawl.adapters.ratis.patched.reflect.Internals.field;
+import static io.pawl.adapters.ratis.patched.reflect.Internals.method;
 
 import java.lang.reflect.Method;
 import org.apache.ratis.server.raftlog.RaftLog;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.adapters.ratis.patched;
+package io.pawl.adapters.ratis.patched.reflect;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.pawl.adapters.ratis.patched.Interceptor.Handler;
-import io.pawl.adapters.ratis.patched.Interceptor.Invocation;
+import io.pawl.adapters.ratis.patched.reflect.Interceptor.Handler;
+import io.pawl.adapters.ratis.patched.reflect.Interceptor.Invocation;
 import io.pawl.adapters.ratis.stored.StoredLog;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
@@ -167,7 +167,7 @@ public final class LogHook {
     }
   }
 
-  static StoredLog storedLog(RaftServer.Division division) {
+  public static StoredLog storedLog(RaftServer.Division division) {
     return new StoredLog(division.getRaftStorage().getStorageDir().getRoot().toPath());
   }
 
@@ -192,7 +192,7 @@ public final class LogHook {
   }
 
   /** Authenticates a configuration entry, for the log or to accompany a snapshot. */
-  static LogEntryProto withMac(RaftServer.Division division, LogEntryProto entry) {
+  public static LogEntryProto withMac(RaftServer.Division division, LogEntryProto entry) {
     return ((Authenticator) division.getStateMachine()).withMac(entry);
   }
 }

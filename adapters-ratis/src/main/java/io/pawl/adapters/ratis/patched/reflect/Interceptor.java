@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.adapters.ratis.patched;
+package io.pawl.adapters.ratis.patched.reflect;
 
 import static com.google.common.base.Preconditions.checkState;
 import static java.util.Objects.requireNonNull;
@@ -65,7 +65,7 @@ public final class Interceptor<T> {
   }
 
   /** Returns the target of a proxy that {@link #wrap} created. */
-  static Object unwrap(Object proxy) {
+  public static Object unwrap(Object proxy) {
     return ((Interceptor<?>.Dispatcher) Proxy.getInvocationHandler(proxy)).target;
   }
 
@@ -85,7 +85,7 @@ public final class Interceptor<T> {
       return method;
     }
 
-    <A> A firstArgument(Class<A> argumentType) {
+    public <A> A firstArgument(Class<A> argumentType) {
       return argumentType.cast(requireNonNull(arguments[0]));
     }
 

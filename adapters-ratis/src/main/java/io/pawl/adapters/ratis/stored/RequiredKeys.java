@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.adapters.ratis;
+package io.pawl.adapters.ratis.stored;
 
-import io.pawl.adapters.ratis.stored.LogVisitor;
-import io.pawl.adapters.ratis.stored.StoredEntry;
-import io.pawl.adapters.ratis.stored.StoredLog;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
@@ -12,12 +9,12 @@ import java.util.HashSet;
 import java.util.Set;
 
 /** Finds the keys that a running member's {@link LogAuthenticator} would need at a restart. */
-final class RequiredKeys implements LogVisitor {
+public final class RequiredKeys implements LogVisitor {
   private final Set<DekId> keys = new HashSet<>();
 
   private RequiredKeys() {}
 
-  static Set<DekId> of(StoredLog log) {
+  public static Set<DekId> of(StoredLog log) {
     RequiredKeys required = new RequiredKeys();
     try {
       log.read(required);

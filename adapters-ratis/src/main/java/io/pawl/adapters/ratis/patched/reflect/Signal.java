@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.adapters.ratis.patched;
+package io.pawl.adapters.ratis.patched.reflect;
 
 import java.lang.reflect.Field;
 import java.util.concurrent.Semaphore;
@@ -16,7 +16,7 @@ import org.apache.ratis.util.JavaUtils;
 public final class Signal extends AwaitForSignal {
   private final Semaphore signals = new Semaphore(0);
 
-  Signal(String name) {
+  public Signal(String name) {
     super(name);
   }
 

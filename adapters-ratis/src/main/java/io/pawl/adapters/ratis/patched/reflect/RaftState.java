@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.adapters.ratis.patched;
+package io.pawl.adapters.ratis.patched.reflect;
 
 import static java.util.Objects.requireNonNull;
 
@@ -26,12 +26,12 @@ import org.jspecify.annotations.Nullable;
  * The parts of a division's Raft state that Ratis does not expose. Callers of the methods that
  * change it must hold the division's monitor, which is Ratis' server lock.
  */
-final class RaftState {
+public final class RaftState {
   private final RaftServer.Division division;
   private final Object state;
   private final Object role;
 
-  RaftState(RaftServer.Division division) {
+  public RaftState(RaftServer.Division division) {
     this.division = division;
     try {
       state = Internals.field(division, "state").get(division);
@@ -42,7 +42,7 @@ final class RaftState {
   }
 
   /** Returns the last entry of the log or the snapshot. */
-  TermIndex lastEntry() throws IOException {
+  public TermIndex lastEntry() throws IOException {
     return call(state, "getLastEntry") instanceof TermIndex last ? last : TermIndex.INITIAL_VALUE;
   }
 
@@ -53,49 +53,49 @@ final class RaftState {
   }
 
   /** Whether this member has voted for somebody else in the current term. */
-  boolean hasVotedForOtherThan(RaftPeerId candidate) throws IOException {
+  public boolean hasVotedForOtherThan(RaftPeerId candidate) throws IOException {
     return call(state, "getVotedFor") instanceof RaftPeerId other && !other.equals(candidate);
   }
 
   /** Durably votes for a candidate in the current term. */
-  void voteFor(RaftPeerId candidate) throws IOException {
+  public void voteFor(RaftPeerId candidate) throws IOException {
     call(state, "grantVote", candidate);
     call(state, "persistMetadata");
   }
 
   /** Starts the election timer and accepts vote requests, which a starting division refuses. */
-  void finishStarting() throws IOException {
+  public void finishStarting() throws IOException {
     call(division, "startAsPeer", RaftPeerRole.FOLLOWER);
   }
 
   /** Becomes a follower, and durably advances to a term if that is later than the current one. */
-  void follow(long term) throws IOException {
+  public void follow(long term) throws IOException {
     call(division, "changeToFollowerAndPersistMetadata", term, false, "election");
   }
 
   /** Makes an entry the latest configuration, in memory. */
-  void configure(LogEntryProto configuration) throws IOException {
+  public void configure(LogEntryProto configuration) throws IOException {
     call(state, "updateConfiguration", List.of(configuration));
   }
 
   /** Replaces a follower's election timer with a new one. */
-  void restartFollower() throws IOException {
+  public void restartFollower() throws IOException {
     call(role, "shutdownFollowerState");
     call(role, "startFollowerState", division, "restart");
   }
 
   /** While elections are paused, a follower that times out becomes an idle candidate. */
-  void pauseElections(boolean isPaused) throws IOException {
+  public void pauseElections(boolean isPaused) throws IOException {
     call(role, "setLeaderElectionPause", isPaused);
   }
 
   /** Starts replicating to a node that need not be in the configuration. */
-  static void startAppender(LeaderState leader, RaftPeer node) throws IOException {
+  public static void startAppender(LeaderState leader, RaftPeer node) throws IOException {
     call(leader, "addAndStartSenders", List.of(node));
   }
 
   /** Records that a follower is not waiting to be added. */
-  static void markCaughtUp(FollowerInfo follower) throws IOException {
+  public static void markCaughtUp(FollowerInfo follower) throws IOException {
     call(follower, "catchUp");
   }
 

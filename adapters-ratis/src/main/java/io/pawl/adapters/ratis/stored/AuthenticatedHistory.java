@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.adapters.ratis;
+package io.pawl.adapters.ratis.stored;
 
-import io.pawl.adapters.ratis.stored.StoredEntry;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import java.util.HashMap;
@@ -19,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * What a member authenticated before it started Ratis, as far as it decides elections: the last
  * entry and the configurations.
  */
-final class AuthenticatedHistory {
+public final class AuthenticatedHistory {
   /** The latest term in which a leader vouched for each configuration. */
   private final Map<RaftConfiguration, Long> terms = new HashMap<>();
 
@@ -45,11 +44,11 @@ final class AuthenticatedHistory {
   }
 
   /** Returns the index of the last entry, or -1 if there is none. */
-  long lastIndex() {
+  public long lastIndex() {
     return last.getIndex();
   }
 
-  boolean isEmpty() {
+  public boolean isEmpty() {
     return terms.isEmpty() && lastIndex() == RaftLog.INVALID_LOG_INDEX;
   }
 
@@ -62,7 +61,7 @@ final class AuthenticatedHistory {
    * @param appliedTerm the term of the last applied entry
    * @throws Fault {@code LOG_ENTRY_ALTERED} if either was not authenticated
    */
-  void checkLoaded(
+  public void checkLoaded(
       @Nullable TermIndex loadedLast, @Nullable RaftConfiguration loaded, long appliedTerm) {
     if ((loadedLast != null && loadedLast.compareTo(last) > 0)
         || (loaded != null && !terms.containsKey(loaded))) {
@@ -81,7 +80,7 @@ final class AuthenticatedHistory {
    * term starts with a configuration entry, so an older one may have been combined with entries of
    * another history, which this member would then impose on the cluster.
    */
-  Optional<String> notReadyReason(RaftConfiguration current) {
+  public Optional<String> notReadyReason(RaftConfiguration current) {
     return current.equals(outdated)
         ? Optional.of("Its configuration is older than its last entry.")
         : Optional.empty();

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.adapters.ratis.patched;
+package io.pawl.adapters.ratis.patched.reflect;
 
 import java.io.IOException;
 import java.util.concurrent.BlockingQueue;
@@ -22,7 +22,7 @@ import org.apache.ratis.util.function.CheckedSupplier;
  * One InstallSnapshot call. It keeps a bounded number of chunks in flight, and fails as soon as the
  * call does, a chunk is rejected, or the next reply is overdue. Its duration is unlimited.
  */
-final class SnapshotStream implements AutoCloseable {
+public final class SnapshotStream implements AutoCloseable {
   private final FollowerInfo follower;
   private final int window;
   private final TimeDuration timeout;
@@ -35,7 +35,7 @@ final class SnapshotStream implements AutoCloseable {
   private int inFlight;
   private boolean isInstalled;
 
-  SnapshotStream(PeerProxyMap<?> clients, FollowerInfo follower, RaftProperties properties)
+  public SnapshotStream(PeerProxyMap<?> clients, FollowerInfo follower, RaftProperties properties)
       throws IOException {
     this.follower = follower;
     this.window = GrpcConfigKeys.Server.installSnapshotRequestElementLimit(properties);
@@ -43,7 +43,7 @@ final class SnapshotStream implements AutoCloseable {
     this.requests = stub(clients.getProxy(follower.getId())).installSnapshot(new ReplyObserver());
   }
 
-  /** Shares Ratis' channel, with its TLS settings, so that a {@link Reconnector} covers both. */
+  /** Shares Ratis' channel, with its TLS settings, so that a {@code Reconnector} covers both. */
   private static RaftServerProtocolServiceStub stub(Object client) {
     try {
       return (RaftServerProtocolServiceStub) Internals.field(client, "asyncStub").get(client);
@@ -53,12 +53,12 @@ final class SnapshotStream implements AutoCloseable {
   }
 
   /** Whether the follower has the snapshot, or has committed the entries that it covers. */
-  boolean isInstalled() {
+  public boolean isInstalled() {
     return isInstalled;
   }
 
   /** Sends a chunk, and waits until there is room for the next or the snapshot is installed. */
-  void send(InstallSnapshotRequestProto request)
+  public void send(InstallSnapshotRequestProto request)
       throws IOException, InterruptedException, TimeoutException {
     boolean isLast = request.getSnapshotChunk().getDone();
     requests.onNext(request);

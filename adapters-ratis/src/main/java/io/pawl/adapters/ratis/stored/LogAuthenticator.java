@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.adapters.ratis;
+package io.pawl.adapters.ratis.stored;
 
-import io.pawl.adapters.ratis.stored.LogVisitor;
-import io.pawl.adapters.ratis.stored.StoredEntry;
-import io.pawl.adapters.ratis.stored.StoredLog;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.LogPosition;
@@ -25,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * entries, which the member could send to others, and uncommitted ones, which it would commit if it
  * were elected. A forged entry would then halt every member.
  */
-final class LogAuthenticator implements LogVisitor {
+public final class LogAuthenticator implements LogVisitor {
   private static final Logger LOG = LoggerFactory.getLogger(LogAuthenticator.class);
 
   private final Path directory;
@@ -49,7 +46,8 @@ final class LogAuthenticator implements LogVisitor {
   }
 
   /** Leaves an unreadable tail to {@link StoredLog#truncateTornWrite}, which must follow. */
-  static AuthenticatedHistory check(Path groupDirectory, LogCipher cipher) throws IOException {
+  public static AuthenticatedHistory check(Path groupDirectory, LogCipher cipher)
+      throws IOException {
     LogAuthenticator log =
         new LogAuthenticator(groupDirectory, cipher, true, (position, entry) -> {});
     if (Files.isDirectory(groupDirectory.resolve(StoredLog.SEGMENT_DIRECTORY))) {
@@ -83,7 +81,8 @@ final class LogAuthenticator implements LogVisitor {
   }
 
   /** Applies each entry once it is authenticated. */
-  static void replay(Path groupDirectory, LogCipher cipher, Applier applier) throws IOException {
+  public static void replay(Path groupDirectory, LogCipher cipher, Applier applier)
+      throws IOException {
     BiConsumer<LogPosition, Bytes> apply =
         (position, entry) -> {
           var unused = applier.apply(position, applier.catalog().decodeEntry(entry).orElseThrow());

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.adapters.ratis.patched;
+package io.pawl.adapters.ratis.patched.reflect;
 
 import java.util.function.Supplier;
 import org.apache.ratis.server.RaftServer;

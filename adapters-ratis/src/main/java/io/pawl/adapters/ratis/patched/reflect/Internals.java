@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.adapters.ratis.patched;
+package io.pawl.adapters.ratis.patched.reflect;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
