@@ -8,16 +8,19 @@ import io.pawl.app.client.HttpTransport.Call;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** Manages tokens and the principals' own policies. Most methods require an operator. */
 public final class AccessControl {
   private static final String TOKENS = "/v1/tokens";
   private static final String RULES = "/v1/access";
 
-  private final PawlClient pawl;
+  private final HttpTransport transport;
+  private final UnaryOperator<String> addMount;
 
-  AccessControl(PawlClient pawl) {
-    this.pawl = pawl;
+  AccessControl(HttpTransport transport, UnaryOperator<String> addMount) {
+    this.transport = transport;
+    this.addMount = addMount;
   }
 
   /**
@@ -31,14 +34,13 @@ public final class AccessControl {
       String principal, boolean operator, Optional<Duration> ttl) {
     AccessApi.CreateTokenRequest request =
         new AccessApi.CreateTokenRequest(principal, operator, ttl.map(Duration::toSeconds));
-    return pawl.read(AccessApi.CreateTokenResponse.class, Call.of("POST", TOKENS, request));
+    return transport.read(AccessApi.CreateTokenResponse.class, Call.of("POST", TOKENS, request));
   }
 
   /** Lists the valid tokens, without their secrets. */
   public List<AccessApi.TokenInfo> tokens() {
-    return PawlClient.paginate(
-            after -> pawl.read(AccessApi.TokenList.class, Call.get(TOKENS + "?after=" + after)),
-            AccessApi.TokenList::next)
+    return transport
+        .pages(AccessApi.TokenList.class, TOKENS + "?after=", AccessApi.TokenList::next)
         .flatMap(page -> page.tokens().stream())
         .toList();
   }
@@ -52,7 +54,9 @@ public final class AccessControl {
   public void allow(String principal, Level level, String prefix) {
     write(
         Call.of(
-            "POST", pawl.mounted(Call.path(RULES, principal)), new AccessApi.Grant(level, prefix)));
+            "POST",
+            addMount.apply(Call.path(RULES, principal)),
+            new AccessApi.Grant(level, prefix)));
   }
 
   /** Removes a principal's rules for exactly this prefix. */
@@ -60,7 +64,7 @@ public final class AccessControl {
     write(
         Call.of(
             "DELETE",
-            pawl.mounted(Call.path(RULES, principal) + "?prefix=" + Call.encodeQuery(prefix))));
+            addMount.apply(Call.path(RULES, principal) + "?prefix=" + Call.encodeQuery(prefix))));
   }
 
   /** Lifts a {@link #deny denial}. */
@@ -75,9 +79,8 @@ public final class AccessControl {
 
   /** Lists the rules of every principal that has any. */
   public List<AccessApi.PrincipalRules> rules() {
-    return PawlClient.paginate(
-            after -> pawl.read(AccessApi.RuleList.class, Call.get(RULES + "?after=" + after)),
-            AccessApi.RuleList::next)
+    return transport
+        .pages(AccessApi.RuleList.class, RULES + "?after=", AccessApi.RuleList::next)
         .flatMap(page -> page.principals().stream())
         .toList();
   }
@@ -89,12 +92,12 @@ public final class AccessControl {
    * @param path as in a policy, such as {@code secret/data/app/db}
    */
   public AccessApi.Explanation explain(String principal, String path) {
-    return pawl.read(
+    return transport.read(
         AccessApi.Explanation.class,
         Call.get(Call.path(RULES, principal) + "?path=" + Call.encodeQuery(path)));
   }
 
   private void write(Call call) {
-    var unused = pawl.read(Api.WriteResponse.class, call);
+    var unused = transport.read(Api.WriteResponse.class, call);
   }
 }

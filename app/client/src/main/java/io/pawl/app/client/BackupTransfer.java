@@ -29,7 +29,8 @@ record BackupTransfer(HttpTransport transport) {
           chunk = in.readNBytes(CHUNK_SIZE)) {
         String target = "/v1/cluster/backup?from=" + offset;
         Call call = new Call("PUT", target, Bytes.wrap(chunk), Map.of());
-        var unused = PawlClient.read(Api.WriteResponse.class, transport.sendWithoutFailover(call));
+        var unused =
+            HttpTransport.parse(Api.WriteResponse.class, transport.sendWithoutFailover(call));
         offset += chunk.length;
       }
     }
@@ -38,7 +39,7 @@ record BackupTransfer(HttpTransport transport) {
   /** Creates a backup and downloads it to a new file. A failed download leaves no file behind. */
   ClusterApi.Backup download(Path file) throws IOException {
     ClusterApi.Backup backup =
-        PawlClient.read(
+        HttpTransport.parse(
             ClusterApi.Backup.class, transport.sendWithoutFailover(Call.of("POST", "/v1/backup")));
     try (OutputStream out = Files.newOutputStream(file, StandardOpenOption.CREATE_NEW)) {
       download(backup, out);

@@ -19,27 +19,25 @@ import java.util.List;
 public final class ClusterAdmin {
   private static final String WRITERS = "/v1/writers";
 
-  private final PawlClient pawl;
   private final HttpTransport transport;
 
-  ClusterAdmin(PawlClient pawl, HttpTransport transport) {
-    this.pawl = pawl;
+  ClusterAdmin(HttpTransport transport) {
     this.transport = transport;
   }
 
   /** Returns all members, each with the status that it reports. */
   public List<ClusterApi.Member> members() {
-    return pawl.read(ClusterApi.MemberList.class, Call.get("/v1/members")).members();
+    return transport.read(ClusterApi.MemberList.class, Call.get("/v1/members")).members();
   }
 
   /** Returns the status of the member that serves the request. Works without a quorum. */
   public ClusterApi.Member status() {
-    return pawl.read(ClusterApi.Member.class, Call.get("/v1/status"));
+    return transport.read(ClusterApi.Member.class, Call.get("/v1/status"));
   }
 
   /** Takes a snapshot on the member that serves the request, and compacts its log. */
   public LogPosition takeSnapshot() {
-    return PawlClient.read(
+    return HttpTransport.parse(
         LogPosition.class, transport.sendWithoutFailover(Call.of("POST", "/v1/snapshot")));
   }
 
@@ -49,7 +47,7 @@ public final class ClusterAdmin {
    * @throws Fault {@code COMPACTION_INCOMPLETE}, which names the members that did not
    */
   public ClusterApi.Compacted compact() {
-    return PawlClient.read(
+    return HttpTransport.parse(
         ClusterApi.Compacted.class,
         transport.sendWithoutFailover(Call.of("POST", "/v1/compaction")));
   }
@@ -62,7 +60,7 @@ public final class ClusterAdmin {
    *     older release
    */
   public ClusterApi.Upgraded upgrade() {
-    return pawl.read(ClusterApi.Upgraded.class, Call.of("POST", "/v1/cluster/upgrade"));
+    return transport.read(ClusterApi.Upgraded.class, Call.of("POST", "/v1/cluster/upgrade"));
   }
 
   /**
@@ -79,16 +77,14 @@ public final class ClusterAdmin {
             .orElseThrow(
                 () -> new Fault(Sentinel.MEMBER_UNKNOWN, "No member is named %s.".formatted(name)));
     var unused =
-        pawl.read(Api.WriteResponse.class, Call.of("DELETE", "/v1/members/" + removed.id()));
+        transport.read(Api.WriteResponse.class, Call.of("DELETE", "/v1/members/" + removed.id()));
   }
 
   /** Returns the writers that are registered under a key, sorted by slot. */
   public List<KeyApi.Writer> writers(DekId key) {
-    return PawlClient.paginate(
-            after ->
-                pawl.read(
-                    KeyApi.WriterList.class, Call.get(WRITERS + "?key=" + key + "&after=" + after)),
-            KeyApi.WriterList::next)
+    return transport
+        .pages(
+            KeyApi.WriterList.class, WRITERS + "?key=" + key + "&after=", KeyApi.WriterList::next)
         .flatMap(page -> page.writers().stream())
         .toList();
   }
@@ -100,7 +96,7 @@ public final class ClusterAdmin {
    *     registry refuses it
    */
   public KeyApi.RegisterResponse registerWriter(String name, KeyApi.RegisterRequest epoch) {
-    return pawl.read(
+    return transport.read(
         KeyApi.RegisterResponse.class, Call.of("POST", Call.path(WRITERS, name), epoch));
   }
 
@@ -141,14 +137,19 @@ public final class ClusterAdmin {
 
   private ClusterApi.InitResponse initialize(String source) {
     ClusterApi.InitResponse response =
-        PawlClient.read(
+        HttpTransport.parse(
             ClusterApi.InitResponse.class,
             transport.sendWithoutFailover(Call.of("POST", "/v1/cluster?from=" + source)));
     transport.await(
-        () -> pawl.keys().keys().stream().anyMatch(key -> key.origin().isEmpty()),
+        this::hasOwnKeys,
         "Cluster %s was created, but its leader has not generated its keys yet."
             .formatted(response.cluster()));
     return response;
+  }
+
+  private boolean hasOwnKeys() {
+    return transport.read(KeyApi.KeyList.class, Call.get("/v1/keys")).keys().stream()
+        .anyMatch(key -> key.origin().isEmpty());
   }
 
   /**

@@ -126,7 +126,7 @@ public final class FileCipher {
   private DataKey request(Call call) {
     HttpResponse<byte[]> response = transport.sendQuery(call.with("Accept", Api.PROBLEM_TYPE));
     try {
-      return PawlClient.read(DataKeyResponse.class, response).data();
+      return HttpTransport.parse(DataKeyResponse.class, response).data();
     } catch (Fault e) {
       throw switch (e.sentinel()) {
         case REQUEST_MALFORMED ->

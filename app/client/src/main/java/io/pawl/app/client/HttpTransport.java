@@ -30,6 +30,8 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -331,5 +333,32 @@ final class HttpTransport implements AutoCloseable {
         throw new IllegalStateException("Failed to close the HTTP client.", e);
       }
     }
+  }
+
+  /** Sends a request and parses its response. Throws the fault that an error response describes. */
+  <T extends Record> T read(Class<T> type, Call call) {
+    return parse(type, send(call));
+  }
+
+  /**
+   * Follows the continuation tokens of a paginated endpoint, fetching later pages on demand.
+   *
+   * @param target ends with the parameter that takes the token, such as {@code ?after=}
+   */
+  <P extends Record> Stream<P> pages(
+      Class<P> type, String target, Function<P, Optional<String>> next) {
+    Function<String, P> page = after -> read(type, Call.get(target + Call.encodeQuery(after)));
+    return Stream.iterate(
+            Optional.of(page.apply("")),
+            Optional::isPresent,
+            (Optional<P> last) -> last.flatMap(next).map(page))
+        .map(Optional::orElseThrow);
+  }
+
+  static <T extends Record> T parse(Class<T> type, HttpResponse<byte[]> response) {
+    if (response.statusCode() != 200) {
+      throw Problems.fromResponse(response);
+    }
+    return Json.readResponse(response.body(), type);
   }
 }

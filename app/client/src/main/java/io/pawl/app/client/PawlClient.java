@@ -104,7 +104,7 @@ public final class PawlClient implements AutoCloseable {
   }
 
   /** Adds this client's mount to a request target. */
-  String mounted(String target) {
+  private String mounted(String target) {
     String separator = target.contains("?") ? "&" : "?";
     return mount.map(path -> target + separator + "mount=" + Call.encodeQuery(path)).orElse(target);
   }
@@ -198,14 +198,9 @@ public final class PawlClient implements AutoCloseable {
 
   /** Lists the values under a prefix, sorted by name. Pages are fetched lazily. */
   public Stream<ValueApi.Version> list(String prefix) {
-    return paginate(
-            after ->
-                read(
-                    ValueApi.Page.class,
-                    Call.get(
-                        mounted(
-                            VALUES + "?prefix=" + Call.encodeQuery(prefix) + "&after=" + after))),
-            ValueApi.Page::next)
+    String target = mounted(VALUES + "?prefix=" + Call.encodeQuery(prefix)) + "&after=";
+    return transport
+        .pages(ValueApi.Page.class, target, ValueApi.Page::next)
         .flatMap(page -> page.values().stream());
   }
 
@@ -239,12 +234,12 @@ public final class PawlClient implements AutoCloseable {
 
   /** Returns the cluster's data encryption keys and their usage, without key material. */
   public KeyApi.KeyList keys() {
-    return read(KeyApi.KeyList.class, Call.get(KEYS));
+    return transport.read(KeyApi.KeyList.class, Call.get(KEYS));
   }
 
   /** Generates a new key and makes it the active one for the given purpose. */
   public KeyApi.RotateResponse rotateKey(Purpose purpose) {
-    return read(
+    return transport.read(
         KeyApi.RotateResponse.class, Call.of("POST", KEYS, new KeyApi.RotateRequest(purpose)));
   }
 
@@ -253,7 +248,7 @@ public final class PawlClient implements AutoCloseable {
    * until {@link ClusterAdmin#compact} has succeeded.
    */
   public KeyApi.RewrapResponse rewrapKeys() {
-    return read(KeyApi.RewrapResponse.class, Call.of("POST", KEYS + "/rewrap"));
+    return transport.read(KeyApi.RewrapResponse.class, Call.of("POST", KEYS + "/rewrap"));
   }
 
   /**
@@ -261,7 +256,7 @@ public final class PawlClient implements AutoCloseable {
    */
   public void scheduleRotation(Duration period) {
     var unused =
-        read(
+        transport.read(
             Api.WriteResponse.class,
             Call.of("PUT", KEYS + "/schedule", new KeyApi.Schedule(period.toSeconds())));
   }
@@ -274,7 +269,8 @@ public final class PawlClient implements AutoCloseable {
    *     needed
    */
   public void retireKey(DekId key) {
-    var unused = read(Api.WriteResponse.class, Call.of("POST", KEYS + "/retire?key=" + key));
+    var unused =
+        transport.read(Api.WriteResponse.class, Call.of("POST", KEYS + "/retire?key=" + key));
   }
 
   /**
@@ -288,12 +284,12 @@ public final class PawlClient implements AutoCloseable {
 
   /** Returns the client for tokens and permissions. */
   public AccessControl access() {
-    return new AccessControl(this);
+    return new AccessControl(transport, this::mounted);
   }
 
   /** Returns the client for members, writers, recovery and backups. */
   public ClusterAdmin cluster() {
-    return new ClusterAdmin(this, transport);
+    return new ClusterAdmin(transport);
   }
 
   /** Returns the client for Vault's API. */
@@ -329,17 +325,6 @@ public final class PawlClient implements AutoCloseable {
     };
   }
 
-  <T extends Record> T read(Class<T> type, Call call) {
-    return read(type, transport.send(call));
-  }
-
-  static <T extends Record> T read(Class<T> type, HttpResponse<byte[]> response) {
-    if (response.statusCode() != 200) {
-      throw Problems.fromResponse(response);
-    }
-    return Json.readResponse(response.body(), type);
-  }
-
   private Result write(Call call, Function<HttpResponse<byte[]>, Result.Done> done) {
     HttpResponse<byte[]> response;
     try {
@@ -358,14 +343,5 @@ public final class PawlClient implements AutoCloseable {
       return new Result.Unknown();
     }
     return new Result.Refused(problem.sentinel(), problem.detail());
-  }
-
-  /** Follows the continuation tokens of a paginated endpoint, fetching later pages on demand. */
-  static <P> Stream<P> paginate(Function<String, P> read, Function<P, Optional<String>> next) {
-    return Stream.iterate(
-            Optional.of(read.apply("")),
-            Optional::isPresent,
-            (Optional<P> last) -> last.flatMap(next).map(Call::encodeQuery).map(read))
-        .map(Optional::orElseThrow);
   }
 }
