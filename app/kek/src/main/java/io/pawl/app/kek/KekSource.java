@@ -96,12 +96,16 @@ public sealed interface KekSource {
 
     @Override
     public Kek open() {
-      return Pkcs11Kek.open(this);
+      return Pkcs11Kek.open(Pkcs11Token.open(location(), pin));
     }
 
     @Override
     public String toString() {
-      return "%s in slot %s of %s".formatted(label, slot, library);
+      return location().toString();
+    }
+
+    Pkcs11Token.Location location() {
+      return new Pkcs11Token.Location(library, slot, label);
     }
   }
 
@@ -131,7 +135,7 @@ public sealed interface KekSource {
 
     /** Like {@link #open()}, with another timeout for each request to the service. */
     public Kek open(Duration timeout) {
-      return new TransitKek(this, timeout);
+      return new TransitKek(key, new KeyServiceClient(key, tokenFile, caFile, timeout));
     }
 
     @Override

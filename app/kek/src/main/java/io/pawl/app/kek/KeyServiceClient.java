@@ -17,10 +17,12 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodySubscriber;
 import java.net.http.HttpResponse.BodySubscribers;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -44,7 +46,8 @@ final class KeyServiceClient implements AutoCloseable {
   private static final List<String> KNOWN_ERRORS =
       List.of("invalid token", "permission denied", "key not found", "too old", "Vault is sealed");
 
-  private final KekSource.InService source;
+  private final String keyUrl;
+  private final Path tokenFile;
   private final Duration timeout;
   private final HttpClient http;
   private final ScheduledExecutorService renewer =
@@ -61,11 +64,12 @@ final class KeyServiceClient implements AutoCloseable {
 
   private record Lease(long leaseDuration) {}
 
-  KeyServiceClient(KekSource.InService source, Duration timeout) {
+  KeyServiceClient(String keyUrl, Path tokenFile, Optional<Path> caFile, Duration timeout) {
     this.timeout = timeout;
-    this.source = source;
+    this.keyUrl = keyUrl;
+    this.tokenFile = tokenFile;
     HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
-    source.caFile().map(Credentials::trusting).ifPresent(builder::sslContext);
+    caFile.map(Credentials::trusting).ifPresent(builder::sslContext);
     this.http = builder.build();
     var unused = renewer.scheduleWithFixedDelay(this::renewIfDue, 0, 1, SECONDS);
   }
@@ -133,13 +137,13 @@ final class KeyServiceClient implements AutoCloseable {
     String token;
     try {
       token =
-          new PrivateFile(source.tokenFile())
+          new PrivateFile(tokenFile)
               .read(MAX_TOKEN_BYTES, bytes -> new String(bytes, UTF_8).strip());
     } catch (Fault e) {
       throw new Fault(Sentinel.KEK_UNAVAILABLE, e.detail(), e);
     }
     if (!token.matches("[!-~]+")) {
-      throw unavailable(source.tokenFile(), "does not contain a token");
+      throw unavailable(tokenFile, "does not contain a token");
     }
     return token;
   }
@@ -165,7 +169,7 @@ final class KeyServiceClient implements AutoCloseable {
   /** Returns the new TTL in seconds. Some tokens, such as a root token, cannot be renewed. */
   private long renew() {
     HttpResponse<String> response =
-        post(URI.create(source.key()).resolve("/v1/auth/token/renew-self"), Map.of());
+        post(URI.create(keyUrl).resolve("/v1/auth/token/renew-self"), Map.of());
     if (response.statusCode() == 400 && !wasRenewable) {
       return UNKNOWN_TTL_SECONDS;
     }

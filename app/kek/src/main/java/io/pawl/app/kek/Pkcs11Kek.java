@@ -35,8 +35,8 @@ final class Pkcs11Kek implements Kek {
   }
 
   /** Exercises both ciphers once, to fail fast if the token does not support one of them. */
-  static Pkcs11Kek open(KekSource.InToken source) {
-    Pkcs11Kek kek = new Pkcs11Kek(Pkcs11Token.open(source));
+  static Pkcs11Kek open(Pkcs11Token token) {
+    Pkcs11Kek kek = new Pkcs11Kek(token);
     byte[] probe = new byte[SecretBytes.LENGTH];
     kek.execute(() -> kek.gcm(Cipher.ENCRYPT_MODE, FileKek.newNonce(), Bytes.EMPTY).doFinal(probe));
     return kek;
@@ -124,7 +124,7 @@ final class Pkcs11Kek implements Kek {
     try {
       return operation.run();
     } catch (GeneralSecurityException | ProviderException e) {
-      throw Pkcs11Token.unavailable(token.source(), e);
+      throw Pkcs11Token.unavailable(token.location(), e);
     }
   }
 

@@ -2,11 +2,11 @@
 package io.pawl.app.kek;
 
 import com.google.common.base.Throwables;
-import io.pawl.app.kek.KekSource.InToken;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.Key;
 import java.security.KeyStore;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * A PKCS#11 token and the KEK in it, accessed through the JDK's SunPKCS11 provider. The login is
  * process-wide, and lasts until the process exits.
  */
-record Pkcs11Token(InToken source, Provider provider, SecretKey key) {
+record Pkcs11Token(Location location, Provider provider, SecretKey key) {
   /**
    * The provider exposes a key's size only through {@code toString}. For a key that already existed
    * in the token, it prints the size in bytes but labels it bits.
@@ -32,28 +32,28 @@ record Pkcs11Token(InToken source, Provider provider, SecretKey key) {
   private static final Pattern EXPORTABLE = Pattern.compile(", (not sensitive|extractable)\\b");
 
   /** Logs in and looks up the key, which must be a sensitive, non-extractable AES-256 key. */
-  static Pkcs11Token open(InToken source) {
-    Provider provider = provider(source);
-    Key key = key(source, provider);
+  static Pkcs11Token open(Location location, Pin pin) {
+    Provider provider = provider(location);
+    Key key = key(location, pin, provider);
     if (key == null) {
-      throw new Fault(Sentinel.KEK_UNAVAILABLE, "Key not found: %s.".formatted(source));
+      throw new Fault(Sentinel.KEK_UNAVAILABLE, "Key not found: %s.".formatted(location));
     }
     if (!(key instanceof SecretKey secret)
         || !key.getAlgorithm().equals("AES")
         || !HAS_256_BITS.matcher(key.toString()).find()) {
-      throw new Fault(Sentinel.KEK_MALFORMED, "Not an AES-256 key: %s.".formatted(source));
+      throw new Fault(Sentinel.KEK_MALFORMED, "Not an AES-256 key: %s.".formatted(location));
     }
     if (exposesKeyMaterial(key) || EXPORTABLE.matcher(key.toString()).find()) {
       throw new Fault(
-          Sentinel.KEK_INSECURE, "Key can be exported from its token: %s.".formatted(source));
+          Sentinel.KEK_INSECURE, "Key can be exported from its token: %s.".formatted(location));
     }
-    return new Pkcs11Token(source, provider, secret);
+    return new Pkcs11Token(location, provider, secret);
   }
 
-  private static Provider provider(InToken source) {
-    if (!Files.isRegularFile(source.library())) {
+  private static Provider provider(Location location) {
+    if (!Files.isRegularFile(location.library())) {
       throw new Fault(
-          Sentinel.KEK_UNAVAILABLE, "PKCS#11 library not found: %s.".formatted(source.library()));
+          Sentinel.KEK_UNAVAILABLE, "PKCS#11 library not found: %s.".formatted(location.library()));
     }
     Provider unconfigured = Security.getProvider("SunPKCS11");
     if (unconfigured == null) {
@@ -61,25 +61,25 @@ record Pkcs11Token(InToken source, Provider provider, SecretKey key) {
           Sentinel.KEK_UNAVAILABLE, "This Java runtime lacks the jdk.crypto.cryptoki module.");
     }
     try {
-      return unconfigured.configure(configuration(source));
+      return unconfigured.configure(configuration(location));
     } catch (ProviderException | IllegalArgumentException e) {
-      throw unavailable(source, e);
+      throw unavailable(location, e);
     }
   }
 
   /** The leading {@code --} marks this as inline configuration rather than a file name. */
-  static String configuration(InToken source) {
-    return "--name=pawl\nlibrary=\"%s\"\nslot=%s\n".formatted(source.library(), source.slot());
+  static String configuration(Location location) {
+    return "--name=pawl\nlibrary=\"%s\"\nslot=%s\n".formatted(location.library(), location.slot());
   }
 
-  private static @Nullable Key key(InToken source, Provider provider) {
-    char[] pin = source.pin().read();
+  private static @Nullable Key key(Location location, Pin secret, Provider provider) {
+    char[] pin = secret.read();
     try {
       KeyStore keys = KeyStore.getInstance("PKCS11", provider);
       keys.load(null, pin);
-      return keys.getKey(source.label(), null);
+      return keys.getKey(location.label(), null);
     } catch (GeneralSecurityException | IOException | ProviderException e) {
-      throw unavailable(source, e);
+      throw unavailable(location, e);
     } finally {
       Arrays.fill(pin, '\0');
     }
@@ -94,9 +94,17 @@ record Pkcs11Token(InToken source, Provider provider, SecretKey key) {
     return true;
   }
 
-  static Fault unavailable(InToken source, Exception e) {
+  static Fault unavailable(Location location, Exception e) {
     Throwable root = Throwables.getRootCause(e);
     String reason = root.getMessage() == null ? root.getClass().getSimpleName() : root.getMessage();
-    return new Fault(Sentinel.KEK_UNAVAILABLE, "%s: %s.".formatted(source, reason), e);
+    return new Fault(Sentinel.KEK_UNAVAILABLE, "%s: %s.".formatted(location, reason), e);
+  }
+
+  /** Where a key is. Its string form is for use in messages. */
+  record Location(Path library, long slot, String label) {
+    @Override
+    public String toString() {
+      return "%s in slot %s of %s".formatted(label, slot, library);
+    }
   }
 }

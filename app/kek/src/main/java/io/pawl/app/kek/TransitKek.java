@@ -36,7 +36,7 @@ final class TransitKek implements Kek {
 
   private static final Bytes PROBE = Bytes.utf8("pawl.probe");
 
-  private final KekSource.InService source;
+  private final String keyUrl;
   private final KeyServiceClient service;
   private volatile boolean checksAssociatedData;
   private volatile boolean closed;
@@ -49,9 +49,9 @@ final class TransitKek implements Kek {
 
   private record Plaintext(Bytes plaintext) {}
 
-  TransitKek(KekSource.InService source, Duration timeout) {
-    this.source = source;
-    this.service = new KeyServiceClient(source, timeout);
+  TransitKek(String keyUrl, KeyServiceClient service) {
+    this.keyUrl = keyUrl;
+    this.service = service;
   }
 
   @Override
@@ -69,7 +69,7 @@ final class TransitKek implements Kek {
         KeyServiceClient.read(post("encrypt", fields), Encrypted.class).data().ciphertext();
     // An older service ignores the field, which would let an attacker move wrapped keys.
     if (!checksAssociatedData && decrypt(ciphertext, PROBE).isPresent()) {
-      throw new Fault(Sentinel.KEK_INSECURE, "%s ignores associated data.".formatted(source));
+      throw new Fault(Sentinel.KEK_INSECURE, "%s ignores associated data.".formatted(keyUrl));
     }
     checksAssociatedData = true;
     return new WrappedDek(Bytes.utf8(ciphertext));
@@ -101,7 +101,7 @@ final class TransitKek implements Kek {
   }
 
   private HttpResponse<String> post(String operation, Map<String, ?> fields) {
-    String url = source.key().replaceFirst("/keys(/[^/]+)$", "/" + operation + "$1");
+    String url = keyUrl.replaceFirst("/keys(/[^/]+)$", "/" + operation + "$1");
     return service.post(URI.create(url), fields);
   }
 
@@ -109,7 +109,7 @@ final class TransitKek implements Kek {
   @Override
   public String id() {
     requireOpen();
-    return Hashing.sha256().hashString(source.key(), UTF_8).toString().substring(0, 8);
+    return Hashing.sha256().hashString(keyUrl, UTF_8).toString().substring(0, 8);
   }
 
   private void requireOpen() {

@@ -98,7 +98,7 @@ record SoftToken(long slot) {
 
   private Provider provider(String attributes) {
     return Security.getProvider("SunPKCS11")
-        .configure(Pkcs11Token.configuration(source("any", Pin.of(PIN))) + attributes);
+        .configure(Pkcs11Token.configuration(source("any", Pin.of(PIN)).location()) + attributes);
   }
 
   private static KeyStore keys(Provider provider) throws GeneralSecurityException, IOException {
