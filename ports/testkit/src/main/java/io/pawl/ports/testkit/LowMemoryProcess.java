@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports.testkit;
 
-import static io.pawl.ports.testkit.StoreFilesContract.bytes;
+import static io.pawl.ports.testkit.EngineFixture.bytes;
 
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;

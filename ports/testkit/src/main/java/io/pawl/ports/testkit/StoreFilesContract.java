@@ -14,9 +14,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;
-import io.pawl.ports.WriterRegistryStore.Engine;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -28,13 +26,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The part of {@link StoreContract} that covers files, locking and crashes. */
-abstract class StoreFilesContract {
+abstract class StoreFilesContract extends EngineFixture {
   private static final int CRASH_ROUNDS = Integer.getInteger("pawl.crash.rounds", 3);
 
   @TempDir Path directory;
-
-  /** The engine under test. */
-  protected abstract Engine engine();
 
   /**
    * Returns whether the engine can recover a store after a crash. If not, it must report {@code
@@ -46,10 +41,6 @@ abstract class StoreFilesContract {
 
   WriterRegistryStore open() {
     return engine().open(directory);
-  }
-
-  static Bytes bytes(String text) {
-    return Bytes.wrap(text.getBytes(StandardCharsets.ISO_8859_1));
   }
 
   static void put(WriterRegistryStore store, String key, String row) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports.testkit;
 
-import static io.pawl.ports.testkit.StoreFilesContract.bytes;
+import static io.pawl.ports.testkit.EngineFixture.bytes;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
@@ -69,7 +69,7 @@ final class StoreProcess implements AutoCloseable {
   /** Returns the engine that a contract class tests. */
   static WriterRegistryStore.Engine engineOf(String contract) throws ReflectiveOperationException {
     var constructor =
-        Class.forName(contract).asSubclass(StoreContract.class).getDeclaredConstructor();
+        Class.forName(contract).asSubclass(EngineFixture.class).getDeclaredConstructor();
     constructor.setAccessible(true);
     return constructor.newInstance().engine();
   }
