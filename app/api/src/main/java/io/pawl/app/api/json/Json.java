@@ -6,7 +6,6 @@ import com.fasterxml.jackson.core.JsonFactoryBuilder;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -98,11 +97,7 @@ public final class Json {
   }
 
   private static String decodeUtf8(byte[] utf8) {
-    return Bytes.wrap(utf8).decodeUtf8().orElseThrow(() -> malformed("Invalid UTF-8."));
-  }
-
-  static Fault malformed(String detail) {
-    return new Fault(Sentinel.INPUT_MALFORMED, "JSON: " + detail);
+    return Bytes.wrap(utf8).decodeUtf8().orElseThrow(() -> JsonReader.malformed("Invalid UTF-8."));
   }
 
   /** The fields of a record, by their JSON names. */

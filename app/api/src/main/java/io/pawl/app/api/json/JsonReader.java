@@ -9,6 +9,7 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.google.common.base.Utf8;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
@@ -75,17 +76,17 @@ final class JsonReader {
   private @Nullable Object document() {
     try {
       if (parser.nextToken() == null) {
-        throw malformed("Empty document");
+        throw malformedHere("Empty document");
       }
       Object value = value();
       if (parser.nextToken() != null) {
-        throw malformed("Content after the end of the document");
+        throw malformedHere("Content after the end of the document");
       }
       return value;
     } catch (StreamConstraintsException e) {
-      throw malformed("Document too large or too deeply nested, or name or number too long,");
+      throw malformedHere("Document too large or too deeply nested, or name or number too long,");
     } catch (IOException | NumberFormatException e) {
-      throw malformed("Syntax error");
+      throw malformedHere("Syntax error");
     }
   }
 
@@ -108,7 +109,7 @@ final class JsonReader {
     while (parser.nextToken() != JsonToken.END_OBJECT) {
       String name = string();
       if (fields.containsKey(name)) {
-        throw malformed("Duplicate field");
+        throw malformedHere("Duplicate field");
       }
       parser.nextToken();
       fields.put(name, value());
@@ -131,7 +132,7 @@ final class JsonReader {
       var unused = Utf8.encodedLength(string);
       return string;
     } catch (IllegalArgumentException e) {
-      throw malformed("Unpaired surrogate");
+      throw malformedHere("Unpaired surrogate");
     }
   }
 
@@ -144,13 +145,17 @@ final class JsonReader {
   private BigDecimal decimal() throws IOException {
     BigDecimal number = parser.getDecimalValue();
     if (number.scale() < -MAX_SCALE || number.scale() > MAX_SCALE) {
-      throw malformed("Exponent out of range");
+      throw malformedHere("Exponent out of range");
     }
     return number;
   }
 
-  private Fault malformed(String problem) {
-    return Json.malformed(
+  private Fault malformedHere(String problem) {
+    return malformed(
         "%s near character %s.".formatted(problem, parser.currentLocation().getCharOffset()));
+  }
+
+  static Fault malformed(String detail) {
+    return new Fault(Sentinel.INPUT_MALFORMED, "JSON: " + detail);
   }
 }

@@ -86,11 +86,11 @@ final class JsonRecord {
    */
   Object read(@Nullable Object json, boolean strict) {
     if (!(json instanceof Map<?, ?> object)) {
-      throw Json.malformed("Expected an object.");
+      throw JsonReader.malformed("Expected an object.");
     }
     for (Object name : strict ? object.keySet() : List.of()) {
       if (fields.stream().noneMatch(field -> field.name().equals(name))) {
-        throw Json.malformed(
+        throw JsonReader.malformed(
             "Unknown field. Valid fields: %s."
                 .formatted(String.join(", ", fields.stream().map(Field::name).toList())));
       }
@@ -100,7 +100,7 @@ final class JsonRecord {
           fields.stream().map(field -> value(object, field, strict)).toArray());
     } catch (InvocationTargetException e) {
       if (e.getCause() instanceof IllegalArgumentException invalid) {
-        throw Json.malformed(String.valueOf(invalid.getMessage()));
+        throw JsonReader.malformed(String.valueOf(invalid.getMessage()));
       }
       throw new IllegalStateException("Unexpected exception from " + constructor, e.getCause());
     } catch (ReflectiveOperationException e) {
@@ -112,7 +112,7 @@ final class JsonRecord {
     try {
       return value(object.get(field.name()), field.type(), strict);
     } catch (IllegalArgumentException | ArithmeticException | DateTimeException e) {
-      throw Json.malformed("Field '%s' is missing or malformed.".formatted(field.name()));
+      throw JsonReader.malformed("Field '%s' is missing or malformed.".formatted(field.name()));
     }
   }
 

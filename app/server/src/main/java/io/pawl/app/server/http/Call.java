@@ -22,6 +22,9 @@ import java.util.function.Supplier;
 
 /** An HTTP request, as a route reads it. Its accessors throw if that part is malformed. */
 public final class Call {
+  /** The memory for a request's state in the pipeline, its audit records and a short response. */
+  static final long BASE_BYTES = 8 << 10;
+
   private static final String VAULT_TOKEN = "X-Vault-Token";
   private static final String BEARER = "Bearer ";
   private static final int MAX_PARAMETERS = 32;

@@ -42,8 +42,6 @@ import org.jspecify.annotations.Nullable;
  * resets the connection, and the client would never see the refusal. Confined to the event loop.
  */
 final class Exchange {
-  /** The memory for a request's state in the pipeline, its audit records and a short response. */
-  static final long BASE_BYTES = 8 << 10;
 
   /** The memory for the decoded head of a small request. */
   private static final long SMALL_HEAD_BYTES = 4 << 10;
@@ -111,9 +109,9 @@ final class Exchange {
     boolean hasBody =
         HttpUtil.getContentLength(head, 0L) > 0 || HttpUtil.isTransferEncodingChunked(head);
     if (hasBody || decodedBytes > SMALL_HEAD_BYTES) {
-      lease.reserve(BASE_BYTES + decodedBytes);
+      lease.reserve(Call.BASE_BYTES + decodedBytes);
     } else {
-      var unused = lease.tryResize(BASE_BYTES + decodedBytes);
+      var unused = lease.tryResize(Call.BASE_BYTES + decodedBytes);
     }
   }
 

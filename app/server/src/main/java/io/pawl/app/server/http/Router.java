@@ -56,7 +56,7 @@ public record Router(
     return operation.map(
         response -> {
           long bytes = Response.COPIES * response.body().length();
-          if (bytes > Exchange.BASE_BYTES) {
+          if (bytes > Call.BASE_BYTES) {
             lease.growTo(bytes);
           }
           return response;

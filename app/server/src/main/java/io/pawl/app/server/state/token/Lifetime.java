@@ -21,6 +21,9 @@ public record Lifetime(long ttl, long maxTtl, long explicitMaxTtl, long period, 
   /** A century. It keeps sums of timestamps and durations far from overflowing. */
   public static final long LONGEST = TimeUnit.DAYS.toMillis(36_525);
 
+  /** The expiry of a token that does not expire. */
+  public static final long NEVER = Long.MAX_VALUE;
+
   public static final Lifetime UNLIMITED = fixed(0);
 
   public Lifetime {
@@ -56,10 +59,10 @@ public record Lifetime(long ttl, long maxTtl, long explicitMaxTtl, long period, 
     return a == 0 || b == 0 ? Math.max(a, b) : Math.min(a, b);
   }
 
-  /** When a token expires after it has been created or renewed, or {@link Token#NEVER}. */
+  /** When a token expires after it has been created or renewed, or {@link #NEVER}. */
   long expiry(long createdAt, long now, long increment) {
     if (ttl == 0) {
-      return Token.NEVER;
+      return NEVER;
     }
     long requested = now + (period > 0 ? period : increment > 0 ? increment : ttl);
     return maxTtl == 0 ? requested : Math.min(requested, createdAt + maxTtl);

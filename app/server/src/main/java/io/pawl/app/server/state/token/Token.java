@@ -28,9 +28,6 @@ public record Token(
     long uses) {
   public static final int DIGEST_LENGTH = 32;
 
-  /** The expiry of a token that does not expire. */
-  public static final long NEVER = Long.MAX_VALUE;
-
   /** The expiry of a revoked token, which is in the past by any clock. */
   private static final long REVOKED = 0;
 
@@ -79,7 +76,7 @@ public record Token(
   }
 
   public Optional<Long> expiry() {
-    return expiresAt == NEVER ? Optional.empty() : Optional.of(expiresAt);
+    return expiresAt == Lifetime.NEVER ? Optional.empty() : Optional.of(expiresAt);
   }
 
   public boolean isExpiredAt(long millis) {
