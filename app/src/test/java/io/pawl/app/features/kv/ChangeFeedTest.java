@@ -12,8 +12,8 @@ import io.pawl.app.Features;
 import io.pawl.app.api.Level;
 import io.pawl.app.features.kv.service.ChangeFeed;
 import io.pawl.app.features.kv.service.ChangeFeed.Batch;
-import io.pawl.app.features.kv.service.ChangeFeed.Event;
 import io.pawl.app.features.kv.service.Edit;
+import io.pawl.app.features.kv.service.FeedEvent;
 import io.pawl.app.features.kv.service.ValueGrants;
 import io.pawl.app.features.kv.service.ValuePath;
 import io.pawl.app.features.kv.service.ValuePrefix;
@@ -295,7 +295,7 @@ final class ChangeFeedTest {
   void every_feed_delivers_exactly_the_changes_under_its_prefix() {
     Random random = new Random(1);
     List<String> prefixes = List.of("", "a", "a/", "a/a", "a/b", "ab", "b", "b/a/");
-    List<Event> history = new ArrayList<>();
+    List<FeedEvent> history = new ArrayList<>();
     List<Reader> readers = new ArrayList<>();
     for (int step = 0; step < 400; step++) {
       String prefix = prefixes.get(random.nextInt(prefixes.size()));
@@ -309,7 +309,7 @@ final class ChangeFeedTest {
           List<String> names = longNames(prefix + step + "/", 1 + random.nextInt(12));
           long revision = put(names);
           for (String name : names) {
-            history.add(new Event(revision, new ChangedValue(new ValueName(name), 1, false)));
+            history.add(new FeedEvent(revision, new ChangedValue(new ValueName(name), 1, false)));
           }
         }
         default -> readers.stream().filter(each -> random.nextBoolean()).forEach(Reader::poll);
@@ -328,7 +328,7 @@ final class ChangeFeedTest {
     private final String prefix;
     private final long after;
     private final ChangeFeed source;
-    private final List<Event> received = new ArrayList<>();
+    private final List<FeedEvent> received = new ArrayList<>();
     private CompletableFuture<Batch> pending;
     private long confirmed;
 
@@ -349,7 +349,7 @@ final class ChangeFeedTest {
       }
     }
 
-    void assertReceives(List<Event> history) {
+    void assertReceives(List<FeedEvent> history) {
       while (confirmed < history.get(history.size() - 1).revision()) {
         follower.await(pending);
         poll();

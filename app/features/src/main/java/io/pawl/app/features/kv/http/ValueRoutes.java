@@ -14,6 +14,7 @@ import io.pawl.app.api.ValueApi;
 import io.pawl.app.api.json.Json;
 import io.pawl.app.features.kv.service.ChangeFeed;
 import io.pawl.app.features.kv.service.Edit;
+import io.pawl.app.features.kv.service.FeedEvent;
 import io.pawl.app.features.kv.service.ValueGrants;
 import io.pawl.app.features.kv.service.ValuePath;
 import io.pawl.app.features.kv.service.ValuePrefix;
@@ -211,7 +212,7 @@ public record ValueRoutes(ValueReads reads, ValueWrites writes, ValueGrants gran
     return Bytes.utf8(lines.stream().map(Json::write).collect(joining("\n", "", "\n")));
   }
 
-  private static ValueApi.ChangeEvent line(ChangeFeed.Event event) {
+  private static ValueApi.ChangeEvent line(FeedEvent event) {
     return new ValueApi.ChangeEvent(
         event.revision(),
         Optional.of(event.value().name().value()),

@@ -3,7 +3,6 @@ package io.pawl.app.features.kv.service;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
-import io.pawl.app.features.kv.service.ChangeFeed.Event;
 import io.pawl.app.features.kv.state.ChangeTable;
 import io.pawl.app.features.kv.state.ChangeTable.ChangeSet;
 import io.pawl.domain.fault.Fault;
@@ -36,10 +35,10 @@ final class ChangeCache {
           .build();
 
   /** Every change after some revision, up to and including another. */
-  record Segment(List<Event> events, long through) {
+  record Segment(List<FeedEvent> events, long through) {
     private int heapBytes() {
       // A string takes up to two bytes per character.
-      return SEGMENT_OVERHEAD + 2 * events.stream().mapToInt(Event::size).sum();
+      return SEGMENT_OVERHEAD + 2 * events.stream().mapToInt(FeedEvent::size).sum();
     }
   }
 
@@ -77,10 +76,10 @@ final class ChangeCache {
     // Checked after the scan, because a cleanup may commit just before it.
     requireRetained(state, after);
     long through = Math.min(limit, page.next(ChangeSet::revision).orElse(limit));
-    List<Event> events = new ArrayList<>();
+    List<FeedEvent> events = new ArrayList<>();
     for (ChangeSet change : page.items()) {
       if (change.revision() <= through) {
-        change.values().forEach(value -> events.add(new Event(change.revision(), value)));
+        change.values().forEach(value -> events.add(new FeedEvent(change.revision(), value)));
       }
     }
     return new Segment(events, through);

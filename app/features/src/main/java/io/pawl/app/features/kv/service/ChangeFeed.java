@@ -3,9 +3,7 @@ package io.pawl.app.features.kv.service;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import com.google.common.base.Utf8;
 import io.pawl.app.features.kv.service.ChangeCache.Segment;
-import io.pawl.app.features.kv.state.ChangedValue;
 import io.pawl.app.server.pipeline.Context;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,27 +36,12 @@ public final class ChangeFeed {
   /** How many events of the segment after that revision have been read as well. */
   private int offset;
 
-  /** A change, and the revision that made it. */
-  public record Event(long revision, ChangedValue value) {
-    private static final int OVERHEAD = 80;
-
-    /** Ends with a slash, so that one prefix can select a value and the directory of its name. */
-    String key() {
-      return ChangeFeed.key(value.name().mount(), value.name().value() + "/");
-    }
-
-    /** Roughly what it takes to send, in bytes. */
-    int size() {
-      return OVERHEAD + Utf8.encodedLength(value.name().value());
-    }
-  }
-
   /**
    * The next changes. A heartbeat has no events.
    *
    * @param revision all changes up to this one have been delivered
    */
-  public record Batch(List<Event> events, long revision) {}
+  public record Batch(List<FeedEvent> events, long revision) {}
 
   ChangeFeed(Context context, ChangeHub hub, ValuePrefix prefix, long after) {
     ChangeCache.requireRetained(context.state(), after);
@@ -67,14 +50,9 @@ public final class ChangeFeed {
     this.prefix = prefix;
     // Hiding other names is not enough: the heartbeats that they cause would confirm a guess.
     String followed = prefix.mayBeCompleted(context) ? prefix.text() : prefix.text() + "/";
-    this.keyPrefix = key(prefix.mount().id(), followed);
+    this.keyPrefix = FeedEvent.key(prefix.mount().id(), followed);
     this.outage = hub.nextOutage();
     this.after = after;
-  }
-
-  /** How the hub matches the changes of all mounts with their feeds. */
-  private static String key(long mount, String name) {
-    return mount + ":" + name;
   }
 
   /** Waits for the next batch. A failure ends the feed. Call it again only after it completes. */
@@ -130,17 +108,17 @@ public final class ChangeFeed {
 
   /** Scans the store at most once. */
   private Batch read() {
-    List<Event> batch = new ArrayList<>();
+    List<FeedEvent> batch = new ArrayList<>();
     int bytes = 0;
     int examined = 0;
     Optional<Segment> segment = hub.read(after);
     while (segment.isPresent() && examined < MAX_EXAMINED) {
-      List<Event> events = segment.get().events();
+      List<FeedEvent> events = segment.get().events();
       while (offset < events.size()) {
         if (bytes >= MAX_BATCH_BYTES) {
           return new Batch(batch, after);
         }
-        Event event = events.get(offset++);
+        FeedEvent event = events.get(offset++);
         if (event.value().name().value().startsWith(prefix.text())
             && event.key().startsWith(keyPrefix)) {
           batch.add(event);

@@ -163,7 +163,7 @@ public final class ChangeHub {
       return true;
     }
     Segment segment = cache.get(after, () -> newest);
-    List<String> names = Lists.transform(segment.events(), ChangeFeed.Event::key);
+    List<String> names = Lists.transform(segment.events(), FeedEvent::key);
     List<CompletableFuture<Long>> matching;
     synchronized (this) {
       matching = idle.removeMatching(names);

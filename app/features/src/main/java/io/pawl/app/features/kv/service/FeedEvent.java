@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.features.kv.service;
+
+import com.google.common.base.Utf8;
+import io.pawl.app.features.kv.state.ChangedValue;
+
+/** A change, and the revision that made it. */
+public record FeedEvent(long revision, ChangedValue value) {
+  private static final int OVERHEAD = 80;
+
+  /** Ends with a slash, so that one prefix can select a value and the directory of its name. */
+  String key() {
+    return key(value.name().mount(), value.name().value() + "/");
+  }
+
+  /** Roughly what it takes to send, in bytes. */
+  int size() {
+    return OVERHEAD + Utf8.encodedLength(value.name().value());
+  }
+
+  /** How the hub matches the changes of all mounts with their feeds. */
+  static String key(long mount, String name) {
+    return mount + ":" + name;
+  }
+}
