@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.pipeline;
 
+import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Kind.Retry;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.RequestId;
@@ -11,6 +12,7 @@ import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /** The idempotency key that all attempts at a request share, and what is known of their outcome. */
@@ -66,8 +68,10 @@ final class Attempts {
 
   /** Records how a step that is not a proposal ended. */
   void observeStep(@Nullable Throwable thrown) {
+    Throwable cause = thrown instanceof CompletionException ? thrown.getCause() : thrown;
     mayHaveApplied =
-        thrown == null || Pipeline.faultOf(thrown).sentinel().kind().retry() == Retry.SHORTLY;
+        thrown == null
+            || (cause instanceof Fault fault && fault.sentinel().kind().retry() == Retry.SHORTLY);
   }
 
   void observeBarrier(boolean passed) {

@@ -51,7 +51,7 @@ final class Authorization {
   }
 
   /** Checks an operation against a state. Throws a {@link Fault} if it is denied. */
-  void check(Operation<?> operation, State state, long now) {
+  void check(OperationSpec operation, State state, long now) {
     denial = Optional.empty();
     token = Optional.empty();
     premises.clear();
@@ -73,7 +73,7 @@ final class Authorization {
   }
 
   /** Denies a caller that no state could authenticate, so that it costs no read barrier. */
-  void checkConnection(Operation<?> operation, long now) {
+  void checkConnection(OperationSpec operation, long now) {
     Caller caller = callerOf(operation);
     try {
       if (caller.token().isEmpty() && !isPublic(operation)) {
@@ -99,12 +99,14 @@ final class Authorization {
     }
   }
 
-  private static boolean isPublic(Operation<?> operation) {
+  private static boolean isPublic(OperationSpec operation) {
     return operation.permissions().stream().allMatch(Permission.PUBLIC::equals);
   }
 
-  private Caller callerOf(Operation<?> operation) {
-    return operation.is(Operation.Trait.CERTIFICATE_ONLY) ? presented.withoutToken() : presented;
+  private Caller callerOf(OperationSpec operation) {
+    return operation.is(OperationSpec.Trait.CERTIFICATE_ONLY)
+        ? presented.withoutToken()
+        : presented;
   }
 
   /** A token takes precedence over the connection's certificate. */

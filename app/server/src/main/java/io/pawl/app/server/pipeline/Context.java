@@ -4,7 +4,7 @@ package io.pawl.app.server.pipeline;
 import static com.google.common.base.Preconditions.checkState;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.pawl.app.server.pipeline.Operation.Trait;
+import io.pawl.app.server.pipeline.OperationSpec.Trait;
 import io.pawl.app.server.ports.AuditRecord;
 import io.pawl.app.server.state.access.Premise;
 import io.pawl.app.server.state.mount.Mount;
@@ -42,7 +42,7 @@ public final class Context {
   private final RequestAudit audit;
   private final long deadline;
 
-  private Operation<?> operation;
+  private OperationSpec operation;
 
   /** The mounts that the operation was selected for. */
   private Optional<MountLookup> route = Optional.empty();
@@ -52,7 +52,7 @@ public final class Context {
       Queues queues,
       Request request,
       Authorization authorization,
-      Operation<?> operation,
+      OperationSpec operation,
       long deadline) {
     this.environment = environment;
     this.queues = queues;
@@ -65,13 +65,13 @@ public final class Context {
   }
 
   /** Continues the request with another operation. */
-  void select(Operation<?> selected, MountLookup mounts) {
+  void select(OperationSpec selected, MountLookup mounts) {
     operation = selected;
     route = Optional.of(mounts);
     audit.reset();
   }
 
-  Operation<?> operation() {
+  OperationSpec operation() {
     return operation;
   }
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.pipeline;
 
-import static com.google.common.base.Preconditions.checkState;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
+import io.pawl.app.server.pipeline.OperationSpec.Trait;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.machine.Guard;
@@ -12,17 +12,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * A use case, together with the permissions it requires. It does nothing until the {@link Pipeline}
  * runs it. The pipeline may run the body more than once, so the body must be safe to retry.
  */
 public final class Operation<T> {
-  private final String name;
-  private final List<Permission> permissions;
-  private final List<String> resources;
-  private final Set<Trait> traits;
+  private final OperationSpec spec;
   private final Body<T> body;
 
   /** The work of an operation. It must not block, and refuses by failing with a {@link Fault}. */
@@ -31,35 +27,15 @@ public final class Operation<T> {
     CompletableFuture<T> run(Context context);
   }
 
-  enum Trait {
-    WRITES,
-    MAY_WRITE,
-    BARRIER_FIRST,
-    LOCAL,
-    AUDIT_ONLY_IF_DENIED,
-    REFUSES,
-    OUTLASTS_AUDIT_LOG,
-    CERTIFICATE_ONLY,
-    LOGIN
-  }
-
-  private Operation(
-      String name,
-      List<Permission> permissions,
-      List<String> resources,
-      Set<Trait> traits,
-      Body<T> body) {
-    checkState(!permissions.isEmpty(), "%s has no permission.", name);
-    this.name = name;
-    this.permissions = permissions;
-    this.resources = resources;
-    this.traits = traits;
+  private Operation(OperationSpec spec, Body<T> body) {
+    this.spec = spec;
     this.body = body;
   }
 
   static <T> Operation<T> of(
       String name, List<Permission> permissions, Set<Trait> traits, Body<T> body) {
-    return new Operation<>(name, List.copyOf(permissions), List.of(), traits, body);
+    return new Operation<>(
+        new OperationSpec(name, List.copyOf(permissions), List.of(), traits), body);
   }
 
   /** A linearizable read. It is authorized and run after a read barrier. */
@@ -131,15 +107,14 @@ public final class Operation<T> {
 
   /** Requires a further permission. */
   public Operation<T> requiring(Permission permission) {
-    List<Permission> all = Stream.concat(permissions.stream(), Stream.of(permission)).toList();
-    return new Operation<>(name, all, resources, traits, body);
+    return new Operation<>(spec.requiring(permission), body);
   }
 
   /**
    * Names what the operation concerns, for the audit log. The names also scope the idempotency key.
    */
   public Operation<T> withResources(String... names) {
-    return new Operation<>(name, permissions, List.of(names), traits, body);
+    return new Operation<>(spec.withResources(List.of(names)), body);
   }
 
   /** Starts a write with a read barrier, because its guard cannot undo what it does first. */
@@ -172,33 +147,24 @@ public final class Operation<T> {
 
   /** Transforms the result, typically into a response. */
   public <R> Operation<R> map(Function<? super T, R> mapper) {
-    return new Operation<>(
-        name, permissions, resources, traits, context -> body.run(context).thenApply(mapper));
+    return new Operation<>(spec, context -> body.run(context).thenApply(mapper));
   }
 
   /** Whether it could change anything. */
   public boolean hasEffects() {
-    return writes() || is(Trait.MAY_WRITE);
+    return spec.hasEffects();
   }
 
   public boolean writes() {
-    return is(Trait.WRITES);
-  }
-
-  String name() {
-    return name;
-  }
-
-  List<Permission> permissions() {
-    return permissions;
-  }
-
-  List<String> resources() {
-    return resources;
+    return spec.writes();
   }
 
   boolean is(Trait trait) {
-    return traits.contains(trait);
+    return spec.is(trait);
+  }
+
+  OperationSpec spec() {
+    return spec;
   }
 
   CompletableFuture<T> run(Context context) {
@@ -206,8 +172,6 @@ public final class Operation<T> {
   }
 
   private Operation<T> with(Trait trait) {
-    Set<Trait> more = EnumSet.of(trait);
-    more.addAll(traits);
-    return new Operation<>(name, permissions, resources, more, body);
+    return new Operation<>(spec.with(trait), body);
   }
 }

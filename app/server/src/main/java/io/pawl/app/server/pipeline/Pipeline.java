@@ -4,7 +4,7 @@ package io.pawl.app.server.pipeline;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
-import io.pawl.app.server.pipeline.Operation.Trait;
+import io.pawl.app.server.pipeline.OperationSpec.Trait;
 import io.pawl.app.server.ports.AuditRecord;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.app.server.state.token.TokenChange;
@@ -84,7 +84,7 @@ public final class Pipeline {
             queues,
             request,
             authorization,
-            AUTHENTICATION,
+            AUTHENTICATION.spec(),
             start + RETRY_TIMEOUT.toNanos());
     boolean mayParse =
         request.length() <= MAX_UNAUTHENTICATED_BODY_BYTES
@@ -124,7 +124,7 @@ public final class Pipeline {
       Context context, Function<MountLookup, Operation<T>> parser) {
     MountLookup mounts = new MountLookup(context.unguardedState());
     Operation<T> operation = parse(parser, mounts);
-    context.select(operation, mounts);
+    context.select(operation.spec(), mounts);
     return attempt(context, operation, operation.is(Trait.BARRIER_FIRST))
         .exceptionallyCompose(
             thrown ->
@@ -255,7 +255,7 @@ public final class Pipeline {
    */
   private <T> CompletableFuture<Outcome<T>> finish(
       Context context, Outcome<T> outcome, long start) {
-    Operation<?> operation = context.operation();
+    OperationSpec operation = context.operation();
     return context
         .audit(labelOf(outcome))
         .handle(

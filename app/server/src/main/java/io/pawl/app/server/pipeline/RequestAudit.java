@@ -3,7 +3,7 @@ package io.pawl.app.server.pipeline;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.pawl.app.server.pipeline.Operation.Trait;
+import io.pawl.app.server.pipeline.OperationSpec.Trait;
 import io.pawl.app.server.ports.AuditMarkers;
 import io.pawl.app.server.ports.AuditRecord;
 import io.pawl.app.server.state.token.Token;
@@ -46,7 +46,7 @@ final class RequestAudit {
   }
 
   /** Notes that the request is authorized. Audits the intent of a write, once for all attempts. */
-  CompletableFuture<Void> start(Operation<?> operation) {
+  CompletableFuture<Void> start(OperationSpec operation) {
     boolean isFirstAttempt = !hasStarted;
     hasStarted = true;
     return isFirstAttempt && operation.writes()
@@ -54,7 +54,7 @@ final class RequestAudit {
         : completedFuture(null);
   }
 
-  CompletableFuture<Void> append(Operation<?> operation, String outcome) {
+  CompletableFuture<Void> append(OperationSpec operation, String outcome) {
     if (operation.is(Trait.AUDIT_ONLY_IF_DENIED) && authorization.denial().isEmpty()) {
       return completedFuture(null);
     }

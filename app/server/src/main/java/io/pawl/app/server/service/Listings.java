@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.server.pipeline;
+package io.pawl.app.server.service;
 
+import io.pawl.app.server.pipeline.Context;
 import io.pawl.domain.row.Page;
 import java.util.ArrayList;
 import java.util.List;
