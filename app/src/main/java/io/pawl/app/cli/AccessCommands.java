@@ -7,6 +7,7 @@ import io.pawl.app.api.Level;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.cli.command.TextTable;
+import io.pawl.app.cli.command.TimeArguments;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.PolicyName;

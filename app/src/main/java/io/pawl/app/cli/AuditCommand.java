@@ -3,10 +3,11 @@ package io.pawl.app.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.pawl.app.api.ValueApi;
 import io.pawl.app.api.json.Json;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.PawlCommand;
-import io.pawl.app.features.kv.state.KvMounts;
+import io.pawl.app.cli.command.TimeArguments;
 import io.pawl.app.server.ports.AuditRecord;
 import io.pawl.domain.fault.Fault;
 import java.io.BufferedReader;
@@ -48,7 +49,7 @@ final class AuditCommand extends PawlCommand {
       names = "--mount",
       paramLabel = "PATH",
       description = "KV mount that --name refers to. Default: secret/.")
-  private String mount = KvMounts.DEFAULT.path();
+  private String mount = ValueApi.DEFAULT_MOUNT;
 
   @Option(
       names = "--caller",

@@ -2,6 +2,7 @@
 package io.pawl.app.cli;
 
 import io.pawl.app.cli.command.Console;
+import io.pawl.app.cli.command.ValueOutput;
 import io.pawl.app.client.FileCipher;
 import io.pawl.app.client.PawlClient;
 import java.io.File;

@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 import io.pawl.app.api.KeyApi;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.TextTable;
+import io.pawl.app.cli.command.TimeArguments;
 import io.pawl.app.client.PawlClient;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;

@@ -1,22 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.client.PawlClient;
-import io.pawl.app.demo.Demo;
 import io.pawl.app.demo.LocalCluster;
 import io.pawl.app.logging.ServerLog;
 import io.pawl.app.node.Node;
 import io.pawl.domain.fault.ExitClass;
 import io.pawl.domain.fault.Fault;
 import io.pawl.ports.support.ResourceStack;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
@@ -25,7 +19,7 @@ import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Commands that run temporary clusters, and the process lifecycle that {@code serve} shares. */
+/** The {@code dev} command, and the process lifecycle that {@code serve} shares. */
 final class NodeCommands {
   private static final Logger LOG = LoggerFactory.getLogger(Node.class);
 
@@ -115,25 +109,5 @@ final class NodeCommands {
           });
       return Stream.empty();
     }
-  }
-
-  @Command(
-      description =
-          "Demonstrate nonce safety, failover and switching storage engines on a temporary"
-              + " cluster.",
-      footer = "pawl demo")
-  static final class RunDemo extends PawlCommand {
-    @Override
-    protected Stream<Demo.Step> run(Console console) throws IOException {
-      Demo.play(NodeCommands::run, step -> print(console, step));
-      return Stream.empty();
-    }
-  }
-
-  private static String run(String input, List<String> arguments) {
-    ByteArrayOutputStream output = new ByteArrayOutputStream();
-    Console console = new Console(new ByteArrayInputStream(input.getBytes(UTF_8)), output, output);
-    Pawl.run(console, arguments.toArray(String[]::new));
-    return output.toString(UTF_8);
   }
 }

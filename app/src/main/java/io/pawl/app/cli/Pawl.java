@@ -5,15 +5,13 @@ import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Strings;
 import com.google.common.collect.ImmutableMap;
-import com.google.common.net.HostAndPort;
 import io.pawl.adapters.ratis.RatisLog;
+import io.pawl.app.Release;
 import io.pawl.app.cli.certs.CertsCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.cli.offline.CheckNoncesCommand;
 import io.pawl.app.cli.offline.InspectCommand;
-import io.pawl.app.kek.KekSource;
-import io.pawl.app.node.Node;
 import io.pawl.domain.fault.ExitClass;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
@@ -24,18 +22,17 @@ import java.nio.charset.StandardCharsets;
 import java.security.Security;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 import org.slf4j.helpers.NOP_FallbackServiceProvider;
+import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.TypeConversionException;
 
 /** The entry point of {@code pawl}: runs a subcommand and prints its results or its error. */
 @Command(
@@ -79,14 +76,14 @@ public final class Pawl extends PawlCommand {
           .put("rotate", KeyCommands.Rotate.class)
           .put("compact", KeyCommands.Compact.class)
           .put("writers", KeyCommands.Writers.class)
-          .put("demo", NodeCommands.RunDemo.class)
+          .put("demo", DemoCommand.class)
           .put("dev", NodeCommands.Dev.class)
           .put("serve", ServeCommand.class)
           .put("certs", CertsCommand.class)
           .put("kek", KekCommand.class)
           .put("check-nonces", CheckNoncesCommand.class)
           .put("inspect", InspectCommand.class)
-          .put("generate-completion", CompletionCommand.class)
+          .put("generate-completion", Completion.class)
           .buildOrThrow();
 
   private static final Set<String> NODE_COMMANDS = Set.of("serve", "dev", "demo");
@@ -167,7 +164,7 @@ public final class Pawl extends PawlCommand {
         return ExitClass.OK.code();
       }
       if (commandLine.isVersionHelpRequested()) {
-        console.print("pawl " + Node.version());
+        console.print("pawl " + Release.version());
         return ExitClass.OK.code();
       }
       PawlCommand command = commandLine.getCommand();
@@ -206,21 +203,7 @@ public final class Pawl extends PawlCommand {
     } else {
       commandLine.addSubcommand(args[0], selected);
     }
-    commandLine.registerConverter(HostAndPort.class, converter(PawlCommand::address));
-    commandLine.registerConverter(KekSource.class, converter(KekSource::parse));
-    commandLine.setDefaultValueProvider(Pawl::environmentDefault);
-    return commandLine.setCaseInsensitiveEnumValuesAllowed(true);
-  }
-
-  /** Reports only the parser's message. picocli would add the value, which may hold a secret. */
-  private static <T> ITypeConverter<T> converter(Function<String, T> parser) {
-    return text -> {
-      try {
-        return parser.apply(text);
-      } catch (IllegalArgumentException e) {
-        throw new TypeConversionException(String.valueOf(e.getMessage()));
-      }
-    };
+    return withConverters(commandLine).setDefaultValueProvider(Pawl::environmentDefault);
   }
 
   private static @Nullable String environmentDefault(ArgSpec argument) {
@@ -255,5 +238,24 @@ public final class Pawl extends PawlCommand {
   private static boolean isClosedPipe(Fault outputFailure) {
     // Java has no exception type for EPIPE, so match the C library's message.
     return Ascii.toLowerCase(outputFailure.detail()).contains("broken pipe");
+  }
+
+  /** Prints the shell completion script for {@code pawl}. */
+  @Command(
+      description = "Print a shell completion script for bash and zsh.",
+      footer = "source <(pawl generate-completion)")
+  static final class Completion extends PawlCommand {
+
+    private record Script(String script) {
+      @Override
+      public String toString() {
+        return script;
+      }
+    }
+
+    @Override
+    protected Stream<Script> run(Console console) {
+      return Stream.of(new Script(AutoComplete.bash("pawl", commandLine())));
+    }
   }
 }

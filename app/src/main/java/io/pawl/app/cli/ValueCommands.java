@@ -6,8 +6,9 @@ import io.pawl.app.api.Condition;
 import io.pawl.app.api.ValueApi;
 import io.pawl.app.api.json.Json;
 import io.pawl.app.cli.command.Console;
+import io.pawl.app.cli.command.ValueInput;
+import io.pawl.app.cli.command.ValueOutput;
 import io.pawl.app.client.PawlClient;
-import io.pawl.app.features.kv.state.ValueChange;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.Result;
@@ -115,7 +116,7 @@ final class ValueCommands {
 
     @Override
     Result change(PawlClient pawl, Condition condition, Console console) {
-      byte[] bytes = input.read(console, ValueChange.Put.MAX_LENGTH);
+      byte[] bytes = input.read(console, ValueApi.MAX_VALUE_LENGTH);
       return pawl.put(name, bytes, type, condition);
     }
   }

@@ -24,7 +24,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -59,24 +58,6 @@ public final class Demo {
   public interface Shell {
     /** Runs {@code pawl} with this standard input, and returns its output. */
     String run(String input, List<String> arguments);
-  }
-
-  /**
-   * A step that had the expected result.
-   *
-   * @param outcome its commands and their output, line by line
-   */
-  public record Step(int step, String title, List<String> outcome) {
-    public Step {
-      outcome = List.copyOf(outcome);
-    }
-
-    @Override
-    public String toString() {
-      return outcome.stream()
-          .map(line -> "\n   " + line)
-          .collect(Collectors.joining("", "%s. %s".formatted(step, title), ""));
-    }
   }
 
   /** Runs the demo on a temporary cluster. */

@@ -7,11 +7,11 @@ import java.util.function.Consumer;
 
 /** Collects the output of the current step, and reports the step once it has been verified. */
 final class Transcript {
-  private final Consumer<Demo.Step> listener;
+  private final Consumer<Step> listener;
   private final List<String> lines = new ArrayList<>();
   private int steps;
 
-  Transcript(Consumer<Demo.Step> listener) {
+  Transcript(Consumer<Step> listener) {
     this.listener = listener;
   }
 
@@ -21,7 +21,7 @@ final class Transcript {
 
   void endStep(String title) {
     steps++;
-    listener.accept(new Demo.Step(steps, title, lines));
+    listener.accept(new Step(steps, title, lines));
     lines.clear();
   }
 }

@@ -178,12 +178,6 @@ public final class Node implements AutoCloseable {
     return DataDirectory.engineNames();
   }
 
-  /** Returns the version in the jar's manifest, or {@code development} if not run from a jar. */
-  public static String version() {
-    return Optional.ofNullable(Node.class.getPackage().getImplementationVersion())
-        .orElse("development");
-  }
-
   /**
    * Stops the node gracefully. It fails its readiness probe, transfers leadership, and finishes the
    * requests that it has accepted.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.node;
 
+import io.pawl.app.Release;
 import io.pawl.app.api.DiskSpace;
 import io.pawl.app.api.MemberStatus;
 import io.pawl.app.api.tls.Credentials;
@@ -96,7 +97,7 @@ record NodeResources(
         leader,
         revision,
         engine.name(),
-        new MemberStatus.Versions(Node.version(), ClusterVersion.SUPPORTED, clusterVersion),
+        new MemberStatus.Versions(Release.version(), ClusterVersion.SUPPORTED, clusterVersion),
         kek.kind(),
         kek.all().stream().map(Kek::id).toList(),
         shutdownNotice.get().or(() -> notReadyReason).or(() -> clockProblem),

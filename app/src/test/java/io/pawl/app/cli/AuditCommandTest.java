@@ -3,6 +3,7 @@ package io.pawl.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.app.cli.command.TimeArguments;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

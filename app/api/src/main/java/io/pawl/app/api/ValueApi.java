@@ -8,6 +8,12 @@ import java.util.Optional;
 
 /** The JSON bodies for values, transactions and watches. See {@link Api}. */
 public final class ValueApi {
+  /** The mount of a request that names none. */
+  public static final String DEFAULT_MOUNT = "secret/";
+
+  /** The maximum length of a value, in bytes. */
+  public static final int MAX_VALUE_LENGTH = 1 << 20;
+
   private ValueApi() {}
 
   /**

@@ -6,15 +6,20 @@ import static com.google.common.base.Preconditions.checkArgument;
 import com.google.common.base.CharMatcher;
 import com.google.common.net.HostAndPort;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.app.kek.KekSource;
 import io.pawl.domain.fault.ExitClass;
 import java.io.IOException;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import picocli.CommandLine;
 import picocli.CommandLine.IExitCodeGenerator;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
+import picocli.CommandLine.TypeConversionException;
 
 /** Base class for commands and command groups. Options are fields annotated for picocli. */
 public abstract class PawlCommand {
@@ -110,5 +115,24 @@ public abstract class PawlCommand {
 
   public final boolean isJson() {
     return json;
+  }
+
+  /** Sets how a parser and its current subcommands convert the values of options. */
+  public static CommandLine withConverters(CommandLine parser) {
+    return parser
+        .registerConverter(HostAndPort.class, converter(PawlCommand::address))
+        .registerConverter(KekSource.class, converter(KekSource::parse))
+        .setCaseInsensitiveEnumValuesAllowed(true);
+  }
+
+  /** Reports only the parser's message. picocli would add the value, which may hold a secret. */
+  private static <T> ITypeConverter<T> converter(Function<String, T> parser) {
+    return text -> {
+      try {
+        return parser.apply(text);
+      } catch (IllegalArgumentException e) {
+        throw new TypeConversionException(String.valueOf(e.getMessage()));
+      }
+    };
   }
 }

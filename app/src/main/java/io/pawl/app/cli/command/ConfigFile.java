@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.cli;
+package io.pawl.app.cli.command;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Properties;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.IDefaultValueProvider;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -23,7 +24,7 @@ import picocli.CommandLine.Spec;
  * The {@code --config} option: a properties file that supplies the options which neither the
  * command line nor the environment sets.
  */
-final class ConfigFile {
+public final class ConfigFile {
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command = CommandSpec.create();
 
@@ -82,9 +83,9 @@ final class ConfigFile {
   /** Parses the value on its own, because picocli would not say where a bad default came from. */
   private void validate(String key, String value) {
     checkArgument(!value.isEmpty(), "'%s' has no value. Set one or remove the key.", key);
-    String[] arguments = {command.name(), "--" + key + "=" + value, "--help"};
+    CommandLine parser = new CommandLine(command.userObject().getClass());
     try {
-      Pawl.commandLine(arguments).setDefaultValueProvider(option -> null).parseArgs(arguments);
+      PawlCommand.withConverters(parser).parseArgs("--" + key + "=" + value, "--help");
     } catch (ParameterException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.cli;
+package io.pawl.app.cli.command;
 
-import io.pawl.app.cli.command.Console;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.support.DurableFile;
@@ -20,7 +19,7 @@ import picocli.CommandLine.Option;
  * The {@code --out} option: writes to a file, or standard output by default. Files are created
  * readable only by their owner.
  */
-final class ValueOutput {
+public final class ValueOutput {
   private static final Path STANDARD_OUTPUT = Path.of("/dev/stdout");
 
   @Option(
@@ -30,24 +29,24 @@ final class ValueOutput {
   private @Nullable Path file;
 
   /** Returns whether the bytes go to a file, leaving standard output free for a summary. */
-  boolean isFile() {
+  public boolean isFile() {
     return file != null && !file.equals(STANDARD_OUTPUT);
   }
 
   /** Writes the content of an output. */
-  interface Content {
+  public interface Content {
     void writeTo(OutputStream out) throws IOException;
   }
 
   /** Writes the bytes, replacing the file if it exists. */
-  void write(Console console, byte[] bytes) {
+  public void write(Console console, byte[] bytes) {
     write(console, out -> out.write(bytes), true);
   }
 
   /**
    * Writes content of any length, but fails with {@code FILE_EXISTS} rather than replace a file.
    */
-  void create(Console console, Content content) {
+  public void create(Console console, Content content) {
     write(console, content, false);
   }
 

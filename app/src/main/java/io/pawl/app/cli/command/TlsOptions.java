@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.cli;
+package io.pawl.app.cli.command;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** TLS options for client commands and nodes. If none is given, TLS is disabled. */
-final class TlsOptions {
+public final class TlsOptions {
   @Option(
       names = "--tls-cert",
       paramLabel = "FILE",
@@ -37,7 +37,7 @@ final class TlsOptions {
    * Returns a client's TLS context, or null if TLS is disabled. The CA alone is enough, because a
    * client can authenticate with a token instead of a certificate.
    */
-  @Nullable SSLContext context() {
+  public @Nullable SSLContext context() {
     if (ca != null && cert == null && key == null) {
       return Credentials.trusting(ca);
     }
@@ -46,7 +46,7 @@ final class TlsOptions {
   }
 
   /** Returns the configured files, or null if TLS is disabled. */
-  @Nullable TlsFiles files() {
+  public @Nullable TlsFiles files() {
     if (cert != null && key != null && ca != null) {
       return new TlsFiles(cert, key, List.of(ca));
     }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.cli;
+package io.pawl.app.cli.command;
 
-import io.pawl.app.cli.command.Console;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import java.io.FileInputStream;
@@ -12,17 +11,17 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The {@code --in} option: reads a file, or standard input by default. */
-final class ValueInput {
+public final class ValueInput {
   @Option(names = "--in", paramLabel = "FILE", description = "Input file. Default: standard input.")
   private @Nullable Path file;
 
   /** Reads the entire input. */
-  byte[] read(Console console, int maxLength) {
+  public byte[] read(Console console, int maxLength) {
     return read(file, console, maxLength);
   }
 
   /** Reads {@code file}, or standard input if it is null. */
-  static byte[] read(@Nullable Path file, Console console, int maxLength) {
+  public static byte[] read(@Nullable Path file, Console console, int maxLength) {
     try (InputStream source = file == null ? console.in() : new FileInputStream(file.toFile())) {
       byte[] bytes = source.readNBytes(maxLength);
       if (source.read() >= 0) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.cli;
+package io.pawl.app.cli.command;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
@@ -12,11 +12,11 @@ import java.time.ZoneId;
 import java.time.format.DateTimeParseException;
 
 /** Parsers for human-friendly durations and times. */
-final class TimeArguments {
+public final class TimeArguments {
   private TimeArguments() {}
 
   /** Parses a duration such as {@code 15m}, {@code 12h} or {@code 30d}. */
-  static Duration parseDuration(String text) {
+  public static Duration parseDuration(String text) {
     checkArgument(
         text.matches("[1-9]\\d{0,5}[smhd]"),
         "Invalid duration '%s'. Examples: 15m, 12h, 30d.",
@@ -25,7 +25,7 @@ final class TimeArguments {
   }
 
   /** Formats a duration as whole days if possible, and otherwise like {@code 1h30m}. */
-  static String format(Duration duration) {
+  public static String format(Duration duration) {
     return duration.equals(Duration.ofDays(duration.toDays()))
         ? duration.toDays() + "d"
         : Ascii.toLowerCase(duration.toString().substring("PT".length()));
@@ -35,7 +35,7 @@ final class TimeArguments {
    * Parses {@code today}, {@code yesterday}, an age such as {@code 2h}, or an ISO 8601 date or
    * timestamp. Days start at midnight in {@code zone}.
    */
-  static Instant parseTime(String text, Instant now, ZoneId zone) {
+  public static Instant parseTime(String text, Instant now, ZoneId zone) {
     LocalDate today = LocalDate.ofInstant(now, zone);
     try {
       return switch (text) {
@@ -57,7 +57,7 @@ final class TimeArguments {
   }
 
   /** Parses a duration, or a number of seconds that may have a fraction. */
-  static Duration parseTimeout(String text) {
+  public static Duration parseTimeout(String text) {
     Double seconds = Doubles.tryParse(text);
     if (seconds == null || text.endsWith("d")) {
       return parseDuration(text);
