@@ -20,6 +20,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
 import io.pawl.app.features.jwt.io.NimbusJwtVerifier;
 import io.pawl.app.features.login.io.ProviderClient;
@@ -91,6 +92,10 @@ class ArchitectureTest {
     }
   }
 
+  @ArchTest static final ArchTests modules = ArchTests.in(ModuleRules.class);
+  @ArchTest static final ArchTests commands = ArchTests.in(CommandRules.class);
+  @ArchTest static final ArchTests structure = ArchTests.in(StructureRules.class);
+
   /** The domain can be read on its own, and tested without any infrastructure. */
   @ArchTest
   static final ArchRule the_domain_uses_no_io_and_no_randomness =
@@ -123,16 +128,6 @@ class ArchitectureTest {
               describe(
                   "are deterministic",
                   member -> !NONDETERMINISTIC_METHODS.contains(member.getName())));
-
-  /** An adapter can be replaced by changing only the wiring. */
-  @ArchTest
-  static final ArchRule only_the_wiring_depends_on_adapters =
-      noClasses()
-          .that()
-          .resideOutsideOfPackages("io.pawl.adapters..", "io.pawl.app.node..", "io.pawl.app.cli..")
-          .should()
-          .dependOnClassesThat()
-          .resideInAPackage("io.pawl.adapters..");
 
   /** Replicas stay identical only if every write comes from the log or a snapshot. */
   @ArchTest
@@ -187,11 +182,7 @@ class ArchitectureTest {
               "com.fasterxml..",
               "tools.jackson..",
               "io.pawl.app.api.json..",
-              "io.pawl.app.features.*.io..",
-              "io.pawl.app.client..",
-              "io.pawl.app..http..",
-              "io.pawl.app.infra..",
-              "io.pawl.app.node..");
+              "io.pawl.app.server.http..");
 
   /** Time, threads and randomness come from {@code Scheduler} and {@code Entropy}. */
   @ArchTest
@@ -307,10 +298,6 @@ class ArchitectureTest {
           .should()
           .dependOnClassesThat()
           .belongToAnyOf(KeyedHash.class);
-
-  @ArchTest
-  static final ArchRule packages_have_no_cycles =
-      slices().matching("io.pawl.(**)").should().beFreeOfCycles();
 
   private static boolean createsNonceSequence(AccessTarget target) {
     return target.getName().equals(JavaConstructor.CONSTRUCTOR_NAME)

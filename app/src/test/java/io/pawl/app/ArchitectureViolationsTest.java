@@ -2,20 +2,35 @@
 package io.pawl.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
+import io.pawl.app.client.ClientViolations;
+import io.pawl.app.cycle.Paper;
+import io.pawl.app.cycle.Rock;
+import io.pawl.app.cycle.Scissors;
+import io.pawl.app.features.kv.KvFeature;
+import io.pawl.app.features.kv.http.ValueRoutes;
+import io.pawl.app.features.kv.service.ValueReads;
+import io.pawl.app.features.kv.state.CommandViolations;
+import io.pawl.app.features.kv.state.FeatureViolations;
+import io.pawl.app.features.login.io.ProviderClient;
+import io.pawl.app.replica.CoreViolations;
 import io.pawl.app.server.http.StoreViolations;
 import io.pawl.app.server.http.v1.RouteViolations;
 import io.pawl.app.server.http.vault.VaultApi;
 import io.pawl.app.server.service.UseCaseViolations;
+import io.pawl.domain.machine.TransactionViolations;
 import io.pawl.domain.seal.NonceViolations;
+import io.pawl.ports.Applier;
 import java.lang.reflect.Field;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Proves that every rule in {@link ArchitectureTest} can fail. */
 public final class ArchitectureViolationsTest {
@@ -27,14 +42,34 @@ public final class ArchitectureViolationsTest {
               NonceViolations.class,
               UseCaseViolations.class,
               RouteViolations.class,
-              VaultApi.class);
+              VaultApi.class,
+              CoreViolations.class,
+              ClientViolations.class,
+              FeatureViolations.class,
+              CommandViolations.class,
+              TransactionViolations.class,
+              Rock.class,
+              Paper.class,
+              Scissors.class,
+              Applier.class,
+              KvFeature.class,
+              ProviderClient.class,
+              ValueReads.class,
+              ValueRoutes.class);
+
+  private static final JavaClasses LARGE_PACKAGE =
+      new ClassFileImporter().importPackages("java.util.function");
 
   /** Uses reflection, so that a new rule fails this test until it has a violating fixture. */
   static Stream<ArchRule> rules() throws IllegalAccessException {
     Stream.Builder<ArchRule> rules = Stream.builder();
-    for (Field field : ArchitectureTest.class.getDeclaredFields()) {
-      if (field.getType() == ArchRule.class) {
-        rules.add((ArchRule) field.get(null));
+    for (Class<?> holder :
+        List.of(
+            ArchitectureTest.class, ModuleRules.class, CommandRules.class, StructureRules.class)) {
+      for (Field field : holder.getDeclaredFields()) {
+        if (field.getType() == ArchRule.class) {
+          rules.add((ArchRule) field.get(null));
+        }
       }
     }
     return rules.build();
@@ -43,15 +78,32 @@ public final class ArchitectureViolationsTest {
   @ParameterizedTest
   @MethodSource("rules")
   void every_rule_detects_a_violation(ArchRule rule) {
-    assertThat(rule.evaluate(VIOLATIONS).hasViolation()).isTrue();
+    JavaClasses fixture =
+        rule.equals(StructureRules.packages_are_small) ? LARGE_PACKAGE : VIOLATIONS;
+
+    assertThat(rule.evaluate(fixture).hasViolation()).isTrue();
+  }
+
+  static Stream<Arguments> rulesWithSeveralClauses() {
+    return Stream.of(
+        arguments(
+            ArchitectureTest.only_the_pipeline_authorizes_and_audits,
+            List.of("Permission.isGrantedTo", "Acl.permits")),
+        arguments(
+            ModuleRules.modules_depend_only_on_lower_layers,
+            List.of("client()", "server()", "node()", "feature()")),
+        arguments(
+            ModuleRules.a_feature_depends_inward,
+            List.of("service()", "routes()", "otherFeature()")),
+        arguments(
+            CommandRules.no_instanceof_ladder_dispatches_commands,
+            List.of("dispatchesCommands", "dispatchesValueChanges")));
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"Permission.isGrantedTo", "Acl.permits"})
-  void each_way_to_check_a_permission_is_reserved_for_the_pipeline(String method) {
-    ArchRule rule = ArchitectureTest.only_the_pipeline_authorizes_and_audits;
-
-    assertThat(rule.evaluate(VIOLATIONS).getFailureReport().getDetails())
-        .anyMatch(violation -> violation.contains(method));
+  @MethodSource("rulesWithSeveralClauses")
+  void a_rule_detects_each_kind_of_violation(ArchRule rule, List<String> methods) {
+    assertThat(String.join("\n", rule.evaluate(VIOLATIONS).getFailureReport().getDetails()))
+        .contains(methods);
   }
 }

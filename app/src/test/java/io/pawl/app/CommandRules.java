@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app;
+
+import static com.google.common.base.Preconditions.checkState;
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.containAnyCodeUnitsThat;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
+import static com.tngtech.archunit.lang.conditions.ArchConditions.have;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.codeUnits;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+
+import com.tngtech.archunit.core.domain.InstanceofCheck;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaCodeUnit;
+import com.tngtech.archunit.core.domain.JavaConstructor;
+import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.lang.ArchRule;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.machine.StateMachine;
+import io.pawl.domain.machine.Transaction;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.spi.ToolProvider;
+import java.util.stream.Stream;
+
+/** How commands are dispatched and change the state. Part of {@link ArchitectureTest}. */
+final class CommandRules {
+
+  /** A name, so that these rules compile without the feature. */
+  private static final String VALUE_CHANGE = "io.pawl.app.features.kv.state.ValueChange";
+
+  @ArchTest
+  static final ArchRule only_the_state_machine_creates_a_transaction =
+      noClasses()
+          .that()
+          .doNotBelongToAnyOf(StateMachine.class)
+          .should()
+          .accessTargetWhere(
+              describe(
+                  "it creates a transaction",
+                  access ->
+                      access.getTargetOwner().isEquivalentTo(Transaction.class)
+                          && access.getName().equals(JavaConstructor.CONSTRUCTOR_NAME)));
+
+  /** A query may be given a transaction as its {@link State}, and must not write to it. */
+  @ArchTest
+  static final ArchRule no_state_is_cast_to_a_transaction =
+      classes()
+          .that(
+              containAnyCodeUnitsThat(describe("use a transaction", CommandRules::usesTransaction)))
+          .should(have(describe("no cast to a transaction", type -> !castsToTransaction(type))));
+
+  @ArchTest
+  static final ArchRule no_state_is_tested_for_being_a_transaction =
+      codeUnits()
+          .should(
+              have(
+                  describe(
+                      "no instanceof check for a transaction",
+                      code -> testedTypes(code).noneMatch(equivalentTo(Transaction.class)))));
+
+  /** Behavior that differs by command is an abstract method, which the compiler checks. */
+  @ArchTest
+  static final ArchRule no_instanceof_ladder_dispatches_commands =
+      codeUnits()
+          .should(
+              have(
+                  describe(
+                      "instanceof checks for at most one kind of command",
+                      code ->
+                          testedTypes(code)
+                                  .filter(
+                                      assignableTo(Command.class).or(assignableTo(VALUE_CHANGE)))
+                                  .count()
+                              <= 1)));
+
+  private CommandRules() {}
+
+  private static Stream<JavaClass> testedTypes(JavaCodeUnit code) {
+    return code.getInstanceofChecks().stream().map(InstanceofCheck::getRawType).distinct();
+  }
+
+  private static boolean usesTransaction(JavaCodeUnit code) {
+    return code.getCallsFromSelf().stream()
+        .flatMap(
+            call ->
+                Stream.concat(
+                    Stream.of(call.getTargetOwner()),
+                    call.getTarget().getRawParameterTypes().stream()))
+        .anyMatch(equivalentTo(Transaction.class));
+  }
+
+  /** ArchUnit does not import casts, so this disassembles the class. */
+  private static boolean castsToTransaction(JavaClass type) {
+    StringWriter listing = new StringWriter();
+    PrintWriter out = new PrintWriter(listing);
+    String file = type.getSource().orElseThrow().getUri().toString();
+    // The default class path would make each run open every jar of this JVM.
+    int status =
+        ToolProvider.findFirst("javap").orElseThrow().run(out, out, "-c", "-p", "-cp", ".", file);
+    checkState(status == 0, "Cannot disassemble %s: %s", file, listing);
+    String target = Transaction.class.getName().replace('.', '/');
+    return listing
+        .toString()
+        .lines()
+        .anyMatch(line -> line.contains("checkcast") && line.endsWith(target));
+  }
+}

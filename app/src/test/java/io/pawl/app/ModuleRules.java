@@ -1,0 +1,175 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app;
+
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.lang.ArchRule;
+import io.pawl.app.server.spi.Feature;
+import java.util.ServiceLoader;
+
+/** Which modules and features may depend on which. Part of {@link ArchitectureTest}. */
+final class ModuleRules {
+  private static final String[] CORE = {
+    "io.pawl.domain..", "io.pawl.ports..", "io.pawl.adapters..", "io.pawl.app.replica.."
+  };
+
+  private static final String FEATURES = "io.pawl.app.features..";
+
+  /** The rest of {@code app} is the top layer, so none of these may depend on it. */
+  @ArchTest
+  static final ArchRule modules_depend_only_on_lower_layers =
+      layeredArchitecture()
+          .consideringOnlyDependenciesInAnyPackage("io.pawl..")
+          .optionalLayer("domain")
+          .definedBy("io.pawl.domain..")
+          .optionalLayer("ports")
+          .definedBy("io.pawl.ports..")
+          .optionalLayer("adapters")
+          .definedBy("io.pawl.adapters..")
+          .optionalLayer("replica")
+          .definedBy("io.pawl.app.replica..")
+          .optionalLayer("api")
+          .definedBy("io.pawl.app.api..")
+          .optionalLayer("client")
+          .definedBy("io.pawl.app.client..")
+          .optionalLayer("kek")
+          .definedBy("io.pawl.app.kek..")
+          .optionalLayer("server")
+          .definedBy("io.pawl.app.server..")
+          .optionalLayer("features")
+          .definedBy("io.pawl.app.features..")
+          .whereLayer("domain")
+          .mayNotAccessAnyLayer()
+          .whereLayer("ports")
+          .mayOnlyAccessLayers("domain")
+          .whereLayer("adapters")
+          .mayOnlyAccessLayers("domain", "ports")
+          .whereLayer("replica")
+          .mayOnlyAccessLayers("domain", "ports")
+          .whereLayer("api")
+          .mayOnlyAccessLayers("domain", "ports")
+          .whereLayer("client")
+          .mayOnlyAccessLayers("domain", "ports", "api")
+          .whereLayer("kek")
+          .mayOnlyAccessLayers("domain", "ports", "api")
+          .whereLayer("server")
+          .mayOnlyAccessLayers("domain", "ports", "api", "replica")
+          .whereLayer("features")
+          .mayOnlyAccessLayers("domain", "ports", "api", "replica", "server");
+
+  @ArchTest
+  static final ArchRule the_core_uses_no_http_library =
+      noClasses()
+          .that()
+          .resideInAnyPackage(CORE)
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage("io.netty..", "java.net.http..", "com.sun.net.httpserver..");
+
+  /** An adapter can be replaced by changing only the wiring. */
+  @ArchTest
+  static final ArchRule only_the_wiring_depends_on_adapters =
+      noClasses()
+          .that()
+          .resideOutsideOfPackages("io.pawl.adapters..", "io.pawl.app.node..", "io.pawl.app.cli..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage("io.pawl.adapters..");
+
+  /** Nothing that a member runs depends on the client. */
+  @ArchTest
+  static final ArchRule only_the_cli_and_the_demo_use_the_client =
+      noClasses()
+          .that()
+          .resideOutsideOfPackages(
+              "io.pawl.app.client..", "io.pawl.app.cli..", "io.pawl.app.demo..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage("io.pawl.app.client..");
+
+  /** The client shares the domain's jar with the state machine, so Maven cannot enforce this. */
+  @ArchTest
+  static final ArchRule the_client_does_not_reach_the_state_machine =
+      noClasses()
+          .that()
+          .resideInAnyPackage("io.pawl.app.client..", "io.pawl.app.api..")
+          .should()
+          .transitivelyDependOnClassesThat()
+          .resideInAnyPackage("io.pawl.domain.machine..", "io.pawl.domain.registry..");
+
+  @ArchTest
+  static final ArchRule only_the_catalog_names_a_feature =
+      noClasses()
+          .that()
+          .doNotBelongToAnyOf(Features.class)
+          .and(not(belongTo(assignableTo(Feature.class))))
+          .should()
+          .dependOnClassesThat()
+          .implement(Feature.class);
+
+  /** A feature can be removed by deleting its package and its line in the catalog. */
+  @ArchTest
+  static final ArchRule only_the_catalog_depends_on_features =
+      noClasses()
+          .that()
+          .resideOutsideOfPackage(FEATURES)
+          .and()
+          .doNotBelongToAnyOf(Features.class)
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage(FEATURES);
+
+  /** Login methods build on {@code login}, and a reviewer token is stored as a KV value. */
+  @ArchTest
+  static final ArchRule features_are_independent =
+      slices()
+          .matching("io.pawl.app.features.(*)..")
+          .should()
+          .notDependOnEachOther()
+          .ignoreDependency(partOf("approle|jwt|kubernetes"), partOf("login"))
+          .ignoreDependency(partOf("login|kubernetes"), partOf("kv"));
+
+  @ArchTest
+  static final ArchRule a_feature_depends_inward =
+      layeredArchitecture()
+          .consideringOnlyDependenciesInLayers()
+          .optionalLayer("state")
+          .definedBy("io.pawl.app.features.*.state..")
+          .optionalLayer("service")
+          .definedBy("io.pawl.app.features.*.service..")
+          .optionalLayer("http")
+          .definedBy("io.pawl.app.features.*.http..")
+          .optionalLayer("io")
+          .definedBy("io.pawl.app.features.*.io..")
+          .whereLayer("service")
+          .mayOnlyBeAccessedByLayers("http", "io")
+          .whereLayer("http")
+          .mayNotBeAccessedByAnyLayer()
+          .whereLayer("io")
+          .mayNotBeAccessedByAnyLayer();
+
+  /** Members may have different storage engines, but with different features they would diverge. */
+  @ArchTest
+  static final ArchRule only_storage_engines_are_discovered =
+      noClasses()
+          .that()
+          .doNotHaveSimpleName("DataDirectory")
+          .should()
+          .dependOnClassesThat()
+          .belongToAnyOf(ServiceLoader.class);
+
+  private ModuleRules() {}
+
+  private static DescribedPredicate<JavaClass> partOf(String features) {
+    return resideInAnyPackage("io.pawl.app.features.(" + features + ")..");
+  }
+}

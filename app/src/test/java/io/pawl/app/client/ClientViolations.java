@@ -1,0 +1,9 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.client;
+
+import io.pawl.ports.Applier;
+
+/** Reaches the state machine, although only through a port. */
+public interface ClientViolations {
+  Applier applier();
+}

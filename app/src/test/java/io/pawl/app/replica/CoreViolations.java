@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.replica;
+
+import io.pawl.app.client.PawlClient;
+import io.pawl.app.features.kv.KvFeature;
+import io.pawl.app.node.Node;
+import io.pawl.app.server.Server;
+import io.pawl.domain.machine.Slice;
+import java.net.http.HttpClient;
+import java.util.ServiceLoader;
+
+/** A part of the core that knows about HTTP, the client and a feature, and discovers plug-ins. */
+public interface CoreViolations {
+  HttpClient http();
+
+  PawlClient client();
+
+  Server server();
+
+  Node node();
+
+  KvFeature feature();
+
+  ServiceLoader<Slice> plugIns();
+}

@@ -1,0 +1,11 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.machine;
+
+/** Creates a transaction that belongs to no command. */
+public final class TransactionViolations {
+  private TransactionViolations() {}
+
+  static Transaction create(WriteBuffer buffer, Slices slices) {
+    return new Transaction(buffer, slices, 1);
+  }
+}
