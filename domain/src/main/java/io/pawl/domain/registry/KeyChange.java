@@ -147,14 +147,10 @@ public sealed interface KeyChange extends Command {
       ENABLE_STORAGE_ENVELOPE(4),
       ENABLE_RAFT_ENVELOPE(5);
 
-      private final int subtag;
+      final int subtag;
 
       Kind(int subtag) {
         this.subtag = subtag;
-      }
-
-      int subtag() {
-        return subtag;
       }
 
       boolean allows(Purpose purpose, WrappedKey key) {
@@ -171,8 +167,8 @@ public sealed interface KeyChange extends Command {
     @Override
     public StoredResult decide(Transaction tx) {
       DekId id = key.id();
-      if (kind != Rotate.Kind.ROTATE) {
-        return Refusal.of(CoreRefusal.ROTATION_UNSUPPORTED, kind.subtag(), id.value());
+      if (kind != Kind.ROTATE) {
+        return Refusal.of(CoreRefusal.ROTATION_UNSUPPORTED, kind.subtag, id.value());
       }
       Optional<KeyRing> ring = KeyTable.ring(tx);
       if (ring.isEmpty()) {
@@ -197,7 +193,7 @@ public sealed interface KeyChange extends Command {
     @Override
     public void writeTo(ByteWriter out) {
       int version = RegistryCodec.writeHeader(out.u8(OPCODE), createdAt);
-      out.u8(kind.subtag()).u32(key.id().value()).u8(purpose.code()).blob(key.wrapped().bytes());
+      out.u8(kind.subtag).u32(key.id().value()).u8(purpose.code()).blob(key.wrapped().bytes());
       RegistryCodec.write(out, proposer, version);
     }
 
@@ -220,11 +216,9 @@ public sealed interface KeyChange extends Command {
     public Rewrap {
       keys = List.copyOf(keys);
       checkArgument(
-          isValidCount(keys.size()), "A key ring must have 2 to %s keys.", KeyRing.MAX_KEYS);
-    }
-
-    static boolean isValidCount(long keys) {
-      return keys >= 2 && keys <= KeyRing.MAX_KEYS;
+          keys.size() >= 2 && keys.size() <= KeyRing.MAX_KEYS,
+          "A key ring must have 2 to %s keys.",
+          KeyRing.MAX_KEYS);
     }
 
     @Override
@@ -338,7 +332,7 @@ public sealed interface KeyChange extends Command {
         return Refusal.of(CoreRefusal.KEY_HAS_CIPHERTEXTS, key.value(), ciphertexts);
       }
       KeyTable.put(tx, ring.get().without(key));
-      KeyTable.markRetired(tx, key, tx.newRevision());
+      KeyTable.markRetired(tx, key);
       return tx.done();
     }
 

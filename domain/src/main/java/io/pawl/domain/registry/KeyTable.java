@@ -96,8 +96,8 @@ public final class KeyTable {
     tx.put(ROTATION_PERIOD, Rows.u64(millis));
   }
 
-  static void markRetired(Transaction tx, DekId id, long revision) {
-    tx.put(retiredKey(id), Rows.u64(revision));
+  static void markRetired(Transaction tx, DekId id) {
+    tx.put(retiredKey(id), Rows.u64(tx.newRevision()));
   }
 
   private static Bytes retiredKey(DekId id) {

@@ -86,7 +86,7 @@ public final class RegistrySlice implements Slice {
     }
     Rotate.Kind kind =
         Stream.of(Rotate.Kind.values())
-            .filter(candidate -> candidate.subtag() == subtag)
+            .filter(candidate -> candidate.subtag == subtag)
             .findFirst()
             .orElseThrow(
                 () -> in.malformed(Sentinel.ENTRY_SUBTAG_UNKNOWN, "Unknown kind %02x.", subtag));

@@ -121,7 +121,7 @@ class ValueTableTest {
   private record RecordChanges(List<ChangedValue> values) implements Command {
     @Override
     public StoredResult decide(Transaction tx) {
-      ChangeTable.put(tx, tx.newRevision(), values);
+      ChangeTable.put(tx, values);
       return tx.done();
     }
 

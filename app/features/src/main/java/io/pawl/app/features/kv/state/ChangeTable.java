@@ -65,11 +65,11 @@ public final class ChangeTable {
     return state.page(CHANGES, key(revision + 1), Page.MAX_ITEMS, ChangeTable::decode);
   }
 
-  static void put(Transaction tx, long revision, List<ChangedValue> values) {
+  static void put(Transaction tx, List<ChangedValue> values) {
     Bytes row = ValueCodec.encode(values);
-    tx.put(key(revision), row);
+    tx.put(key(tx.newRevision()), row);
     if (row.length() > MAX_SMALL_ROW_BYTES) {
-      tx.put(LARGE_CHANGES, count(tx, revision, row.length()).encode());
+      tx.put(LARGE_CHANGES, count(tx, tx.newRevision(), row.length()).encode());
     }
   }
 

@@ -50,7 +50,7 @@ public sealed interface ValueChange {
 
     public Put {
       checkArgument(
-          isValidType(type),
+          type.length() <= MAX_TYPE_LENGTH && CharMatcher.inRange(' ', '~').matchesAllOf(type),
           "A media type must be printable ASCII of at most %s characters.",
           MAX_TYPE_LENGTH);
       checkArgument(isEnvelope(envelope), "The envelope of %s is malformed.", name);
@@ -59,10 +59,6 @@ public sealed interface ValueChange {
     /** A put that may both create and update the value. */
     public Put(ValueName name, Condition condition, String type, Bytes envelope) {
       this(name, Permitted.BOTH, condition, type, envelope);
-    }
-
-    static boolean isValidType(String type) {
-      return type.length() <= MAX_TYPE_LENGTH && CharMatcher.inRange(' ', '~').matchesAllOf(type);
     }
 
     @Override

@@ -45,7 +45,7 @@ public final class ValueRules {
       }
     }
     if (!changed.isEmpty()) {
-      ChangeTable.put(tx, tx.newRevision(), changed);
+      ChangeTable.put(tx, changed);
     }
     return last;
   }

@@ -164,14 +164,14 @@ public final class ValueTable {
 
   static void putEnvelope(Transaction tx, ValueName name, ValueVersion version, Bytes envelope) {
     tx.put(envelopeKey(name, version), envelope);
-    addToCount(tx, version.key(), 1);
+    tx.add(countKey(version.key()), 1);
   }
 
   static void removeEnvelopes(Transaction tx, ValueName name, List<ValueVersion> versions) {
     for (ValueVersion version : versions) {
       if (!version.destroyed()) {
         tx.remove(envelopeKey(name, version));
-        addToCount(tx, version.key(), -1);
+        tx.add(countKey(version.key()), -1);
       }
     }
   }
@@ -192,10 +192,6 @@ public final class ValueTable {
 
   static long envelopesUnder(State state, DekId key) {
     return state.counter(countKey(key));
-  }
-
-  private static void addToCount(Transaction tx, DekId key, int delta) {
-    tx.add(countKey(key), delta);
   }
 
   private static Bytes countKey(DekId key) {

@@ -33,7 +33,9 @@ public record Write(long at, ValueSettings defaults, List<ValueChange> changes) 
   public Write {
     changes = List.copyOf(changes);
     checkArgument(
-        isValidCount(changes.size()), "A request must have 1 to %s changes.", MAX_CHANGES);
+        !changes.isEmpty() && changes.size() <= MAX_CHANGES,
+        "A request must have 1 to %s changes.",
+        MAX_CHANGES);
     checkArgument(
         changes.size() == 1 || haveDistinctNames(changes),
         "A request must not change the same value twice.");
@@ -47,12 +49,8 @@ public record Write(long at, ValueSettings defaults, List<ValueChange> changes) 
     this(at, ValueSettings.UNSET, changes);
   }
 
-  static boolean isValidCount(int changes) {
-    return changes >= 1 && changes <= MAX_CHANGES;
-  }
-
   /** Re-encryption is exempt, because it may change several versions of one value. */
-  static boolean haveDistinctNames(List<ValueChange> changes) {
+  private static boolean haveDistinctNames(List<ValueChange> changes) {
     // Unlike names, bytes are comparable, so colliding hash codes do not slow this down.
     List<Bytes> names =
         changes.stream()
