@@ -133,7 +133,7 @@ public sealed interface SecretIdChange extends Command {
 
     @Override
     public boolean revokesSomethingIn(State state) {
-      return SecretIdTable.contains(state, mountId, role, digest);
+      return SecretIdTable.withDigest(state, mountId, role, digest).isPresent();
     }
   }
 

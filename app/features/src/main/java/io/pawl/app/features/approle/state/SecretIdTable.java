@@ -55,16 +55,13 @@ public final class SecretIdTable {
   /** A role's secret ID with this digest, unless it has expired. */
   public static Optional<SecretId> valid(
       State state, long mountId, RoleName role, Bytes digest, long at) {
-    return group(state, mountId, role)
-        .flatMap(group -> stored(state, new StorageKey(group, digest)))
-        .filter(secretId -> secretId.isValidAt(at));
+    return withDigest(state, mountId, role, digest).filter(secretId -> secretId.isValidAt(at));
   }
 
-  /** Whether a role has a secret ID with this digest, expired or not. */
-  static boolean contains(State state, long mountId, RoleName role, Bytes digest) {
+  /** A role's secret ID with this digest, expired or not. */
+  static Optional<SecretId> withDigest(State state, long mountId, RoleName role, Bytes digest) {
     return group(state, mountId, role)
-        .flatMap(group -> stored(state, new StorageKey(group, digest)))
-        .isPresent();
+        .flatMap(group -> stored(state, new StorageKey(group, digest)));
   }
 
   /** A role's secret ID whose digest starts with these bytes, expired or not. Scans the store. */

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.state.access;
 
-import static com.google.common.base.Preconditions.checkArgument;
 
 import io.pawl.app.server.state.Rules;
 import io.pawl.app.server.state.token.Token;
@@ -59,7 +58,7 @@ public sealed interface AccessGuard extends Guard {
    */
   record ByToken(long rulesVersion, Bytes digest, long at) implements AccessGuard {
     public ByToken {
-      checkArgument(digest.length() == Token.DIGEST_LENGTH, "Not a token digest.");
+      Token.requireDigest(digest);
     }
 
     @Override
