@@ -52,7 +52,7 @@ public sealed interface KeyChange extends Command {
     static final int OPCODE = 0x04;
     static final int OPCODE_WITH_VERSION = 0x17;
 
-    public static final int MAX_COHORT_SIZE = 16_384;
+    static final int MAX_COHORT_SIZE = 16_384;
 
     public Bootstrap {
       cohort = List.copyOf(cohort);

@@ -84,7 +84,7 @@ public final class RaftCipher implements LogCipher {
    * Registers an epoch under a raft key unless this process has one, and then seals with it. The
    * previous session stays in use until then, so a rotation does not interrupt writes.
    */
-  public CompletableFuture<?> sealUnder(DekId key, WriterSessions sessions) {
+  CompletableFuture<?> sealUnder(DekId key, WriterSessions sessions) {
     load(key);
     return sessions.sealer(key).thenAccept(session -> sealer = session);
   }
@@ -106,7 +106,7 @@ public final class RaftCipher implements LogCipher {
   }
 
   /** Whether this member has the key for {@link #macConfiguration}, which a leader needs. */
-  public boolean canLead() {
+  boolean canLead() {
     return newestKey().isPresent();
   }
 

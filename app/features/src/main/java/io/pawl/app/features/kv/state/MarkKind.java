@@ -20,7 +20,7 @@ public enum MarkKind {
     return code;
   }
 
-  public static MarkKind ofCode(int code) {
+  static MarkKind ofCode(int code) {
     return Arrays.stream(values())
         .filter(kind -> kind.code == code)
         .findFirst()

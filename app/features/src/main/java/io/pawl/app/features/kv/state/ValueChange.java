@@ -46,7 +46,7 @@ public sealed interface ValueChange {
     public static final int MAX_LENGTH = 1 << 20;
 
     /** The maximum length of a media type. */
-    public static final int MAX_TYPE_LENGTH = 100;
+    static final int MAX_TYPE_LENGTH = 100;
 
     public Put {
       checkArgument(

@@ -74,7 +74,7 @@ public record ValueHistory(ValueMetadata metadata, List<ValueVersion> versions) 
   }
 
   /** Records that a version has been re-encrypted under another key. */
-  public ValueHistory encryptedUnder(DekId key, ValueVersion version) {
+  ValueHistory encryptedUnder(DekId key, ValueVersion version) {
     return map(each -> each.equals(version) ? each.encryptedUnder(key) : each);
   }
 

@@ -21,7 +21,7 @@ import java.util.TreeMap;
  */
 public record ValueMetadata(
     ValueSettings settings, SortedMap<String, String> custom, long createdAt, long updatedAt) {
-  public static final int MAX_CUSTOM_KEYS = 64;
+  static final int MAX_CUSTOM_KEYS = 64;
   public static final int MAX_CUSTOM_BYTES = 8 << 10;
 
   /**

@@ -45,7 +45,7 @@ public record TransitKey(
   }
 
   /** A key that is about to get its first version. */
-  public static TransitKey empty(TransitName name, long autoRotatePeriod) {
+  static TransitKey empty(TransitName name, long autoRotatePeriod) {
     return new TransitKey(name, 0, 0, 1, 0, false, autoRotatePeriod);
   }
 
@@ -61,7 +61,7 @@ public record TransitKey(
   }
 
   /** Whether the minimum versions are in order. As in Vault, trimming needs both of the others. */
-  public boolean isConsistent() {
+  boolean isConsistent() {
     return oldestVersion() <= minDecryptionVersion
         && minDecryptionVersion <= latestVersion
         && (minEncryptionVersion == 0

@@ -91,7 +91,7 @@ public final class TransitTable {
   }
 
   /** Whether a version has this id. */
-  public static boolean hasId(State state, DekId id) {
+  static boolean hasId(State state, DekId id) {
     return state.get(withId(IDS, id)).isPresent();
   }
 

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  *     same path starts empty
  */
 public record Mount(String path, long id, MountType type, Settings settings) {
-  public static final int MAX_SEGMENTS = 5;
+  static final int MAX_SEGMENTS = 5;
   public static final String AUTH = "auth/";
 
   private static final int MAX_PATH_LENGTH = 128;

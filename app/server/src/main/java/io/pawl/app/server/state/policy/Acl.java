@@ -22,7 +22,7 @@ public final class Acl {
   public static final Acl ROOT = new Acl(List.of());
 
   /** Permits nothing, not even what any authenticated client may do. */
-  public static final Acl SUSPENDED = new Acl(List.of());
+  static final Acl SUSPENDED = new Acl(List.of());
 
   private final Map<String, Match> exact = new HashMap<>();
 
@@ -129,7 +129,7 @@ public final class Acl {
    * Whether the ACL grants anything in a directory, whose name ends with a slash. This decides
    * whether to reveal a mount. It is approximate, and never decides access to what is inside.
    */
-  public boolean reachesInto(String directory) {
+  boolean reachesInto(String directory) {
     return isRoot()
         || Stream.concat(
                 directoryMatches(directory, Stream.empty()).limit(1),

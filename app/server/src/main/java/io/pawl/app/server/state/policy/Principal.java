@@ -12,7 +12,7 @@ public record Principal(String name, Kind kind) {
   public static final Principal ANONYMOUS = new Principal("", Kind.ANONYMOUS);
   public static final Principal UNRESTRICTED = new Principal("", Kind.UNRESTRICTED);
 
-  public static final int MAX_NAME_BYTES = 300;
+  static final int MAX_NAME_BYTES = 300;
 
   /** Starts the names that Pawl assigns, such as {@code auth/approle/billing} for a role. */
   public static final String ASSIGNED = "auth/";

@@ -22,7 +22,7 @@ public record Lifetime(long ttl, long maxTtl, long explicitMaxTtl, long period, 
   public static final long LONGEST = TimeUnit.DAYS.toMillis(36_525);
 
   /** The expiry of a token that does not expire. */
-  public static final long NEVER = Long.MAX_VALUE;
+  static final long NEVER = Long.MAX_VALUE;
 
   public static final Lifetime UNLIMITED = fixed(0);
 
@@ -38,7 +38,7 @@ public record Lifetime(long ttl, long maxTtl, long explicitMaxTtl, long period, 
   }
 
   /** A lifetime that cannot be extended. */
-  public static Lifetime fixed(long ttl) {
+  static Lifetime fixed(long ttl) {
     return new Lifetime(ttl, ttl, 0, 0, false);
   }
 

@@ -79,7 +79,7 @@ public record Token(
     return expiresAt == Lifetime.NEVER ? Optional.empty() : Optional.of(expiresAt);
   }
 
-  public boolean isExpiredAt(long millis) {
+  boolean isExpiredAt(long millis) {
     return isRevoked() || expiresAt <= millis;
   }
 
