@@ -22,7 +22,7 @@ public interface Slice {
   /** Every table that it writes. */
   List<Table> tables(Slices all);
 
-  /** Every refusal that it defines. */
+  /** Every refusal that it defines. A stored refusal cannot be decoded unless it is listed. */
   List<RefusalCode> refusals();
 
   /** The decoders of its guards, by their first byte. */
@@ -30,9 +30,7 @@ public interface Slice {
     return Map.of();
   }
 
-  /**
-   * Throws {@link IllegalArgumentException} if the slices that it consults contradict each other.
-   */
+  /** Throws {@link IllegalArgumentException} if the slices that it consults conflict. */
   default void validate(Slices all) {}
 
   /** Removes what has aged out. Runs whenever another {@code interval} revisions have passed. */

@@ -37,7 +37,7 @@ public final class RegistrySlice implements Slice {
         Register.OPCODE, Register::read,
         Bootstrap.OPCODE, in -> readBootstrap(in, ClusterVersion.INITIAL),
         Bootstrap.OPCODE_WITH_VERSION, RegistrySlice::readBootstrapWithVersion,
-        Rotate.OPCODE, RegistrySlice::readKeyChange,
+        Rotate.OPCODE, RegistrySlice::readRotateOrRewrap,
         Retire.OPCODE, in -> new Retire(RegistryCodec.readDekId(requireVersion2(in))),
         ScheduleRotation.OPCODE, in -> new ScheduleRotation(requireVersion2(in).u64("period_ms")),
         AutoRotate.OPCODE,
@@ -71,13 +71,13 @@ public final class RegistrySlice implements Slice {
   }
 
   private static Rotate readRotation(ByteReader in) {
-    if (in.u8("opcode") == Rotate.OPCODE && readKeyChange(in) instanceof Rotate rotation) {
+    if (in.u8("opcode") == Rotate.OPCODE && readRotateOrRewrap(in) instanceof Rotate rotation) {
       return rotation;
     }
     throw in.malformed(Sentinel.ENTRY_MALFORMED, "Expected a rotation.");
   }
 
-  private static Command readKeyChange(ByteReader in) {
+  private static Command readRotateOrRewrap(ByteReader in) {
     int version = CommandHeader.readVersion(in);
     CreatedAt createdAt = RegistryCodec.readCreatedAt(in, version);
     int subtag = in.u8("kind");

@@ -80,7 +80,7 @@ public final class AuthenticatedStore implements WriterRegistryStore {
   private Bytes verify(Bytes key, Bytes stored) {
     Bytes row = withoutTag(stored);
     if (!MessageDigest.isEqual(tag(key, row).toArray(), stored.suffix(row.length()).toArray())) {
-      // The key is left out, because it may be the digest of a token or an attacker's text.
+      // The key is left out, because it may be the digest of a credential, or untrusted input.
       throw new Fault(Sentinel.STORE_CORRUPTED, "A row of the store failed authentication.");
     }
     return row;

@@ -208,7 +208,7 @@ public final class Replica implements AutoCloseable {
   }
 
   /**
-   * Like {@link #state}, but lacks rows while a snapshot is being installed, instead of failing.
+   * Like {@link #state}, but while a snapshot is being installed, reads succeed and may miss rows.
    */
   public State storedState() {
     return stored;

@@ -170,7 +170,9 @@ final class LoginsModel {
           assertThat(LoginTable.role(state, key.mountId(), key.name())).contains(role);
           roleId(role)
               .ifPresent(
-                  id -> assertThat(LoginTable.roleWithId(state, key.mountId(), id)).contains(role));
+                  id ->
+                      assertThat(LoginTable.roleWithAlias(state, key.mountId(), id))
+                          .contains(role));
         });
     configs.forEach(
         (mountId, config) -> assertThat(LoginTable.config(state, mountId)).contains(config));

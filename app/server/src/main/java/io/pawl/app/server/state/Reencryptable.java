@@ -20,7 +20,7 @@ public interface Reencryptable extends EnvelopeOwner {
   /** Few enough envelopes for one command. */
   interface Batch {
     /**
-     * Returns the command that replaces them, unless none is left.
+     * Returns the command that replaces them, or empty if all are gone or damaged.
      *
      * @param reseal encrypts one under the active key, or returns empty if it is damaged
      */

@@ -90,7 +90,7 @@ public record AppRoleService(LoginService logins, Entropy entropy) {
         new LoginService.Attempt(mount, roleId, secret),
         context ->
             completedFuture(
-                LoginTable.roleWithId(context.state(), mount.id(), roleId)
+                LoginTable.roleWithAlias(context.state(), mount.id(), roleId)
                     .flatMap(role -> verify(mount, role, digest, context))
                     .orElseThrow(
                         () ->

@@ -10,7 +10,7 @@ import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 
 /**
- * Encodes secret IDs and changes to them.
+ * Encodes secret IDs, for both rows and {@link SecretIdChange} commands.
  *
  * <pre>
  * command    opcode u8 = 11 | version u8 = 2 | change

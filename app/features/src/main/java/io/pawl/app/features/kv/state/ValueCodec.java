@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * Encodes changes to values, and their metadata.
+ * Encodes histories, watch events, and the fields of {@link Write} commands.
  *
  * <pre>
  * command   opcode u8 = 01 | version u8 = 2 | at_ms u64 | settings | changes

@@ -44,7 +44,7 @@ public sealed interface LoginChange extends Command {
     @Override
     public StoredResult decide(Transaction tx) {
       Optional<Role> owner =
-          role.binding().alias().flatMap(alias -> LoginTable.roleWithId(tx, mountId, alias));
+          role.binding().alias().flatMap(alias -> LoginTable.roleWithAlias(tx, mountId, alias));
       if (owner.isPresent() && !owner.get().name().equals(role.name())) {
         return Refusal.of(LoginRefusal.ROLE_ID_IN_USE);
       }

@@ -7,8 +7,8 @@ import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 
 /**
- * Encodes roles, login configurations and changes to them. Each {@link Binding} and {@link
- * LoginConfig} encodes its own fields.
+ * Encodes roles and login configurations, for both rows and {@link LoginChange} commands. Each
+ * {@link Binding} and {@link LoginConfig} encodes its own fields.
  *
  * <pre>
  * command   opcode u8 = 10 | version u8 = 2 | change

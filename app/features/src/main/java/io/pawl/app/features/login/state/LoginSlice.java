@@ -38,7 +38,7 @@ public final class LoginSlice implements Slice, Rules.Owner, RoleOwner, MountDat
 
   @Override
   public List<Bytes> rulePrefixes() {
-    return List.of(LoginTable.ROLES, LoginTable.ROLE_IDS, LoginTable.CONFIGS);
+    return List.of(LoginTable.ROLES, LoginTable.ALIASES, LoginTable.CONFIGS);
   }
 
   @Override

@@ -27,7 +27,7 @@ public final class LoginTable {
 
   static final Bytes ROLES = Bytes.utf8("!role|");
   static final Bytes CONFIGS = Bytes.utf8("!login-config|");
-  static final Bytes ROLE_IDS = Bytes.utf8("!role-id|");
+  static final Bytes ALIASES = Bytes.utf8("!role-id|");
 
   private static final Bytes SIZE = Bytes.utf8("!login-bytes");
 
@@ -37,7 +37,7 @@ public final class LoginTable {
     return Stream.of(
         Table.of(ROLES, in -> LoginCodec.readRole(in, slices)),
         Table.of(CONFIGS, in -> LoginCodec.readConfig(in, slices)),
-        Table.index(ROLE_IDS),
+        Table.index(ALIASES),
         Table.ofNumbers(SIZE));
   }
 
@@ -47,9 +47,9 @@ public final class LoginTable {
   }
 
   /** The role with this {@linkplain Binding#alias alias}. */
-  public static Optional<Role> roleWithId(State state, long mountId, String roleId) {
+  public static Optional<Role> roleWithAlias(State state, long mountId, String alias) {
     return state
-        .get(key(ROLE_IDS, mountId, roleId))
+        .get(key(ALIASES, mountId, alias))
         .flatMap(name -> role(state, mountId, new RoleName(Rows.string(name))));
   }
 
@@ -75,7 +75,7 @@ public final class LoginTable {
     unindex(tx, mountId, role.name());
     tx.putCounted(
         key(ROLES, mountId, name), LoginCodec.write(new ByteWriter(), role).toBytes(), SIZE);
-    roleIdKey(mountId, role).ifPresent(key -> tx.putCounted(key, Bytes.utf8(name), SIZE));
+    aliasKey(mountId, role).ifPresent(key -> tx.putCounted(key, Bytes.utf8(name), SIZE));
   }
 
   static void remove(Transaction tx, long mountId, RoleName name) {
@@ -88,7 +88,7 @@ public final class LoginTable {
 
   private static void unindex(Transaction tx, long mountId, RoleName name) {
     role(tx, mountId, name)
-        .flatMap(role -> roleIdKey(mountId, role))
+        .flatMap(role -> aliasKey(mountId, role))
         .ifPresent(key -> tx.removeCounted(key, SIZE));
   }
 
@@ -107,8 +107,8 @@ public final class LoginTable {
     tx.removeCounted(rowKey, SIZE);
   }
 
-  private static Optional<Bytes> roleIdKey(long mountId, Role role) {
-    return role.binding().alias().map(alias -> key(ROLE_IDS, mountId, alias));
+  private static Optional<Bytes> aliasKey(long mountId, Role role) {
+    return role.binding().alias().map(alias -> key(ALIASES, mountId, alias));
   }
 
   private static Bytes key(Bytes table, long mountId, String rest) {

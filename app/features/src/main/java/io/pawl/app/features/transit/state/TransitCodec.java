@@ -7,7 +7,7 @@ import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 
 /**
- * Encodes transit keys, their versions, and changes to them.
+ * Encodes transit keys, their versions, and the fields of {@link TransitChange} commands.
  *
  * <pre>
  * command   opcode u8 = 12 | version u8 = 2 | change

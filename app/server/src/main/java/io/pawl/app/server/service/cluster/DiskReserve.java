@@ -116,7 +116,6 @@ public final class DiskReserve {
   }
 
   private Optional<Result> admit(Proposal proposal, State state, Shortage shortage) {
-
     if (proposal.id().seenRevision() > state.revision()) {
       // The key may be valid, because a follower can apply an entry before the leader does.
       return retryLater("The leader has not reached the revision in the key.");

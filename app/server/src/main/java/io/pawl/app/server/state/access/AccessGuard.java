@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.state.access;
 
-
 import io.pawl.app.server.state.Rules;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.app.server.state.token.TokenCodec;
@@ -19,9 +18,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The state that a request was authorized against. The serving member may lag behind the leader, so
- * every member checks the guard again when it applies the proposal. This spares writes a read
- * barrier without letting a revoked credential through.
+ * The state that a request was authorized against. Checking it again at apply time keeps a lagging
+ * member from accepting a revoked credential.
  *
  * <pre>
  * none         00

@@ -135,9 +135,7 @@ public sealed interface MountChange extends Command {
       checkArgument(keys.size() <= MAX_KEYS, "A sweep must not exceed %s rows.", MAX_KEYS);
     }
 
-    /**
-     * The next batch of a removed mount's data, or empty if all has been swept. Scans the store.
-     */
+    /** The next sweep, or empty if every removed mount has been swept. Scans the store. */
     public static Optional<Sweep> next(State state) {
       return MountTable.firstRemoved(state)
           .map(id -> new Sweep(id, MountTable.firstKeysOf(state, id, MAX_KEYS)));

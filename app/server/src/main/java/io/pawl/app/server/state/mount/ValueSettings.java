@@ -60,9 +60,7 @@ public record ValueSettings(long maxVersions, boolean casRequired, long deleteAf
         "delete_version_after must not exceed 100 years.");
   }
 
-  /**
-   * The settings that apply to a value with these, in a mount with those. The rules are Vault's.
-   */
+  /** Combines a value's settings with those of its mount, by Vault's rules. */
   public ValueSettings combinedWith(ValueSettings other) {
     return new ValueSettings(
         Math.max(maxVersions, other.maxVersions),

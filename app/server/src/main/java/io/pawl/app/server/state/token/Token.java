@@ -103,7 +103,7 @@ public record Token(
   }
 
   /**
-   * The token after a renewal, which may also shorten its life.
+   * The token after a renewal, which may also shorten its TTL.
    *
    * @param increment from now, or 0 for the TTL that it was created with
    */

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.SortedSet;
 
 /**
- * Encodes tokens and changes to them.
+ * Encodes tokens, for both rows and {@link TokenChange} commands.
  *
  * <pre>
  * command   opcode u8 = 08 | version u8 = 2 | change
