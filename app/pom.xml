@@ -36,6 +36,10 @@
     </dependency>
     <dependency>
       <groupId>io.pawl</groupId>
+      <artifactId>pawl-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.pawl</groupId>
       <artifactId>pawl-client</artifactId>
     </dependency>
     <dependency>
@@ -53,6 +57,14 @@
     <dependency>
       <groupId>io.pawl</groupId>
       <artifactId>pawl-ports</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.pawl</groupId>
+      <artifactId>pawl-replica</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.pawl</groupId>
+      <artifactId>pawl-server</artifactId>
     </dependency>
     <dependency>
       <groupId>io.prometheus</groupId>

@@ -58,7 +58,7 @@ final class MountsModel {
     require(old.isPresent(), AccessRefusal.MOUNT_UNKNOWN, tuned.path());
     MountType type = old.orElseThrow().type();
     require(
-        type == tuned.type() || (type.equals(KvMounts.V1) && tuned.type().equals(KvMounts.V2)),
+        type.equals(tuned.type()) || (type.equals(KvMounts.V1) && tuned.type().equals(KvMounts.V2)),
         AccessRefusal.MOUNT_TYPE_FIXED,
         tuned.path());
     mounts.put(tuned.path(), tuned);
