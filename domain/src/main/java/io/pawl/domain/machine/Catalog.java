@@ -63,6 +63,8 @@ public final class Catalog {
         tables.keySet().stream().noneMatch(it -> it.startsWith(prefix) || prefix.startsWith(it)),
         "Table %s overlaps another. Choose another prefix.",
         table.name());
+    checkArgument(
+        prefix.compareTo(State.APPLIED) >= 0, "Table %s must sort after !applied.", table.name());
     tables.put(prefix, table);
   }
 

@@ -161,7 +161,11 @@ public final class StateMachine {
   private Result decide(Proposal proposal) {
     long revision = state.revision() + 1;
     Decision decision = run(state, proposal.command(), revision);
-    Result result = decision.result().toResult();
+    // Read back as a retry would, so that a code which no slice lists fails at its first use.
+    Result result =
+        decision.result() instanceof Done done
+            ? done
+            : ResultTable.decode(decision.result().encode(), state.slices());
     if (result instanceof Refused refused && refused.sentinel() == Sentinel.KEY_REPLACED) {
       // Not remembered: the member encrypts again under the new key, and retries with this id.
       return result;

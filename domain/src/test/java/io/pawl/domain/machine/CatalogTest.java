@@ -101,6 +101,15 @@ class CatalogTest {
   }
 
   @Test
+  void a_refusal_that_no_slice_lists_fails_at_its_first_use() {
+    Catalog forgetful = new Catalog(List.of(new Counter(Add.OPCODE, TOTAL, refusal(201))));
+    StateMachine machine = new StateMachine(forgetful.state(OrderedBytes.EMPTY));
+
+    assertThatThrownBy(() -> machine.apply(new Proposal(new RequestId(0, 0, 0), new Add(101))))
+        .hasMessageContaining("Unknown refusal code 200");
+  }
+
+  @Test
   void a_command_of_a_missing_slice_cannot_be_decoded() {
     assertThatThrownBy(
             () -> new Catalog(List.of()).decodeCommand(new Add(1).encode()).orElseThrow())
@@ -121,6 +130,7 @@ class CatalogTest {
     "9, !other, 201, Opcode 9",
     "129, !other, 200, Refusal code 200",
     "129, !total, 201, Table !total",
+    "129, !account, 201, Table !account must sort after",
     "129, !to, 201, Table !to",
     "129, !totals, 201, Table !totals",
     "129, !result|x, 201, Table !result"

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.state.model;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.pawl.app.Features;
 import io.pawl.app.features.approle.state.AppRoleRefusal;
 import io.pawl.app.features.approle.state.SecretIdChange;
@@ -18,6 +20,7 @@ import io.pawl.app.server.state.policy.PolicyChange;
 import io.pawl.app.server.state.token.TokenChange;
 import io.pawl.domain.fault.CoreRefusal;
 import io.pawl.domain.fault.RefusalCode;
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.registry.KeyChange;
@@ -38,6 +41,7 @@ import net.jqwik.api.statistics.StatisticsCoverage;
  */
 final class Coverage {
   private static final String LABEL = "outcomes";
+  private static final int LAST_UNGATED_OPCODE = 0x17;
 
   /** Cases that neither a type nor a refusal code identifies. */
   enum Scenario {
@@ -82,7 +86,13 @@ final class Coverage {
 
   static void recordAccepted(Command command) {
     record(command.getClass());
-    record(opcode(Byte.toUnsignedInt(command.encode().toArray()[0])));
+    int code = Byte.toUnsignedInt(command.encode().toArray()[0]);
+    record(opcode(code));
+    if (code > LAST_UNGATED_OPCODE) {
+      assertThat(command.since())
+          .as("since() of %s, which release 1.0 cannot decode", command)
+          .isNotEqualTo(ClusterVersion.INITIAL);
+    }
   }
 
   private static String opcode(int code) {

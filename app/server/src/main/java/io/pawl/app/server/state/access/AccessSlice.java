@@ -75,6 +75,10 @@ public final class AccessSlice implements Slice, Rules.Owner, Sweepable {
 
   @Override
   public void validate(Slices all) {
+    checkArgument(
+        all.implementing(Mountable.class).stream().flatMap(it -> it.initialMount().stream()).count()
+            <= 1,
+        "Only one slice can have an initial mount.");
     Set<Integer> codes = new HashSet<>();
     Set<String> names = new HashSet<>();
     for (MountType type : Mountable.allTypes(all)) {
