@@ -90,10 +90,11 @@ final class RunningMember implements AutoCloseable {
     disk =
         new DiskReserve(
             self.node(), Suppliers.memoizeWithExpiration(node::diskSpace, DISK_CHECK_INTERVAL));
+    Replica.Settings settings = replicaSettings();
     monitored =
         new MonitoredStore(node.openStore(identity), failure::complete, node.scheduler()::nanos);
     WriterRegistryStore store = new CachedStore(monitored, node.environment().entropy());
-    replica = closeables.add(Replica.open(replicaSettings(), store, this::startLog));
+    replica = closeables.add(Replica.open(settings, store, this::startLog));
     log = replica.log();
     node.directory().deleteOtherStores(identity, node.engine());
 

@@ -64,8 +64,8 @@ import java.util.function.Supplier;
 
 /**
  * Assembles what a member serves on top of its replica: the pipeline, both APIs, the features and
- * the background tasks. It opens no socket and starts no thread, so production, the simulation and
- * the fuzzer all use this one wiring.
+ * the background tasks. It leaves sockets and timers to its caller, so production, the simulation
+ * and the fuzzer all use this one wiring.
  */
 public final class Server implements Host, AutoCloseable {
   private static final Duration JOB_INTERVAL = Duration.ofSeconds(1);
@@ -126,7 +126,12 @@ public final class Server implements Host, AutoCloseable {
     installMonitors(cluster, platform);
     installAccess();
     installKeys(cluster);
-    features.forEach(feature -> feature.install(this));
+    try {
+      features.forEach(feature -> feature.install(this));
+    } catch (RuntimeException | Error e) {
+      closeables.closeAfter(e);
+      throw e;
+    }
   }
 
   private void installCluster(ClusterView cluster, Platform platform) {
@@ -236,16 +241,13 @@ public final class Server implements Host, AutoCloseable {
 
   @Override
   public <T> T provide(Class<T> type, T service) {
-    services.putIfAbsent(type, service);
-    return require(type);
+    checkState(services.putInstance(type, service) == null, "%s is provided twice.", type);
+    return service;
   }
 
   @Override
-  public <T> T require(Class<T> type) {
-    T service = services.getInstance(type);
-    checkState(
-        service != null, "No earlier feature provides %s. Check the order of the features.", type);
-    return service;
+  public <T> Optional<T> find(Class<T> type) {
+    return Optional.ofNullable(services.getInstance(type));
   }
 
   @Override

@@ -27,9 +27,10 @@ public final class JwtFeature implements Feature {
     ProviderClient providers = host.require(ProviderClient.class);
     RoleService roles = new RoleService();
     JwtVerifier verifier =
-        host.provide(
-            JwtVerifier.class,
-            new NimbusJwtVerifier(providers, providers.executor(), Ticker.systemTicker()));
+        host.find(JwtVerifier.class)
+            .orElseGet(
+                () ->
+                    new NimbusJwtVerifier(providers, providers.executor(), Ticker.systemTicker()));
     new JwtRoutes(roles, new JwtLogin(host.require(LoginService.class), roles, verifier))
         .addTo(host.vaultRoutes());
   }

@@ -28,9 +28,11 @@ public final class KubernetesFeature implements Feature {
     ProviderClient providers = host.require(ProviderClient.class);
     RoleService roles = new RoleService();
     TokenReviewer reviewer =
-        host.provide(
-            TokenReviewer.class,
-            new HttpTokenReviewer(providers, providers.executor(), LocalPod.of(System.getenv())));
+        host.find(TokenReviewer.class)
+            .orElseGet(
+                () ->
+                    new HttpTokenReviewer(
+                        providers, providers.executor(), LocalPod.of(System.getenv())));
     KubernetesLogin login =
         new KubernetesLogin(
             host.require(LoginService.class), roles, host.require(ValueReads.class), reviewer);

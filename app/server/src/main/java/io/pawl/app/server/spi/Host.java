@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.spi;
 
+import static com.google.common.base.Preconditions.checkState;
+
 import io.pawl.app.server.http.Routes;
 import io.pawl.app.server.pipeline.Environment;
 import io.pawl.app.server.service.background.Job;
 import io.pawl.app.server.service.keys.StorageCipher;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** What a starting member offers to its features. Not thread-safe. */
@@ -28,11 +31,16 @@ public interface Host {
   void onClose(AutoCloseable resource);
 
   /**
-   * Offers a service to the features that follow, and returns it. If one of its type has been
-   * provided already, returns that one instead.
+   * Offers a service to the features that follow, and returns it. There can be one of each type.
    */
   <T> T provide(Class<T> type, T service);
 
   /** A service of the server, or of a feature that precedes the caller in the catalog. */
-  <T> T require(Class<T> type);
+  <T> Optional<T> find(Class<T> type);
+
+  default <T> T require(Class<T> type) {
+    Optional<T> service = find(type);
+    checkState(service.isPresent(), "No earlier feature provides %s. Check their order.", type);
+    return service.get();
+  }
 }
