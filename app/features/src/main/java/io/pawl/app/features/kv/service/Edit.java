@@ -3,15 +3,25 @@ package io.pawl.app.features.kv.service;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import io.pawl.app.features.kv.state.ValueChange;
 import io.pawl.app.features.kv.state.ValueChange.Condition;
+import io.pawl.app.features.kv.state.ValueChange.Permitted;
 import io.pawl.app.features.kv.state.ValueChange.Put;
+import io.pawl.app.server.state.policy.Capability;
+import io.pawl.app.server.state.policy.Permission;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.seal.Sealer;
 import io.pawl.domain.wire.Bytes;
 
 /** A change of one value as a client requests it, before encryption. */
 public sealed interface Edit {
   ValuePath path();
+
+  Permission permission();
+
+  /** Encrypts the plaintext, if there is one. */
+  ValueChange toChange(Permitted permitted, Sealer sealer);
 
   /**
    * Stores a new version.
@@ -27,8 +37,30 @@ public sealed interface Edit {
             Sentinel.VALUE_TOO_LARGE, "The value would exceed %s bytes.".formatted(Put.MAX_LENGTH));
       }
     }
+
+    @Override
+    public Permission permission() {
+      return path.permission(Section.DATA, Capability.CREATE, Capability.UPDATE);
+    }
+
+    @Override
+    public ValueChange toChange(Permitted permitted, Sealer sealer) {
+      byte[] envelope = sealer.seal(plaintext.toArray(), path.name().toBytes().toArray());
+      return new Put(path.name(), permitted, condition, type, Bytes.wrap(envelope));
+    }
   }
 
   /** Deletes the current version, which can be undone. */
-  record Remove(ValuePath path, Condition condition) implements Edit {}
+  record Remove(ValuePath path, Condition condition) implements Edit {
+
+    @Override
+    public Permission permission() {
+      return path.permission(Section.DATA, Capability.DELETE);
+    }
+
+    @Override
+    public ValueChange toChange(Permitted permitted, Sealer sealer) {
+      return path.deletion(condition, /* withHistory= */ false);
+    }
+  }
 }

@@ -4,6 +4,7 @@ package io.pawl.app.features.kv.service;
 import static com.google.common.base.Preconditions.checkState;
 
 import io.pawl.app.features.kv.state.KvMounts;
+import io.pawl.app.features.kv.state.ValueChange;
 import io.pawl.app.features.kv.state.ValueName;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.policy.Capability;
@@ -33,6 +34,11 @@ public record ValuePath(Mount mount, ValueName name) {
 
   Permission permission(Section section, Capability... anyOf) {
     return section.permission(mount, name.value(), anyOf);
+  }
+
+  /** In KV version 1, every deletion is permanent. */
+  ValueChange.Delete deletion(ValueChange.Condition condition, boolean withHistory) {
+    return new ValueChange.Delete(name, condition, withHistory || mount.type().equals(KvMounts.V1));
   }
 
   /** As the audit log names it. Mounts do not nest, so this is unambiguous. */

@@ -20,11 +20,9 @@ import io.pawl.app.features.kv.state.ValueChange.Configure;
 import io.pawl.app.features.kv.state.ValueChange.Delete;
 import io.pawl.app.features.kv.state.ValueChange.Mark;
 import io.pawl.app.features.kv.state.ValueChange.Permitted;
-import io.pawl.app.features.kv.state.ValueChange.Put;
 import io.pawl.app.features.kv.state.ValueChange.Undo;
 import io.pawl.app.features.kv.state.ValueHistory;
 import io.pawl.app.features.kv.state.ValueMetadata;
-import io.pawl.app.features.kv.state.ValueName;
 import io.pawl.app.features.kv.state.ValueTable;
 import io.pawl.app.features.kv.state.Write;
 import io.pawl.app.server.pipeline.Context;
@@ -39,7 +37,6 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.log.Result.Refused;
-import io.pawl.domain.seal.Sealer;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
 import java.util.Optional;
@@ -61,7 +58,7 @@ public record ValueWrites(StorageCipher cipher, ValueReads reads) {
   public record Stored(Written written, ValueMetadata metadata, ValueSettings defaults) {}
 
   public Operation<Written> put(Edit.Store edit) {
-    return Operation.write("value.put", permission(edit), context -> write(List.of(edit), context))
+    return Operation.write("value.put", edit.permission(), context -> write(List.of(edit), context))
         .withResources(edit.path().toString());
   }
 
@@ -73,26 +70,20 @@ public record ValueWrites(StorageCipher cipher, ValueReads reads) {
         Write.MAX_CHANGES);
     return Operation.write(
             "value.transaction",
-            edits.stream().map(ValueWrites::permission).toList(),
+            edits.stream().map(Edit::permission).toList(),
             context -> write(edits, context))
         .withResources(edits.stream().map(edit -> edit.path().toString()).toArray(String[]::new));
   }
 
-  private static Permission permission(Edit edit) {
-    return edit instanceof Edit.Store
-        ? edit.path().permission(Section.DATA, CREATE, UPDATE)
-        : edit.path().permission(Section.DATA, DELETE);
-  }
-
   /** Deletes the current version, or removes the value and its history permanently. */
   public Operation<Written> delete(ValuePath path, Condition condition, boolean withHistory) {
-    Delete change = deletion(path, condition, withHistory);
+    Delete change = path.deletion(condition, withHistory);
     return delete(path, change, context -> propose(List.of(path), List.of(change), 0, context));
   }
 
   /** Like {@link #delete}, but succeeds if there is no such value. */
   public Operation<Void> deleteIfPresent(ValuePath path, boolean withHistory) {
-    Delete change = deletion(path, Condition.NONE, withHistory);
+    Delete change = path.deletion(Condition.NONE, withHistory);
     return delete(path, change, context -> proposeIfPresent(path, change, context));
   }
 
@@ -102,12 +93,6 @@ public record ValueWrites(StorageCipher cipher, ValueReads reads) {
             path.permission(change.withHistory() ? Section.METADATA : Section.DATA, DELETE),
             body)
         .withResources(path.toString());
-  }
-
-  /** In KV version 1, every deletion is permanent. */
-  private static Delete deletion(ValuePath path, Condition condition, boolean withHistory) {
-    return new Delete(
-        path.name(), condition, withHistory || path.mount().type().equals(KvMounts.V1));
   }
 
   /**
@@ -196,11 +181,11 @@ public record ValueWrites(StorageCipher cipher, ValueReads reads) {
         expected.isEmpty()
             ? Operation.write(
                 "value.put",
-                permission(edit),
+                edit.permission(),
                 context -> stored(path, write(List.of(edit), context), context))
             : Operation.readThenWrite(
                 "value.put",
-                permission(edit),
+                edit.permission(),
                 context -> stored(path, putIfVersion(edit, expected.get(), context), context));
     return put.withResources(path.toString());
   }
@@ -280,7 +265,7 @@ public record ValueWrites(StorageCipher cipher, ValueReads reads) {
               Edit.Store edit = new Edit.Store(path, condition, work.type(), updated);
               return cipher
                   .sealer(context)
-                  .thenApply(sealer -> encrypt(edit, Permitted.BOTH, sealer))
+                  .thenApply(sealer -> edit.toChange(Permitted.BOTH, sealer))
                   .thenCompose(put -> propose(List.of(path), List.of(put), conflicts, context));
             });
   }
@@ -325,24 +310,14 @@ public record ValueWrites(StorageCipher cipher, ValueReads reads) {
   private CompletableFuture<Written> write(List<Edit> edits, Context context) {
     return cipher
         .sealer(context)
-        .thenApply(sealer -> edits.stream().map(edit -> toChange(edit, sealer, context)).toList())
+        .thenApply(
+            sealer ->
+                edits.stream()
+                    .map(
+                        edit ->
+                            edit.toChange(permitted(edit.path(), Section.DATA, context), sealer))
+                    .toList())
         .thenCompose(changes -> propose(Lists.transform(edits, Edit::path), changes, 0, context));
-  }
-
-  private static ValueChange toChange(Edit edit, Sealer sealer, Context context) {
-    return edit instanceof Edit.Store store
-        ? encrypt(store, permitted(store.path(), Section.DATA, context), sealer)
-        : deletion(edit.path(), ((Edit.Remove) edit).condition(), false);
-  }
-
-  private static Put encrypt(Edit.Store store, Permitted permitted, Sealer sealer) {
-    ValueName name = store.path().name();
-    return new Put(
-        name,
-        permitted,
-        store.condition(),
-        store.type(),
-        Bytes.wrap(sealer.seal(store.plaintext().toArray(), name.toBytes().toArray())));
   }
 
   private static Permitted permitted(ValuePath path, Section section, Context context) {
