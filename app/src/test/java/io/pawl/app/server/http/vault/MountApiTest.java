@@ -54,6 +54,14 @@ final class MountApiTest {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"kv", "kv-v2", "transit"})
+  void an_unknown_version_is_refused(String type) {
+    operator
+        .post("sys/mounts/a", "type", type, "options", Map.of("version", 3))
+        .expect(400, "version 3");
+  }
+
+  @ParameterizedTest
   @CsvSource({
     "mounts/secret, kv",
     "mounts/secret/inner, kv",

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.http.vault;
 
+import static com.google.common.base.Preconditions.checkArgument;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import com.google.common.base.CharMatcher;
@@ -123,10 +124,18 @@ public record MountRoutes(MountService mounts, List<MountType> types) {
     return VaultResponse.noContent(mounts.tune(target, change));
   }
 
-  private static Optional<Long> version(Fields fields) {
-    return fields
-        .object("options", options -> options.number("version"))
-        .filter(number -> number != 0);
+  private Optional<Long> version(Fields fields) {
+    Optional<Long> version =
+        fields
+            .object("options", options -> options.number("version"))
+            .filter(number -> number != 0);
+    version.ifPresent(
+        number ->
+            checkArgument(
+                types.stream().anyMatch(type -> type.version() == number),
+                "No type has version %s.",
+                number));
+    return version;
   }
 
   /** A name such as {@code kv-v2} includes the version, and overrides the option. */
