@@ -101,6 +101,7 @@ final class OfflineTransitTest {
   @Test
   void inspect_describes_keys_versions_and_commands() {
     assertThat(run("inspect", backup.toString()))
+        .containsPattern("!transit-count: \\{\\d+=\\d+}")
         .containsPattern("!transit-key: .*orders.*latestVersion=2")
         .containsPattern("!transit-version: .*orders.*number=2");
     assertThat(run("inspect", segment.toString()))

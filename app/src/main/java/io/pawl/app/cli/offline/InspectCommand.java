@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.offline;
 
+import com.google.common.base.CharMatcher;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.KekOptions;
 import io.pawl.app.cli.command.PawlCommand;
@@ -36,9 +37,10 @@ public final class InspectCommand extends PawlCommand {
       return new Inspected(part.location(), part.content().toString());
     }
 
+    /** Clients choose some of the content, and must not be able to forge a line. */
     @Override
     public String toString() {
-      return location + ": " + content;
+      return location + ": " + CharMatcher.javaIsoControl().replaceFrom(content, ' ');
     }
   }
 

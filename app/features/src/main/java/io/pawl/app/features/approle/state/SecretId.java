@@ -57,6 +57,12 @@ public record SecretId(
         : Optional.of(new SecretId(digest, createdAt, ttl, Math.max(0, usesLeft - 1), metadata));
   }
 
+  /** Omits the metadata, as a token does. */
+  @Override
+  public String toString() {
+    return "secret ID " + accessor();
+  }
+
   /**
    * Identifies a secret ID, even after its role has been deleted.
    *

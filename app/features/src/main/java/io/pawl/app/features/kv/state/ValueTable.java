@@ -2,6 +2,7 @@
 package io.pawl.app.features.kv.state;
 
 import com.google.common.collect.Comparators;
+import io.pawl.app.server.state.Reencryptable;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.Transaction;
@@ -43,7 +44,7 @@ public final class ValueTable {
     return Stream.of(
         new Table(HISTORIES, ValueTable::decodeHistory),
         new Table(ENVELOPES, ValueTable::decodeEnvelope),
-        Table.ofNumbers(COUNTS));
+        Reencryptable.countsByKey(COUNTS));
   }
 
   public static Optional<ValueHistory> history(State state, ValueName name) {

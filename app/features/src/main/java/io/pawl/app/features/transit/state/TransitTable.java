@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.features.transit.state;
 
+import io.pawl.app.server.state.Reencryptable;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.Transaction;
@@ -48,7 +49,7 @@ public final class TransitTable {
         Table.of(VERSIONS, TransitCodec::readVersion),
         Table.index(IDS),
         Table.ofNumbers(SIZES),
-        Table.ofNumbers(COUNTS),
+        Reencryptable.countsByKey(COUNTS),
         Table.ofNumbers(RESTORED));
   }
 
