@@ -7,9 +7,11 @@ import static io.pawl.app.state.TestState.key;
 import static io.pawl.app.state.TestState.put;
 import static io.pawl.app.state.TestState.registration;
 import static java.util.Collections.nCopies;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
+import io.pawl.app.features.kv.state.MarkKind;
 import io.pawl.app.features.kv.state.ValueChange;
 import io.pawl.app.features.kv.state.ValueChange.Condition;
 import io.pawl.app.features.kv.state.ValueChange.Undo;
@@ -19,6 +21,8 @@ import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.key.WrappedKey;
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Priority;
+import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.registry.KeyChange.Bootstrap;
 import io.pawl.domain.registry.KeyChange.Rewrap;
 import io.pawl.domain.registry.KeyChange.Rotate;
@@ -26,6 +30,7 @@ import io.pawl.domain.wire.Bytes;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -85,5 +90,30 @@ class CommandTest {
 
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new Rotate(TIME, kind, purpose, key, registration(STORAGE, 1)));
+  }
+
+  @Test
+  void only_a_single_deletion_or_mark_counts_as_a_purge() {
+    ValueName name = new ValueName("a");
+    ValueChange delete = new ValueChange.Delete(name, Condition.NONE, true);
+    ValueChange destroy = new ValueChange.Mark(name, MarkKind.DESTROY, List.of(1L));
+
+    assertThat(Stream.of(List.of(delete), List.of(destroy), List.of(delete, put("b")), puts(1)))
+        .map(changes -> new Write(0, changes).priority())
+        .containsExactly(Priority.PURGE, Priority.PURGE, Priority.ROUTINE, Priority.ROUTINE);
+  }
+
+  @Test
+  void a_key_change_names_the_raft_key_that_it_adds() {
+    Rotate rotation = TestState.rotation(Purpose.RAFT, TestState.RAFT);
+
+    assertThat(
+            List.of(
+                new Bootstrap(TIME, key(STORAGE), key(TestState.RAFT), List.of()),
+                rotation,
+                new KeyChange.AutoRotate(STORAGE, rotation)))
+        .map(change -> change.addedRaftKey().orElseThrow().id())
+        .containsOnly(TestState.RAFT);
+    assertThat(TestState.rotation(Purpose.STORAGE, STORAGE).addedRaftKey()).isEmpty();
   }
 }

@@ -6,6 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Splitter;
 import io.pawl.app.Features;
+import io.pawl.app.server.Server;
+import io.pawl.app.state.model.Tables;
+import io.pawl.domain.machine.Catalog;
+import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
@@ -37,23 +41,31 @@ class GoldenHistoriesTest {
     }
     assertThat(lines).last().asString().startsWith("end ");
 
+    Catalog catalog = Server.catalogOf(Features.ALL);
     StateMachineProperties.InMemory system = new StateMachineProperties.InMemory();
     for (int i = 0; i < lines.size(); i++) {
       List<String> words = Splitter.on(' ').splitToList(lines.get(i));
       switch (words.get(0)) {
         case "start" -> system = new StateMachineProperties.InMemory();
-        case "entry" ->
-            system.apply(Features.CATALOG.decodeEntry(Bytes.ofHex(words.get(1))).orElseThrow());
+        case "entry" -> system.apply(decode(Bytes.ofHex(words.get(1)), catalog));
         case "restore" ->
             system.restoreFromBackup(
                 (KeyChange.Bootstrap)
-                    Features.CATALOG.decodeCommand(Bytes.ofHex(words.get(2))).orElseThrow(),
+                    catalog.decodeCommand(Bytes.ofHex(words.get(2))).orElseThrow(),
                 Boolean.parseBoolean(words.get(1)));
-        default ->
-            assertThat(GoldenHistories.fingerprint(system.rows()))
-                .as("line %s", i + 1)
-                .isEqualTo(words.get(1));
+        default -> {
+          Tables.verifyAgainst(catalog, system.rows());
+          assertThat(GoldenHistories.fingerprint(system.rows()))
+              .as("line %s", i + 1)
+              .isEqualTo(words.get(1));
+        }
       }
     }
+  }
+
+  private static List<Proposal> decode(Bytes entry, Catalog catalog) {
+    List<Proposal> proposals = catalog.decodeEntry(entry).orElseThrow();
+    assertThat(Proposal.encode(proposals)).as("encoded again").isEqualTo(entry);
+    return proposals;
   }
 }

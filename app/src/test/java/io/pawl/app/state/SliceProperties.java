@@ -53,19 +53,6 @@ class SliceProperties {
     assertThat(outdated(state)).isEmpty();
   }
 
-  /** Otherwise, a client could fill a disk by repeating it. */
-  @Property
-  void a_revocation_leaves_nothing_for_its_repetition(@ForAll @Size(60) List<Command> commands) {
-    TestState state = TestState.bootstrapped();
-    for (Command command : commands) {
-      if (command.revokesSomethingIn(state.view())) {
-        assertThat(command.priority().bypassesFullQueue()).isTrue();
-      }
-      state.execute(command);
-      assertThat(command.revokesSomethingIn(state.view())).isFalse();
-    }
-  }
-
   private static TestState stateAfter(List<Command> commands) {
     TestState state = TestState.bootstrapped();
     commands.forEach(state::execute);

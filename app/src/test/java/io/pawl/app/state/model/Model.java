@@ -222,7 +222,7 @@ final class Model {
     assertThat(state.revision()).as("revision").isEqualTo(revision);
     assertThat(state.clusterVersion().value()).isEqualTo(clusterVersion);
     assertThat(Rules.version(state)).as("rules version").isEqualTo(rulesVersion);
-    Tables.verifyAgainstCatalog(state);
+    Tables.verifyAgainst(Features.CATALOG, rows);
     keys.verify(rows);
     transit.verify(rows);
     values.verify(state, Tables.rows(rows, "!envelope|").size());

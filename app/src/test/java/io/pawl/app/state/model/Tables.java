@@ -3,10 +3,10 @@ package io.pawl.app.state.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.Features;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.RingKey;
+import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.registry.EnvelopeOwner;
 import io.pawl.domain.registry.KeyTable;
@@ -48,13 +48,14 @@ public final class Tables {
    * Checks what the offline tools and key retirement rely on: a table claims and decodes every row,
    * and the slices count exactly the envelopes in their rows.
    */
-  static void verifyAgainstCatalog(State state) {
+  public static void verifyAgainst(Catalog catalog, OrderedBytes store) {
+    State state = catalog.state(store);
     Map<DekId, Long> envelopes = new TreeMap<>();
     rows(state, "")
         .forEach(
             (key, row) -> {
               Table table =
-                  Features.CATALOG
+                  catalog
                       .tableOf(key)
                       .orElseThrow(() -> new AssertionError("No table claims row " + key.toHex()));
               assertThat(table.decode(key, row)).isNotNull();
