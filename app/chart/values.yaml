@@ -43,6 +43,9 @@ resources:
   limits:
     memory: 2Gi
 
+# Extra JVM options, separated by spaces.
+javaOptions: ""
+
 # The members must be able to read the Secrets and write the volumes through fsGroup.
 podSecurityContext:
   runAsNonRoot: true

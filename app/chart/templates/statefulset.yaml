@@ -63,6 +63,10 @@ spec:
             # Gives RocksDB's native library a fixed name, so that crashes do not pile up copies.
             - name: ROCKSDB_SHAREDLIB_DIR
               value: /tmp
+            {{- with .Values.javaOptions }}
+            - name: PAWL_JAVA_OPTS
+              value: {{ quote . }}
+            {{- end }}
           ports:
             - name: https
               containerPort: 8200
