@@ -119,7 +119,7 @@ public final class Node implements AutoCloseable {
     HttpServer.Tls tls = null;
     if (files != null && ca != null && memberCredentials != null) {
       TlsFiles serverFiles = files.withAuthorities(files.authorities().get(0), ca);
-      tls = new HttpServer.Tls(Credentials.of(serverFiles).context(), memberCredentials);
+      tls = new HttpServer.Tls(Credentials.of(serverFiles), memberCredentials);
     }
     HttpServer server =
         closeables.add(HttpServer.start(settings.http().socket(), tls, membership::router));

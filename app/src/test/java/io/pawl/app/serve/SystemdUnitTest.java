@@ -75,6 +75,7 @@ final class SystemdUnitTest {
     Process node = start("");
     TestHttpClient client = newClient();
     Deadline.await(() -> "the node is up: " + output(), client::isUp);
+    assertThat(output()).contains("The client port uses BoringSSL.");
     assertThat(client.send("POST", "/v1/cluster?from=new", "").statusCode()).isEqualTo(200);
     client.awaitReady();
 

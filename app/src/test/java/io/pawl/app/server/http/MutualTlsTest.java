@@ -31,25 +31,32 @@ import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLSocket;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Authentication and access control with mutual TLS, as described in docs/reference/api.md. */
+@ParameterizedClass
+@EnumSource(TlsProvider.class)
+@SuppressWarnings("NullAway.Init") // NullAway does not know that start() runs first.
 final class MutualTlsTest {
-  @TempDir static Path directory;
   private static TestCa clientCa;
   private static TestCa memberCa;
   private static TestNode node;
   private static TlsFiles nodeTls;
 
-  @BeforeAll
-  static void start() {
-    clientCa = new TestCa(directory, "ca");
+  @Parameter TlsProvider provider;
+
+  @BeforeParameterizedClassInvocation
+  static void start(TlsProvider provider, @TempDir Path directory) throws IOException {
+    clientCa = provider.newCa(directory);
     memberCa = new TestCa(directory, "members-ca");
     node = new TestNode(directory, files("ops").context());
     nodeTls = memberCa.issueForServer("n1", TestCa.keys("RSA", 2048));
@@ -66,7 +73,7 @@ final class MutualTlsTest {
     assertThat(operator.put("other/a", "2").statusCode()).isEqualTo(204);
   }
 
-  @AfterAll
+  @AfterParameterizedClassInvocation
   static void close() {
     node.close();
   }

@@ -20,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
+import javax.net.ssl.TrustManager;
 
 /**
  * The TLS certificate of this process and the CAs that it trusts. The files are reloaded when they
@@ -72,6 +73,11 @@ public final class Credentials {
    */
   public SSLContext context() {
     return ReloadingContext.of(this);
+  }
+
+  /** Returns a trust manager with the rules of {@link #context}, for another TLS implementation. */
+  public static TrustManager trustManager(TlsIdentity identity) throws GeneralSecurityException {
+    return new StrictTrustManager(ReloadingContext.authorities(identity.authorities()));
   }
 
   /**
@@ -143,7 +149,7 @@ public final class Credentials {
    * Reloads the files if they have changed, checking at most once per second. While they are
    * invalid, for example halfway through a renewal, the previous certificate stays in use.
    */
-  synchronized TlsIdentity current() {
+  public synchronized TlsIdentity current() {
     if (System.nanoTime() - lastCheckNanos >= RELOAD_INTERVAL_NANOS) {
       lastCheckNanos = System.nanoTime();
       reload();

@@ -38,7 +38,7 @@ import javax.naming.ldap.Rdn;
 import javax.security.auth.x500.X500Principal;
 
 /** An immutable snapshot of the TLS files: certificate chain, private key and trusted CAs. */
-record TlsIdentity(
+public record TlsIdentity(
     List<X509Certificate> chain, PrivateKey key, List<X509Certificate> authorities, NodeName name) {
   private static final byte[] PROBE = "pawl".getBytes(StandardCharsets.US_ASCII);
 

@@ -42,15 +42,21 @@ public final class TestCa {
   private static final byte[] IS_CA = hex("300f0603551d130101ff040530030101ff");
   private static final byte[] IS_NOT_CA = hex("300c0603551d130101ff04023000");
   private static final byte[] SUBJECT_ALT_NAME = hex("0603551d11");
+  private static final byte[] EXAMPLE_OID = hex("06028837");
   private static final byte[] LOOPBACK =
       der(0x87, InetAddresses.forString("127.0.0.1").getAddress());
 
   private final Path directory;
   private final X500Principal name;
-  private final KeyPair keys = keys("EC", 256);
+  private final KeyPair keys;
   private final Path file;
 
   public TestCa(Path directory, String name) {
+    this(directory, name, 256);
+  }
+
+  public TestCa(Path directory, String name, int curveBits) {
+    this.keys = keys("EC", curveBits);
     this.directory = directory;
     this.name = new X500Principal("CN=" + name);
     this.file = directory.resolve(name + ".pem");
@@ -64,6 +70,19 @@ public final class TestCa {
    */
   public void reissue(Duration validity) {
     write(file, "CERTIFICATE", signed(name, keys.getPublic(), validity, IS_CA));
+  }
+
+  /** Enlarges the CA's own certificate with an extension that has no meaning. */
+  public void reissueWithPadding(int bytes) {
+    byte[] padding = der(SEQUENCE, EXAMPLE_OID, der(OCTET_STRING, new byte[bytes]));
+    write(file, "CERTIFICATE", signed(name, keys.getPublic(), YEAR, Bytes.concat(IS_CA, padding)));
+  }
+
+  /** Returns a CA whose certificate is signed by this one. */
+  public TestCa intermediate(String commonName, Duration validity) {
+    TestCa child = new TestCa(directory, commonName);
+    write(child.file, "CERTIFICATE", signed(child.name, child.keys.getPublic(), validity, IS_CA));
+    return child;
   }
 
   /** Returns the file with the CA's own certificate. */

@@ -2,6 +2,7 @@
 package io.pawl.app.server.http;
 
 import com.google.common.base.Suppliers;
+import com.google.common.base.Ticker;
 import com.google.common.net.InetAddresses;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.netty.bootstrap.ServerBootstrap;
@@ -26,9 +27,7 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.RejectedExecutionHandlers;
 import io.pawl.app.api.tls.Credentials;
 import io.pawl.app.server.http.HttpConnection.Transport;
-import io.pawl.app.server.http.TlsHandler.Handshakes;
 import io.pawl.app.server.pipeline.Account;
-import io.pawl.app.server.pipeline.FairQueue;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import java.net.InetSocketAddress;
@@ -39,7 +38,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /** A non-blocking HTTP/1.1 server. */
@@ -80,10 +78,10 @@ public final class HttpServer implements AutoCloseable {
   /**
    * The server's TLS configuration.
    *
-   * @param context holds this node's certificate, and trusts both clients and members
+   * @param server holds this node's certificate, and trusts both clients and members
    * @param members trusts only members
    */
-  public record Tls(SSLContext context, Credentials members) {}
+  public record Tls(Credentials server, Credentials members) {}
 
   /**
    * Starts listening on the address.
@@ -99,8 +97,7 @@ public final class HttpServer implements AutoCloseable {
     int loops = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
     EventLoopGroup threads =
         eventLoops(loops, epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
-    Handshakes handshakes =
-        new Handshakes(pool("pawl-handshake", loops, threads), new FairQueue(loops));
+    TlsHandler.Factory tlsHandlers = tls == null ? null : tlsHandlers(tls, loops, threads);
     Executor largeRequests = pool("pawl-large-request", loops, threads);
     ConnectionLimiter connections = ConnectionLimiter.forThisProcess();
     threads.scheduleWithFixedDelay(
@@ -125,7 +122,7 @@ public final class HttpServer implements AutoCloseable {
                 ChannelOption.RECVBUF_ALLOCATOR,
                 new AdaptiveRecvByteBufAllocator(64, 2048, MAX_READ_BYTES)
                     .maxMessagesPerRead(READS_PER_TURN))
-            .childHandler(pipeline(tls, handshakes, largeRequests, connections, router));
+            .childHandler(pipeline(tlsHandlers, largeRequests, connections, router));
     try {
       return new HttpServer(
           threads, server.bind(address).syncUninterruptibly().channel(), connections);
@@ -137,6 +134,13 @@ public final class HttpServer implements AutoCloseable {
           "Cannot serve HTTP on %s: %s.".formatted(address, e.getMessage()),
           e);
     }
+  }
+
+  private static TlsHandler.Factory tlsHandlers(Tls tls, int poolSize, EventLoopGroup loops) {
+    TlsEngines engines = new TlsEngines(tls.server(), Ticker.systemTicker());
+    loops.terminationFuture().addListener(terminated -> engines.close());
+    return new TlsHandler.Factory(
+        engines, tls.members(), pool("pawl-handshake", poolSize, loops), poolSize);
   }
 
   /** Returns a pool for work that would stall the event loops. It stops when they do. */
@@ -162,8 +166,7 @@ public final class HttpServer implements AutoCloseable {
   }
 
   private static ChannelHandler pipeline(
-      @Nullable Tls tls,
-      Handshakes handshakes,
+      TlsHandler.@Nullable Factory tls,
       Executor largeRequests,
       ConnectionLimiter connections,
       Supplier<Router> router) {
@@ -177,8 +180,7 @@ public final class HttpServer implements AutoCloseable {
         channel.pipeline().addLast(tracked);
         Transport transport = new Transport(address, Optional::empty, () -> 0);
         if (tls != null) {
-          TlsHandler handler =
-              new TlsHandler(tls, handshakes.executorFor(channel, Account.anonymous(address)));
+          TlsHandler handler = tls.create(channel, Account.anonymous(address));
           channel.pipeline().addLast(handler);
           transport =
               new Transport(address, Suppliers.memoize(handler::certificate), handler::footprint);

@@ -19,6 +19,9 @@ import java.util.Set;
  * @param operators the certificate names that are operators
  */
 public record Authenticator(boolean hasTls, Set<String> operators) {
+  /** A client withholds a certificate whose key type the server does not offer (ADR 0077). */
+  private static final String NO_CERTIFICATE =
+      "No client certificate. If one is configured, check that its key is RSA, P-256 or P-384.";
 
   /** Whom to charge for a request, judging by this state alone. It grants no permissions. */
   Account accountOf(Caller caller, State state, long now) {
@@ -49,7 +52,7 @@ public record Authenticator(boolean hasTls, Set<String> operators) {
     Caller.Certificate certificate =
         caller
             .certificate()
-            .orElseThrow(() -> new Fault(Sentinel.NOT_AUTHENTICATED, "No client certificate."));
+            .orElseThrow(() -> new Fault(Sentinel.NOT_AUTHENTICATED, NO_CERTIFICATE));
     if (certificate.expiresAt() <= now) {
       throw new Fault(
           Sentinel.NOT_AUTHENTICATED,
