@@ -177,6 +177,10 @@ public final class TestNode implements AutoCloseable {
             () -> Instant.now().plus(clockError));
   }
 
+  long pid() {
+    return requireNonNull(process).pid();
+  }
+
   private String describe() {
     return String.join(
         "\n",
