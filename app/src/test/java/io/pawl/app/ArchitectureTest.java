@@ -47,7 +47,6 @@ import io.pawl.ports.ReplicatedLog;
 import io.pawl.ports.Scheduler;
 import io.pawl.ports.WriterRegistryStore;
 import io.pawl.ports.support.GuardedStore;
-import io.pawl.ports.support.KeyedHash;
 import io.pawl.ports.support.StreamingCipher;
 import io.pawl.ports.support.SystemEntropy;
 import java.time.InstantSource;
@@ -279,25 +278,19 @@ class ArchitectureTest {
           .resideInAPackage("com.nimbusds..");
 
   /**
-   * A client that can choose colliding keys slows down every lookup. The two exceptions hold at
-   * most 256 identity providers.
+   * In Guava's caches, a client that can choose colliding keys slows down every lookup. The two
+   * exceptions hold at most 256 identity providers.
    */
   @ArchTest
-  static final ArchRule caches_use_a_keyed_hash =
-      classes()
-          .that(
-              describe(
-                  "build a cache",
-                  type ->
-                      type.getDirectDependenciesFromSelf().stream()
-                          .anyMatch(it -> it.getTargetClass().isEquivalentTo(CacheBuilder.class))))
-          .and()
+  static final ArchRule caches_withstand_colliding_keys =
+      noClasses()
+          .that()
           .resideInAPackage("io.pawl.app..")
           .and()
           .doNotBelongToAnyOf(NimbusJwtVerifier.class, ProviderClient.class)
           .should()
           .dependOnClassesThat()
-          .belongToAnyOf(KeyedHash.class);
+          .belongToAnyOf(CacheBuilder.class);
 
   private static boolean createsNonceSequence(AccessTarget target) {
     return target.getName().equals(JavaConstructor.CONSTRUCTOR_NAME)

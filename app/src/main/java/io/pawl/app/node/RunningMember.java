@@ -93,7 +93,7 @@ final class RunningMember implements AutoCloseable {
     Replica.Settings settings = replicaSettings();
     monitored =
         new MonitoredStore(node.openStore(identity), failure::complete, node.scheduler()::nanos);
-    WriterRegistryStore store = new CachedStore(monitored, node.environment().entropy());
+    WriterRegistryStore store = new CachedStore(monitored);
     replica = closeables.add(Replica.open(settings, store, this::startLog));
     log = replica.log();
     node.directory().deleteOtherStores(identity, node.engine());

@@ -20,7 +20,6 @@ import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore.Engine;
-import io.pawl.ports.support.SystemEntropy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -74,9 +73,7 @@ final class TestReplica implements SystemUnderTest {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    applier =
-        new StoreApplier(
-            Features.CATALOG, cluster, new CachedStore(store, new SystemEntropy()), FAKE_KEYS);
+    applier = new StoreApplier(Features.CATALOG, cluster, new CachedStore(store), FAKE_KEYS);
   }
 
   @Override
@@ -92,9 +89,7 @@ final class TestReplica implements SystemUnderTest {
     takeSnapshot();
     ClusterId origin = cluster;
     cluster = new ClusterId(origin.high(), origin.low() + 1);
-    applier =
-        new StoreApplier(
-            Features.CATALOG, cluster, new CachedStore(store, new SystemEntropy()), FAKE_KEYS);
+    applier = new StoreApplier(Features.CATALOG, cluster, new CachedStore(store), FAKE_KEYS);
     applier.restore(snapshot.orElseThrow(), keepTokens, () -> keys);
     lastIndex = 1;
     takeSnapshot();

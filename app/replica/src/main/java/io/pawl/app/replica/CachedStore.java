@@ -3,14 +3,10 @@ package io.pawl.app.replica;
 
 import static java.util.Objects.requireNonNull;
 
-import com.google.common.cache.Cache;
-import com.google.common.cache.CacheBuilder;
 import io.pawl.domain.machine.StateMachine;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.Entropy;
 import io.pawl.ports.WriterRegistryStore;
-import io.pawl.ports.support.KeyedHash;
-import io.pawl.ports.support.KeyedHash.Hashed;
+import io.pawl.ports.support.BoundedCache;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,21 +24,15 @@ import java.util.function.BiPredicate;
 public final class CachedStore implements WriterRegistryStore {
   private static final long MAX_BYTES = 16 << 20;
   private static final int MAX_ROW_BYTES = 64 << 10;
-  private static final int ENTRY_OVERHEAD = 184;
+  private static final int ROW_OVERHEAD = 56;
 
   private final WriterRegistryStore store;
   private final StampedLock commits = new StampedLock();
+  private final BoundedCache<Optional<Bytes>> rows =
+      new BoundedCache<>(MAX_BYTES, CachedStore::weight);
 
-  private final KeyedHash<Bytes> hash;
-  private final Cache<Hashed<Bytes>, Optional<Bytes>> rows =
-      CacheBuilder.newBuilder()
-          .maximumWeight(MAX_BYTES)
-          .weigher((Hashed<Bytes> hashed, Optional<Bytes> row) -> weight(hashed.key(), row))
-          .build();
-
-  public CachedStore(WriterRegistryStore store, Entropy entropy) {
+  public CachedStore(WriterRegistryStore store) {
     this.store = store;
-    this.hash = new KeyedHash<>(entropy, (key, sink) -> sink.putBytes(key.toArray()));
   }
 
   @Override
@@ -50,7 +40,7 @@ public final class CachedStore implements WriterRegistryStore {
     if (StateMachine.isReadOnce(key)) {
       return store.get(key);
     }
-    Optional<Bytes> cached = rows.getIfPresent(hash.of(key));
+    Optional<Bytes> cached = rows.get(key);
     if (cached != null) {
       return cached;
     }
@@ -74,7 +64,7 @@ public final class CachedStore implements WriterRegistryStore {
     try {
       List<Bytes> evicted = new ArrayList<>();
       for (Bytes key : changes.keySet()) {
-        if (rows.asMap().remove(hash.of(key)) != null) {
+        if (rows.remove(key)) {
           evicted.add(key);
         }
       }
@@ -86,13 +76,13 @@ public final class CachedStore implements WriterRegistryStore {
   }
 
   private void cache(Bytes key, Optional<Bytes> row) {
-    if (weight(key, row) <= MAX_ROW_BYTES) {
-      rows.put(hash.of(key), row);
+    if (weight(row) <= MAX_ROW_BYTES) {
+      rows.put(key, row);
     }
   }
 
-  private static int weight(Bytes key, Optional<Bytes> row) {
-    return ENTRY_OVERHEAD + key.length() + row.orElse(Bytes.EMPTY).length();
+  private static int weight(Optional<Bytes> row) {
+    return ROW_OVERHEAD + row.orElse(Bytes.EMPTY).length();
   }
 
   @Override
@@ -108,6 +98,6 @@ public final class CachedStore implements WriterRegistryStore {
   @Override
   public void close() {
     store.close();
-    rows.invalidateAll();
+    rows.clear();
   }
 }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.Lists;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;
-import io.pawl.ports.support.SystemEntropy;
 import io.pawl.ports.testkit.InMemoryStore;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -26,7 +25,7 @@ final class CachedStoreTest {
   private static final Bytes B = Bytes.utf8("b");
 
   private final ObservedStore engine = new ObservedStore();
-  private final CachedStore cache = new CachedStore(engine, new SystemEntropy());
+  private final CachedStore cache = new CachedStore(engine);
 
   /** Counts reads, and runs a queued step right after each read or commit to force a race. */
   private static final class ObservedStore implements WriterRegistryStore {
@@ -63,7 +62,7 @@ final class CachedStoreTest {
   @Property
   void cached_reads_match_the_underlying_store(@ForAll List<@IntRange(max = 26) Integer> actions) {
     InMemoryStore plain = new InMemoryStore();
-    CachedStore cached = new CachedStore(plain, new SystemEntropy());
+    CachedStore cached = new CachedStore(plain);
     for (int action : actions) {
       Bytes key = Bytes.utf8("key" + action % 3);
       switch (action / 3 % 3) {
@@ -113,20 +112,5 @@ final class CachedStoreTest {
     Lists.reverse(keys).forEach(cache::get);
 
     assertThat(engine.reads).isBetween(512, 600);
-  }
-
-  /** The cache has segments, each with a share of its capacity, and the hash selects one. */
-  @Test
-  void keys_with_the_same_hash_code_do_not_crowd_together() {
-    Optional<Bytes> row = Optional.of(Bytes.wrap(new byte[32 << 10]));
-    List<Bytes> keys = Collisions.strings(256).stream().map(Bytes::utf8).toList();
-    keys.forEach(key -> cache.commit(Map.of(key, row)));
-    keys.forEach(cache::get);
-    engine.reads = 0;
-
-    keys.forEach(cache::get);
-
-    assertThat(keys).map(Bytes::hashCode).containsOnly(keys.get(0).hashCode());
-    assertThat(engine.reads).isZero();
   }
 }

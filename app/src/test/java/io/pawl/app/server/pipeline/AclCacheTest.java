@@ -20,7 +20,6 @@ import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
 import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.support.SystemEntropy;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,7 +65,7 @@ final class AclCacheTest {
         };
 
     Identity identity = new Identity("app", ImmutableSortedSet.of(GRANTING, DENYING));
-    Acl acl = new AclCache(new SystemEntropy()).get(identity, Features.CATALOG.state(store)).acl();
+    Acl acl = new AclCache().get(identity, Features.CATALOG.state(store)).acl();
 
     assertThat(acl.permits("x", Capability.READ)).isFalse();
     assertThat(acl.permits("y", Capability.READ)).isTrue();
@@ -83,7 +82,7 @@ final class AclCacheTest {
           }
         };
     Identity identity = new Identity("app", ImmutableSortedSet.of(GRANTING));
-    AclCache cache = new AclCache(new SystemEntropy());
+    AclCache cache = new AclCache();
 
     Acl acl = cache.get(identity, Features.CATALOG.state(store)).acl();
 

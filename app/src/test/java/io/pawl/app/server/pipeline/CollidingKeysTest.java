@@ -7,13 +7,14 @@ import com.google.common.collect.Lists;
 import io.pawl.app.features.kv.state.ValueChange;
 import io.pawl.app.features.kv.state.ValueName;
 import io.pawl.app.features.kv.state.Write;
-import io.pawl.app.replica.Collisions;
 import io.pawl.app.server.state.policy.Acl;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Policy;
 import io.pawl.app.server.state.policy.PolicyName;
 import io.pawl.app.server.state.policy.Principal;
 import io.pawl.app.server.state.policy.Rule;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.support.BoundedCache;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.HashSet;
@@ -23,7 +24,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Tables that are not caches must not take quadratic time for colliding keys. */
+/** Tables and caches must not take quadratic time for colliding keys. */
 @Tag("faults")
 final class CollidingKeysTest {
   private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
@@ -67,6 +68,18 @@ final class CollidingKeysTest {
               names.stream().map(name -> Account.of(Principal.client(name, false))).toList();
           return () -> new HashSet<>(accounts);
         });
+  }
+
+  @Test
+  void the_keys_of_a_cache() {
+    assertCollisionsAreCheap(
+        4000,
+        names ->
+            () -> {
+              BoundedCache<String> cache = new BoundedCache<>(1 << 20, String::length);
+              names.forEach(name -> cache.put(Bytes.utf8(name), name));
+              return names.stream().map(Bytes::utf8).map(cache::get).toList();
+            });
   }
 
   /** Eight times the keys cost about 11 times as much in a search tree, and 64 times in a list. */

@@ -30,8 +30,7 @@ public final class KvFeature implements Feature {
             environment.state(),
             host::nextCommit,
             environment.log().orElseThrow(),
-            environment.scheduler(),
-            environment.entropy());
+            environment.scheduler());
     ValueReads reads =
         host.provide(ValueReads.class, new ValueReads(host.storageCipher(), changes));
     ValueWrites writes =

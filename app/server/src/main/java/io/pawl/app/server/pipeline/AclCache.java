@@ -1,18 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.pipeline;
 
-import com.google.common.cache.Cache;
-import com.google.common.cache.CacheBuilder;
-import com.google.common.hash.PrimitiveSink;
 import io.pawl.app.server.state.Rules;
 import io.pawl.app.server.state.access.Premise;
 import io.pawl.app.server.state.policy.Acl;
 import io.pawl.app.server.state.policy.Identity;
 import io.pawl.app.server.state.policy.PolicyTable;
+import io.pawl.app.server.state.token.TokenCodec;
 import io.pawl.domain.machine.State;
-import io.pawl.ports.Entropy;
-import io.pawl.ports.support.KeyedHash;
-import io.pawl.ports.support.KeyedHash.Hashed;
+import io.pawl.domain.wire.ByteWriter;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.support.BoundedCache;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -20,14 +18,7 @@ import java.util.List;
 final class AclCache {
   private static final long MAX_BYTES = 16 << 20;
   private static final int BYTES_PER_POLICY = 512;
-
-  private final KeyedHash<Identity> hash;
-  private final Cache<Hashed<Identity>, Entry> entries =
-      CacheBuilder.newBuilder()
-          .concurrencyLevel(1)
-          .maximumWeight(MAX_BYTES)
-          .weigher(AclCache::weight)
-          .build();
+  private final BoundedCache<Entry> entries = new BoundedCache<>(MAX_BYTES, AclCache::weight);
 
   /**
    * An ACL, and the policies that it was built from.
@@ -40,21 +31,11 @@ final class AclCache {
     }
   }
 
-  AclCache(Entropy entropy) {
-    this.hash = new KeyedHash<>(entropy, AclCache::encode);
-  }
-
-  /** Unambiguous, because a policy's name is not empty and contains no space. */
-  private static void encode(Identity identity, PrimitiveSink sink) {
-    identity.policies().forEach(policy -> sink.putUnencodedChars(policy.value()).putChar(' '));
-    sink.putChar(' ').putUnencodedChars(identity.name());
-  }
-
   /** The ACL of an identity. Changes to other policies neither evict it nor delay its loading. */
   Entry get(Identity identity, State state) {
     long rulesVersion = Rules.version(state);
-    Hashed<Identity> key = hash.of(identity);
-    Entry entry = entries.getIfPresent(key);
+    Bytes key = keyOf(identity);
+    Entry entry = entries.get(key);
     if (entry != null && entry.rulesVersion() == rulesVersion) {
       return entry;
     }
@@ -70,7 +51,13 @@ final class AclCache {
     return checked;
   }
 
-  private static int weight(Hashed<Identity> identity, Entry entry) {
-    return BYTES_PER_POLICY * (1 + identity.key().policies().size()) + entry.acl().footprint();
+  private static Bytes keyOf(Identity identity) {
+    ByteWriter key = new ByteWriter().string(identity.name());
+    TokenCodec.write(key, identity.policies());
+    return key.toBytes();
+  }
+
+  private static int weight(Entry entry) {
+    return BYTES_PER_POLICY * entry.premises().size() + entry.acl().footprint();
   }
 }

@@ -53,11 +53,10 @@ public final class Pipeline {
 
   private final Environment environment;
   private final Queues queues = new Queues();
-  private final AclCache acls;
+  private final AclCache acls = new AclCache();
 
   public Pipeline(Environment environment) {
     this.environment = environment;
-    this.acls = new AclCache(environment.entropy());
   }
 
   /** Returns whom to charge for a request, before its body has been read. */

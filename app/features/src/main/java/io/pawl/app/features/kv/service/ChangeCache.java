@@ -1,17 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.features.kv.service;
 
-import com.google.common.cache.Cache;
-import com.google.common.cache.CacheBuilder;
 import io.pawl.app.features.kv.state.ChangeTable;
 import io.pawl.app.features.kv.state.ChangeTable.ChangeSet;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.row.Page;
-import io.pawl.ports.Entropy;
-import io.pawl.ports.support.KeyedHash;
-import io.pawl.ports.support.KeyedHash.Hashed;
+import io.pawl.domain.row.Rows;
+import io.pawl.ports.support.BoundedCache;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,16 +20,10 @@ import java.util.function.LongSupplier;
  */
 final class ChangeCache {
   private static final long MAX_BYTES = 16 << 20;
-  private static final int SEGMENT_OVERHEAD = 200;
+  private static final int SEGMENT_OVERHEAD = 100;
 
   private final State state;
-  private final KeyedHash<Long> hash;
-  private final Cache<Hashed<Long>, Segment> segments =
-      CacheBuilder.newBuilder()
-          .concurrencyLevel(1)
-          .maximumWeight(MAX_BYTES)
-          .weigher((Hashed<Long> after, Segment segment) -> segment.heapBytes())
-          .build();
+  private final BoundedCache<Segment> segments = new BoundedCache<>(MAX_BYTES, Segment::heapBytes);
 
   /** Every change after some revision, up to and including another. */
   record Segment(List<FeedEvent> events, long through) {
@@ -42,13 +33,12 @@ final class ChangeCache {
     }
   }
 
-  ChangeCache(State state, Entropy entropy) {
+  ChangeCache(State state) {
     this.state = state;
-    this.hash = new KeyedHash<>(entropy, (revision, sink) -> sink.putLong(revision));
   }
 
   Optional<Segment> getIfPresent(long after) {
-    return Optional.ofNullable(segments.getIfPresent(hash.of(after)));
+    return Optional.ofNullable(segments.get(Rows.u64(after)));
   }
 
   /**
@@ -62,10 +52,10 @@ final class ChangeCache {
   }
 
   private synchronized Segment load(long after, LongSupplier limit) {
-    Segment segment = segments.getIfPresent(hash.of(after));
+    Segment segment = segments.get(Rows.u64(after));
     if (segment == null) {
       segment = scan(after, limit.getAsLong());
-      segments.put(hash.of(after), segment);
+      segments.put(Rows.u64(after), segment);
     }
     return segment;
   }

@@ -9,7 +9,6 @@ import io.pawl.app.server.pipeline.Context;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.machine.State;
-import io.pawl.ports.Entropy;
 import io.pawl.ports.ReplicatedLog;
 import io.pawl.ports.Scheduler;
 import io.pawl.ports.support.AsyncSemaphore;
@@ -58,13 +57,12 @@ public final class ChangeHub {
       State state,
       Supplier<CompletableFuture<?>> nextCommit,
       ReplicatedLog log,
-      Scheduler scheduler,
-      Entropy entropy) {
+      Scheduler scheduler) {
     this.state = state;
     this.nextCommit = nextCommit;
     this.log = log;
     this.scheduler = scheduler;
-    this.cache = new ChangeCache(state, entropy);
+    this.cache = new ChangeCache(state);
   }
 
   /** Fails when this member next loses the quorum, or cannot read its changes. */

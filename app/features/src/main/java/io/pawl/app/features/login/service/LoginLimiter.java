@@ -4,17 +4,14 @@ package io.pawl.app.features.login.service;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.base.Ascii;
-import com.google.common.cache.CacheBuilder;
 import com.google.common.hash.Hashing;
-import com.google.common.hash.PrimitiveSink;
 import io.pawl.app.server.pipeline.Account;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.ports.Entropy;
-import io.pawl.ports.support.KeyedHash;
-import io.pawl.ports.support.KeyedHash.Hashed;
+import io.pawl.domain.wire.ByteWriter;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.support.BoundedCache;
 import java.util.List;
-import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -28,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * client that keeps failing therefore fills its own bucket, but not those it shares with others.
  */
 final class LoginLimiter {
-  /** About 200 bytes each. Evicting the least recently used one only forgives its failures. */
-  static final int MAX_BUCKETS = 20_000;
+  /** Room for about 20,000 buckets. Evicting one only forgives its failures. */
+  static final int MAX_BYTES = 4 << 20;
 
   /** How long a full bucket takes to drain. */
   private static final long DRAIN_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -51,23 +48,22 @@ final class LoginLimiter {
 
   /** Identifies a bucket in constant space, and without retaining a credential. */
   record Bucket(Account origin, Scope scope, long fingerprint) {
-    private void writeTo(PrimitiveSink sink) {
-      sink.putUnencodedChars(origin.toString())
-          .putUnencodedChars(scope.name())
-          .putLong(fingerprint);
+    private Bytes key() {
+      return new ByteWriter()
+          .string(origin.toString())
+          .string(scope.name())
+          .u64(fingerprint)
+          .toBytes();
     }
   }
 
   private final LongSupplier nanos;
-  private final KeyedHash<Bucket> hash;
 
   /** When each bucket will have drained. */
-  private final ConcurrentMap<Hashed<Bucket>, Long> emptyAt =
-      CacheBuilder.newBuilder().maximumSize(MAX_BUCKETS).<Hashed<Bucket>, Long>build().asMap();
+  private final BoundedCache<Long> emptyAt = new BoundedCache<>(MAX_BYTES, time -> Long.BYTES);
 
-  LoginLimiter(LongSupplier nanos, Entropy entropy) {
+  LoginLimiter(LongSupplier nanos) {
     this.nanos = nanos;
-    this.hash = new KeyedHash<>(entropy, Bucket::writeTo);
   }
 
   /** The buckets do not depend on whether the role exists, so the limits do not reveal that. */
@@ -84,10 +80,10 @@ final class LoginLimiter {
   }
 
   /** Throws {@code LOGIN_RATE_LIMITED} unless every bucket has room for another failure. */
-  void admit(List<Bucket> buckets) {
+  synchronized void admit(List<Bucket> buckets) {
     long now = nanos.getAsLong();
     for (Bucket bucket : buckets) {
-      if (level(emptyAt.get(hash.of(bucket)), now) + bucket.scope().nanosPerFailure > DRAIN_NANOS) {
+      if (level(emptyAt.get(bucket.key()), now) + bucket.scope().nanosPerFailure > DRAIN_NANOS) {
         throw new Fault(
             Sentinel.LOGIN_RATE_LIMITED,
             "Logins %s keep failing for %s."
@@ -103,11 +99,11 @@ final class LoginLimiter {
   synchronized void recordFailure(List<Bucket> buckets) {
     long now = nanos.getAsLong();
     for (Bucket bucket : buckets) {
-      long level = level(emptyAt.get(hash.of(bucket)), now) + bucket.scope().nanosPerFailure;
+      long level = level(emptyAt.get(bucket.key()), now) + bucket.scope().nanosPerFailure;
       if (level > DRAIN_NANOS) {
         return;
       }
-      emptyAt.put(hash.of(bucket), now + level);
+      emptyAt.put(bucket.key(), now + level);
     }
   }
 

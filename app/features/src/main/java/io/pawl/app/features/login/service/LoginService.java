@@ -87,7 +87,7 @@ public final class LoginService {
 
   public LoginService(TokenService tokens, LongSupplier nanos) {
     this.tokens = tokens;
-    this.limiter = new LoginLimiter(nanos, tokens.entropy());
+    this.limiter = new LoginLimiter(nanos);
   }
 
   /**

@@ -8,7 +8,7 @@ import io.pawl.app.features.login.service.LoginLimiter.Bucket;
 import io.pawl.app.server.pipeline.Account;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.ports.support.SystemEntropy;
+import io.pawl.ports.support.BoundedCache;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 final class LoginLimiterTest {
   private long now = Long.MAX_VALUE - 1000; // The nanosecond clock may wrap around.
-  private final LoginLimiter limiter = new LoginLimiter(() -> now, new SystemEntropy());
+  private final LoginLimiter limiter = new LoginLimiter(() -> now);
 
   private static List<Bucket> buckets(String address, String role, String credential) {
     return LoginLimiter.bucketsOf(
@@ -87,7 +87,7 @@ final class LoginLimiterTest {
     List<Bucket> first = buckets("10.0.0.1", "web", "stale");
     assertThat(fail(11, i -> first)).isEqualTo(10);
 
-    for (int i = 0; i < LoginLimiter.MAX_BUCKETS / 2; i++) {
+    for (int i = 0; i < LoginLimiter.MAX_BYTES / BoundedCache.ENTRY_OVERHEAD; i++) {
       limiter.recordFailure(buckets("host " + i, "web", "stale"));
     }
     assertThat(admits(first)).isTrue();

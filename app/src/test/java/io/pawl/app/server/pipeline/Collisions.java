@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.replica;
+package io.pawl.app.server.pipeline;
 
 import com.google.common.base.Strings;
 import java.util.List;
