@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -54,6 +55,12 @@ public final class FileAuditLog implements AuditLog, AutoCloseable {
 
   @GuardedBy("this")
   private @Nullable Write current;
+
+  @GuardedBy("this")
+  private boolean isWriteQueued;
+
+  @GuardedBy("this")
+  private boolean isClosed;
 
   @GuardedBy("this")
   private Rejections rejections = new Rejections();
@@ -91,6 +98,17 @@ public final class FileAuditLog implements AuditLog, AutoCloseable {
   }
 
   @Override
+  public CompletableFuture<Void> appendBatched(AuditRecord record, Executor eventLoop) {
+    CompletableFuture<Void> written = addToBatch(lineOf(record));
+    try {
+      eventLoop.execute(this::flush);
+    } catch (RejectedExecutionException stopping) {
+      flush();
+    }
+    return written;
+  }
+
+  @Override
   public CompletableFuture<Void> appendRejection(AuditRecord record) {
     String line = lineOf(record);
     int bytes = line.getBytes(UTF_8).length;
@@ -104,19 +122,31 @@ public final class FileAuditLog implements AuditLog, AutoCloseable {
   }
 
   private synchronized CompletableFuture<Void> enqueue(String lines) {
+    CompletableFuture<Void> written = addToBatch(lines);
+    flush();
+    return written;
+  }
+
+  private synchronized CompletableFuture<Void> addToBatch(String lines) {
+    if (isClosed) {
+      return failedFuture(new RejectedExecutionException("The audit log is closed."));
+    }
     if (current != null && current.isOverdue(System.nanoTime())) {
       return failedFuture(stall());
     }
     if (pending == null) {
-      try {
-        writer.execute(this::writePending);
-      } catch (RejectedExecutionException closed) {
-        return failedFuture(closed);
-      }
       pending = new Batch(new StringBuilder(), new CompletableFuture<>());
     }
     pending.lines().append(lines);
     return pending.written();
+  }
+
+  /** Makes the writer take the pending records next. */
+  private synchronized void flush() {
+    if (pending != null && !isWriteQueued) {
+      isWriteQueued = true;
+      writer.execute(this::writePending);
+    }
   }
 
   private void writePending() {
@@ -139,6 +169,7 @@ public final class FileAuditLog implements AuditLog, AutoCloseable {
   private synchronized @Nullable Batch beginWrite() {
     Batch batch = pending;
     pending = null;
+    isWriteQueued = false;
     current = batch == null ? null : new Write(batch, System.nanoTime());
     return batch;
   }
@@ -215,7 +246,11 @@ public final class FileAuditLog implements AuditLog, AutoCloseable {
   /** Writes the remaining records and summaries, unless the disk hangs. */
   @Override
   public void close() {
-    summarize();
+    synchronized (this) {
+      summarize();
+      flush();
+      isClosed = true;
+    }
     Future<?> closed =
         writer.submit(
             () -> {

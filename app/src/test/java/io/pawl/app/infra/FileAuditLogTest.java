@@ -3,6 +3,7 @@ package io.pawl.app.infra;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.util.concurrent.MoreExecutors;
 import io.pawl.app.api.json.Json;
 import io.pawl.app.server.ports.AuditRecord;
 import io.pawl.ports.testkit.Deadline;
@@ -11,9 +12,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -121,6 +126,40 @@ final class FileAuditLogTest {
       log.append(request("eve", "10.0.0.1", "GET /")).join();
     }
     assertThat(Files.readAllLines(file)).hasSize(3).startsWith("torn");
+  }
+
+  @Test
+  void the_records_of_one_turn_of_an_event_loop_share_a_write() throws IOException {
+    Path file = directory.resolve("audit.log");
+    Queue<Runnable> eventLoop = new ArrayDeque<>();
+    try (FileAuditLog log = new FileAuditLog(file)) {
+      CompletableFuture<Void> first =
+          log.appendBatched(request("ann", "", "GET /"), eventLoop::add);
+      CompletableFuture<Void> second =
+          log.appendBatched(request("bob", "", "GET /"), eventLoop::add);
+      assertThat(first).isNotDone();
+
+      eventLoop.remove().run();
+      second.join();
+
+      assertThat(records(file)).map(AuditRecord::principal).containsExactly("ann", "bob");
+    }
+  }
+
+  @Test
+  void no_record_is_lost_if_its_event_loop_stops() throws IOException {
+    Path file = directory.resolve("audit.log");
+    ExecutorService stopped = MoreExecutors.newDirectExecutorService();
+    stopped.shutdown();
+    FileAuditLog log = new FileAuditLog(file);
+
+    log.appendBatched(request("ann", "", "GET /"), stopped).join();
+    CompletableFuture<Void> abandoned = log.appendBatched(request("bob", "", "GET /"), task -> {});
+    log.close();
+
+    assertThat(abandoned).isCompleted();
+    assertThat(log.appendBatched(request("eve", "", "GET /"), stopped)).isCompletedExceptionally();
+    assertThat(records(file)).map(AuditRecord::principal).containsExactly("ann", "bob");
   }
 
   @Test

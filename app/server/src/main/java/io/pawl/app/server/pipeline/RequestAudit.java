@@ -73,7 +73,8 @@ final class RequestAudit {
     if (!hasStarted || operation.is(Trait.REFUSES)) {
       return environment.auditLog().appendRejection(record);
     }
-    CompletableFuture<Void> written = environment.auditLog().append(record);
+    CompletableFuture<Void> written =
+        environment.auditLog().appendBatched(record, request.executor());
     return operation.is(Trait.OUTLASTS_AUDIT_LOG)
         ? written.exceptionally(
             failure -> {

@@ -4,6 +4,7 @@ package io.pawl.app.server.ports;
 import io.pawl.domain.fault.Fault;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 
 /** Records the requests that this member serves. Thread-safe. */
 public interface AuditLog {
@@ -15,6 +16,14 @@ public interface AuditLog {
    * and fails with {@code AUDIT_FAILED} if it cannot be written in time. Does not block.
    */
   CompletableFuture<Void> append(AuditRecord record);
+
+  /**
+   * Like {@link #append}, but the write may wait for the tasks that are queued on the caller's
+   * event loop, so that their records can share it.
+   */
+  default CompletableFuture<Void> appendBatched(AuditRecord record, Executor eventLoop) {
+    return append(record);
+  }
 
   /**
    * Like {@link #append}, for a request that was rejected before it could read or change anything.
