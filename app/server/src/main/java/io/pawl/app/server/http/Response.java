@@ -6,6 +6,7 @@ import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.util.AsciiString;
 import io.pawl.app.api.Api;
 import io.pawl.app.api.json.Json;
 import io.pawl.domain.fault.Fault;
@@ -89,7 +90,8 @@ public record Response(
 
   @CanIgnoreReturnValue
   public Response with(String name, Object value) {
-    headers.set(name, value);
+    // Netty copies an AsciiString at once, and any other string byte by byte.
+    headers.set(AsciiString.of(name), AsciiString.of(value.toString()));
     return this;
   }
 

@@ -54,6 +54,6 @@ public record Mount(String path, long id, MountType type, Settings settings) {
   }
 
   public Mount with(Settings changed) {
-    return new Mount(path, id, type, changed);
+    return changed.equals(settings) ? this : new Mount(path, id, type, changed);
   }
 }

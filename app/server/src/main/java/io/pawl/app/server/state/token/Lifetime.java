@@ -4,7 +4,6 @@ package io.pawl.app.server.state.token;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import java.util.concurrent.TimeUnit;
-import java.util.stream.LongStream;
 
 /**
  * How long a token lives. All durations are in milliseconds, and 0 means none.
@@ -32,9 +31,11 @@ public record Lifetime(long ttl, long maxTtl, long explicitMaxTtl, long period, 
 
   /** Checks that each duration is between 0 and {@link #LONGEST}. */
   public static void requireDurations(long... millis) {
-    checkArgument(
-        LongStream.of(millis).allMatch(it -> it >= 0 && it <= LONGEST),
-        "A duration must not be negative or exceed 100 years.");
+    for (long duration : millis) {
+      checkArgument(
+          duration >= 0 && duration <= LONGEST,
+          "A duration must not be negative or exceed 100 years.");
+    }
   }
 
   /** A lifetime that cannot be extended. */
