@@ -8,7 +8,6 @@ import com.google.common.reflect.AbstractInvocationHandler;
 import com.google.common.reflect.Reflection;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
@@ -89,15 +88,8 @@ public final class Interceptor<T> {
       return argumentType.cast(requireNonNull(arguments[0]));
     }
 
-    @Nullable Object lastArgument() {
-      return arguments.length == 0 ? null : arguments[arguments.length - 1];
-    }
-
     /** Forwards the call to the target, and returns or throws whatever the target does. */
     public @Nullable Object proceed() throws Throwable {
-      if (!Modifier.isPublic(method.getDeclaringClass().getModifiers())) {
-        method.setAccessible(true);
-      }
       try {
         return method.invoke(target, arguments);
       } catch (InvocationTargetException e) {

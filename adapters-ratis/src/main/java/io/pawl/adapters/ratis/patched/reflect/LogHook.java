@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.patched.reflect;
 
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.pawl.adapters.ratis.patched.reflect.Interceptor.Handler;
-import io.pawl.adapters.ratis.patched.reflect.Interceptor.Invocation;
 import io.pawl.adapters.ratis.stored.StoredLog;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
@@ -11,18 +8,22 @@ import io.pawl.ports.support.ResourceStack;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Field;
-import java.util.Map;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.protocol.exceptions.StateMachineException;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.LogProtoUtils;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
+import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.util.JavaUtils;
+import org.apache.ratis.util.function.CheckedSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,35 +98,7 @@ public final class LogHook {
       throw e;
     }
     lastEntry = log.getLastEntryTermIndex();
-    Map<String, Handler> handlers =
-        Map.of(
-            "loadMetadata",
-            call -> readVote(log),
-            "persistMetadata",
-            writing(log, call -> writeVote()),
-            "onSnapshotInstalled",
-            writing(log, Invocation::proceed));
-    // The methods that append are overloaded, so they cannot be among the handlers.
-    Handler append = writing(log, call -> append(log, call));
-    Handler others =
-        call -> call.method().getName().equals("append") ? append.handle(call) : call.proceed();
-    return new Interceptor<>(RaftLog.class, handlers, others).wrap(log);
-  }
-
-  /** Tracks a call that changes the log. */
-  private Handler writing(RaftLog log, Handler handler) {
-    return call -> {
-      writers.incrementAndGet();
-      try {
-        Object result = handler.handle(call);
-        synchronized (this) {
-          lastEntry = log.getLastEntryTermIndex();
-        }
-        return result;
-      } finally {
-        writers.decrementAndGet();
-      }
-    };
+    return new HookedLog(log);
   }
 
   /**
@@ -152,7 +125,6 @@ public final class LogHook {
    * Writes the current term and vote, rather than those that Ratis passes. A candidate does not
    * hold the server's lock, and could otherwise overwrite a later vote with its own.
    */
-  @CanIgnoreReturnValue
   private RaftStorageMetadata writeVote() throws IOException {
     synchronized (division) {
       RaftStorageMetadata vote = new RaftState(division).vote();
@@ -171,19 +143,6 @@ public final class LogHook {
     return new StoredLog(division.getRaftStorage().getStorageDir().getRoot().toPath());
   }
 
-  private @Nullable Object append(RaftLog log, Invocation call) throws Throwable {
-    if (durableTerm < division.getInfo().getCurrentTerm()) {
-      try {
-        writeVote();
-      } catch (IOException e) {
-        throw new UncheckedIOException("The current term is not durable.", e);
-      }
-    }
-    return call.lastArgument() instanceof RaftConfiguration configuration
-        ? appendConfiguration(log, call.firstArgument(Long.class), configuration)
-        : call.proceed();
-  }
-
   /** Ratis holds the server's lock, so no other entry can take the index. */
   private long appendConfiguration(RaftLog log, long term, RaftConfiguration configuration) {
     LogEntryProto entry = LogProtoUtils.toLogEntryProto(configuration, term, log.getNextIndex());
@@ -194,5 +153,66 @@ public final class LogHook {
   /** Authenticates a configuration entry, for the log or to accompany a snapshot. */
   public static LogEntryProto withMac(RaftServer.Division division, LogEntryProto entry) {
     return ((Authenticator) division.getStateMachine()).withMac(entry);
+  }
+
+  private final class HookedLog extends ForwardingLog {
+    HookedLog(RaftLog log) {
+      super(log);
+    }
+
+    @Override
+    public RaftStorageMetadata loadMetadata() throws IOException {
+      return readVote(log);
+    }
+
+    @Override
+    public void persistMetadata(RaftStorageMetadata ignored) throws IOException {
+      var unused = writing(LogHook.this::writeVote);
+    }
+
+    @Override
+    public CompletableFuture<Long> onSnapshotInstalled(long index) {
+      return writing(() -> log.onSnapshotInstalled(index));
+    }
+
+    @Override
+    public long append(long term, TransactionContext transaction) throws StateMachineException {
+      return appending(() -> log.append(term, transaction));
+    }
+
+    @Override
+    public long append(long term, RaftConfiguration configuration) {
+      return appending(() -> appendConfiguration(log, term, configuration));
+    }
+
+    @Override
+    public List<CompletableFuture<Long>> append(List<LogEntryProto> entries) {
+      return appending(() -> log.append(entries));
+    }
+
+    private <T, X extends Exception> T appending(CheckedSupplier<T, X> append) throws X {
+      if (durableTerm < division.getInfo().getCurrentTerm()) {
+        try {
+          var unused = writing(LogHook.this::writeVote);
+        } catch (IOException e) {
+          throw new UncheckedIOException("The current term is not durable.", e);
+        }
+      }
+      return writing(append);
+    }
+
+    /** Tracks a call that changes the log. */
+    private <T, X extends Exception> T writing(CheckedSupplier<T, X> change) throws X {
+      writers.incrementAndGet();
+      try {
+        T result = change.get();
+        synchronized (this) {
+          lastEntry = log.getLastEntryTermIndex();
+        }
+        return result;
+      } finally {
+        writers.decrementAndGet();
+      }
+    }
   }
 }

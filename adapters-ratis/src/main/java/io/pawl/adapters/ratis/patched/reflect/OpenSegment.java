@@ -23,7 +23,7 @@ public final class OpenSegment {
    * @return the index of the last entry in the log
    */
   public static long close(RaftLog hooked) {
-    SegmentedRaftLog log = (SegmentedRaftLog) Interceptor.unwrap(hooked);
+    SegmentedRaftLog log = (SegmentedRaftLog) ((ForwardingLog) hooked).log;
     AutoCloseableLock lock = log.writeLock();
     try (lock) {
       Object cache = field(log, "cache").get(log);
