@@ -178,16 +178,19 @@ final class Leadership {
               .toList();
     }
     targets.forEach(LogAppender::triggerHeartbeat);
-    AFTER_FAN_OUT_DELAY.execute(() -> fanOut(round));
-    var unused =
-        round
-            .result
-            .completeOnTimeout(
-                false, division.properties().maxRpcTimeoutMs(), TimeUnit.MILLISECONDS)
-            .thenAccept(confirmed -> finishRound(round, confirmed));
+    AFTER_FAN_OUT_DELAY.execute(() -> onSlowRound(round));
+    var unused = round.result.thenAccept(confirmed -> finishRound(round, confirmed));
+
     if (round.firstCallIds.isEmpty()) {
       round.result.complete(false);
     }
+  }
+
+  /** Most rounds have ended by now, and so never need a second timer. */
+  private void onSlowRound(Round round) {
+    round.result.completeOnTimeout(
+        false, division.properties().maxRpcTimeoutMs(), TimeUnit.MILLISECONDS);
+    fanOut(round);
   }
 
   @GuardedBy("this")

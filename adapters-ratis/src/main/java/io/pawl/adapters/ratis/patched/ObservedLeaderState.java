@@ -39,13 +39,16 @@ record ObservedLeaderState(
     onFailure.accept(appender);
   }
 
+  /** Omits every member's address and commit index, which only Ratis' own clients would read. */
   @Override
   public AppendEntriesRequestProto newAppendEntriesRequestProto(
       FollowerInfo follower,
       List<LogEntryProto> entries,
       @Nullable TermIndex previous,
       long callId) {
-    return delegate.newAppendEntriesRequestProto(follower, entries, previous, callId);
+    return delegate.newAppendEntriesRequestProto(follower, entries, previous, callId).toBuilder()
+        .clearCommitInfos()
+        .build();
   }
 
   @Override
@@ -62,9 +65,10 @@ record ObservedLeaderState(
     return delegate.onFollowerTerm(follower, term);
   }
 
+  /** Ratis would also wake every appender, and update watch requests, which Pawl does not make. */
   @Override
   public void onFollowerCommitIndex(FollowerInfo follower, long index) {
-    delegate.onFollowerCommitIndex(follower, index);
+    follower.updateCommitIndex(index);
   }
 
   @Override

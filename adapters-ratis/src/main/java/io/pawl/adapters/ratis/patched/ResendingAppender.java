@@ -47,6 +47,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class ResendingAppender extends GrpcLogAppender {
   private static final long MAX_BATCH_DELAY_MILLIS = 5;
+
+  /** Longer than a client needs from one write to the next, even on a slow disk. */
+  private static final long ANNOUNCEMENT_DELAY_MILLIS = 25;
+
   private static final long TIMEOUTS_BEFORE_RECONNECT = 5;
   private static final Executor AFTER_A_SECOND =
       CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Runnable::run);
@@ -223,7 +227,7 @@ final class ResendingAppender extends GrpcLogAppender {
     }
     return awaitedCommit > announcedCommit
         ? 0
-        : MAX_BATCH_DELAY_MILLIS - lastEntriesSentAt.elapsedTimeMs();
+        : ANNOUNCEMENT_DELAY_MILLIS - lastEntriesSentAt.elapsedTimeMs();
   }
 
   @Override
