@@ -132,7 +132,9 @@ public final class RatisLog implements ReplicatedLog {
     local =
         new LocalLeader(
             division, confirmation, cipher, settings.admission(), applier::clusterVersion);
-    remote = new RemoteLeader(settings, this::leader, division.getInfo()::getCurrentTerm);
+    remote =
+        new RemoteLeader(
+            settings, this::leader, division.getInfo()::getCurrentTerm, applier::clusterVersion);
     barrier =
         new ReadBarrier(
             () -> route().readIndex(), stateMachine.appliedIndex(), ReadBarrier.TIMEOUT);

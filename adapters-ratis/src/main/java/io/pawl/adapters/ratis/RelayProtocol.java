@@ -26,6 +26,10 @@ import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 /**
  * The gRPC methods through which a member reaches the leader, and their wire format (ADR 0051).
  *
+ * <p>A call carries any number of requests, and their responses in the same order. Release 1.0 has
+ * unary methods, which look the same on the wire as long as the sender ends each call after one
+ * request. It does so at cluster version 1.
+ *
  * <pre>
  * request     cluster 16 | receiver string | sender string | arguments
  * response    01 | value, or 02 | sentinel string | detail string if the leader refused
@@ -162,7 +166,7 @@ final class RelayProtocol {
 
   private static MethodDescriptor<Bytes, Bytes> method(String name) {
     return MethodDescriptor.newBuilder(new BytesMarshaller(), new BytesMarshaller())
-        .setType(MethodDescriptor.MethodType.UNARY)
+        .setType(MethodDescriptor.MethodType.BIDI_STREAMING)
         .setFullMethodName(MethodDescriptor.generateFullMethodName(SERVICE, name))
         .build();
   }

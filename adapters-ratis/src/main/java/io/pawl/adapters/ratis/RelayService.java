@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.pawl.adapters.ratis.RelayProtocol.Join;
 import io.pawl.adapters.ratis.RelayProtocol.RelayRequest;
@@ -24,9 +27,8 @@ import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
+import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
-import org.apache.ratis.thirdparty.io.grpc.stub.ServerCalls;
-import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -120,12 +122,7 @@ final class RelayService {
 
   private ServerCallHandler<Bytes, Bytes> handler(
       Function<RelayRequest, CompletableFuture<Bytes>> method) {
-    return ServerCalls.asyncUnaryCall(
-        (message, response) ->
-            CompletableFuture.completedFuture(message)
-                .thenApply(this::accept)
-                .thenCompose(method)
-                .whenComplete((value, failure) -> respond(response, value, failure)));
+    return (call, headers) -> new Responder(call, method.compose(this::accept));
   }
 
   /**
@@ -149,17 +146,48 @@ final class RelayService {
     return Decoded.parse(bytes, Sentinel.INPUT_MALFORMED, parser).orElseThrow();
   }
 
-  private static void respond(
-      StreamObserver<Bytes> response, Bytes value, @Nullable Throwable failure) {
-    if (failure == null) {
-      response.onNext(RelayProtocol.response(value));
-    } else if (failure.getCause() instanceof Fault refusal) {
-      response.onNext(RelayProtocol.refusal(refusal));
-    } else {
-      LOG.error("A relayed request failed.", failure);
-      response.onError(failure);
-      return;
+  /** Serves the requests of one call. It asks for each only after it has responded to the last. */
+  private static final class Responder extends ServerCall.Listener<Bytes> {
+    private final ServerCall<Bytes, Bytes> call;
+    private final Function<Bytes, CompletableFuture<Bytes>> method;
+
+    /** Fails if the call has been closed with an error. */
+    private CompletableFuture<?> responded = completedFuture(null);
+
+    Responder(ServerCall<Bytes, Bytes> call, Function<Bytes, CompletableFuture<Bytes>> method) {
+      this.call = call;
+      this.method = method;
+      call.sendHeaders(new Metadata());
+      call.request(1);
     }
-    response.onCompleted();
+
+    @Override
+    public void onMessage(Bytes request) {
+      responded =
+          completedFuture(request)
+              .thenCompose(method)
+              .thenApply(RelayProtocol::response)
+              .exceptionallyCompose(this::refuseOrClose)
+              .thenAccept(this::respond);
+    }
+
+    private CompletableFuture<Bytes> refuseOrClose(Throwable failure) {
+      if (failure.getCause() instanceof Fault refusal) {
+        return completedFuture(RelayProtocol.refusal(refusal));
+      }
+      LOG.error("A relayed request failed.", failure);
+      call.close(Status.UNKNOWN, new Metadata());
+      return failedFuture(failure);
+    }
+
+    private void respond(Bytes response) {
+      call.sendMessage(response);
+      call.request(1);
+    }
+
+    @Override
+    public void onHalfClose() {
+      var unused = responded.thenRun(() -> call.close(Status.OK, new Metadata()));
+    }
   }
 }

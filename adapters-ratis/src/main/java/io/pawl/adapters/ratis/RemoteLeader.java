@@ -14,55 +14,52 @@ import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Member;
-import java.io.IOException;
 import java.net.ConnectException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
-import org.apache.ratis.thirdparty.io.grpc.CallOptions;
-import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
-import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
-import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
-import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
+import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Relays the leader's operations from a follower to the leader, over the member port. Every call is
- * a single attempt, and completes on gRPC's event loop.
+ * a single attempt, and completes on gRPC's event loop or a timer thread.
  */
 final class RemoteLeader implements Leader, AutoCloseable {
-  private static final long DEADLINE_MILLIS = 2_000;
-
   private final RatisSettings settings;
   private final @Nullable SslContext tls;
   private final Supplier<Optional<Member>> leader;
   private final LongSupplier term;
+  private final Supplier<ClusterVersion> clusterVersion;
   private final ProposalBatcher batcher = new ProposalBatcher(this::relay, ProposalBatcher.TIMEOUT);
 
   @GuardedBy("this")
-  private @Nullable LeaderChannel connection;
+  private @Nullable RelayChannel connection;
 
   @GuardedBy("this")
   private boolean isClosed;
 
-  private record LeaderChannel(Member leader, ManagedChannel channel) {}
-
   /**
    * @param leader supplies the current leader, if known
    * @param term supplies this member's current term
+   * @param clusterVersion supplies the cluster version that this member has applied
    */
-  RemoteLeader(RatisSettings settings, Supplier<Optional<Member>> leader, LongSupplier term) {
+  RemoteLeader(
+      RatisSettings settings,
+      Supplier<Optional<Member>> leader,
+      LongSupplier term,
+      Supplier<ClusterVersion> clusterVersion) {
     this.settings = settings;
     this.tls = settings.tls() == null ? null : MemberTls.clientContext(settings.tls());
     this.leader = leader;
     this.term = term;
+    this.clusterVersion = clusterVersion;
   }
 
   @Override
@@ -125,52 +122,34 @@ final class RemoteLeader implements Leader, AutoCloseable {
   }
 
   private CompletableFuture<Bytes> send(
-      LeaderChannel target, MethodDescriptor<Bytes, Bytes> method, Bytes arguments) {
+      RelayChannel target, MethodDescriptor<Bytes, Bytes> method, Bytes arguments) {
     String receiver = target.leader().id();
-    CompletableFuture<Bytes> response = new CompletableFuture<>();
-    CallOptions options =
-        CallOptions.DEFAULT.withDeadlineAfter(DEADLINE_MILLIS, TimeUnit.MILLISECONDS);
-    ClientCalls.asyncUnaryCall(
-        target.channel().newCall(method, options),
-        new RelayRequest(settings.cluster(), receiver, settings.self().id(), arguments).encode(),
-        new StreamObserver<>() {
-          @Override
-          public void onNext(Bytes message) {
-            response.complete(message);
-          }
-
-          @Override
-          public void onError(Throwable failure) {
-            discard(target);
-            response.completeExceptionally(
-                failure.getCause() instanceof ConnectException
-                    ? new Fault(
-                        Sentinel.NO_LEADER, "Cannot connect to %s.".formatted(receiver), failure)
-                    : failure);
-          }
-
-          @Override
-          public void onCompleted() {
-            response.completeExceptionally(new IOException("The leader sent no response."));
-          }
-        });
-    return response;
+    Bytes request =
+        new RelayRequest(settings.cluster(), receiver, settings.self().id(), arguments).encode();
+    boolean keepOpen = clusterVersion.get().isAtLeast(ClusterVersion.V2);
+    return target
+        .send(method, request, keepOpen)
+        .exceptionallyCompose(
+            failure -> {
+              discard(target);
+              return CompletableFuture.failedFuture(
+                  wasNeverSent(failure)
+                      ? new Fault(
+                          Sentinel.NO_LEADER, "Cannot connect to %s.".formatted(receiver), failure)
+                      : failure);
+            });
   }
 
-  private synchronized Optional<LeaderChannel> connect(Member target) {
+  private static boolean wasNeverSent(Throwable failure) {
+    return Status.fromThrowable(failure).getCause() instanceof ConnectException;
+  }
+
+  private synchronized Optional<RelayChannel> connect(Member target) {
     if (connection != null && !connection.leader().equals(target)) {
       discard(connection);
     }
     if (connection == null && !isClosed) {
-      NettyChannelBuilder channel =
-          NettyChannelBuilder.forTarget(target.address())
-              .proxyDetector(address -> null)
-              .maxInboundMessageSize(RatisSettings.MAX_MESSAGE_BYTES)
-              .disableRetry()
-              .directExecutor();
-      connection =
-          new LeaderChannel(
-              target, (tls == null ? channel.usePlaintext() : channel.sslContext(tls)).build());
+      connection = new RelayChannel(target, tls);
     }
     return Optional.ofNullable(connection);
   }
@@ -180,10 +159,10 @@ final class RemoteLeader implements Leader, AutoCloseable {
    * black-holed, and would back off for up to two minutes after failing to connect. Calls in flight
    * continue until their deadline.
    */
-  private synchronized void discard(LeaderChannel stale) {
+  private synchronized void discard(RelayChannel stale) {
     if (stale.equals(connection)) {
       connection = null;
-      stale.channel().shutdown();
+      stale.close();
     }
   }
 

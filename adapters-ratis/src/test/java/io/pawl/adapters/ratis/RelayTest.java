@@ -13,6 +13,7 @@ import io.pawl.adapters.ratis.RelayProtocol.RelayRequest;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.wire.ByteWriter;
@@ -25,6 +26,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.LongStream;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
@@ -81,13 +83,14 @@ final class RelayTest {
             new RemoteLeader(
                 new TestCluster(directory, 1).settings("n1", null),
                 () -> Optional.of(new Member("n2-1", "127.0.0.1:" + paused.getLocalPort(), "http")),
-                () -> 1)) {
+                () -> 1,
+                () -> ClusterVersion.V2)) {
       CompletableFuture<Result> write = leader.propose(proposal(1));
       CompletableFuture<Long> read = leader.readIndex();
       CompletableFuture<Void> change = leader.remove("n3-1");
 
       assertThat(write.join()).isEqualTo(new Result.Unknown());
-      assertThatThrownBy(read::join).hasMessageContaining("DEADLINE_EXCEEDED");
+      assertThatThrownBy(read::join).hasRootCauseInstanceOf(TimeoutException.class);
       assertThatThrownBy(change::join).hasMessageContaining("NO_LEADER");
     }
   }
