@@ -5,6 +5,7 @@ import com.google.common.primitives.Ints;
 import io.pawl.adapters.ratis.patched.PatchedRpc;
 import io.pawl.adapters.ratis.patched.ReadConfirmation;
 import io.pawl.adapters.ratis.patched.reflect.LogHook;
+import io.pawl.adapters.ratis.patched.reflect.ReplyExecutor;
 import io.pawl.adapters.ratis.patched.reflect.Signal;
 import io.pawl.adapters.ratis.patched.reflect.SnapshotReload;
 import io.pawl.adapters.ratis.stored.AuthenticatedHistory;
@@ -121,6 +122,7 @@ public final class RatisLog implements ReplicatedLog {
     division = server.getDivision(settings.group().getGroupId());
     RaftConfiguration fallback = division.getRaftConf();
     Signal.installInUpdater(division);
+    ReplyExecutor.install(division);
     logHook =
         LogHook.install(
             division,

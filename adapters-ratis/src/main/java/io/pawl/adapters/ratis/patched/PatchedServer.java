@@ -5,6 +5,7 @@ import io.pawl.adapters.ratis.patched.FollowerAcks.RatisCall;
 import io.pawl.adapters.ratis.patched.reflect.Interceptor;
 import io.pawl.adapters.ratis.patched.reflect.Interceptor.Handler;
 import io.pawl.adapters.ratis.patched.reflect.Interceptor.Invocation;
+import io.pawl.adapters.ratis.patched.reflect.ReplyExecutor;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.util.Map;
@@ -104,7 +105,7 @@ final class PatchedServer {
     var request = invocation.firstArgument(AppendEntriesRequestProto.class);
     Group group = group(request.getServerRequest());
     try {
-      return group.acks().append(request, () -> server.appendEntriesAsync(request));
+      return group.acks().append(request, () -> ReplyExecutor.append(server, request));
     } finally {
       group.elections().followConfiguration();
     }

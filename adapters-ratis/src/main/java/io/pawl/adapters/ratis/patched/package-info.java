@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
  * Workarounds for defects and missing features in Ratis 3.3.0. {@link PatchedRpc} installs them,
- * except for {@link LogHook} and the updater's {@link Signal}.
+ * except for {@link LogHook}, {@link ReplyExecutor}, {@link NoMetrics} and the updater's {@link
+ * Signal}.
  *
  * <p>The tests that are annotated with {@code Justifies} reproduce the defects without the patches.
  * After upgrading Ratis, run them with {@code -Pfaults}: each failure names a patch that may no
@@ -175,6 +176,8 @@
  *     <td>{@code a_connection_outlives_its_certificate}
  * </table>
  *
+ * <p>{@link ReplyExecutor} and {@link NoMetrics} fix no defect. They only save CPU time (ADR 0078).
+ *
  * <p>Patches that select a method by name do so through {@link Interceptor}, which fails at startup
  * if the method is missing. {@link LogHook} fails at startup too, and {@link OpenSegment} when it
  * is used.
@@ -185,6 +188,7 @@ package io.pawl.adapters.ratis.patched;
 import io.pawl.adapters.ratis.patched.reflect.Interceptor;
 import io.pawl.adapters.ratis.patched.reflect.LogHook;
 import io.pawl.adapters.ratis.patched.reflect.OpenSegment;
+import io.pawl.adapters.ratis.patched.reflect.ReplyExecutor;
 import io.pawl.adapters.ratis.patched.reflect.Signal;
 import io.pawl.adapters.ratis.patched.reflect.SnapshotReload;
 import io.pawl.adapters.ratis.patched.reflect.SnapshotStream;
