@@ -53,7 +53,6 @@ import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.registry.RegistrySlice;
 import io.pawl.ports.Member;
-import io.pawl.ports.MemberRole;
 import io.pawl.ports.support.ResourceStack;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -164,7 +163,7 @@ public final class Server implements Host, AutoCloseable {
     PeriodicSurvey survey =
         new PeriodicSurvey(
             cluster::memberStatuses,
-            () -> replica.log().status().role() == MemberRole.LEADER,
+            replica.log()::status,
             List.of(platform.disk()::observe, clocks::observe));
     monitors.add(new Task(ClockMonitor.STARTUP_INTERVAL, clocks::surveyIfUnchecked));
     monitors.add(new Task(PeriodicSurvey.INTERVAL, provide(PeriodicSurvey.class, survey)));

@@ -234,7 +234,7 @@ final class DiskReserveTest {
     assertThat(admit(write)).isEmpty();
   }
 
-  private static Report report(DiskSpace disk) {
+  static Report report(DiskSpace disk) {
     ReplicatedLog.Status log =
         new ReplicatedLog.Status(MemberRole.FOLLOWER, 1, 1, 1, new LogPosition(1, 1));
     return new Report(

@@ -2,10 +2,11 @@
 package io.pawl.app.server.service.cluster;
 
 import io.pawl.app.server.service.cluster.ClusterView.Report;
+import io.pawl.ports.MemberRole;
+import io.pawl.ports.ReplicatedLog;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -17,14 +18,21 @@ public final class PeriodicSurvey implements Runnable {
   /** How often to call {@link #run}. */
   public static final Duration INTERVAL = Duration.ofMillis(500);
 
-  /** The leader admits proposals by what it learns, so it surveys more often than the others. */
+  /**
+   * Applies while a member is unhealthy. The leader then surveys in every interval, because it
+   * admits proposals by what it learns.
+   */
   private static final int INTERVALS_PER_FOLLOWER_SURVEY = 2;
 
+  /** Applies while every member is healthy, unless this one is a leader that is taking writes. */
+  private static final int INTERVALS_PER_ROUTINE_SURVEY = 4;
+
   private final Supplier<CompletableFuture<List<Report>>> survey;
-  private final BooleanSupplier isLeader;
+  private final Supplier<ReplicatedLog.Status> log;
   private final List<Consumer<List<Report>>> listeners;
 
   private long intervals;
+  private long lastCommitted;
   private long lastDelivered = -1;
   private volatile List<Report> latest = List.of();
 
@@ -34,10 +42,10 @@ public final class PeriodicSurvey implements Runnable {
    */
   public PeriodicSurvey(
       Supplier<CompletableFuture<List<Report>>> survey,
-      BooleanSupplier isLeader,
+      Supplier<ReplicatedLog.Status> log,
       List<Consumer<List<Report>>> listeners) {
     this.survey = survey;
-    this.isLeader = isLeader;
+    this.log = log;
     this.listeners = List.copyOf(listeners);
   }
 
@@ -45,7 +53,7 @@ public final class PeriodicSurvey implements Runnable {
   @Override
   public void run() {
     long interval = nextInterval();
-    if (interval % INTERVALS_PER_FOLLOWER_SURVEY == 0 || isLeader.getAsBoolean()) {
+    if (interval % intervalsPerSurvey(log.get()) == 0) {
       var unused = survey.get().thenAccept(reports -> deliver(interval, reports));
     }
   }
@@ -57,6 +65,23 @@ public final class PeriodicSurvey implements Runnable {
 
   private synchronized long nextInterval() {
     return intervals++;
+  }
+
+  private synchronized int intervalsPerSurvey(ReplicatedLog.Status status) {
+    boolean isIdle = status.committed() == lastCommitted;
+    lastCommitted = status.committed();
+    boolean isHealthy = !latest.isEmpty() && latest.stream().allMatch(PeriodicSurvey::isHealthy);
+    if (status.role() == MemberRole.LEADER) {
+      return isHealthy && isIdle ? INTERVALS_PER_ROUTINE_SURVEY : 1;
+    }
+    return isHealthy ? INTERVALS_PER_ROUTINE_SURVEY : INTERVALS_PER_FOLLOWER_SURVEY;
+  }
+
+  private static boolean isHealthy(Report report) {
+    return report
+        .status()
+        .filter(it -> it.notReadyReason().isEmpty() && !it.disk().isBelowReserve())
+        .isPresent();
   }
 
   private synchronized void deliver(long interval, List<Report> reports) {
