@@ -165,6 +165,9 @@ public record RatisSettings(
     // when a follower needs them.
     RaftServerConfigKeys.Log.setSegmentCacheSizeMax(properties, SizeInBytes.valueOf("16MB"));
     RaftServerConfigKeys.Log.setQueueByteLimit(properties, SizeInBytes.valueOf("16MB"));
+    // The smallest buffer that Ratis accepts: an entry, its length and its checksum.
+    RaftServerConfigKeys.Log.setWriteBufferSize(
+        properties, SizeInBytes.valueOf(MAX_ENTRY_BYTES + 2 * Integer.BYTES));
     RaftServerConfigKeys.Log.setPreallocatedSize(properties, SizeInBytes.valueOf("1MB"));
     // Purge entries even if an unreachable member still needs them. It will be sent a snapshot.
     RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, true);
