@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.base.CharMatcher;
+import com.google.common.math.Quantiles;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -27,10 +28,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,8 +45,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("throughput")
 @EnabledOnOs(OS.LINUX)
 final class TlsMemoryTest {
-  private static final int WARM_UP_CONNECTIONS = 10_000;
-  private static final int CONNECTIONS = 100_000;
+  private static final int ROUNDS = 10;
+  private static final int CONNECTIONS_PER_ROUND = 10_000;
   private static final int OPEN_CONNECTIONS = 1000;
 
   private final TestNode node;
@@ -75,15 +78,20 @@ final class TlsMemoryTest {
     node.close();
   }
 
+  /** Compiled code also takes memory, but only now and then. A leak would show in every round. */
   @Test
+  @Timeout(value = 30, unit = TimeUnit.MINUTES)
   void closed_connections_leave_no_native_memory_behind() throws IOException {
     assertThat(node.output()).contains("uses BoringSSL");
-    churn(WARM_UP_CONNECTIONS);
-    long before = residentBytes();
+    List<Long> growth = new ArrayList<>();
 
-    churn(CONNECTIONS);
+    for (int round = 0; round < ROUNDS; round++) {
+      long before = residentBytes();
+      churn(CONNECTIONS_PER_ROUND);
+      growth.add(growthPerConnection(before, CONNECTIONS_PER_ROUND));
+    }
 
-    assertThat(growthPerConnection(before, CONNECTIONS)).isLessThan(100);
+    assertThat(Quantiles.median().compute(growth)).as("median of %s", growth).isLessThan(100);
   }
 
   @Test
