@@ -30,8 +30,8 @@ final class TlsHandler extends SslHandler {
   private static final long FREE_CHAIN_BYTES = 8 << 10;
 
   /**
-   * The JDK's limit, which bounds the search for a path. BoringSSL ignores any further
-   * certificates.
+   * The JDK's limit. BoringSSL completes the handshake of a longer chain without verifying the
+   * excess, so such a connection is closed at its first request.
    */
   private static final int MAX_CHAIN_LENGTH = 10;
 
