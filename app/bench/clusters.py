@@ -29,6 +29,7 @@ WAIT_SECONDS = 120
 WRK_SCRIPT = """
 local requests = {}
 function init()
+  math.randomseed(os.time())
   for i = 1, %(keys)d do
     requests[i] = wrk.format("%(method)s", "%(path)s" .. i, {%(headers)s}, %(body)s)
   end
