@@ -30,6 +30,8 @@ final class ForcedRecoveryTest {
           cluster.clientCa().issue("oscar").withAuthorities(cluster.memberCa().file());
       TestHttpClient oscar = new TestHttpClient(node.port(), Credentials.of(certificate).context());
       assertThat(node.http().send("DELETE", "/v1/access/oscar", "").statusCode()).isEqualTo(200);
+      // These routes are authorized against local state. A read waits until that has the denial.
+      assertThat(node.http().get("/v1/revision").statusCode()).isEqualTo(200);
       assertThat(oscar.send("PUT", "/v1/cluster/backup?from=0", "x").statusCode()).isEqualTo(403);
 
       // From the loss of the leader until the next one is known, including the election.
