@@ -1121,11 +1121,22 @@ components:
       properties:
         principal: {type: string}
         policies: {type: array, items: {type: string}}
+        groups:
+          type: array
+          items: {$ref: '#/components/schemas/GroupPolicies'}
+          description: Only for a token that belongs to a group.
         denied: {type: boolean, description: 'Whether the principal is suspended, so that no rule counts.'}
         matches:
           type: array
           items: {$ref: '#/components/schemas/Match'}
           description: In order of precedence. The first one decides.
+    GroupPolicies:
+      description: The policies that a token has through a group.
+      type: object
+      required: [name, policies]
+      properties:
+        name: {type: string}
+        policies: {type: array, items: {type: string}}
     Match:
       description: The union of the rules with one pattern, and the policies that they come from.
       type: object

@@ -16,6 +16,7 @@ public final class Features {
       List.of(
           new io.pawl.app.features.kv.KvFeature(),
           new io.pawl.app.features.transit.TransitFeature(),
+          new io.pawl.app.features.groups.GroupsFeature(),
           new io.pawl.app.features.login.LoginFeature(),
           new io.pawl.app.features.approle.AppRoleFeature(),
           new io.pawl.app.features.jwt.JwtFeature(),

@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import io.pawl.app.features.approle.state.AppRoleBinding;
 import io.pawl.app.features.approle.state.SecretId;
 import io.pawl.app.features.approle.state.SecretIdChange;
+import io.pawl.app.features.jwt.state.ClaimRules;
 import io.pawl.app.features.jwt.state.JwtBinding;
 import io.pawl.app.features.jwt.state.JwtConfig;
 import io.pawl.app.features.jwt.state.SigningKeys;
@@ -60,8 +61,11 @@ final class MountSamples {
             new SigningKeys.Discovery(PROVIDER))) {
       log.add(configure(jwt, new JwtConfig(keys, "issuer", "app"), Optional.empty()));
     }
-    JwtBinding.BoundClaim claim = new JwtBinding.BoundClaim("/a/b", List.of("c*"));
-    log.add(put(jwt, new JwtBinding("sub", List.of("pawl"), "ci", true, List.of(claim))));
+    ClaimRules.BoundClaim claim = new ClaimRules.BoundClaim("/a/b", List.of("c*"));
+    log.add(
+        put(
+            jwt,
+            new JwtBinding(new ClaimRules("sub", List.of("pawl"), "ci", true, List.of(claim)))));
 
     Mount kubernetes = add(log, "auth/kubernetes/", KubernetesBinding.METHOD);
     log.add(
@@ -77,7 +81,7 @@ final class MountSamples {
     Role role = new Role(ROLE, TokenSettings.DEFAULT, new AppRoleBinding("id", 60, 2));
     SecretId secretId =
         new SecretId(Token.digestOf("id"), 5, 60, 2, ImmutableSortedMap.of("a", "b"));
-    TokenSpec spec = role.tokenSpec(mount, "approle", secretId.metadata());
+    TokenSpec spec = role.tokenSpec(mount, Optional.empty(), "approle", secretId.metadata());
 
     log.add(put(mount, role.binding()));
     Stream.of(

@@ -14,6 +14,7 @@ import io.pawl.app.features.kubernetes.state.ServiceAccount;
 import io.pawl.app.features.login.io.ProviderClient;
 import io.pawl.ports.testkit.Deadline;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
@@ -34,8 +35,9 @@ public final class SynchronousProviders implements JwtVerifier, TokenReviewer {
   }
 
   @Override
-  public CompletableFuture<Optional<Claims>> verify(String jwt, SigningKeys keys) {
-    return await(verifier.verify(jwt, keys));
+  public CompletableFuture<Optional<Claims>> verify(
+      String jwt, SigningKeys keys, List<String> algorithms) {
+    return await(verifier.verify(jwt, keys, algorithms));
   }
 
   @Override

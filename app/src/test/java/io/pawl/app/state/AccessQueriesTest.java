@@ -157,7 +157,7 @@ class AccessQueriesTest {
             new TokenSettings(ImmutableSortedSet.of(), false, ttl, maxTtl, 0, 0, 0),
             new AppRoleBinding("id", 0, 0));
 
-    assertThat(role.tokenSpec(mount, "", ImmutableSortedMap.of()).lifetime())
+    assertThat(role.tokenSpec(mount, Optional.empty(), "", ImmutableSortedMap.of()).lifetime())
         .isEqualTo(new Lifetime(grantedTtl, grantedMaxTtl, 0, 0, true));
   }
 

@@ -12,6 +12,7 @@ import com.google.common.collect.Maps;
 import io.pawl.app.features.approle.state.AppRoleBinding;
 import io.pawl.app.features.approle.state.SecretId;
 import io.pawl.app.features.approle.state.SecretIdChange;
+import io.pawl.app.features.jwt.state.ClaimRules;
 import io.pawl.app.features.jwt.state.JwtBinding;
 import io.pawl.app.features.jwt.state.JwtConfig;
 import io.pawl.app.features.jwt.state.SigningKeys;
@@ -166,7 +167,7 @@ class LimitsTest {
             "user claim",
             1,
             NO_LIMIT,
-            n -> new JwtBinding(text(n), List.of(), "a", false, List.of())),
+            n -> new JwtBinding(new ClaimRules(text(n), List.of(), "a", false, List.of()))),
         new Limit(
             "configuration",
             0,

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.state;
 
+import io.pawl.app.features.jwt.state.ClaimRules;
+import io.pawl.app.features.jwt.state.ClaimRules.BoundClaim;
 import io.pawl.app.features.jwt.state.JwtBinding;
-import io.pawl.app.features.jwt.state.JwtBinding.BoundClaim;
 import io.pawl.app.features.jwt.state.JwtConfig;
 import io.pawl.app.features.jwt.state.SigningKeys;
 import io.pawl.app.features.kubernetes.state.KubernetesBinding;
@@ -40,9 +41,10 @@ final class ProviderLogins {
             new KubernetesConfig(B, /* hasReviewer= */ false, /* ignoresLocalPod= */ true));
     Arbitrary<Binding> bindings =
         Arbitraries.of(
-            new JwtBinding("sub", List.of("a", "b"), "", false, List.of()),
+            new JwtBinding(new ClaimRules("sub", List.of("a", "b"), "", false, List.of())),
             new JwtBinding(
-                "/a", List.of(), "s", true, List.of(new BoundClaim("c", List.of("*", "d")))),
+                new ClaimRules(
+                    "/a", List.of(), "s", true, List.of(new BoundClaim("c", List.of("*", "d"))))),
             new KubernetesBinding(List.of("a", "b"), List.of("*"), "audience"));
     return Arbitraries.<Command>oneOf(
         Combinators.combine(configs, envelopes)

@@ -158,6 +158,11 @@ public enum Sentinel {
       Kind.CONFLICT,
       "The cluster has reached its limit for roles.",
       "Delete roles that are no longer used."),
+  GROUP_UNKNOWN(Kind.NOT_FOUND, "There is no such group or group alias.", "Run `pawl group list`."),
+  GROUPS_FULL(
+      Kind.CONFLICT,
+      "The cluster has reached its limit for groups.",
+      "Delete groups that are no longer used."),
   SECRET_ID_UNKNOWN(
       Kind.NOT_FOUND,
       "The role has no such secret ID.",

@@ -55,11 +55,19 @@ public final class AccessApi {
   /**
    * Why a principal has the capabilities on a path that it has.
    *
+   * @param groups empty unless it is a token that belongs to a group
    * @param denied whether {@code pawl deny} has suspended it, so that no rule counts
    * @param matches in order of precedence. Only the first one counts
    */
   public record Explanation(
-      String principal, List<String> policies, boolean denied, List<Match> matches) {}
+      String principal,
+      List<String> policies,
+      Optional<List<GroupPolicies>> groups,
+      boolean denied,
+      List<Match> matches) {}
+
+  /** The policies that a token has through a group. */
+  public record GroupPolicies(String name, List<String> policies) {}
 
   /** The sum of the rules with one path pattern, and the policies that they come from. */
   public record Match(PathRule rule, List<String> policies) {}

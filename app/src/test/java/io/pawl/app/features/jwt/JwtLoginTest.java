@@ -139,6 +139,25 @@ class JwtLoginTest {
   }
 
   @Test
+  void a_configuration_can_restrict_the_algorithms() {
+    for (String algorithm : List.of("RS256", "ES256")) {
+      operator
+          .post(
+              "auth/ci/config",
+              "jwt_validation_pubkeys",
+              ISSUER.pem(),
+              "default_role",
+              "deploy",
+              "jwt_supported_algs",
+              algorithm)
+          .expect(204);
+
+      operator.get("auth/ci/config").expect(200, algorithm);
+      login(ISSUER.sign(CLAIMS)).expect(algorithm.equals(ISSUER.algorithm()) ? 200 : 400);
+    }
+  }
+
+  @Test
   void an_update_keeps_the_fields_that_it_omits() {
     Object before =
         operator.get("auth/ci/role/deploy").expect(200, "release/*", "glob").field("data");
@@ -150,12 +169,8 @@ class JwtLoginTest {
   @Test
   void what_pawl_would_not_enforce_is_refused_by_name() {
     for (String field :
-        List.of(
-            "token_bound_cidrs",
-            "groups_claim",
-            "clock_skew_leeway",
-            "role_type",
-            "bound_claims_type")) {
+        List.of("token_bound_cidrs", "clock_skew_leeway", "role_type", "bound_claims_type")) {
+
       operator.post("auth/ci/role/deploy", field, "1").expect(400, field);
     }
     for (String field : List.of("jwt_supported_algs", "oidc_client_id", "jwks_ca_pem")) {

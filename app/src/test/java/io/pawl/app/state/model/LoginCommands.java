@@ -9,6 +9,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import io.pawl.app.features.approle.state.AppRoleBinding;
 import io.pawl.app.features.approle.state.SecretId;
 import io.pawl.app.features.approle.state.SecretIdChange;
+import io.pawl.app.features.jwt.state.ClaimRules;
 import io.pawl.app.features.jwt.state.JwtBinding;
 import io.pawl.app.features.jwt.state.JwtConfig;
 import io.pawl.app.features.jwt.state.SigningKeys;
@@ -80,7 +81,7 @@ final class LoginCommands {
             .as((server, hasReviewer) -> new KubernetesConfig(server, hasReviewer, false));
     Arbitrary<Binding> bindings =
         Arbitraries.of(
-            new JwtBinding("sub", List.of("pawl"), "", false, List.of()),
+            new JwtBinding(new ClaimRules("sub", List.of("pawl"), "", false, List.of())),
             new KubernetesBinding(List.of("app"), List.of("*"), ""));
     return frequencyOf(
         Tuple.of(1, combine(jwt, KeyCommands.keyIds()).as(LoginCommands::configure)),
@@ -145,7 +146,8 @@ final class LoginCommands {
   /** Tokens collide too, so that a refused token must leave the secret ID unspent. */
   private static Action redeem(Bytes digest, int serial, long now) {
     return (mount, name, model) -> {
-      TokenSpec spec = role(name, "a").tokenSpec(mount, "approle", ImmutableSortedMap.of());
+      TokenSpec spec =
+          role(name, "a").tokenSpec(mount, Optional.empty(), "approle", ImmutableSortedMap.of());
       Token token = Token.issue(Token.digestOf("token " + serial), spec, Optional.empty(), now);
       return new SecretIdChange.Redeem(digest, token);
     };

@@ -31,7 +31,7 @@ public final class JwtFeature implements Feature {
             .orElseGet(
                 () ->
                     new NimbusJwtVerifier(providers, providers.executor(), Ticker.systemTicker()));
-    new JwtRoutes(roles, new JwtLogin(host.require(LoginService.class), roles, verifier))
-        .addTo(host.vaultRoutes());
+    JwtLogin login = new JwtLogin(host.require(LoginService.class), roles, verifier);
+    new JwtRoutes(roles, host.provide(JwtLogin.class, login)).addTo(host.vaultRoutes());
   }
 }

@@ -7,8 +7,8 @@ import io.pawl.app.features.kubernetes.io.LocalPod;
 import io.pawl.app.features.kubernetes.service.KubernetesLogin;
 import io.pawl.app.features.kubernetes.service.TokenReviewer;
 import io.pawl.app.features.kubernetes.state.KubernetesSlice;
-import io.pawl.app.features.kv.service.ValueReads;
 import io.pawl.app.features.login.io.ProviderClient;
+import io.pawl.app.features.login.service.ConfigSecrets;
 import io.pawl.app.features.login.service.LoginService;
 import io.pawl.app.features.login.service.RoleService;
 import io.pawl.app.server.spi.Feature;
@@ -35,7 +35,7 @@ public final class KubernetesFeature implements Feature {
                         providers, providers.executor(), LocalPod.of(System.getenv())));
     KubernetesLogin login =
         new KubernetesLogin(
-            host.require(LoginService.class), roles, host.require(ValueReads.class), reviewer);
+            host.require(LoginService.class), roles, host.require(ConfigSecrets.class), reviewer);
     new KubernetesRoutes(roles, login).addTo(host.vaultRoutes());
   }
 }

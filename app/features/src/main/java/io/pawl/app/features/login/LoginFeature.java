@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.features.login;
 
+import io.pawl.app.features.kv.service.ValueReads;
 import io.pawl.app.features.login.io.ProviderClient;
+import io.pawl.app.features.login.service.ConfigSecrets;
 import io.pawl.app.features.login.service.LoginService;
 import io.pawl.app.features.login.state.LoginSlice;
 import io.pawl.app.server.service.access.TokenService;
@@ -25,6 +27,7 @@ public final class LoginFeature implements Feature {
     host.provide(
         LoginService.class,
         new LoginService(host.require(TokenService.class), host.environment().scheduler()::nanos));
+    host.provide(ConfigSecrets.class, new ConfigSecrets(host.require(ValueReads.class)));
     // Anonymous clients can keep these threads busy, so nothing else depends on them.
     ExecutorService threads =
         Executors.newFixedThreadPool(THREADS, task -> new Thread(task, "pawl-login"));

@@ -5,7 +5,6 @@ import io.pawl.app.server.state.Rules;
 import io.pawl.app.server.state.access.Premise;
 import io.pawl.app.server.state.policy.Acl;
 import io.pawl.app.server.state.policy.Identity;
-import io.pawl.app.server.state.policy.PolicyTable;
 import io.pawl.app.server.state.token.TokenCodec;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.wire.ByteWriter;
@@ -21,7 +20,7 @@ final class AclCache {
   private final BoundedCache<Entry> entries = new BoundedCache<>(MAX_BYTES, AclCache::weight);
 
   /**
-   * An ACL, and the policies that it was built from.
+   * An ACL, and the policies and groups that it was built from.
    *
    * @param rulesVersion at which the premises were last found to hold
    */
@@ -43,7 +42,7 @@ final class AclCache {
     while (entry == null || !entry.holdsIn(state)) {
       List<Premise> premises = new ArrayList<>();
       State recorded = Premise.recording(state, premises::add);
-      Acl acl = identity.acl(name -> PolicyTable.get(recorded, name));
+      Acl acl = identity.acl(recorded);
       entry = new Entry(acl, List.copyOf(premises), rulesVersion);
     }
     Entry checked = new Entry(entry.acl(), entry.premises(), rulesVersion);
@@ -54,6 +53,7 @@ final class AclCache {
   private static Bytes keyOf(Identity identity) {
     ByteWriter key = new ByteWriter().string(identity.name());
     TokenCodec.write(key, identity.policies());
+    identity.memberships().ifPresent(groups -> groups.writeTo(key));
     return key.toBytes();
   }
 

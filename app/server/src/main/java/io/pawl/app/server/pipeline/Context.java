@@ -182,6 +182,11 @@ public final class Context {
     audit.accessed(valueVersion);
   }
 
+  /** Records in the audit log who is logging in, since all users of a role share its principal. */
+  public void identified(String user) {
+    audit.identified(user);
+  }
+
   /** Runs a task that may block, for example on a disk or a KEK. */
   public <T> CompletableFuture<T> blocking(Supplier<T> task) {
     return inTurn(queues.blocking(), 1, () -> environment.scheduler().blocking(task));

@@ -10,6 +10,7 @@ import io.pawl.app.server.state.token.Token;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
@@ -23,6 +24,7 @@ final class RequestAudit {
   private final Authorization authorization;
 
   private Optional<Long> version = Optional.empty();
+  private Optional<String> user = Optional.empty();
   private boolean hasStarted;
 
   RequestAudit(Environment environment, Request request, Authorization authorization) {
@@ -43,6 +45,10 @@ final class RequestAudit {
 
   void accessed(long valueVersion) {
     version = Optional.of(valueVersion);
+  }
+
+  void identified(String name) {
+    user = Optional.of(name);
   }
 
   /** Notes that the request is authorized. Audits the intent of a write, once for all attempts. */
@@ -66,7 +72,9 @@ final class RequestAudit {
             request.caller().address(),
             operation.name(),
             request.line(),
-            operation.resources(),
+            user.isEmpty()
+                ? operation.resources()
+                : Stream.concat(operation.resources().stream(), user.stream()).toList(),
             outcome,
             version,
             Optional.empty());

@@ -58,7 +58,7 @@ class NimbusJwtVerifierTest extends ProviderFixture {
   }
 
   private boolean accepts(String jwt, SigningKeys keys) {
-    return verifier.verify(jwt, keys).join().isPresent();
+    return verifier.verify(jwt, keys, List.of()).join().isPresent();
   }
 
   private void advance(Duration duration) {
@@ -83,7 +83,8 @@ class NimbusJwtVerifierTest extends ProviderFixture {
             pems(RSA.pem(), EC.pem()),
             jwks,
             new SigningKeys.Discovery(provider.endpoint("/realm/")))) {
-      assertThat(verifier.verify(RSA.sign(CLAIMS), keys).join()).contains(new Claims(CLAIMS));
+      assertThat(verifier.verify(RSA.sign(CLAIMS), keys, List.of()).join())
+          .contains(new Claims(CLAIMS));
       assertThat(accepts(EC.sign(CLAIMS), keys)).isTrue();
       assertThat(accepts(EC.sign(Map.of("alg", "ES256"), PAYLOAD), keys)).isTrue();
     }
@@ -182,7 +183,7 @@ class NimbusJwtVerifierTest extends ProviderFixture {
 
     advance(FETCH_INTERVAL);
 
-    assertThat(Stream.generate(() -> verifier.verify(rotated, jwks)).limit(5).toList())
+    assertThat(Stream.generate(() -> verifier.verify(rotated, jwks, List.of())).limit(5).toList())
         .allMatch(claims -> claims.join().isPresent());
     assertThat(accepts(EC.sign(CLAIMS), jwks)).isFalse();
     assertThat(provider.requests).hasSize(2);
@@ -209,13 +210,13 @@ class NimbusJwtVerifierTest extends ProviderFixture {
     provider.on("/keys", reply(500, ""));
     advance(FETCH_INTERVAL);
 
-    assertUnavailable(verifier.verify(NEXT.sign(CLAIMS), jwks), "status 500");
-    assertUnavailable(verifier.verify(NEXT.sign(CLAIMS), jwks), "status 500");
+    assertUnavailable(verifier.verify(NEXT.sign(CLAIMS), jwks, List.of()), "status 500");
+    assertUnavailable(verifier.verify(NEXT.sign(CLAIMS), jwks, List.of()), "status 500");
     assertThat(accepts(jwt, jwks)).isTrue();
     assertThat(provider.requests).hasSize(2);
 
     advance(KEY_LIFETIME);
-    assertUnavailable(verifier.verify(jwt, jwks), "status 500");
+    assertUnavailable(verifier.verify(jwt, jwks, List.of()), "status 500");
   }
 
   @Test

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import io.pawl.app.api.Level;
 import io.pawl.app.features.kv.service.ValueGrants;
 import io.pawl.app.features.kv.state.KvMounts;
+import io.pawl.app.state.TestState;
 import io.pawl.domain.writer.NodeName;
 import java.util.EnumSet;
 import java.util.List;
@@ -117,9 +118,9 @@ class PermissionTest {
   }
 
   private static List<Permission> granted(Identity identity, Policy... stored) {
-    Acl acl =
-        identity.acl(name -> Stream.of(stored).filter(it -> it.name().equals(name)).findAny());
-    return granted(identity.principal(), acl);
+    TestState state = new TestState();
+    Stream.of(stored).forEach(policy -> state.execute(new PolicyChange.Put(policy)).orThrow());
+    return granted(identity.principal(), identity.acl(state.view()));
   }
 
   private static List<Permission> granted(Principal principal, Acl acl) {

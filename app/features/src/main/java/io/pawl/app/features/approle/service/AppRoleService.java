@@ -107,7 +107,11 @@ public record AppRoleService(LoginService logins, Entropy entropy) {
               SortedMap<String, String> metadata = new TreeMap<>(secretId.metadata());
               metadata.put("role_name", role.name().value());
               return new Verified(
-                  role, "approle", metadata, token -> new SecretIdChange.Redeem(digest, token));
+                  role,
+                  "approle",
+                  metadata,
+                  List.of(),
+                  token -> new SecretIdChange.Redeem(digest, token));
             });
   }
 

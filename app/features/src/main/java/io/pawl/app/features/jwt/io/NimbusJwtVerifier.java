@@ -68,11 +68,18 @@ public final class NimbusJwtVerifier implements JwtVerifier {
   }
 
   @Override
-  public CompletableFuture<Optional<Claims>> verify(String jwt, SigningKeys source) {
+  public CompletableFuture<Optional<Claims>> verify(
+      String jwt, SigningKeys source, List<String> algorithms) {
     return CompletableFuture.supplyAsync(() -> parse(jwt), executor)
         .thenComposeAsync(
             parsed ->
-                parsed.map(jws -> verify(jws, source)).orElse(completedFuture(Optional.empty())),
+                parsed
+                    .filter(
+                        jws ->
+                            algorithms.isEmpty()
+                                || algorithms.contains(jws.getHeader().getAlgorithm().getName()))
+                    .map(jws -> verify(jws, source))
+                    .orElse(completedFuture(Optional.empty())),
             executor);
   }
 

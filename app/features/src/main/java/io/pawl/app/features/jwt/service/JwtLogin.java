@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.features.jwt.service;
 
-import com.google.common.collect.ImmutableSortedMap;
+import io.pawl.app.features.jwt.state.ClaimBinding;
 import io.pawl.app.features.jwt.state.Claims;
-import io.pawl.app.features.jwt.state.JwtBinding;
 import io.pawl.app.features.jwt.state.JwtConfig;
 import io.pawl.app.features.login.service.LoginService;
 import io.pawl.app.features.login.service.LoginService.Attempt;
@@ -15,10 +14,14 @@ import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.access.TokenService;
 import io.pawl.app.server.state.mount.Mount;
+import io.pawl.app.server.state.token.Token;
+import io.pawl.app.server.state.token.TokenChange;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.machine.Command;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /** The JWT login method. */
 public record JwtLogin(LoginService logins, RoleService roles, JwtVerifier verifier) {
@@ -40,27 +43,61 @@ public record JwtLogin(LoginService logins, RoleService roles, JwtVerifier verif
 
   private CompletableFuture<Verified> verify(Attempt attempt, Context context) {
     JwtConfig config = (JwtConfig) attempt.config(context);
-    Role role =
-        attempt.roleNamed(
-            attempt.role().isEmpty() ? config.defaultRole() : attempt.role(), context);
-    JwtBinding binding = (JwtBinding) role.binding();
+    Role role = roleOf(attempt, config, context);
+    return claimsOf(attempt.credential(), config, context)
+        .thenApply(claims -> accept(attempt, role, claims, TokenChange.Create::new, context));
+  }
+
+  public static Role roleOf(Attempt attempt, JwtConfig config, Context context) {
+    String name = attempt.role().isEmpty() ? config.defaultRole() : attempt.role();
+    if (name.isEmpty()) {
+      throw failed("missing role. Name one, or ask an operator to set default_role.");
+    }
+    return attempt.roleNamed(name, context);
+  }
+
+  /**
+   * Returns the claims of a JWT, provided that the trusted issuer signed it and it is valid now.
+   */
+  public CompletableFuture<Claims> claimsOf(String jwt, JwtConfig config, Context context) {
     return context
-        .resume(verifier.verify(attempt.credential(), config.keys()))
+        .resume(verifier.verify(jwt, config.keys(), config.algorithms()))
         .thenApply(
             signed -> {
               Claims claims =
                   signed.orElseThrow(
-                      () -> failed("The JWT is malformed, or was not signed by a trusted key."));
-              Optional<String> violation =
-                  config.violation(claims, context.now()).or(() -> binding.violation(claims));
-              if (violation.isPresent()) {
-                throw failed(violation.get());
-              }
-              return new Verified(
-                  role,
-                  attempt.displayName(claims.string(binding.userClaim()).orElseThrow()),
-                  ImmutableSortedMap.of("role", role.name().value()));
+                      () ->
+                          failed(
+                              "The JWT is malformed, or was not signed by a trusted key with an accepted algorithm."));
+              refuseIf(config.violation(claims, context.now()));
+              return claims;
             });
+  }
+
+  /** Applies a role that has a {@link ClaimBinding} to verified claims. */
+  public static Verified accept(
+      Attempt attempt,
+      Role role,
+      Claims claims,
+      Function<Token, Command> issuance,
+      Context context) {
+    ClaimBinding binding = (ClaimBinding) role.binding();
+    refuseIf(binding.violation(claims));
+    String user = attempt.displayName(claims.string(binding.rules().userClaim()).orElseThrow());
+    context.identified(user);
+    return new Verified(
+        role,
+        user,
+        binding.mapping().metadata(role.name(), claims),
+        binding.mapping().groups(claims),
+        issuance);
+  }
+
+  /** Fails the login if there is a violation. */
+  public static void refuseIf(Optional<String> violation) {
+    if (violation.isPresent()) {
+      throw failed(violation.get());
+    }
   }
 
   private static Fault failed(String detail) {

@@ -3,6 +3,7 @@ package io.pawl.app.features.jwt.service;
 
 import io.pawl.app.features.jwt.state.Claims;
 import io.pawl.app.features.jwt.state.SigningKeys;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -11,8 +12,12 @@ import java.util.concurrent.CompletableFuture;
  * {@code PROVIDER_UNAVAILABLE} if the keys cannot be obtained. Thread-safe.
  */
 public interface JwtVerifier {
-  /** Returns the claims if one of the keys signed the JWT. It does not validate any claim. */
-  CompletableFuture<Optional<Claims>> verify(String jwt, SigningKeys keys);
+  /**
+   * Returns the claims if one of the keys signed the JWT. It does not validate any claim.
+   *
+   * @param algorithms the acceptable ones; empty for any that suits the key
+   */
+  CompletableFuture<Optional<Claims>> verify(String jwt, SigningKeys keys, List<String> algorithms);
 
   /** Checks that the source has a usable key right now, bypassing any cache. */
   CompletableFuture<?> check(SigningKeys keys);

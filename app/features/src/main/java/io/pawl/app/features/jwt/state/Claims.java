@@ -3,6 +3,7 @@ package io.pawl.app.features.jwt.state;
 
 import com.google.common.base.Splitter;
 import com.google.common.primitives.Ints;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,12 +36,23 @@ public record Claims(Map<?, ?> json) {
     return parent instanceof Map<?, ?> object ? object.get(name) : null;
   }
 
+  boolean has(String claim) {
+    return get(claim).isPresent();
+  }
+
+  /** Adds those of the other claims that these do not have. */
+  public Claims completedBy(Claims other) {
+    Map<Object, Object> all = new LinkedHashMap<>(other.json);
+    all.putAll(json);
+    return new Claims(all);
+  }
+
   public Optional<String> string(String claim) {
     return get(claim).filter(String.class::isInstance).map(String.class::cast);
   }
 
   /** The text of a scalar claim, or of each scalar in a list. */
-  List<String> values(String claim) {
+  public List<String> values(String claim) {
     return get(claim).stream()
         .<Object>flatMap(value -> value instanceof List<?> list ? list.stream() : Stream.of(value))
         .filter(it -> it instanceof String || it instanceof Number || it instanceof Boolean)

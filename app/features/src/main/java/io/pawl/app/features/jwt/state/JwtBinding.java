@@ -3,13 +3,10 @@ package io.pawl.app.features.jwt.state;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import io.pawl.app.features.login.state.Binding;
-import io.pawl.app.features.login.state.Glob;
 import io.pawl.app.server.state.mount.MountType;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,75 +14,40 @@ import java.util.Optional;
  * Accepts the JWTs whose claims have certain values.
  *
  * <pre>
- * user_claim | count u16 | audiences | subject | uses_globs u8
- * | count u16 | for each claim: name | count u16 | values
+ * binding   rules | unless both are empty, from cluster version 2: mapping | count u16 | redirect_uris
  * </pre>
- *
- * @param userClaim labels the token, and grants nothing
- * @param audiences the JWT must have one of them. If there are none, it must have no audience
- * @param subject may be empty for any
- * @param usesGlobs whether {@code *} is a wildcard in the values of bound claims
  */
-public record JwtBinding(
-    String userClaim,
-    List<String> audiences,
-    String subject,
-    boolean usesGlobs,
-    List<BoundClaim> claims)
-    implements Binding {
+public record JwtBinding(ClaimRules rules, ClaimMapping mapping, List<String> redirectUris)
+    implements ClaimBinding {
   public static final MountType METHOD = MountType.loginMethod(17, "jwt", ClusterVersion.INITIAL);
 
-  /** Requires a claim, or an element of it if it is a list, to match one of the values. */
-  public record BoundClaim(String name, List<String> values) {
-    public BoundClaim {
-      values = List.copyOf(values);
-    }
-  }
-
   public JwtBinding {
-    audiences = List.copyOf(audiences);
-    claims = List.copyOf(claims);
-    checkArgument(!userClaim.isEmpty(), "A role must have a user_claim.");
+    redirectUris = List.copyOf(redirectUris);
     checkArgument(
-        !audiences.isEmpty() || !subject.isEmpty() || !claims.isEmpty(),
+        !rules.audiences().isEmpty() || !rules.subject().isEmpty() || !rules.claims().isEmpty(),
         "A role must have at least one bound constraint: bound_audiences, bound_subject or bound_claims.");
   }
 
-  /** Explains why the role does not accept the claims, if so. It reveals no bound value. */
-  public Optional<String> violation(Claims actual) {
-    List<String> actualAudiences = actual.values("aud");
-    if (audiences.isEmpty() && !actualAudiences.isEmpty()) {
-      return Optional.of("The JWT has an audience (aud), but the role has no bound_audiences.");
-    }
-    if (!audiences.isEmpty() && Collections.disjoint(audiences, actualAudiences)) {
-      return Optional.of("The audience (aud) matches none of the role's bound_audiences.");
-    }
-    if (!subject.isEmpty() && !actual.string("sub").equals(Optional.of(subject))) {
-      return Optional.of("The subject (sub) does not match the role's bound_subject.");
-    }
-    if (actual.string(userClaim).isEmpty()) {
-      return Optional.of("The user_claim %s is missing or is not a string.".formatted(userClaim));
-    }
-    return claims.stream()
-        .filter(bound -> actual.values(bound.name()).stream().noneMatch(it -> matches(bound, it)))
-        .findFirst()
-        .map(
-            bound ->
-                "The claim %s does not match the role's bound_claims.".formatted(bound.name()));
+  public JwtBinding(ClaimRules rules) {
+    this(rules, ClaimMapping.NONE, List.of());
   }
 
-  private boolean matches(BoundClaim bound, String value) {
-    return usesGlobs ? Glob.anyMatches(bound.values(), value) : bound.values().contains(value);
+  @Override
+  public Optional<String> violation(Claims claims) {
+    return rules.audiences().isEmpty() && !claims.values("aud").isEmpty()
+        ? Optional.of("The JWT has an audience (aud), but the role has no bound_audiences.")
+        : ClaimBinding.super.violation(claims);
   }
 
   static JwtBinding read(ByteReader in) {
-    return new JwtBinding(
-        in.string("user_claim"),
-        in.stringList("audiences"),
-        in.string("subject"),
-        in.flag("uses_globs"),
-        in.list(
-            in.u16("claims"), it -> new BoundClaim(it.string("claim"), it.stringList("values"))));
+    ClaimRules rules = ClaimRules.read(in);
+    if (in.remaining() == 0) {
+      return new JwtBinding(rules);
+    }
+    JwtBinding binding =
+        new JwtBinding(rules, ClaimMapping.read(in), in.stringList("redirect_uris"));
+    in.require(!binding.hasOnlyRules(), "Empty optional fields must be omitted.");
+    return binding;
   }
 
   @Override
@@ -94,9 +56,17 @@ public record JwtBinding(
   }
 
   @Override
+  public ClusterVersion since() {
+    return hasOnlyRules() ? ClusterVersion.INITIAL : ClusterVersion.V2;
+  }
+
+  @Override
   public ByteWriter writeTo(ByteWriter out) {
-    out.string(userClaim).stringList(audiences).string(subject).flag(usesGlobs).u16(claims.size());
-    claims.forEach(claim -> out.string(claim.name()).stringList(claim.values()));
-    return out;
+    rules.writeTo(out);
+    return hasOnlyRules() ? out : mapping.writeTo(out).stringList(redirectUris);
+  }
+
+  private boolean hasOnlyRules() {
+    return mapping.equals(ClaimMapping.NONE) && redirectUris.isEmpty();
   }
 }

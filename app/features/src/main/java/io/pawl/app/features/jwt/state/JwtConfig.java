@@ -1,18 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.features.jwt.state;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import io.pawl.app.features.login.state.LoginConfig;
 import io.pawl.app.server.state.mount.MountType;
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
+import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * Which JWTs a mount trusts, whatever the role.
  *
  * <pre>
- * config    keys | bound_issuer | default_role
+ * config    [from cluster version 2: 4 | count u16 | algorithms] | keys | bound_issuer | default_role
  * keys      static 1     count u16 | pems
  *           jwks 2       url | ca_pem
  *           discovery 3  url | ca_pem
@@ -20,10 +25,27 @@ import java.util.stream.Stream;
  *
  * @param boundIssuer if it is empty, discovery requires its own issuer, and other sources any
  * @param defaultRole for a login that names none; may be empty
+ * @param algorithms the accepted signature algorithms; empty for all that Pawl supports
  */
-public record JwtConfig(SigningKeys keys, String boundIssuer, String defaultRole)
+public record JwtConfig(
+    SigningKeys keys, String boundIssuer, String defaultRole, List<String> algorithms)
     implements LoginConfig {
   private static final int CLOCK_SKEW_SECONDS = 60;
+  private static final Pattern ALGORITHM = Pattern.compile("(RS|PS|ES)(256|384|512)");
+
+  /** Takes the place of the first byte of the keys. */
+  private static final int HAS_ALGORITHMS = 4;
+
+  public JwtConfig {
+    algorithms = List.copyOf(algorithms);
+    checkArgument(
+        algorithms.stream().allMatch(ALGORITHM.asMatchPredicate()),
+        "jwt_supported_algs must be among RS256, PS256 and ES256, and their variants with 384 and 512.");
+  }
+
+  public JwtConfig(SigningKeys keys, String boundIssuer, String defaultRole) {
+    this(keys, boundIssuer, defaultRole, List.of());
+  }
 
   /**
    * Explains why the claims are from the wrong issuer or are not valid now, if so.
@@ -54,9 +76,16 @@ public record JwtConfig(SigningKeys keys, String boundIssuer, String defaultRole
         .map(claim -> "The JWT is not valid yet (%s).".formatted(claim));
   }
 
-  static JwtConfig read(ByteReader in) {
-    return new JwtConfig(
-        SigningKeys.read(in), in.string("bound_issuer"), in.string("default_role"));
+  public static JwtConfig read(ByteReader in) {
+    int tag = in.u8("key_source");
+    List<String> algorithms = tag == HAS_ALGORITHMS ? in.stringList("algorithms") : List.of();
+    SigningKeys keys = SigningKeys.read(algorithms.isEmpty() ? tag : in.u8("key_source"), in);
+    return new JwtConfig(keys, in.string("bound_issuer"), in.string("default_role"), algorithms);
+  }
+
+  @Override
+  public ClusterVersion since() {
+    return algorithms.isEmpty() ? ClusterVersion.INITIAL : ClusterVersion.V2;
   }
 
   @Override
@@ -66,6 +95,9 @@ public record JwtConfig(SigningKeys keys, String boundIssuer, String defaultRole
 
   @Override
   public ByteWriter writeTo(ByteWriter out) {
+    if (!algorithms.isEmpty()) {
+      out.u8(HAS_ALGORITHMS).stringList(algorithms);
+    }
     return keys.writeTo(out).string(boundIssuer).string(defaultRole);
   }
 }

@@ -38,8 +38,8 @@ public sealed interface SigningKeys {
     }
   }
 
-  static SigningKeys read(ByteReader in) {
-    return switch (in.u8("key_source")) {
+  static SigningKeys read(int source, ByteReader in) {
+    return switch (source) {
       case 1 -> new Static(in.stringList("pems"));
       case 2 -> new Jwks(Endpoint.read(in));
       case 3 -> new Discovery(Endpoint.read(in));

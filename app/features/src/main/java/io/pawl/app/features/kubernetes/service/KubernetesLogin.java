@@ -2,20 +2,17 @@
 package io.pawl.app.features.kubernetes.service;
 
 import static com.google.common.base.Preconditions.checkArgument;
-import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.common.collect.ImmutableSortedMap;
 import io.pawl.app.features.kubernetes.state.KubernetesBinding;
 import io.pawl.app.features.kubernetes.state.KubernetesConfig;
 import io.pawl.app.features.kubernetes.state.ServiceAccount;
-import io.pawl.app.features.kv.service.ValueReads;
-import io.pawl.app.features.kv.state.ValueName;
+import io.pawl.app.features.login.service.ConfigSecrets;
 import io.pawl.app.features.login.service.LoginService;
 import io.pawl.app.features.login.service.LoginService.Attempt;
 import io.pawl.app.features.login.service.LoginService.Verified;
 import io.pawl.app.features.login.service.RoleService;
 import io.pawl.app.features.login.state.Endpoint;
-import io.pawl.app.features.login.state.LoginChange;
 import io.pawl.app.features.login.state.Role;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
@@ -30,7 +27,7 @@ import java.util.regex.Pattern;
 
 /** The Kubernetes login method. Only the cluster's response identifies a service account. */
 public record KubernetesLogin(
-    LoginService logins, RoleService roles, ValueReads values, TokenReviewer reviewer) {
+    LoginService logins, RoleService roles, ConfigSecrets secrets, TokenReviewer reviewer) {
   private static final Pattern BEARER_TOKEN = Pattern.compile("[!-~]{0,16384}");
 
   /**
@@ -50,32 +47,8 @@ public record KubernetesLogin(
             context
                 .resume(reviewer.check(config))
                 .thenCompose(
-                    wellFormed -> encrypt(config.secretName(mount.id()), reviewerJwt, context))
-                .thenApply(envelope -> new LoginChange.Configure(mount.id(), config, envelope)));
-  }
-
-  private CompletableFuture<Optional<Bytes>> encrypt(
-      Optional<ValueName> name, String secret, Context context) {
-    return name.isEmpty()
-        ? completedFuture(Optional.empty())
-        : values
-            .cipher()
-            .encrypt(Bytes.utf8(secret), name.get().toBytes(), context)
-            .thenApply(Optional::of);
-  }
-
-  private CompletableFuture<Optional<String>> decrypt(Optional<ValueName> name, Context context) {
-    return name.isEmpty()
-        ? completedFuture(Optional.empty())
-        : values
-            .current(name.get(), context)
-            .thenApply(
-                secret ->
-                    secret.orElseThrow(
-                        () ->
-                            new Fault(
-                                Sentinel.AUTHORIZATION_STALE, "The configuration has changed.")))
-            .thenApply(Bytes::decodeUtf8);
+                    wellFormed ->
+                        secrets.encrypt(mount, config, Bytes.utf8(reviewerJwt), context)));
   }
 
   public Operation<TokenService.Issued> login(Attempt attempt) {
@@ -87,7 +60,9 @@ public record KubernetesLogin(
     Role role = attempt.roleNamed(attempt.role(), context);
     KubernetesConfig config = (KubernetesConfig) attempt.config(context);
     String audience = ((KubernetesBinding) role.binding()).audience();
-    return decrypt(config.secretName(attempt.mount().id()), context)
+    return secrets
+        .decrypt(attempt.mount(), config, context)
+        .thenApply(secret -> secret.flatMap(Bytes::decodeUtf8))
         .thenCompose(
             reviewerJwt ->
                 context.resume(

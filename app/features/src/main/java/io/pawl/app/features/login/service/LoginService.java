@@ -12,6 +12,7 @@ import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.access.TokenService;
 import io.pawl.app.server.service.access.TokenService.Issued;
 import io.pawl.app.server.state.mount.Mount;
+import io.pawl.app.server.state.policy.Memberships;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.app.server.state.token.TokenChange;
 import io.pawl.app.server.state.token.TokenSpec;
@@ -72,16 +73,18 @@ public final class LoginService {
   /**
    * What a valid credential has established.
    *
+   * @param groups as the identity provider names them
    * @param issuance the command that stores the token
    */
   public record Verified(
       Role role,
       String displayName,
       SortedMap<String, String> metadata,
+      List<String> groups,
       Function<Token, Command> issuance) {
-    /** For a credential that logging in does not use up. */
+    /** For a credential that names no groups, and that logging in does not use up. */
     public Verified(Role role, String displayName, SortedMap<String, String> metadata) {
-      this(role, displayName, metadata, token -> new TokenChange.Create(token));
+      this(role, displayName, metadata, List.of(), token -> new TokenChange.Create(token));
     }
   }
 
@@ -113,7 +116,7 @@ public final class LoginService {
                       : verify(attempt, verifier, context)
                           .thenCompose(
                               verified -> issue(digest, attempt.mount(), verified, context));
-              return token.thenApply(stored -> new Issued(secret, stored));
+              return token.thenApply(stored -> Issued.of(secret, stored, context));
             })
         .withResources(attempt.mount().path(), Token.accessorOf(digest));
   }
@@ -140,10 +143,16 @@ public final class LoginService {
 
   private static CompletableFuture<Token> issue(
       Bytes digest, Mount mount, Verified verified, Context context) {
+    Optional<Memberships> memberships =
+        Memberships.among(verified.groups(), mount.id(), context.unguardedState());
     TokenSpec spec =
         verified
             .role()
-            .tokenSpec(context.withSettings(mount), verified.displayName(), verified.metadata());
+            .tokenSpec(
+                context.withSettings(mount),
+                memberships,
+                verified.displayName(),
+                verified.metadata());
     Token token = Token.issue(digest, spec, Optional.empty(), context.now());
     return context
         .loggedIn(spec.identity())

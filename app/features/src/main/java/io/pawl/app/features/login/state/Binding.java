@@ -2,12 +2,18 @@
 package io.pawl.app.features.login.state;
 
 import io.pawl.app.server.state.mount.MountType;
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.wire.ByteWriter;
 import java.util.Optional;
 
 /** The part of a role that is specific to its login method: which credentials it accepts. */
 public interface Binding {
   MountType method();
+
+  /** The first cluster version that can store it. */
+  default ClusterVersion since() {
+    return method().since();
+  }
 
   /** Writes the fields. The caller records the method. */
   ByteWriter writeTo(ByteWriter out);

@@ -8,6 +8,7 @@ import io.pawl.app.features.kv.state.ValueTable;
 import io.pawl.app.features.kv.state.Write;
 import io.pawl.app.server.state.Rules;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Refusal;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
@@ -55,6 +56,11 @@ public sealed interface LoginChange extends Command {
     @Override
     public void writeTo(ByteWriter out) {
       LoginCodec.write(CommandHeader.write(out, OPCODE).u8(1).u64(mountId), role);
+    }
+
+    @Override
+    public ClusterVersion since() {
+      return role.binding().since();
     }
   }
 
@@ -117,6 +123,11 @@ public sealed interface LoginChange extends Command {
     public void writeTo(ByteWriter out) {
       LoginCodec.write(CommandHeader.write(out, OPCODE).u8(3).u64(mountId), config)
           .optional(secret, envelope -> out.u16(envelope.length()).bytes(envelope));
+    }
+
+    @Override
+    public ClusterVersion since() {
+      return config.since();
     }
 
     @Override

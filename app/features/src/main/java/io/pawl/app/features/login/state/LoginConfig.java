@@ -3,12 +3,18 @@ package io.pawl.app.features.login.state;
 
 import io.pawl.app.features.kv.state.ValueName;
 import io.pawl.app.server.state.mount.MountType;
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.wire.ByteWriter;
 import java.util.Optional;
 
 /** The settings that all roles of a mount share, such as the keys of an issuer. */
 public interface LoginConfig {
   MountType method();
+
+  /** The first cluster version that can store it. */
+  default ClusterVersion since() {
+    return method().since();
+  }
 
   /**
    * The value that holds this configuration's secret, if it has one. As a value, the secret is

@@ -4,7 +4,7 @@ package io.pawl.app.features.jwt.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.pawl.app.features.jwt.state.JwtBinding.BoundClaim;
+import io.pawl.app.features.jwt.state.ClaimRules.BoundClaim;
 import io.pawl.app.features.kubernetes.state.KubernetesBinding;
 import io.pawl.app.features.login.state.Endpoint;
 import io.pawl.app.features.login.state.Glob;
@@ -23,7 +23,7 @@ class ClaimMatchingTest {
   private static final JwtConfig CONFIG =
       new JwtConfig(new SigningKeys.Jwks(ISSUER), ISSUER.url(), "");
   private static final JwtBinding ROLE =
-      new JwtBinding("sub", List.of("pawl", "vault"), "billing", false, List.of());
+      new JwtBinding(new ClaimRules("sub", List.of("pawl", "vault"), "billing", false, List.of()));
 
   private static final Map<String, ?> VALID =
       Map.of(
@@ -63,7 +63,7 @@ class ClaimMatchingTest {
   }
 
   private static boolean matches(boolean usesGlobs, BoundClaim... bound) {
-    return new JwtBinding("sub", List.of("pawl"), "", usesGlobs, List.of(bound))
+    return new JwtBinding(new ClaimRules("sub", List.of("pawl"), "", usesGlobs, List.of(bound)))
         .violation(new Claims(VALID))
         .isEmpty();
   }
@@ -97,7 +97,7 @@ class ClaimMatchingTest {
 
   @Test
   void a_role_without_audiences_accepts_only_jwts_without_one() {
-    JwtBinding role = new JwtBinding("sub", List.of(), "billing", false, List.of());
+    JwtBinding role = new JwtBinding(new ClaimRules("sub", List.of(), "billing", false, List.of()));
 
     assertThat(role.violation(without("aud"))).isEmpty();
     assertThat(role.violation(new Claims(VALID))).get().asString().contains("no bound_audiences");
@@ -120,7 +120,7 @@ class ClaimMatchingTest {
   @Test
   void the_user_claim_must_be_a_string() {
     assertThat(
-            new JwtBinding("run", List.of("pawl"), "", false, List.of())
+            new JwtBinding(new ClaimRules("run", List.of("pawl"), "", false, List.of()))
                 .violation(new Claims(VALID)))
         .get()
         .asString()
@@ -181,7 +181,7 @@ class ClaimMatchingTest {
   @Test
   void a_role_must_bind_something() {
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> new JwtBinding("sub", List.of(), "", false, List.of()));
+        .isThrownBy(() -> new JwtBinding(new ClaimRules("sub", List.of(), "", false, List.of())));
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new KubernetesBinding(List.of(), List.of("*"), ""));
     assertThatIllegalArgumentException()

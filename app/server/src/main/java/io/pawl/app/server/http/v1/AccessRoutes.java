@@ -127,10 +127,15 @@ public record AccessRoutes(TokenService tokens, AccessService access) {
   }
 
   private static Response explanation(AccessService.Explanation found) {
+    List<AccessApi.GroupPolicies> groups =
+        Lists.transform(
+            found.groups(),
+            grant -> new AccessApi.GroupPolicies(grant.group(), names(grant.policies())));
     return Response.json(
         new AccessApi.Explanation(
             found.identity().name(),
             names(found.identity().policies()),
+            groups.isEmpty() ? Optional.empty() : Optional.of(groups),
             found.isSuspended(),
             Lists.transform(
                 found.matches(),

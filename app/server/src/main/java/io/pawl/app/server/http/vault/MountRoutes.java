@@ -43,7 +43,7 @@ public record MountRoutes(MountService mounts, List<MountType> types) {
       MountType type = mount.type();
       return of(
           type.name(),
-          mount.id(),
+          mount.accessor(),
           mount.settings(),
           type.isLoginMethod(),
           type.version() == 0 ? null : Map.of("version", Integer.toString(type.version())));
@@ -51,13 +51,13 @@ public record MountRoutes(MountService mounts, List<MountType> types) {
 
     static Description of(
         String type,
-        long id,
+        String accessor,
         Settings settings,
         boolean isLogin,
         @Nullable Map<String, String> options) {
       return new Description(
           type,
-          "%s%s_%08x".formatted(isLogin ? "auth_" : "", type, id),
+          accessor,
           settings.description(),
           new Config(
               MILLISECONDS.toSeconds(settings.defaultTtl()),
@@ -199,7 +199,11 @@ public record MountRoutes(MountService mounts, List<MountType> types) {
     if (endpoint == Endpoint.AUTH) {
       List.of("token", "cert")
           .forEach(
-              type -> byPath.put(type + "/", Description.of(type, 0, Settings.UNSET, true, null)));
+              type ->
+                  byPath.put(
+                      type + "/",
+                      Description.of(
+                          type, "auth_" + type + "_00000000", Settings.UNSET, true, null)));
     }
     int prefix = endpoint == Endpoint.AUTH ? Mount.AUTH.length() : 0;
     all.forEach(mount -> byPath.put(mount.path().substring(prefix), Description.of(mount)));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.http.vault;
 
+import com.google.common.collect.Sets;
 import io.pawl.app.server.http.Call;
 import io.pawl.app.server.http.Response;
 import io.pawl.app.server.http.Routes;
@@ -29,6 +30,7 @@ public record TokenRoutes(TokenService tokens) {
       String accessor,
       String displayName,
       List<String> policies,
+      Optional<List<String>> identityPolicies,
       @Nullable Map<String, String> meta,
       String path,
       boolean orphan,
@@ -55,6 +57,7 @@ public record TokenRoutes(TokenService tokens) {
       String accessor,
       List<String> policies,
       List<String> tokenPolicies,
+      Optional<List<String>> identityPolicies,
       Map<String, String> metadata,
       long leaseDuration,
       boolean renewable,
@@ -183,10 +186,7 @@ public record TokenRoutes(TokenService tokens) {
   }
 
   private static Response issued(TokenService.Issued issued, Map<String, String> metadata) {
-    return auth(
-        issued.secret(),
-        new TokenService.Lease(issued.token(), issued.token().createdAt()),
-        metadata);
+    return auth(issued.secret(), issued.lease(), metadata);
   }
 
   private static Response auth(
@@ -196,8 +196,9 @@ public record TokenRoutes(TokenService tokens) {
         new Auth(
             secret,
             token.accessor(),
-            policies(token),
-            policies(token),
+            names(Sets.union(token.identity().policies(), lease.groupPolicies())),
+            names(token.identity().policies()),
+            groupPolicies(lease),
             metadata,
             lease.remainingSeconds(),
             token.spec().lifetime().renewable(),
@@ -217,7 +218,8 @@ public record TokenRoutes(TokenService tokens) {
             secret,
             token.accessor(),
             spec.displayName(),
-            policies(token),
+            names(token.identity().policies()),
+            groupPolicies(lease),
             spec.metadata().isEmpty() ? null : spec.metadata(),
             spec.login().map(login -> login.mountPath() + "login").orElse("auth/token/create"),
             token.parent().isEmpty(),
@@ -239,7 +241,11 @@ public record TokenRoutes(TokenService tokens) {
     return token.isUsedUp() ? -1 : token.spec().maxUses() - token.uses();
   }
 
-  private static List<String> policies(Token token) {
-    return token.identity().policies().stream().map(PolicyName::value).toList();
+  private static Optional<List<String>> groupPolicies(TokenService.Lease lease) {
+    return Optional.of(names(lease.groupPolicies())).filter(names -> !names.isEmpty());
+  }
+
+  private static List<String> names(Set<PolicyName> policies) {
+    return policies.stream().map(PolicyName::value).sorted().toList();
   }
 }

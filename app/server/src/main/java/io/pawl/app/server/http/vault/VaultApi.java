@@ -107,7 +107,8 @@ public final class VaultApi {
     List<String> errors =
         switch (sentinel) {
           case VALUE_UNKNOWN, VERSION_UNKNOWN, POLICY_UNKNOWN -> List.of();
-          case ROLE_UNKNOWN -> call.method().equals("POST") ? List.of(message) : List.of();
+          case ROLE_UNKNOWN, GROUP_UNKNOWN ->
+              call.method().equals("POST") ? List.of(message) : List.of();
           case TRANSIT_KEY_UNKNOWN -> call.method().equals("GET") ? List.of() : List.of(message);
           case SECRET_ID_UNKNOWN -> List.of("failed to find accessor entry. " + message);
           case VERSION_MISMATCH ->

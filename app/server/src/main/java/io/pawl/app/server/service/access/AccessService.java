@@ -12,6 +12,7 @@ import io.pawl.app.server.state.mount.MountTable;
 import io.pawl.app.server.state.policy.Acl;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Identity;
+import io.pawl.app.server.state.policy.Memberships;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.app.server.state.policy.Policy;
 import io.pawl.app.server.state.policy.PolicyChange;
@@ -40,7 +41,11 @@ public final class AccessService {
    *
    * @param matches in order of precedence. Only the first one counts
    */
-  public record Explanation(Identity identity, boolean isSuspended, List<Acl.Match> matches) {}
+  public record Explanation(
+      Identity identity,
+      List<Memberships.Grant> groups,
+      boolean isSuspended,
+      List<Acl.Match> matches) {}
 
   /** Lists the own policies of the principals that follow {@code after}. */
   public Operation<Page<Policy>> list(String after) {
@@ -160,8 +165,12 @@ public final class AccessService {
   }
 
   private static Explanation explain(Identity identity, String path, State state) {
-    Acl acl = identity.acl(name -> PolicyTable.get(state, name));
+    Acl acl = identity.acl(state);
     Capability capability = path.endsWith("/") ? Capability.LIST : Capability.READ;
-    return new Explanation(identity, acl.isSuspended(), acl.matches(path, capability).toList());
+    return new Explanation(
+        identity,
+        identity.groups(state),
+        acl.isSuspended(),
+        acl.matches(path, capability).toList());
   }
 }

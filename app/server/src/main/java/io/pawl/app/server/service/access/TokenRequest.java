@@ -4,8 +4,11 @@ package io.pawl.app.server.service.access;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.collect.ImmutableSortedSet;
+import io.pawl.app.server.state.policy.Identity;
+import io.pawl.app.server.state.policy.Memberships;
 import io.pawl.app.server.state.policy.PolicyName;
 import io.pawl.app.server.state.token.Lifetime;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -50,6 +53,21 @@ public record TokenRequest(
       granted.add(PolicyName.DEFAULT);
     }
     return granted;
+  }
+
+  /**
+   * The groups of the new token, which it inherits together with the policies. Selecting policies
+   * instead requires {@code sudo}: the token would either keep more than was selected, or escape
+   * what a group denies.
+   */
+  Optional<Memberships> membershipsFor(Identity creator, boolean hasSudo) {
+    if (policies.isEmpty()) {
+      return creator.memberships();
+    }
+    checkArgument(
+        hasSudo || creator.memberships().isEmpty(),
+        "A token that belongs to groups needs sudo to select policies. Omit them to inherit all.");
+    return Optional.empty();
   }
 
   /** A root token without a TTL or a period lives until its explicit maximum, or forever. */

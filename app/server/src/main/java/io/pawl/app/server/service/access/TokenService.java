@@ -47,9 +47,14 @@ public record TokenService(Entropy entropy) {
   /**
    * A token, as of a moment on this member's clock.
    *
+   * @param groupPolicies what its groups grant at that moment
    * @param now in Unix milliseconds
    */
-  public record Lease(Token token, long now) {
+  public record Lease(Token token, SortedSet<PolicyName> groupPolicies, long now) {
+    private static Lease of(Token token, long now, Context context) {
+      return new Lease(token, token.identity().groupPolicies(context.unguardedState()), now);
+    }
+
     /** The seconds until it expires, or 0 if it never does. */
     public long remainingSeconds() {
       return token.expiry().map(at -> Math.max(0, at - now) / 1000).orElse(0L);
@@ -57,10 +62,18 @@ public record TokenService(Entropy entropy) {
   }
 
   /** A new token, and the only copy of its secret. */
-  public record Issued(String secret, Token token) {
+  public record Issued(String secret, Lease lease) {
+    public static Issued of(String secret, Token token, Context context) {
+      return new Issued(secret, Lease.of(token, token.createdAt(), context));
+    }
+
+    public Token token() {
+      return lease.token();
+    }
+
     @Override
     public String toString() {
-      return token.toString();
+      return token().toString();
     }
   }
 
@@ -133,7 +146,10 @@ public record TokenService(Entropy entropy) {
     boolean isRoot = policies.contains(PolicyName.ROOT);
     boolean isDelegated = creator.policies().contains(PolicyName.ROOT) && !isRoot;
     return new TokenSpec(
-        new Identity(isDelegated ? PATH + accessor : creator.name(), policies),
+        new Identity(
+            isDelegated ? PATH + accessor : creator.name(),
+            policies,
+            request.membershipsFor(creator, hasSudo)),
         request.lifetime(isRoot, context.token().flatMap(Token::expiry).isPresent()),
         request.maxUses(),
         request.displayName(),
@@ -181,7 +197,7 @@ public record TokenService(Entropy entropy) {
     return context
         .proposeFresh(new TokenChange.Create(token))
         .thenApply(Result::orThrow)
-        .thenApply(done -> new Issued(secret, token));
+        .thenApply(done -> Issued.of(secret, token, context));
   }
 
   /** Describes the caller's token. A caller without one is described as if it had one. */
@@ -200,7 +216,7 @@ public record TokenService(Entropy entropy) {
                               TokenSpec.of(self(context), 0),
                               Optional.empty(),
                               0));
-          return completedFuture(new Lease(token, context.now()));
+          return completedFuture(Lease.of(token, context.now(), context));
         });
   }
 
@@ -211,7 +227,8 @@ public record TokenService(Entropy entropy) {
             "token.lookup" + ref.suffix(),
             permission("lookup", ref),
             context ->
-                findValid(ref, context).thenApply(token -> new Lease(token, context.now()))));
+                findValid(ref, context)
+                    .thenApply(token -> Lease.of(token, context.now(), context))));
   }
 
   /**
@@ -237,7 +254,7 @@ public record TokenService(Entropy entropy) {
     return context
         .proposeFresh(new TokenChange.Renew(token.digest(), now, increment))
         .thenApply(Result::orThrow)
-        .thenApply(done -> new Lease(token.renewed(now, increment), now));
+        .thenApply(done -> Lease.of(token.renewed(now, increment), now, context));
   }
 
   private static boolean hasRole(TokenSpec.Login login, State state) {

@@ -56,4 +56,9 @@ public record Mount(String path, long id, MountType type, Settings settings) {
   public Mount with(Settings changed) {
     return changed.equals(settings) ? this : new Mount(path, id, type, changed);
   }
+
+  /** Identifies the mount in Vault's API. A later mount at the same path has another one. */
+  public String accessor() {
+    return "%s%s_%08x".formatted(type.isLoginMethod() ? "auth_" : "", type.name(), id);
+  }
 }

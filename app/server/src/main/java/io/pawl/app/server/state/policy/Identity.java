@@ -4,12 +4,17 @@ package io.pawl.app.server.state.policy;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Sets;
+import io.pawl.domain.machine.State;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
-import java.util.function.Function;
 
-/** A client principal and its policies. The policies are looked up by name for every request. */
-public record Identity(String name, SortedSet<PolicyName> policies) {
+/**
+ * A client principal, its policies and its groups. Both are looked up by name for every request.
+ */
+public record Identity(
+    String name, SortedSet<PolicyName> policies, Optional<Memberships> memberships) {
   public static final int MAX_POLICIES = 64;
 
   public Identity {
@@ -20,6 +25,10 @@ public record Identity(String name, SortedSet<PolicyName> policies) {
         Principal.MAX_NAME_BYTES);
     checkArgument(
         policies.size() <= MAX_POLICIES, "A token can have at most %s policies.", MAX_POLICIES);
+  }
+
+  public Identity(String name, SortedSet<PolicyName> policies) {
+    this(name, policies, Optional.empty());
   }
 
   /** The identity of a certificate, or of a token that an operator issues to a name. */
@@ -40,13 +49,28 @@ public record Identity(String name, SortedSet<PolicyName> policies) {
     return Principal.client(name, policies.contains(PolicyName.ROOT));
   }
 
-  /** Combines the policies. One that does not exist grants nothing. */
-  public Acl acl(Function<PolicyName, Optional<Policy>> lookup) {
-    if (lookup.apply(PolicyName.ownedBy(name)).filter(Policy::suspendsOwner).isPresent()) {
+  public List<Memberships.Grant> groups(State state) {
+    return memberships.map(it -> it.grantsIn(state)).orElse(List.of());
+  }
+
+  public SortedSet<PolicyName> groupPolicies(State state) {
+    return ImmutableSortedSet.copyOf(
+        groups(state).stream().flatMap(group -> group.policies().stream()).toList());
+  }
+
+  /** Combines its own policies with those of its groups. One that does not exist grants nothing. */
+  public Acl acl(State state) {
+    if (PolicyTable.get(state, PolicyName.ownedBy(name))
+        .filter(Policy::suspendsOwner)
+        .isPresent()) {
       return Acl.SUSPENDED;
     }
-    return policies.contains(PolicyName.ROOT)
-        ? Acl.ROOT
-        : new Acl(policies.stream().map(lookup).flatMap(Optional::stream).toList());
+    if (policies.contains(PolicyName.ROOT)) {
+      return Acl.ROOT;
+    }
+    return new Acl(
+        Sets.union(policies, groupPolicies(state)).stream()
+            .flatMap(policy -> PolicyTable.get(state, policy).stream())
+            .toList());
   }
 }

@@ -5,6 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import io.pawl.app.server.state.AccessRefusal;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Refusal;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
@@ -54,6 +55,13 @@ public sealed interface TokenChange extends Command {
     @Override
     public void writeTo(ByteWriter out) {
       TokenCodec.write(CommandHeader.write(out, OPCODE).u8(1).bytes(token.digest()), token);
+    }
+
+    @Override
+    public ClusterVersion since() {
+      return token.identity().memberships().isPresent()
+          ? ClusterVersion.V2
+          : ClusterVersion.INITIAL;
     }
   }
 

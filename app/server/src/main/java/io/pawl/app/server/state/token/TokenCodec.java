@@ -4,6 +4,7 @@ package io.pawl.app.server.state.token;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableSortedSet;
 import io.pawl.app.server.state.policy.Identity;
+import io.pawl.app.server.state.policy.Memberships;
 import io.pawl.app.server.state.policy.PolicyCodec;
 import io.pawl.app.server.state.policy.PolicyName;
 import io.pawl.domain.wire.ByteReader;
@@ -11,6 +12,8 @@ import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
 import java.util.SortedSet;
 
 /**
@@ -25,12 +28,17 @@ import java.util.SortedSet;
  *           sweep 5   at_ms u64 | digests
  * token     spec | has_parent u8 | [digest 32] | created_at_ms u64 | expires_at_ms u64 | uses u64
  * spec      principal | count u8 | policies | lifetime | max_uses u64 | display_name
- *           | count u16 | each: key | value | has_login u8 | [mount_path | mount_id u64 | role]
+ *           | count u16 | each: key | value | parts u8 | [login] | [groups]
+ * login     if parts has bit 0: mount_path | mount_id u64 | role
+ * groups    if parts has bit 1, from cluster version 2: mount_id u64 | count u16 | aliases
  * lifetime  ttl_ms u64 | max_ttl_ms u64 | explicit_max_ttl_ms u64 | period_ms u64 | renewable u8
- * strings   length u16 | UTF-8. Policies and keys are in ascending order
+ * strings   length u16 | UTF-8. Policies, keys and aliases are in ascending order
  * </pre>
  */
 public final class TokenCodec {
+  private static final int HAS_LOGIN = 1;
+  private static final int HAS_GROUPS = 2;
+
   private TokenCodec() {}
 
   public static Bytes readDigest(ByteReader in) {
@@ -58,19 +66,29 @@ public final class TokenCodec {
     write(out.string(spec.identity().name()), spec.identity().policies());
     write(out, spec.lifetime());
     out.u64(spec.maxUses()).string(spec.displayName()).strings(spec.metadata());
-    out.optional(
-        spec.login(),
-        login -> out.string(login.mountPath()).u64(login.mountId()).string(login.role()));
+    Optional<Memberships> groups = spec.identity().memberships();
+    out.u8((spec.login().isPresent() ? HAS_LOGIN : 0) | (groups.isPresent() ? HAS_GROUPS : 0));
+    spec.login()
+        .ifPresent(
+            login -> out.string(login.mountPath()).u64(login.mountId()).string(login.role()));
+    groups.ifPresent(memberships -> memberships.writeTo(out));
   }
 
   private static TokenSpec readSpec(ByteReader in) {
+    String principal = in.string("principal");
+    SortedSet<PolicyName> policies = readPolicies(in);
+    Lifetime lifetime = readLifetime(in);
+    long maxUses = in.u64("max_uses");
+    String displayName = in.string("display_name");
+    SortedMap<String, String> metadata = in.strings("metadata");
+    int parts = in.u8("parts");
+    in.require(parts <= (HAS_LOGIN | HAS_GROUPS), "Unknown parts %02x of a token.", parts);
+    Optional<TokenSpec.Login> login =
+        (parts & HAS_LOGIN) == 0 ? Optional.empty() : Optional.of(readLogin(in));
+    Optional<Memberships> groups =
+        (parts & HAS_GROUPS) == 0 ? Optional.empty() : Optional.of(Memberships.read(in));
     return new TokenSpec(
-        new Identity(in.string("principal"), readPolicies(in)),
-        readLifetime(in),
-        in.u64("max_uses"),
-        in.string("display_name"),
-        in.strings("metadata"),
-        in.optional("has_login", TokenCodec::readLogin));
+        new Identity(principal, policies, groups), lifetime, maxUses, displayName, metadata, login);
   }
 
   private static TokenSpec.Login readLogin(ByteReader in) {

@@ -1,0 +1,156 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.features.groups.http;
+
+import io.pawl.app.features.groups.service.AliasService;
+import io.pawl.app.features.groups.service.GroupRef;
+import io.pawl.app.features.groups.service.GroupService;
+import io.pawl.app.features.groups.state.Group;
+import io.pawl.app.features.groups.state.GroupTable.Key;
+import io.pawl.app.server.http.Call;
+import io.pawl.app.server.http.Response;
+import io.pawl.app.server.http.Routes;
+import io.pawl.app.server.http.vault.Fields;
+import io.pawl.app.server.http.vault.VaultResponse;
+import io.pawl.app.server.pipeline.Operation;
+import io.pawl.app.server.state.mount.Mount;
+import io.pawl.app.server.state.policy.PolicyName;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** {@code /v1/identity/group} and {@code /v1/identity/group-alias}. */
+public record GroupRoutes(GroupService groups, AliasService aliases) {
+
+  private record GroupBody(
+      String id,
+      String name,
+      String type,
+      List<String> policies,
+      @Nullable Map<String, String> metadata,
+      Object alias) {}
+
+  private record AliasBody(
+      String id,
+      String name,
+      String canonicalId,
+      String mountAccessor,
+      String mountPath,
+      String mountType) {}
+
+  public void addTo(Routes routes) {
+    routes.post("/v1/" + GroupRef.GROUPS, call -> Fields.read(call, this::putGroup));
+    for (Key key : List.of(Key.ID, Key.NAME)) {
+      String directory = "/v1/" + GroupRef.directoryOf(key);
+      routes.add("LIST", directory, call -> groups.list(key).map(VaultResponse::keys));
+      routes.get(directory + "/+", call -> groups.get(ref(key, call)).map(GroupRoutes::group));
+      routes.post(directory + "/+", call -> putGroup(ref(key, call), call));
+      routes.delete(
+          directory + "/+", call -> VaultResponse.noContent(groups.delete(ref(key, call))));
+    }
+    addAliasesTo(routes);
+  }
+
+  private void addAliasesTo(Routes routes) {
+    String directory = "/v1/" + GroupRef.directoryOf(Key.ALIAS_ID);
+    routes.post("/v1/" + GroupRef.ALIASES, call -> Fields.read(call, this::createAlias));
+    routes.add("LIST", directory, call -> groups.list(Key.ALIAS_ID).map(VaultResponse::keys));
+    routes.get(
+        directory + "/+",
+        call ->
+            groups.get(ref(Key.ALIAS_ID, call)).map(GroupRoutes::alias).map(VaultResponse::data));
+    routes.post(directory + "/+", this::updateAlias);
+    routes.delete(
+        directory + "/+", call -> VaultResponse.noContent(aliases.delete(ref(Key.ALIAS_ID, call))));
+  }
+
+  private static GroupRef ref(Key key, Call call) {
+    return new GroupRef(key, call.wildcard());
+  }
+
+  private Operation<Response> putGroup(Fields fields) {
+    GroupRef ref =
+        nonEmpty(fields, "id")
+            .map(id -> new GroupRef(Key.ID, id))
+            .orElseGet(() -> new GroupRef(Key.NAME, fields.required("name")));
+    return groups.put(GroupRef.GROUPS, ref, edit(ref, fields)).map(GroupRoutes::groupStored);
+  }
+
+  private Operation<Response> putGroup(GroupRef ref, Call call) {
+    return groups
+        .put(ref.path(), ref, Fields.read(call, fields -> edit(ref, fields)))
+        .map(GroupRoutes::groupStored);
+  }
+
+  private static GroupService.Edit edit(GroupRef ref, Fields fields) {
+    fields.require("type", "external");
+    // The permission for one name must not create a group with another.
+    if (ref.key() == Key.NAME) {
+      fields.require("name", ref.value());
+    }
+    return new GroupService.Edit(
+        nonEmpty(fields, "type").isPresent(),
+        nonEmpty(fields, "name"),
+        fields.policies("policies"),
+        fields.stringMap("metadata"));
+  }
+
+  private Operation<Response> createAlias(Fields fields) {
+    return aliases
+        .create(
+            fields.required("name"),
+            fields.required("mount_accessor"),
+            fields.required("canonical_id"))
+        .map(GroupRoutes::aliasStored);
+  }
+
+  private Operation<Response> updateAlias(Call call) {
+    AliasService.Edit edit =
+        Fields.read(
+            call,
+            fields ->
+                new AliasService.Edit(
+                    nonEmpty(fields, "name"),
+                    nonEmpty(fields, "mount_accessor"),
+                    nonEmpty(fields, "canonical_id")));
+    return aliases.update(ref(Key.ALIAS_ID, call), edit).map(GroupRoutes::aliasStored);
+  }
+
+  private static Optional<String> nonEmpty(Fields fields, String name) {
+    return fields.string(name).filter(value -> !value.isEmpty());
+  }
+
+  private static Response groupStored(Optional<Group> created) {
+    return created
+        .map(group -> VaultResponse.data(Map.of("id", group.id(), "name", group.name())))
+        .orElseGet(() -> Response.of(204));
+  }
+
+  private static Response aliasStored(Group owner) {
+    return VaultResponse.data(
+        Map.of("id", owner.alias().orElseThrow().id(), "canonical_id", owner.id()));
+  }
+
+  private static Response group(GroupService.Found found) {
+    Group group = found.group();
+    return VaultResponse.data(
+        new GroupBody(
+            group.id(),
+            group.name(),
+            "external",
+            group.policies().stream().map(PolicyName::value).toList(),
+            group.metadata().isEmpty() ? null : group.metadata(),
+            group.alias().isPresent() ? alias(found) : Map.of()));
+  }
+
+  private static AliasBody alias(GroupService.Found found) {
+    Group.Alias alias = found.group().alias().orElseThrow();
+    return new AliasBody(
+        alias.id(),
+        alias.name(),
+        found.group().id(),
+        found.method().map(Mount::accessor).orElse(""),
+        alias.mountPath(),
+        found.method().map(mount -> mount.type().name()).orElse(""));
+  }
+}

@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.features.groups.service;
+
+import static com.google.common.base.Preconditions.checkArgument;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.pawl.app.features.groups.state.Group;
+import io.pawl.app.features.groups.state.GroupChange;
+import io.pawl.app.features.groups.state.GroupTable;
+import io.pawl.app.server.pipeline.Context;
+import io.pawl.app.server.pipeline.Operation;
+import io.pawl.app.server.state.mount.Mount;
+import io.pawl.app.server.state.mount.MountTable;
+import io.pawl.app.server.state.policy.Capability;
+import io.pawl.app.server.state.policy.Permission;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Manages the aliases of groups, which decide who their members are. */
+public record AliasService(GroupService groups) {
+
+  /** The fields that a request sets. The others keep their values. */
+  public record Edit(
+      Optional<String> name, Optional<String> mountAccessor, Optional<String> groupId) {}
+
+  /** Gives a group an alias, in place of any that it has. The result is the group. */
+  public Operation<Group> create(String name, String mountAccessor, String groupId) {
+    String id = groups.generateId();
+    GroupRef owner = new GroupRef(GroupTable.Key.ID, groupId);
+    return Operation.readThenWrite(
+            "group.alias.put",
+            Permission.on(GroupRef.ALIASES, Capability.UPDATE),
+            context ->
+                loginMethod(mountAccessor, context)
+                    .thenCompose(
+                        method -> {
+                          Group.Alias alias = new Group.Alias(id, name, method.path(), method.id());
+                          return assign(
+                              alias, Optional.empty(), owner.existing(context.state()), context);
+                        }))
+        .withResources(owner.path(), name);
+  }
+
+  /** Changes an alias, or moves it to another group. The result is the group that has it. */
+  public Operation<Group> update(GroupRef ref, Edit edit) {
+    return Operation.readThenWrite(
+            "group.alias.put",
+            Permission.on(ref.path(), Capability.UPDATE),
+            context -> update(ref, edit, context))
+        .withResources(ref.path());
+  }
+
+  private static CompletableFuture<Group> update(GroupRef ref, Edit edit, Context context) {
+    Group from = ref.existing(context.state());
+    Group to =
+        new GroupRef(GroupTable.Key.ID, edit.groupId().orElse(from.id())).existing(context.state());
+    Group.Alias old = from.alias().orElseThrow();
+    String accessor =
+        edit.mountAccessor().or(() -> old.mount(context.state()).map(Mount::accessor)).orElse("");
+    return loginMethod(accessor, context)
+        .thenApply(
+            method ->
+                new Group.Alias(
+                    old.id(), edit.name().orElse(old.name()), method.path(), method.id()))
+        .thenCompose(alias -> assign(alias, Optional.of(from), to, context));
+  }
+
+  private static CompletableFuture<Group> assign(
+      Group.Alias alias, Optional<Group> from, Group to, Context context) {
+    GroupService.requireGrantable(to, context);
+    // This lookup guards the proposal, so that a disabled method cannot gain an alias.
+    checkArgument(alias.mount(context.state()).isPresent(), "The login method has been disabled.");
+    Group owner = to.with(alias);
+    List<Group> changed = from.map(it -> List.of(it.withoutAlias(), owner)).orElse(List.of(owner));
+    return GroupService.propose(new GroupChange.Put(changed), context).thenApply(done -> owner);
+  }
+
+  private static CompletableFuture<Mount> loginMethod(String accessor, Context context) {
+    return context.blocking(
+        () ->
+            MountTable.all(context.unguardedState()).stream()
+                .filter(mount -> mount.type().isLoginMethod() && mount.accessor().equals(accessor))
+                .findFirst()
+                .orElseThrow(
+                    () ->
+                        new IllegalArgumentException(
+                            "invalid mount accessor. Use that of a login method, as sys/auth lists it.")));
+  }
+
+  /** Deletes an alias, if it exists. Its group loses all members. */
+  public Operation<Void> delete(GroupRef ref) {
+    return Operation.<Void>readThenWrite(
+            "group.alias.delete",
+            Permission.on(ref.path(), Capability.DELETE),
+            context ->
+                ref.find(context.state())
+                    .map(group -> new GroupChange.Put(List.of(group.withoutAlias())))
+                    .map(change -> GroupService.propose(change, context))
+                    .orElse(completedFuture(null)))
+        .withResources(ref.path())
+        .evenIfAuditFails();
+  }
+}

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.features.groups.service;
+
+import io.pawl.app.features.groups.state.Group;
+import io.pawl.app.features.groups.state.GroupTable;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.machine.State;
+import java.util.Optional;
+
+/** A group as a request identifies it. */
+public record GroupRef(GroupTable.Key key, String value) {
+  public static final String GROUPS = "identity/group";
+  public static final String ALIASES = "identity/group-alias";
+
+  public static String directoryOf(GroupTable.Key key) {
+    return switch (key) {
+      case ID -> GROUPS + "/id";
+      case NAME -> GROUPS + "/name";
+      case ALIAS_ID -> ALIASES + "/id";
+    };
+  }
+
+  /** Its path in policies. */
+  public String path() {
+    return directoryOf(key) + "/" + value;
+  }
+
+  Optional<Group> find(State state) {
+    return GroupTable.get(state, key, value);
+  }
+
+  Group existing(State state) {
+    return find(state)
+        .orElseThrow(
+            () -> new Fault(Sentinel.GROUP_UNKNOWN, "There is no such group or group alias."));
+  }
+}

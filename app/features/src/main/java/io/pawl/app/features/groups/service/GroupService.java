@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.features.groups.service;
+
+import static com.google.common.base.Preconditions.checkArgument;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.ImmutableSortedSet;
+import io.pawl.app.features.groups.state.Group;
+import io.pawl.app.features.groups.state.GroupChange;
+import io.pawl.app.features.groups.state.GroupTable;
+import io.pawl.app.server.pipeline.Context;
+import io.pawl.app.server.pipeline.Operation;
+import io.pawl.app.server.service.Listings;
+import io.pawl.app.server.state.mount.Mount;
+import io.pawl.app.server.state.policy.Capability;
+import io.pawl.app.server.state.policy.Permission;
+import io.pawl.app.server.state.policy.PolicyName;
+import io.pawl.domain.log.Result;
+import io.pawl.ports.Entropy;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Manages groups. A write reads, edits and proposes. No concurrent change is lost, because it would
+ * invalidate the proposal's guard.
+ */
+public record GroupService(Entropy entropy) {
+
+  /** A group, and the login method of its alias. */
+  public record Found(Group group, Optional<Mount> method) {}
+
+  /**
+   * The fields that a request sets. The others keep their values.
+   *
+   * @param isExternal whether the request says so. In Vault, a new group is otherwise internal
+   */
+  public record Edit(
+      boolean isExternal,
+      Optional<String> name,
+      Optional<Set<PolicyName>> policies,
+      Optional<SortedMap<String, String>> metadata) {
+    private Group applyTo(Group current) {
+      return new Group(
+          current.id(),
+          name.orElse(current.name()),
+          ImmutableSortedSet.copyOf(policies.orElse(current.policies())),
+          metadata.orElse(current.metadata()),
+          current.alias());
+    }
+  }
+
+  public Operation<Found> get(GroupRef ref) {
+    return Operation.read(
+            "group.get",
+            Permission.on(ref.path(), Capability.READ),
+            context -> {
+              Group group = ref.existing(context.state());
+              return completedFuture(
+                  new Found(group, group.alias().flatMap(alias -> alias.mount(context.state()))));
+            })
+        .withResources(ref.path());
+  }
+
+  public Operation<List<String>> list(GroupTable.Key key) {
+    return Operation.read(
+        "group.list",
+        Permission.on(GroupRef.directoryOf(key) + "/", Capability.LIST),
+        context -> Listings.all(context, after -> GroupTable.list(context.state(), key, after)));
+  }
+
+  /**
+   * Updates a group, or creates one with an unknown name. The result is the group if it is new.
+   *
+   * @param path of the request, which needs {@code update} in either case, as in Vault
+   */
+  public Operation<Optional<Group>> put(String path, GroupRef ref, Edit edit) {
+    String newId = generateId();
+    return Operation.readThenWrite(
+            "group.put",
+            Permission.on(path, Capability.UPDATE),
+            context -> {
+              Group current =
+                  ref.key() == GroupTable.Key.NAME
+                      ? ref.find(context.state()).orElseGet(() -> create(newId, ref.value(), edit))
+                      : ref.existing(context.state());
+              Group edited = edit.applyTo(current);
+              requireGrantable(edited, context);
+              return propose(new GroupChange.Put(List.of(edited)), context)
+                  .thenApply(done -> Optional.of(edited).filter(group -> group.id().equals(newId)));
+            })
+        .withResources(ref.path());
+  }
+
+  private static Group create(String id, String name, Edit edit) {
+    checkArgument(edit.isExternal(), "Pawl supports only external groups. Set type to external.");
+    return new Group(id, name, ImmutableSortedSet.of(), ImmutableSortedMap.of(), Optional.empty());
+  }
+
+  /** Deletes a group with its alias, if it exists. */
+  public Operation<Void> delete(GroupRef ref) {
+    return Operation.<Void>readThenWrite(
+            "group.delete",
+            Permission.on(ref.path(), Capability.DELETE),
+            context ->
+                ref.find(context.unguardedState())
+                    .map(group -> propose(new GroupChange.Delete(group.id()), context))
+                    .orElse(completedFuture(null)))
+        .withResources(ref.path())
+        .evenIfAuditFails();
+  }
+
+  /** Generate it once per request, so that every attempt stores the same id. */
+  String generateId() {
+    ByteBuffer random = entropy.nextBytes(2 * Long.BYTES);
+    return new UUID(random.getLong(0), random.getLong(Long.BYTES)).toString();
+  }
+
+  /** Only an operator decides who has a principal's own policy. */
+  static void requireGrantable(Group group, Context context) {
+    if (group.policies().stream().anyMatch(PolicyName::isOwnedByPrincipal)) {
+      context.require(Permission.OPERATOR);
+    }
+  }
+
+  static CompletableFuture<Void> propose(GroupChange change, Context context) {
+    return context.propose(change).thenAccept(Result::orThrow);
+  }
+}

@@ -1,0 +1,131 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.features.groups.state;
+
+import io.pawl.app.server.state.Rules;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.machine.Transaction;
+import io.pawl.domain.row.Page;
+import io.pawl.domain.row.Rows;
+import io.pawl.domain.row.Table;
+import io.pawl.domain.wire.ByteWriter;
+import io.pawl.domain.wire.Bytes;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The groups, and their indexes.
+ *
+ * <pre>
+ * "!group|" id                               the group
+ * "!group-name|" name                        the id of the group
+ * "!group-alias|" alias_id                   the id of the group
+ * "!group-claim|" mount_id u64 | alias_name  the id of the group
+ * "!group-bytes"                             u64, the size of all these rows
+ * </pre>
+ */
+public final class GroupTable {
+  static final long MAX_BYTES = 16L << 20;
+  static final Bytes CLAIMS = Bytes.utf8("!group-claim|");
+
+  private static final Bytes SIZE = Bytes.utf8("!group-bytes");
+
+  /** What a request can identify a group by. */
+  public enum Key {
+    ID("!group|"),
+    NAME("!group-name|"),
+    ALIAS_ID("!group-alias|");
+
+    private final String prefix;
+
+    Key(String prefix) {
+      this.prefix = prefix;
+    }
+
+    private Bytes of(String value) {
+      return Bytes.utf8(prefix + value);
+    }
+  }
+
+  static final List<Bytes> RULES =
+      List.of(Key.ID.of(""), Key.NAME.of(""), Key.ALIAS_ID.of(""), CLAIMS);
+
+  private GroupTable() {}
+
+  static List<Table> tables() {
+    return List.of(
+        Table.of(Key.ID.of(""), Group::read),
+        Table.index(Key.NAME.of("")),
+        Table.index(Key.ALIAS_ID.of("")),
+        Table.index(CLAIMS),
+        Table.ofNumbers(SIZE));
+  }
+
+  public static Optional<Group> get(State state, Key key, String value) {
+    return key == Key.ID ? state.get(key.of(value), Group::read) : indexedAt(state, key.of(value));
+  }
+
+  static Optional<Group> claimedAs(State state, long mountId, String alias) {
+    return indexedAt(state, claimKey(mountId, alias));
+  }
+
+  /** The state may advance between the two lookups, so the group must still have the key. */
+  private static Optional<Group> indexedAt(State state, Bytes indexKey) {
+    return state
+        .get(indexKey)
+        .flatMap(id -> get(state, Key.ID, Rows.string(id)))
+        .filter(group -> indexKeys(group).contains(indexKey));
+  }
+
+  /** Lists the values of a key that follow {@code after}. */
+  public static Page<String> list(State state, Key key, String after) {
+    return state.page(
+        key.of(""),
+        Rows.successor(key.of(after)),
+        Page.MAX_ITEMS,
+        (value, row) -> Rows.string(value));
+  }
+
+  static long bytes(State state) {
+    return state.counter(SIZE);
+  }
+
+  /** Whether a stored group has this one's name or alias. */
+  static boolean collides(State state, Group group) {
+    return indexKeys(group).stream().anyMatch(key -> state.get(key).isPresent());
+  }
+
+  static void add(Transaction tx, Group group) {
+    tx.putCounted(Key.ID.of(group.id()), group.writeTo(new ByteWriter()).toBytes(), SIZE);
+    indexKeys(group).forEach(key -> tx.putCounted(key, Bytes.utf8(group.id()), SIZE));
+  }
+
+  static void remove(Transaction tx, String id) {
+    get(tx, Key.ID, id)
+        .ifPresent(group -> indexKeys(group).forEach(key -> tx.removeCounted(key, SIZE)));
+    tx.removeCounted(Key.ID.of(id), SIZE);
+  }
+
+  /** Removes an alias whose login method has been disabled. The group stays. */
+  static void purgeAlias(Transaction tx, Bytes claimKey) {
+    Optional<Group> group = indexedAt(tx, claimKey);
+    if (group.isPresent()) {
+      remove(tx, group.get().id());
+      add(tx, group.get().withoutAlias());
+      Rules.changed(tx);
+    }
+  }
+
+  private static List<Bytes> indexKeys(Group group) {
+    Bytes name = Key.NAME.of(group.name());
+    return group
+        .alias()
+        .map(
+            alias ->
+                List.of(name, Key.ALIAS_ID.of(alias.id()), claimKey(alias.mountId(), alias.name())))
+        .orElse(List.of(name));
+  }
+
+  private static Bytes claimKey(long mountId, String alias) {
+    return CLAIMS.concat(Rows.u64(mountId)).concat(Bytes.utf8(alias));
+  }
+}
