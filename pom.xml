@@ -43,9 +43,11 @@
     <h2-mvstore.version>2.4.240</h2-mvstore.version>
     <jackson.version>2.22.3</jackson.version>
     <jspecify.version>1.0.0</jspecify.version>
+    <keycloak.version>26.4.7</keycloak.version>
     <logback.version>1.6.0</logback.version>
     <netty.version>4.2.21.Final</netty.version>
     <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
+    <oauth2-oidc-sdk.version>11.39</oauth2-oidc-sdk.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.10.0</prometheus.version>
     <ratis.version>3.3.0</ratis.version>
@@ -146,6 +148,11 @@
         <groupId>com.nimbusds</groupId>
         <artifactId>nimbus-jose-jwt</artifactId>
         <version>${nimbus-jose-jwt.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.nimbusds</groupId>
+        <artifactId>oauth2-oidc-sdk</artifactId>
+        <version>${oauth2-oidc-sdk.version}</version>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>

@@ -20,6 +20,7 @@ public final class Features {
           new io.pawl.app.features.login.LoginFeature(),
           new io.pawl.app.features.approle.AppRoleFeature(),
           new io.pawl.app.features.jwt.JwtFeature(),
+          new io.pawl.app.features.oidc.OidcFeature(),
           new io.pawl.app.features.kubernetes.KubernetesFeature());
 
   public static final Catalog CATALOG = Server.catalogOf(ALL);

@@ -24,6 +24,7 @@ import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
 import io.pawl.app.features.jwt.io.NimbusJwtVerifier;
 import io.pawl.app.features.login.io.ProviderClient;
+import io.pawl.app.features.oidc.io.NimbusOidcProvider;
 import io.pawl.app.replica.AuthenticatedEngine;
 import io.pawl.app.replica.AuthenticatedStore;
 import io.pawl.app.replica.BatchWriter;
@@ -278,7 +279,7 @@ class ArchitectureTest {
           .resideInAPackage("com.nimbusds..");
 
   /**
-   * In Guava's caches, a client that can choose colliding keys slows down every lookup. The two
+   * In Guava's caches, a client that can choose colliding keys slows down every lookup. The
    * exceptions hold at most 256 identity providers.
    */
   @ArchTest
@@ -287,7 +288,8 @@ class ArchitectureTest {
           .that()
           .resideInAPackage("io.pawl.app..")
           .and()
-          .doNotBelongToAnyOf(NimbusJwtVerifier.class, ProviderClient.class)
+          .doNotBelongToAnyOf(
+              NimbusJwtVerifier.class, NimbusOidcProvider.class, ProviderClient.class)
           .should()
           .dependOnClassesThat()
           .belongToAnyOf(CacheBuilder.class);

@@ -128,15 +128,16 @@ final class ModuleRules {
           .dependOnClassesThat()
           .resideInAPackage(FEATURES);
 
-  /** Login methods build on {@code login}, and a reviewer token is stored as a KV value. */
+  /** Login methods build on {@code login}, and store secrets as KV values. An ID token is a JWT. */
   @ArchTest
   static final ArchRule features_are_independent =
       slices()
           .matching("io.pawl.app.features.(*)..")
           .should()
           .notDependOnEachOther()
-          .ignoreDependency(partOf("approle|jwt|kubernetes"), partOf("login"))
-          .ignoreDependency(partOf("login|kubernetes"), partOf("kv"));
+          .ignoreDependency(partOf("approle|jwt|kubernetes|oidc"), partOf("login"))
+          .ignoreDependency(partOf("oidc"), partOf("jwt"))
+          .ignoreDependency(partOf("login|kubernetes|oidc"), partOf("kv"));
 
   @ArchTest
   static final ArchRule a_feature_depends_inward =

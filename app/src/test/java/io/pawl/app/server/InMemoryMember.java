@@ -12,6 +12,7 @@ import io.pawl.app.features.kv.service.ValuePrefix;
 import io.pawl.app.features.kv.service.ValueReads;
 import io.pawl.app.features.kv.service.ValueWrites;
 import io.pawl.app.features.kv.state.KvMounts;
+import io.pawl.app.features.oidc.service.OidcProvider;
 import io.pawl.app.replica.Replica;
 import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.server.pipeline.Authenticator;
@@ -94,7 +95,10 @@ public final class InMemoryMember {
         startLog,
         scheduler,
         entropy,
-        new Providers(unavailable(JwtVerifier.class), unavailable(TokenReviewer.class)));
+        new Providers(
+            unavailable(JwtVerifier.class),
+            unavailable(TokenReviewer.class),
+            unavailable(OidcProvider.class)));
   }
 
   public InMemoryMember(
@@ -157,7 +161,8 @@ public final class InMemoryMember {
   }
 
   /** Is installed first, so that the login methods use these adapters instead of their own. */
-  public record Providers(JwtVerifier verifier, TokenReviewer reviewer) implements Feature {
+  public record Providers(JwtVerifier verifier, TokenReviewer reviewer, OidcProvider oidc)
+      implements Feature {
     @Override
     public Slice slice() {
       throw new UnsupportedOperationException("This feature is not in the catalog.");
@@ -167,6 +172,7 @@ public final class InMemoryMember {
     public void install(Host host) {
       host.provide(JwtVerifier.class, verifier);
       host.provide(TokenReviewer.class, reviewer);
+      host.provide(OidcProvider.class, oidc);
     }
   }
 

@@ -12,6 +12,11 @@ import io.pawl.app.features.kubernetes.service.TokenReviewer;
 import io.pawl.app.features.kubernetes.state.KubernetesConfig;
 import io.pawl.app.features.kubernetes.state.ServiceAccount;
 import io.pawl.app.features.login.io.ProviderClient;
+import io.pawl.app.features.oidc.io.NimbusOidcProvider;
+import io.pawl.app.features.oidc.service.Flow;
+import io.pawl.app.features.oidc.service.OidcProvider;
+import io.pawl.app.features.oidc.service.RelyingParty;
+import io.pawl.app.features.oidc.state.OidcConfig;
 import io.pawl.ports.testkit.Deadline;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -21,12 +26,13 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 
 /** The real adapters, for members in virtual time: each call returns only when it is complete. */
-public final class SynchronousProviders implements JwtVerifier, TokenReviewer {
+public final class SynchronousProviders implements JwtVerifier, TokenReviewer, OidcProvider {
   private final ProviderClient client = new ProviderClient(Runnable::run, Deadline.TIMEOUT);
   private final JwtVerifier verifier =
       new NimbusJwtVerifier(client, Runnable::run, Ticker.systemTicker());
   private final TokenReviewer reviewer =
       new HttpTokenReviewer(client, Runnable::run, LocalPod.of(Map.of()));
+  private final OidcProvider oidc = new NimbusOidcProvider(client);
   private final Queue<Runnable> interruptions = new ArrayDeque<>();
 
   /** Runs an action once, after the next call has its result and before it returns. */
@@ -48,6 +54,27 @@ public final class SynchronousProviders implements JwtVerifier, TokenReviewer {
   @Override
   public CompletableFuture<?> check(KubernetesConfig cluster) {
     return await(reviewer.check(cluster));
+  }
+
+  @Override
+  public CompletableFuture<?> check(OidcConfig config) {
+    return await(oidc.check(config));
+  }
+
+  @Override
+  public CompletableFuture<String> authorizationUrl(
+      RelyingParty party, Flow flow, String state, List<String> scopes) {
+    return await(oidc.authorizationUrl(party, flow, state, scopes));
+  }
+
+  @Override
+  public CompletableFuture<Tokens> redeem(RelyingParty party, Flow flow, String code) {
+    return await(oidc.redeem(party, flow, code));
+  }
+
+  @Override
+  public CompletableFuture<Optional<Claims>> userInfo(OidcConfig config, Tokens tokens) {
+    return await(oidc.userInfo(config, tokens));
   }
 
   @Override

@@ -189,7 +189,7 @@ public final class InMemoryApi {
             },
             time,
             new SystemEntropy(),
-            new InMemoryMember.Providers(providers, providers));
+            new InMemoryMember.Providers(providers, providers, providers));
     Router router =
         new Router(
             member.pipeline,

@@ -130,6 +130,7 @@ final class RouteAccessTest {
     mount("auth/approle", "approle");
     connection(0, Sender.OPERATOR).send("POST", "/v1/auth/approle/role/web", "");
     mount("auth/jwt", "jwt");
+    mount("auth/oidc", "oidc");
     mount("auth/kubernetes", "kubernetes");
   }
 
@@ -225,7 +226,7 @@ final class RouteAccessTest {
         connection(member, sender)
             .open(
                 expected.method(),
-                expected.target(),
+                expected.target().replace("SENDER", sender.name()),
                 expected.body().replace("SENDER", sender.name()),
                 headers);
 

@@ -134,8 +134,11 @@ public final class Routes {
               : Optional.empty();
       if (match.isPresent() && route.pattern().matchesQuery(call)) {
         Operation<Response> operation = route.handler().apply(call.matched(match.get()), mounts);
+        // A login is exempt: it acts on a credential in the request, not on those of the caller.
         checkState(
-            !(operation.hasEffects() && READ_METHODS.contains(route.method())),
+            !operation.hasEffects()
+                || operation.isLogin()
+                || !READ_METHODS.contains(route.method()),
             "%s must not write.",
             route);
         return operation;

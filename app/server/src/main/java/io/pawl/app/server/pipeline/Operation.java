@@ -159,6 +159,10 @@ public final class Operation<T> {
     return spec.writes();
   }
 
+  public boolean isLogin() {
+    return is(Trait.LOGIN);
+  }
+
   boolean is(Trait trait) {
     return spec.is(trait);
   }

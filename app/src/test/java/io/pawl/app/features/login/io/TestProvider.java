@@ -11,6 +11,7 @@ import io.pawl.app.api.json.Json;
 import io.pawl.app.api.tls.Credentials;
 import io.pawl.app.api.tls.TestCa;
 import io.pawl.app.features.login.state.Endpoint;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -51,12 +52,14 @@ public final class TestProvider implements AutoCloseable {
   private void serve(HttpExchange exchange) throws IOException {
     try (exchange) {
       String path = exchange.getRequestURI().getPath();
+      byte[] body = exchange.getRequestBody().readAllBytes();
+      exchange.setStreams(new ByteArrayInputStream(body), null);
       requests.add(
           new Received(
               path,
               String.join(
                   ",", exchange.getRequestHeaders().getOrDefault("Authorization", List.of())),
-              new String(exchange.getRequestBody().readAllBytes(), UTF_8)));
+              new String(body, UTF_8)));
       handlers.getOrDefault(path, reply(404, "")).handle(exchange);
     }
   }

@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.features.oidc.http;
+
+import io.pawl.app.features.jwt.http.JwtFields;
+import io.pawl.app.features.login.http.RoleRoutes;
+import io.pawl.app.features.login.service.RoleService;
+import io.pawl.app.features.oidc.service.OidcLogin;
+import io.pawl.app.features.oidc.state.OidcBinding;
+import io.pawl.app.features.oidc.state.OidcConfig;
+import io.pawl.app.server.http.Call;
+import io.pawl.app.server.http.Response;
+import io.pawl.app.server.http.Routes;
+import io.pawl.app.server.http.vault.Fields;
+import io.pawl.app.server.http.vault.TokenRoutes;
+import io.pawl.app.server.http.vault.VaultResponse;
+import io.pawl.app.server.pipeline.Operation;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The routes below every mount of the OIDC login method. */
+public record OidcRoutes(RoleService roles, OidcLogin oidc)
+    implements RoleRoutes.Format<OidcBinding> {
+
+  public void addTo(Routes routes) {
+    routes.post("{oidc}/oidc/auth_url", call -> Fields.read(call, fields -> start(call, fields)));
+    routes.get("{oidc}/oidc/callback", this::finish);
+    routes.get(
+        "{oidc}/config",
+        call -> roles.config(call.mount()).map(config -> describeConfig((OidcConfig) config)));
+    routes.post("{oidc}/config", call -> Fields.read(call, fields -> configure(call, fields)));
+    new RoleRoutes<>(roles, OidcBinding.METHOD, OidcBinding.class, this).addTo(routes);
+  }
+
+  private Operation<Response> start(Call call, Fields fields) {
+    return oidc.start(
+            call.mount(),
+            fields.string("role").orElse(""),
+            fields.required("redirect_uri"),
+            fields.string("client_nonce").orElse(""))
+        .map(url -> VaultResponse.data(Map.of("auth_url", url)));
+  }
+
+  /** An {@code id_token} parameter is ignored: only the token endpoint can supply one. */
+  private Operation<Response> finish(Call call) {
+    OidcLogin.Callback callback =
+        new OidcLogin.Callback(
+            call.parameter("state").orElse(""),
+            call.parameter("code").orElse(""),
+            call.parameter("iss"),
+            call.parameter("client_nonce").orElse(""));
+    return oidc.finish(call.mount(), callback).map(TokenRoutes::issued);
+  }
+
+  private Operation<Response> configure(Call call, Fields fields) {
+    OidcConfig config = new OidcConfig(JwtFields.config(fields), fields.required("oidc_client_id"));
+    return VaultResponse.noContent(
+        oidc.configure(call.mount(), config, fields.required("oidc_client_secret")));
+  }
+
+  private static Response describeConfig(OidcConfig config) {
+    Map<String, Object> data = JwtFields.describe(config.jwt());
+    data.put("oidc_client_id", config.clientId());
+    return VaultResponse.data(data);
+  }
+
+  @Override
+  public OidcBinding read(Fields fields, Optional<OidcBinding> current) {
+    fields.require("role_type", "oidc");
+    return new OidcBinding(
+        JwtFields.rules(fields, current),
+        JwtFields.mapping(fields, current),
+        JwtFields.redirectUris(fields, current),
+        fields.strings("oidc_scopes").or(() -> current.map(OidcBinding::scopes)).orElse(List.of()));
+  }
+
+  @Override
+  public Map<String, ?> describe(OidcBinding binding) {
+    Map<String, Object> data = JwtFields.describe(binding);
+    data.put("oidc_scopes", binding.scopes());
+    return data;
+  }
+}

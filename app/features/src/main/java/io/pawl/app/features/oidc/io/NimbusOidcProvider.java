@@ -1,0 +1,225 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.features.oidc.io;
+
+import static io.pawl.app.features.login.io.ProviderClient.unavailable;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import com.nimbusds.oauth2.sdk.AuthorizationCode;
+import com.nimbusds.oauth2.sdk.AuthorizationCodeGrant;
+import com.nimbusds.oauth2.sdk.AuthorizationGrant;
+import com.nimbusds.oauth2.sdk.ErrorObject;
+import com.nimbusds.oauth2.sdk.ParseException;
+import com.nimbusds.oauth2.sdk.ResponseType;
+import com.nimbusds.oauth2.sdk.Scope;
+import com.nimbusds.oauth2.sdk.TokenRequest;
+import com.nimbusds.oauth2.sdk.auth.ClientAuthentication;
+import com.nimbusds.oauth2.sdk.auth.ClientAuthenticationMethod;
+import com.nimbusds.oauth2.sdk.auth.ClientSecretBasic;
+import com.nimbusds.oauth2.sdk.auth.ClientSecretPost;
+import com.nimbusds.oauth2.sdk.auth.Secret;
+import com.nimbusds.oauth2.sdk.http.HTTPRequest;
+import com.nimbusds.oauth2.sdk.http.HTTPResponse;
+import com.nimbusds.oauth2.sdk.id.ClientID;
+import com.nimbusds.oauth2.sdk.id.State;
+import com.nimbusds.oauth2.sdk.pkce.CodeChallengeMethod;
+import com.nimbusds.oauth2.sdk.pkce.CodeVerifier;
+import com.nimbusds.oauth2.sdk.util.JSONObjectUtils;
+import com.nimbusds.openid.connect.sdk.AuthenticationRequest;
+import com.nimbusds.openid.connect.sdk.Nonce;
+import com.nimbusds.openid.connect.sdk.OIDCTokenResponse;
+import com.nimbusds.openid.connect.sdk.claims.UserInfo;
+import com.nimbusds.openid.connect.sdk.op.OIDCProviderConfigurationRequest;
+import com.nimbusds.openid.connect.sdk.op.OIDCProviderMetadata;
+import com.nimbusds.openid.connect.sdk.token.OIDCTokens;
+import io.pawl.app.features.jwt.state.Claims;
+import io.pawl.app.features.login.io.ProviderClient;
+import io.pawl.app.features.login.io.ProviderClient.Reply;
+import io.pawl.app.features.login.state.Endpoint;
+import io.pawl.app.features.oidc.service.Flow;
+import io.pawl.app.features.oidc.service.OidcProvider;
+import io.pawl.app.features.oidc.service.RelyingParty;
+import io.pawl.app.features.oidc.state.OidcConfig;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Builds and parses the protocol's messages with the Nimbus OIDC SDK, and sends them through {@link
+ * ProviderClient}, because the SDK's own client blocks. Its exceptions may quote a token, so none
+ * is kept as a cause.
+ */
+public final class NimbusOidcProvider implements OidcProvider {
+  /** Anonymous clients cannot cause more than one fetch of the metadata per interval. */
+  private static final Duration FETCH_INTERVAL = Duration.ofSeconds(10);
+
+  private static final Pattern ERROR_CODE = Pattern.compile("[a-z_]{1,32}");
+  private static final Pattern BEARER_TOKEN = Pattern.compile("[!-~]+");
+
+  private final ProviderClient http;
+
+  /** Each issuer's recent fetch, whether it is in flight, has succeeded or has failed. */
+  private final Cache<Endpoint, CompletableFuture<Metadata>> fetches =
+      CacheBuilder.newBuilder().maximumSize(256).expireAfterWrite(FETCH_INTERVAL).build();
+
+  private record Metadata(
+      Endpoint authorization, Endpoint token, Optional<Endpoint> userInfo, boolean acceptsBasic) {}
+
+  public NimbusOidcProvider(ProviderClient http) {
+    this.http = http;
+  }
+
+  @Override
+  public CompletableFuture<?> check(OidcConfig config) {
+    fetches.invalidate(config.issuer());
+    return metadata(config);
+  }
+
+  private CompletableFuture<Metadata> metadata(OidcConfig config) {
+    return fetches.asMap().computeIfAbsent(config.issuer(), this::discover);
+  }
+
+  private CompletableFuture<Metadata> discover(Endpoint issuer) {
+    return http.send(
+            issuer.resolve(OIDCProviderConfigurationRequest.OPENID_PROVIDER_WELL_KNOWN_PATH),
+            HttpRequest.Builder::GET)
+        .thenApplyAsync(reply -> parseMetadata(issuer, reply), http.executor());
+  }
+
+  private static Metadata parseMetadata(Endpoint issuer, Reply reply) {
+    OIDCProviderMetadata document =
+        parse(reply, "OpenID provider metadata", OIDCProviderMetadata::parse);
+    if (!document.getIssuer().getValue().equals(issuer.url())) {
+      throw unavailable(reply.from(), "names an issuer other than " + issuer.url());
+    }
+    List<ClientAuthenticationMethod> methods = document.getTokenEndpointAuthMethods();
+    return new Metadata(
+        endpoint(reply, "authorization_endpoint", document.getAuthorizationEndpointURI()),
+        endpoint(reply, "token_endpoint", document.getTokenEndpointURI()),
+        Optional.ofNullable(document.getUserInfoEndpointURI())
+            .map(uri -> endpoint(reply, "userinfo_endpoint", uri)),
+        methods == null || methods.contains(ClientAuthenticationMethod.CLIENT_SECRET_BASIC));
+  }
+
+  private static Endpoint endpoint(Reply metadata, String name, @Nullable URI uri) {
+    if (uri == null || !Endpoint.isValid(uri.toString())) {
+      throw unavailable(metadata.from(), "has no HTTPS URL as its " + name);
+    }
+    return new Endpoint(uri.toString(), metadata.from().caPem());
+  }
+
+  @Override
+  public CompletableFuture<String> authorizationUrl(
+      RelyingParty client, Flow flow, String state, List<String> scopes) {
+    AuthenticationRequest.Builder request =
+        new AuthenticationRequest.Builder(
+                ResponseType.CODE,
+                Scope.parse("openid " + String.join(" ", scopes)),
+                new ClientID(client.config().clientId()),
+                URI.create(flow.redirectUri()))
+            .state(new State(state))
+            .nonce(new Nonce(client.nonceOf(flow)))
+            .codeChallenge(new CodeVerifier(client.codeVerifierOf(flow)), CodeChallengeMethod.S256);
+    return metadata(client.config())
+        .thenApply(metadata -> URI.create(metadata.authorization().url()))
+        .thenApply(endpoint -> request.endpointURI(endpoint).build().toURI().toString());
+  }
+
+  @Override
+  public CompletableFuture<Tokens> redeem(RelyingParty client, Flow flow, String code) {
+    AuthorizationGrant grant =
+        new AuthorizationCodeGrant(
+            new AuthorizationCode(code),
+            URI.create(flow.redirectUri()),
+            new CodeVerifier(client.codeVerifierOf(flow)));
+    return metadata(client.config())
+        .thenCompose(metadata -> requestTokens(metadata, client, grant))
+        .thenApplyAsync(NimbusOidcProvider::parseTokens, http.executor());
+  }
+
+  private CompletableFuture<Reply> requestTokens(
+      Metadata metadata, RelyingParty client, AuthorizationGrant grant) {
+    ClientID id = new ClientID(client.config().clientId());
+    Secret secret = new Secret(client.clientSecret());
+    ClientAuthentication authentication =
+        metadata.acceptsBasic()
+            ? new ClientSecretBasic(id, secret)
+            : new ClientSecretPost(id, secret);
+    HTTPRequest message =
+        new TokenRequest.Builder(URI.create(metadata.token().url()), authentication, grant)
+            .build()
+            .toHTTPRequest();
+    return http.send(
+        metadata.token(),
+        request -> {
+          message.getHeaderMap().forEach((name, values) -> request.header(name, values.get(0)));
+          return request.POST(HttpRequest.BodyPublishers.ofString(message.getBody()));
+        });
+  }
+
+  private static Tokens parseTokens(Reply reply) {
+    if (reply.status() == 400 || reply.status() == 401 || reply.status() == 403) {
+      throw new Fault(
+          Sentinel.LOGIN_FAILED,
+          "The provider refused the code (%s). Sign in again. If that fails too, check oidc_client_id and oidc_client_secret."
+              .formatted(errorCode(reply)));
+    }
+    OIDCTokens tokens =
+        parse(reply, "tokens", json -> OIDCTokenResponse.parse(JSONObjectUtils.parse(json)))
+            .getOIDCTokens();
+    String accessToken = tokens.getAccessToken().getValue();
+    if (tokens.getIDTokenString() == null || !BEARER_TOKEN.matcher(accessToken).matches()) {
+      throw unavailable(reply.from(), "did not send an ID token and an access token");
+    }
+    return new Tokens(tokens.getIDTokenString(), accessToken);
+  }
+
+  private static String errorCode(Reply reply) {
+    HTTPResponse response = new HTTPResponse(reply.status());
+    response.setHeader("Content-Type", "application/json");
+    response.setBody(reply.body().decodeUtf8().orElse(""));
+    return Optional.ofNullable(ErrorObject.parse(response).getCode())
+        .filter(ERROR_CODE.asMatchPredicate())
+        .orElse("status " + reply.status());
+  }
+
+  @Override
+  public CompletableFuture<Optional<Claims>> userInfo(OidcConfig config, Tokens tokens) {
+    return metadata(config)
+        .thenCompose(
+            metadata ->
+                metadata
+                    .userInfo()
+                    .map(endpoint -> userInfo(endpoint, tokens).thenApply(Optional::of))
+                    .orElse(completedFuture(Optional.empty())));
+  }
+
+  private CompletableFuture<Claims> userInfo(Endpoint endpoint, Tokens tokens) {
+    return http.send(
+            endpoint, request -> request.header("Authorization", "Bearer " + tokens.accessToken()))
+        .thenApplyAsync(
+            reply -> new Claims(parse(reply, "a user's claims", UserInfo::parse).toJSONObject()),
+            http.executor());
+  }
+
+  private interface Parser<T> {
+    T parse(String json) throws ParseException;
+  }
+
+  private static <T> T parse(Reply reply, String expected, Parser<T> parser) {
+    String json = reply.content().decodeUtf8().orElse("");
+    try {
+      return parser.parse(json);
+    } catch (ParseException | RuntimeException malformed) {
+      throw unavailable(reply.from(), "did not send " + expected);
+    }
+  }
+}
