@@ -19,7 +19,11 @@ import java.util.stream.Stream;
  * @param path the path from the root of the repository
  */
 record Page(Path path, String text) {
-  static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+  static final Path ROOT =
+      Stream.iterate(Path.of("").toAbsolutePath(), Path::getParent)
+          .filter(directory -> Files.exists(directory.resolve("docs/README.md")))
+          .findFirst()
+          .orElseThrow();
 
   private static final Pattern BLOCK =
       Pattern.compile("(?ms)^ *```([^\n]*)\n(.*?)^ *```$(?:\\s*```output\n(.*?)^ *```$)?");
