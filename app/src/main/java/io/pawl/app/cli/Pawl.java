@@ -9,6 +9,7 @@ import io.pawl.adapters.ratis.RatisLog;
 import io.pawl.app.Release;
 import io.pawl.app.cli.certs.CertsCommand;
 import io.pawl.app.cli.command.Console;
+import io.pawl.app.cli.command.OptionHints;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.cli.offline.CheckNoncesCommand;
 import io.pawl.app.cli.offline.InspectCommand;
@@ -226,10 +227,13 @@ public final class Pawl extends PawlCommand {
     if (json) {
       JsonError fields =
           new JsonError(
-              sentinel.name(), sentinel.description(), failure.detail(), sentinel.remedy());
+              sentinel.name(),
+              sentinel.description(),
+              failure.detail(),
+              OptionHints.append(sentinel.remedy(), sentinel));
       console.print("pawl.error", fields);
     } else {
-      console.warn(String.valueOf(failure.getMessage()));
+      console.warn(OptionHints.append(String.valueOf(failure.getMessage()), sentinel));
     }
     return sentinel.exitClass().code();
   }

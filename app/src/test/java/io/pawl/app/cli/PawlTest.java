@@ -132,7 +132,8 @@ final class PawlTest {
   @Test
   void a_secret_is_not_sent_to_a_remote_host_without_tls() {
     assertThat(Output.withInput("s3cret", "put", "a", "--addr", "http://192.0.2.1:8200").err())
-        .startsWith("TLS_REQUIRED: ");
+        .startsWith("TLS_REQUIRED: ")
+        .contains("--insecure");
   }
 
   @Test

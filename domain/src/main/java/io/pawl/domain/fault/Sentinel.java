@@ -68,8 +68,8 @@ public enum Sentinel {
   TLS_REQUIRED(
       Kind.ENVIRONMENT,
       "Connections over a network require TLS on both sides.",
-      "Use https addresses and pass --tls-cert, --tls-key and --tls-ca. `pawl certs` generates test"
-          + " certificates. On a trusted network, pass --insecure."),
+      "Use https addresses, and configure TLS on the client and the node. `pawl certs`"
+          + " generates test certificates."),
   CERTIFICATE_UNUSABLE(
       Kind.ENVIRONMENT,
       "A certificate, private key or CA file is unusable.",
@@ -182,8 +182,8 @@ public enum Sentinel {
   AUDIT_FAILED(
       Kind.NOT_SERVING,
       "The audit log cannot be written.",
-      "Use another member: this one only revokes access until it can write its audit log. Check the"
-          + " `pawl serve --audit-log` file and the free space on its disk."),
+      "Use another member: this one only revokes access until it can write its audit log."
+          + " Check that file and the free space on its disk."),
   CLOCK_UNTRUSTED(
       Kind.NOT_SERVING,
       "The member's clock may be wrong.",
@@ -299,27 +299,28 @@ public enum Sentinel {
       Kind.NOT_SERVING,
       ExitClass.NO_QUORUM,
       "This node does not belong to a cluster yet.",
-      "A node that was started with `--join` joins by itself. Only if there is no cluster yet, run"
-          + " `pawl init` on one node."),
+      "A node that was given members to join does so by itself. Only if there is no cluster"
+          + " yet, run `pawl init` on one node."),
   ALREADY_INITIALIZED(
       Kind.CONFLICT,
       "The cluster is already initialized.",
-      "To create another cluster, start a node with"
-          + " an empty data directory and without --join."),
+      "To create another cluster, start a node with an empty data directory and no members"
+          + " to join."),
   ALREADY_RECOVERED(
       Kind.CONFLICT,
       "Another node has already recovered this cluster.",
-      "Use the recovered cluster. A second recovery would cause a split brain, even with --force."),
+      "Use the recovered cluster. A second recovery would cause a split brain, so it cannot"
+          + " be forced."),
   RECOVERY_REFUSED(
       Kind.CONFLICT,
       "The cluster has a leader or can elect one, so recovery could cause a split brain.",
-      "Wait for the election, and check that the running members can reach each other's --listen"
-          + " addresses. To recover anyway, stop the other members first."),
+      "Wait for the election, and check that the running members can reach each other's"
+          + " Raft addresses. To recover anyway, stop the other members first."),
   RECOVERY_UNSAFE(
       Kind.CONFLICT,
       "Recovering from this node could lose acknowledged writes.",
       "Start every node that still has its data, and recover from the one that `pawl"
-          + " recover` names. To accept the loss, add --force."),
+          + " recover` names. A forced recovery accepts the loss."),
   MEMBERS_CHANGING(
       Kind.UNRESOLVED,
       ExitClass.NO_QUORUM,
@@ -460,7 +461,7 @@ public enum Sentinel {
   CONDITION_REQUIRED(
       Kind.PRECONDITION_REQUIRED,
       "The value only accepts conditional writes.",
-      "Name the version to replace, with `--if-version`, `If-Match`, `If-None-Match: *` or `cas`."),
+      "Name the version to replace. Over HTTP, use `If-Match`, `If-None-Match: *` or `cas`."),
   VERSION_MISMATCH(
       Kind.PRECONDITION_FAILED,
       "The value is not at the expected version.",
@@ -484,8 +485,8 @@ public enum Sentinel {
   DISK_SPACE_LOW(
       Kind.NO_SPACE,
       "A member is low on disk space.",
-      "Free up disk space on that member, or purge values with `pawl delete NAME --history` and"
-          + " then run `pawl snapshot` on each member. `pawl serve --reserve` sets the threshold."),
+      "Free up disk space on that member, or delete values with their history and then run"
+          + " `pawl snapshot` on each member."),
   NAME_MALFORMED(
       Kind.INVALID,
       "The name is invalid.",
@@ -493,7 +494,7 @@ public enum Sentinel {
   CHANGES_FORGOTTEN(
       Kind.GONE,
       "The changes since this revision have been compacted.",
-      "Read the current values with `pawl list`, then watch again without --from."),
+      "Read the current values, then watch again from the current revision."),
   STORED_VALUE_MALFORMED(
       Kind.STORE_FAILED,
       ExitClass.INTEGRITY,
