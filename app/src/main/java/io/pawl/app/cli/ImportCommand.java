@@ -21,6 +21,8 @@ import io.pawl.app.cli.migrate.PolicyImport;
 import io.pawl.app.client.ClientSettings;
 import io.pawl.app.client.PawlClient;
 import io.pawl.domain.fault.ExitClass;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
 import java.nio.file.Path;
 import java.security.NoSuchAlgorithmException;
 import java.util.HashSet;
@@ -125,9 +127,15 @@ final class ImportCommand extends PawlCommand {
           };
       console.warn(mode == Mode.COMPARE ? "Comparing Pawl with Vault." : "Copying from Vault.");
       Pass pass = new Pass(vault.vaultApi(), pawl.vaultApi(), mode, report);
-      new MountImport(pass, CharMatcher.is('/').trimFrom(mount) + "/").run();
-      if (!noPolicies) {
-        new PolicyImport(pass).run();
+      try {
+        new MountImport(pass, CharMatcher.is('/').trimFrom(mount) + "/").run();
+        if (!noPolicies) {
+          new PolicyImport(pass).run();
+        }
+      } catch (Fault e) {
+        throw e.sentinel() == Sentinel.OUTPUT_FAILED
+            ? e
+            : new Fault(Sentinel.IMPORT_INTERRUPTED, e.detail(), e);
       }
       return found;
     }

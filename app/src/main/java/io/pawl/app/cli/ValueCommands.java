@@ -9,9 +9,9 @@ import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.ValueInput;
 import io.pawl.app.cli.command.ValueOutput;
 import io.pawl.app.client.PawlClient;
+import io.pawl.app.client.WriteResult;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.log.Result;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -62,11 +62,11 @@ final class ValueCommands {
       }
     }
 
-    abstract Result change(PawlClient pawl, Condition condition, Console console);
+    abstract WriteResult change(PawlClient pawl, Condition condition, Console console);
 
     @Override
     protected final Stream<Changed> run(PawlClient pawl, Console console) {
-      Result.Done done = change(pawl, condition(pawl), console).orThrow();
+      WriteResult.Written done = change(pawl, condition(pawl), console).orThrow();
       String outcome = this instanceof Delete ? "deleted" : "stored";
       return Stream.of(new Changed(outcome, name, done.version()));
     }
@@ -115,7 +115,7 @@ final class ValueCommands {
     private String type = "application/octet-stream";
 
     @Override
-    Result change(PawlClient pawl, Condition condition, Console console) {
+    WriteResult change(PawlClient pawl, Condition condition, Console console) {
       byte[] bytes = input.read(console, ValueApi.MAX_VALUE_LENGTH);
       return pawl.put(name, bytes, type, condition);
     }
@@ -129,7 +129,7 @@ final class ValueCommands {
     private boolean history;
 
     @Override
-    Result change(PawlClient pawl, Condition condition, Console console) {
+    WriteResult change(PawlClient pawl, Condition condition, Console console) {
       return history ? pawl.deleteWithHistory(name, condition) : pawl.delete(name, condition);
     }
   }
@@ -139,7 +139,7 @@ final class ValueCommands {
       footer = "pawl undo app/db/password")
   static final class Undo extends WriteCommand {
     @Override
-    Result change(PawlClient pawl, Condition condition, Console console) {
+    WriteResult change(PawlClient pawl, Condition condition, Console console) {
       return pawl.undo(name, condition);
     }
   }

@@ -136,7 +136,7 @@ final class FileCommandsTest {
   void a_missing_mount_or_key_says_what_to_run() {
     assertThat(pawl("encrypt", "--key=k", "--mount=none").err())
         .startsWith("MOUNT_UNKNOWN: ")
-        .contains("`vault secrets enable -path=none/ transit`");
+        .contains("none/ is not a transit mount");
     assertThat(pawl("encrypt", "--key=k", "--mount=secret").err()).startsWith("MOUNT_UNKNOWN: ");
     assertThat(pawl("encrypt", "--key=none").err())
         .startsWith("TRANSIT_KEY_UNKNOWN: transit/keys/none does not exist.")

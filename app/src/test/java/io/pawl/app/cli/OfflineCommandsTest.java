@@ -53,11 +53,11 @@ final class OfflineCommandsTest {
       data = node.data;
       kek = node.kek;
       cluster = node.clusterId();
-      pawl.put("app/a", SECRET).orThrow();
-      pawl.put("app/a", SECRET + 2).orThrow();
-      pawl.put("app/b", SECRET).orThrow();
+      pawl.put("app/a", SECRET);
+      pawl.put("app/a", SECRET + 2);
+      pawl.put("app/b", SECRET);
       assertThat(pawl.cluster().takeSnapshot().index()).isPositive();
-      pawl.put("app/c", SECRET).orThrow();
+      pawl.put("app/c", SECRET);
       whileRunning = withKek("check-nonces", data.toString());
     }
   }

@@ -37,7 +37,7 @@ final class RestoreTest {
         PawlClient pawl = original.http().pawlClient()) {
       original.engine = "mvstore";
       kek = original.start().kek;
-      pawl.put("app/db", "s3cret").orThrow();
+      pawl.put("app/db", "s3cret");
       AccessApi.CreateTokenResponse token =
           pawl.access().createToken("fired", true, Optional.empty());
       var unused = pawl.cluster().backup(backup);

@@ -4,9 +4,12 @@ package io.pawl.app.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.app.cli.Shell;
 import io.pawl.app.docs.Guide;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -40,13 +43,21 @@ final class ClientsPageTest {
 
   /** Leaves out the sections that have a test of their own. */
   static Stream<String> sections() {
-    return Guide.sections(PAGE).filter(it -> !Set.of("Python", "SOPS", "Terraform").contains(it));
+    return Guide.sections(PAGE)
+        .filter(it -> !Set.of("Java", "Python", "SOPS", "Terraform").contains(it));
   }
 
   @ParameterizedTest
   @MethodSource("sections")
   void the_example_prints_what_the_page_shows(String section) throws IOException {
     run(section, "");
+  }
+
+  @Test
+  void the_java_client() throws IOException {
+    Map<String, String> environment = new HashMap<>(servers.pawl().shell(home).environment());
+    environment.put("CLASSPATH", System.getProperty("java.class.path"));
+    Guide.of(PAGE, "Java").run(new Shell(home, environment));
   }
 
   @Test

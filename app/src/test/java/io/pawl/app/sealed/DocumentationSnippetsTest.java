@@ -18,6 +18,7 @@ final class DocumentationSnippetsTest {
   @ParameterizedTest
   @CsvSource({
     "docs/how-to/encrypt-files.md, docs/how-to/example/pom.xml, docs/how-to/example/src/main/java/example/Example.java",
+    "docs/how-to/clients.md, docs/how-to/example/pom.xml, docs/how-to/example/src/main/java/example/Payments.java",
   })
   void every_snippet_appears_in_its_source_file(Path page, Path first, Path second)
       throws IOException {

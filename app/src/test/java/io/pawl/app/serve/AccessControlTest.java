@@ -103,19 +103,19 @@ final class AccessControlTest {
     for (int i = 0; i < cluster.size(); i++) {
       streams.add(new ChangeStream(cluster.member(i), token, prefix));
     }
-    operator.put(prefix + "before", "text").orThrow();
+    operator.put(prefix + "before", "text");
     assertThat(streams).allMatch(stream -> stream.delivers(prefix + "before"));
   }
 
   private void assertStreamsEndBeforeTheNextChange(String prefix) {
-    operator.put(prefix + "after", "text").orThrow();
+    operator.put(prefix + "after", "text");
     assertThat(streams).isNotEmpty().noneMatch(stream -> stream.delivers(prefix + "after"));
   }
 
   @Test
   void a_revoked_token_loses_access_immediately_even_on_open_connections_and_streams()
       throws IOException {
-    operator.put("alice/a", "text").orThrow();
+    operator.put("alice/a", "text");
     AccessApi.CreateTokenResponse token = token("alice");
     AccessApi.CreateTokenResponse other = token("alice");
     assertThat(read(token, "/v1/values/alice/a")).containsOnly(200);
@@ -131,7 +131,7 @@ final class AccessControlTest {
 
   @Test
   void a_denied_principal_loses_access_immediately() throws IOException {
-    operator.put("shared/a", "text").orThrow();
+    operator.put("shared/a", "text");
     AccessApi.CreateTokenResponse token = token("bob");
     operator.access().allow("bob", Level.READ, "shared/");
     assertThat(read(token, "/v1/values/shared/a")).containsOnly(200);
@@ -148,7 +148,7 @@ final class AccessControlTest {
 
   @Test
   void a_token_expires_after_its_ttl_and_the_leader_then_removes_it() {
-    operator.put("carol/a", "text").orThrow();
+    operator.put("carol/a", "text");
     operator.access().allow("carol", Level.READ, "carol/");
     AccessApi.CreateTokenResponse longLived =
         operator.access().createToken("carol", false, Optional.of(Duration.ofHours(1)));
@@ -178,7 +178,7 @@ final class AccessControlTest {
 
   @Test
   void a_single_use_token_raced_across_the_members_serves_exactly_one_request() {
-    operator.put("erin/a", "text").orThrow();
+    operator.put("erin/a", "text");
     for (int round = 0; round < 5; round++) {
       String issued =
           cluster.member(0).send("POST", "/v1/auth/token/create", "{\"num_uses\": 1}").body();
@@ -219,7 +219,7 @@ final class AccessControlTest {
 
   @Test
   void removing_the_rule_with_the_empty_prefix_removes_only_that_rule() {
-    operator.put("frank/a", "text").orThrow();
+    operator.put("frank/a", "text");
     AccessApi.CreateTokenResponse token = token("frank");
     operator.access().allow("frank", Level.READ, "");
 

@@ -180,7 +180,7 @@ final class AuditLogTest {
             new TestCluster(directory, TestCluster.Kind.AUDITED, "mvstore", "mvstore");
         PawlClient client = cluster.client(0)) {
       TestHttpClient http = cluster.node(0).http();
-      client.put("a", SECRET).orThrow();
+      client.put("a", SECRET);
       String token = client.access().createToken("eve", false, Optional.empty()).id();
       Path auditLog = requireNonNull(cluster.node(0).auditLog);
       Files.move(

@@ -71,7 +71,7 @@ final class DisasterRecoveryTest {
         .filteredOn(key -> key.origin().isEmpty())
         .extracting(KeyApi.Key::purpose)
         .containsExactlyInAnyOrder("storage", "raft");
-    assertThat(pawl.put("a", SECRET + 3).orThrow().version()).isEqualTo(3);
+    assertThat(pawl.put("a", SECRET + 3).version()).isEqualTo(3);
     Deadline.await(
         () -> "no value is under a restored key", () -> pawl.keys().leftToReencrypt() == 0);
     assertThat(pawl.get("a", 1).orElseThrow().text()).isEqualTo(SECRET + 1);

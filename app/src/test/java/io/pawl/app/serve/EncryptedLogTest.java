@@ -42,7 +42,7 @@ final class EncryptedLogTest {
       Runnable load =
           () -> {
             while (!isDone.get()) {
-              pawl.put(PREFIX + written.get(), SECRET).orThrow();
+              pawl.put(PREFIX + written.get(), SECRET);
               written.incrementAndGet();
             }
           };

@@ -56,7 +56,7 @@ final class ForgedConfigurationTest {
   void a_stale_member_with_a_forged_term_does_not_overwrite_committed_entries() throws IOException {
     cluster.stop(2);
     try (PawlClient pawl = cluster.client(0)) {
-      pawl.put("committed", SECRET).orThrow();
+      pawl.put("committed", SECRET);
     }
     cluster.stopAll();
     TestNode stale = cluster.node(2);
@@ -78,7 +78,7 @@ final class ForgedConfigurationTest {
   void the_first_member_can_be_rewound_to_lead_alone_but_cannot_impose_that_history()
       throws IOException {
     try (PawlClient pawl = cluster.client(0)) {
-      pawl.put("committed", SECRET).orThrow();
+      pawl.put("committed", SECRET);
     }
     cluster.stopAll();
     TestNode first = cluster.node(0);
@@ -112,7 +112,7 @@ final class ForgedConfigurationTest {
         () -> "the majority elects a leader in a later term",
         () -> hasLeaderAfterForgedTerm(1) && hasLeaderAfterForgedTerm(2));
     try (PawlClient pawl = cluster.client(1)) {
-      pawl.put("after", SECRET).orThrow();
+      pawl.put("after", SECRET);
     }
     Deadline.await(
         () -> "the other healthy member has the write",

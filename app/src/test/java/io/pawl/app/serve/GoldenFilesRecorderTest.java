@@ -13,7 +13,6 @@ import io.pawl.app.state.GoldenHistories;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.log.ClusterVersion;
-import io.pawl.domain.log.Result;
 import io.pawl.ports.WriterRegistryStore;
 import io.pawl.ports.testkit.Deadline;
 import java.io.ByteArrayInputStream;
@@ -24,7 +23,6 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -69,12 +67,10 @@ final class GoldenFilesRecorderTest {
   }
 
   private static void writeEveryKindOfRow(TestHttpClient http, PawlClient pawl) {
-    Stream.of(
-            pawl.put(GoldenFiles.VALUE, GoldenFiles.PLAINTEXT),
-            pawl.put(GoldenFiles.VALUE, "newer"),
-            pawl.put("gone", "x"),
-            pawl.delete("gone", Condition.NONE))
-        .forEach(Result::orThrow);
+    pawl.put(GoldenFiles.VALUE, GoldenFiles.PLAINTEXT);
+    pawl.put(GoldenFiles.VALUE, "newer");
+    pawl.put("gone", "x");
+    pawl.delete("gone", Condition.NONE);
     VaultApiClient vault = pawl.vaultApi();
     vault.write("secret/metadata/app/db", Map.of("custom_metadata", Map.of("owner", "billing")));
     vault.write(

@@ -41,7 +41,7 @@ final class KekReplacementDrillTest {
           () -> {
             try (pawl) {
               for (int n = 0; !closed; n = acknowledged.incrementAndGet()) {
-                pawl.put(PREFIX + n, SECRET + n).orThrow();
+                pawl.put(PREFIX + n, SECRET + n);
               }
             }
           };

@@ -47,7 +47,7 @@ final class KeyRetirementTest {
         new TestCluster(directory, TestCluster.Kind.IN_PROCESS, "mvstore", "mvstore", "mvstore");
     cluster.awaitMembers(0, 1, 2);
     pawl = cluster.client(0);
-    pawl.put("a", SECRET).orThrow();
+    pawl.put("a", SECRET);
     storage = active(Purpose.STORAGE);
     raft = active(Purpose.RAFT);
   }
@@ -134,7 +134,7 @@ final class KeyRetirementTest {
 
     // Only a full member can form a quorum with n2.
     cluster.stop(0);
-    pawl.put("b", SECRET).orThrow();
+    pawl.put("b", SECRET);
   }
 
   @Test

@@ -44,7 +44,7 @@ final class LaggingFollowerTest {
       assertThat(follower.get("/v1/values/app/a").body()).endsWith("old");
 
       cluster.network().stall(flow -> flow.initiator() != lagging && flow.receiver() == lagging);
-      operator.put("app/a", TestCluster.SECRET + "new").orThrow();
+      operator.put("app/a", TestCluster.SECRET + "new");
       operator.access().revokeToken(revoked.id());
       String fresh = operator.access().createToken("app", false, Optional.empty()).token();
       var read = async(() -> follower.get("/v1/values/app/a"));

@@ -10,7 +10,6 @@ import io.pawl.app.api.ClusterApi;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.replica.TestDirectories;
 import io.pawl.app.serve.TestCluster.Kind;
-import io.pawl.domain.log.Result;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -60,9 +59,7 @@ final class MembershipTest {
     private void run() {
       for (int n = 0; !closed; n++) {
         String name = "load/%06d".formatted(n);
-        Result result = pawl.put(name, SECRET + n);
-        assertThat(result).isInstanceOf(Result.Done.class);
-        acknowledge(name, result.orThrow().version());
+        acknowledge(name, pawl.put(name, SECRET + n).version());
         LockSupport.parkNanos(INTERVAL_NANOS);
       }
     }

@@ -38,7 +38,7 @@ final class MovedDataTest {
     cluster.stop(2);
     try (PawlClient pawl = cluster.client(0)) {
       token = pawl.access().createToken("admin", true, Optional.empty()).token();
-      pawl.put("late", SECRET).orThrow();
+      pawl.put("late", SECRET);
     }
     for (int i = 0; i < 3; i++) {
       // Copying a running node leaves out what its store has not flushed.

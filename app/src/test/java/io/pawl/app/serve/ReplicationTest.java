@@ -151,11 +151,11 @@ final class ReplicationTest {
           CompletableFuture.supplyAsync(
               () -> events.limit(changes).map(PawlClient.Event::version).toList());
       for (int i = 0; i < cluster.size(); i++) {
-        assertThat(client.put("watched", SECRET).orThrow().version()).isPositive();
+        assertThat(client.put("watched", SECRET).version()).isPositive();
         cluster.stop(i);
-        assertThat(client.put("watched", SECRET).orThrow().version()).isPositive();
+        assertThat(client.put("watched", SECRET).version()).isPositive();
         cluster.start(i);
-        assertThat(client.put("watched", SECRET).orThrow().version()).isPositive();
+        assertThat(client.put("watched", SECRET).version()).isPositive();
         cluster.awaitReady();
         // Makes the last entry before the next restart one that changes no value.
         assertThat(client.rotateKey(Purpose.STORAGE).key()).isPositive();

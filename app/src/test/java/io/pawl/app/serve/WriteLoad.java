@@ -40,7 +40,7 @@ final class WriteLoad implements AutoCloseable {
       for (int i = 0; !isClosed; i++) {
         String name = prefix + i;
         long start = System.nanoTime();
-        var unused = client.put(name, TestCluster.SECRET + name).orThrow();
+        client.put(name, TestCluster.SECRET + name);
         slowestNanos.accumulate(System.nanoTime() - start);
         acknowledged.add(name);
         assertThat(client.get(name).orElseThrow().text()).isEqualTo(TestCluster.SECRET + name);

@@ -4,7 +4,6 @@ package io.pawl.app.client;
 import io.pawl.app.api.AccessApi;
 import io.pawl.app.api.Api;
 import io.pawl.app.api.Level;
-import io.pawl.app.client.HttpTransport.Call;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -4,7 +4,6 @@ package io.pawl.app.client;
 import io.pawl.app.api.Api;
 import io.pawl.app.api.ClusterApi;
 import io.pawl.app.api.Problems;
-import io.pawl.app.client.HttpTransport.Call;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.support.DurableFile;
 import java.io.IOException;

@@ -9,6 +9,7 @@ import io.pawl.app.api.tls.Credentials;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +20,8 @@ import javax.net.ssl.SSLContext;
  *
  * @param members the URLs of one or more members
  * @param tls the TLS context; empty for plain HTTP
- * @param token the bearer token; empty if the client authenticates with a certificate
+ * @param token the bearer token; empty if the client logs in or has a certificate
+ * @param login the credential with which the client obtains its own tokens
  * @param timeout the time limit for each request, including its retries
  * @param bulkTimeout how long to wait for a member that copies the whole state, as in a backup,
  *     restore, recovery, snapshot or compaction. Connecting to it is limited by {@code timeout}
@@ -28,6 +30,7 @@ public record ClientSettings(
     List<URI> members,
     Optional<SSLContext> tls,
     Optional<String> token,
+    Optional<Login> login,
     Duration timeout,
     Duration bulkTimeout) {
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
@@ -68,10 +71,21 @@ public record ClientSettings(
    *
    * @param addresses comma-separated {@code https://} URLs
    * @param tls a context from {@link Credentials}. If it has no client certificate, also call
-   *     {@link #withToken}
+   *     {@link #withToken} or {@link #withLogin}
    */
   public static ClientSettings of(String addresses, SSLContext tls) {
     return of(addresses, "https", Optional.of(tls));
+  }
+
+  /**
+   * Returns settings for TLS without a client certificate.
+   *
+   * @param addresses comma-separated {@code https://} URLs
+   * @param ca a PEM file with the CA that issued the members' certificates
+   * @throws Fault {@code CERTIFICATE_UNUSABLE} if the file cannot be read or parsed
+   */
+  public static ClientSettings of(String addresses, Path ca) {
+    return of(addresses, Credentials.trusting(ca));
   }
 
   private static ClientSettings of(String addresses, String scheme, Optional<SSLContext> tls) {
@@ -87,11 +101,11 @@ public record ClientSettings(
           member.getScheme().equals(scheme),
           member,
           tls.isPresent()
-              ? "uses plain HTTP, but TLS is configured (check PAWL_TLS_*)"
+              ? "uses plain HTTP, but TLS is configured"
               : "uses HTTPS, but TLS is not configured");
     }
     return new ClientSettings(
-        members, tls, Optional.empty(), DEFAULT_TIMEOUT, DEFAULT_BULK_TIMEOUT);
+        members, tls, Optional.empty(), Optional.empty(), DEFAULT_TIMEOUT, DEFAULT_BULK_TIMEOUT);
   }
 
   private static URI parse(String address) {
@@ -128,14 +142,25 @@ public record ClientSettings(
 
   /** Returns a copy of these settings with the given timeout, which also limits bulk requests. */
   public ClientSettings withTimeout(Duration newTimeout) {
-    return new ClientSettings(members, tls, token, newTimeout, newTimeout);
+    return new ClientSettings(members, tls, token, login, newTimeout, newTimeout);
   }
 
-  /** Returns a copy of these settings that authenticates with the given token. */
+  /** Returns a copy of these settings that authenticates with a token, and never renews it. */
   public ClientSettings withToken(String secret) {
     checkArgument(
         secret.matches("[!-~]+"), "Token must be non-empty printable ASCII without spaces.");
-    return new ClientSettings(members, tls, Optional.of(secret), timeout, bulkTimeout);
+    return new ClientSettings(
+        members, tls, Optional.of(secret), Optional.empty(), timeout, bulkTimeout);
+  }
+
+  /**
+   * Returns a copy of these settings that logs in before the first request. The client renews its
+   * token halfway through each TTL, and logs in again if the token cannot be renewed or is
+   * rejected. A login is a request of its own, with its own timeout.
+   */
+  public ClientSettings withLogin(Login newLogin) {
+    return new ClientSettings(
+        members, tls, Optional.empty(), Optional.of(newLogin), timeout, bulkTimeout);
   }
 
   /** Omits the token. */

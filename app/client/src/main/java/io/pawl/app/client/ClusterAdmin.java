@@ -5,7 +5,6 @@ import com.google.errorprone.annotations.CheckReturnValue;
 import io.pawl.app.api.Api;
 import io.pawl.app.api.ClusterApi;
 import io.pawl.app.api.KeyApi;
-import io.pawl.app.client.HttpTransport.Call;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.client;
 
-import io.pawl.app.api.Api;
-import io.pawl.app.client.HttpTransport.Call;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.seal.SecretAccess;
@@ -14,8 +12,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.net.http.HttpResponse;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -32,20 +28,10 @@ public final class FileCipher {
   private static final int MAX_HEADER_BYTES = 512;
   private static final int BUFFER_BYTES = 64 << 10;
 
-  private final HttpTransport transport;
-  private final String mount;
-  private final String key;
+  private final TransitCipher transit;
 
-  private record DecryptRequest(String ciphertext) {}
-
-  private record DataKey(Bytes plaintext, Optional<String> ciphertext) {}
-
-  private record DataKeyResponse(DataKey data) {}
-
-  FileCipher(HttpTransport transport, String mount, String key) {
-    this.transport = transport;
-    this.mount = mount.endsWith("/") ? mount : mount + "/";
-    this.key = key;
+  FileCipher(TransitCipher transit) {
+    this.transit = transit;
   }
 
   /**
@@ -55,10 +41,13 @@ public final class FileCipher {
    */
   public void encrypt(InputStream plaintext, OutputStream ciphertext, String context)
       throws IOException {
-    DataKey dataKey = request(Call.of("POST", target("datakey/plaintext/")));
-    String header = "%s %s %s\n".formatted(FORMAT, key, dataKey.ciphertext().orElseThrow());
+    TransitCipher.Output dataKey = transit.generateDataKey();
+    String header =
+        "%s %s %s\n".formatted(FORMAT, transit.key(), dataKey.ciphertext().orElseThrow());
     ciphertext.write(Bytes.utf8(header).toArray());
-    OutputStream encrypting = cipher(dataKey, header + context).encrypt(keptOpen(ciphertext));
+    OutputStream encrypting =
+        cipher(dataKey.plaintext().orElseThrow().toArray(), header + context)
+            .encrypt(keptOpen(ciphertext));
     plaintext.transferTo(encrypting);
     // Not in a finally block: closing marks the ciphertext as complete.
     encrypting.close();
@@ -74,8 +63,7 @@ public final class FileCipher {
   public void decrypt(InputStream ciphertext, OutputStream plaintext, String context)
       throws IOException {
     String header = firstLine(ciphertext);
-    DataKey dataKey =
-        request(Call.of("POST", target("decrypt/"), new DecryptRequest(wrappedKey(header))));
+    byte[] dataKey = transit.decrypt(wrappedKey(header));
     InputStream decrypting = cipher(dataKey, header + context).decrypt(ciphertext);
     byte[] buffer = new byte[BUFFER_BYTES];
     for (int read = read(decrypting, buffer); read >= 0; read = read(decrypting, buffer)) {
@@ -100,10 +88,11 @@ public final class FileCipher {
     if (!fields.matches()) {
       throw new Fault(Sentinel.INPUT_MALFORMED, "Not a file from `pawl encrypt` (bad header).");
     }
-    if (!fields.group(1).equals(key)) {
+    if (!fields.group(1).equals(transit.key())) {
       throw new Fault(
           Sentinel.INPUT_MALFORMED,
-          "The file's header specifies key '%s', not '%s'.".formatted(fields.group(1), key));
+          "The file's header specifies key '%s', not '%s'."
+              .formatted(fields.group(1), transit.key()));
     }
     return fields.group(2);
   }
@@ -119,35 +108,11 @@ public final class FileCipher {
     }
   }
 
-  private String target(String endpoint) {
-    return Call.path("/v1", mount + endpoint + key);
-  }
-
-  private DataKey request(Call call) {
-    HttpResponse<byte[]> response = transport.sendQuery(call.with("Accept", Api.PROBLEM_TYPE));
-    try {
-      return HttpTransport.parse(DataKeyResponse.class, response).data();
-    } catch (Fault e) {
-      throw switch (e.sentinel()) {
-        case REQUEST_MALFORMED ->
-            new Fault(
-                Sentinel.MOUNT_UNKNOWN,
-                "%1$s is not a transit mount. If the path is unused, run `vault secrets enable -path=%1$s transit`."
-                    .formatted(mount),
-                e);
-        case TRANSIT_KEY_UNKNOWN ->
-            new Fault(e.sentinel(), "%skeys/%s does not exist.".formatted(mount, key), e);
-        default -> e;
-      };
-    }
-  }
-
-  private static StreamingCipher cipher(DataKey dataKey, String associatedData) {
-    if (dataKey.plaintext().length() != SecretBytes.LENGTH) {
+  private static StreamingCipher cipher(byte[] dataKey, String associatedData) {
+    if (dataKey.length != SecretBytes.LENGTH) {
       throw new Fault(Sentinel.INTEGRITY, "The file's header does not contain a data key.");
     }
-    try (SecretBytes secret =
-        SecretBytes.copyOf(dataKey.plaintext().toArray(), SecretAccess.granted())) {
+    try (SecretBytes secret = SecretBytes.copyOf(dataKey, SecretAccess.granted())) {
       return new StreamingCipher(secret, Bytes.utf8(associatedData));
     }
   }

@@ -3,27 +3,20 @@ package io.pawl.app.client;
 
 import static com.google.common.base.Preconditions.checkState;
 
-import com.google.common.net.UrlEscapers;
 import com.google.common.primitives.Longs;
-import io.pawl.app.api.Condition;
 import io.pawl.app.api.Problems;
 import io.pawl.app.api.json.Json;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Kind;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -68,67 +61,12 @@ final class HttpTransport implements AutoCloseable {
 
   private final ClientSettings settings;
   private final Endpoints endpoints;
+  private final Optional<Session> session;
   private volatile @Nullable HttpClient http;
   private volatile @Nullable ObservedRevision observed;
 
   /** The revision in the latest response, and when it was received. */
   private record ObservedRevision(long revision, long nanoTime) {}
-
-  /** A request that is not bound to a particular member. */
-  record Call(String method, String target, Bytes body, Map<String, String> headers) {
-
-    static Call get(String target) {
-      return of("GET", target);
-    }
-
-    static Call of(String method, String target) {
-      return new Call(method, target, Bytes.EMPTY, Map.of());
-    }
-
-    static Call of(String method, String target, Record document) {
-      return new Call(
-          method,
-          target,
-          Bytes.wrap(Json.write(document).getBytes(StandardCharsets.UTF_8)),
-          Map.of("Content-Type", "application/json"));
-    }
-
-    static String path(String base, String name) {
-      return base + "/" + UrlEscapers.urlPathSegmentEscaper().escape(name).replace("%2F", "/");
-    }
-
-    static String encodeQuery(String value) {
-      return UrlEscapers.urlFormParameterEscaper().escape(value);
-    }
-
-    Call with(String name, String value) {
-      Map<String, String> copy = new HashMap<>(headers);
-      copy.put(name, value);
-      return new Call(method, target, body, copy);
-    }
-
-    Call onlyIf(Condition condition) {
-      if (condition.equals(Condition.NONE)) {
-        return this;
-      }
-      return condition.equals(Condition.ABSENT)
-          ? with("If-None-Match", "*")
-          : with("If-Match", "\"" + condition.revision() + "\"");
-    }
-
-    boolean isRead() {
-      return method.equals("GET");
-    }
-
-    private HttpRequest.Builder toRequest(URI member, long timeoutNanos) {
-      HttpRequest.Builder request =
-          HttpRequest.newBuilder(URI.create(member + target))
-              .timeout(Duration.ofNanos(timeoutNanos))
-              .method(method, BodyPublishers.ofByteArray(body.toArray()));
-      headers.forEach(request::header);
-      return request;
-    }
-  }
 
   HttpTransport(ClientSettings settings) {
     this.settings = settings;
@@ -139,6 +77,12 @@ final class HttpTransport implements AutoCloseable {
             .connectTimeout(CONNECT_TIMEOUT)
             .sslContext(settings.tls().orElseGet(DisabledSslContext::context))
             .build();
+    this.session =
+        settings
+            .login()
+            .map(
+                login ->
+                    new Session(login, call -> sendWithRetries(call, true), settings.timeout()));
   }
 
   /**
@@ -150,12 +94,34 @@ final class HttpTransport implements AutoCloseable {
   HttpResponse<byte[]> send(Call call) {
     return call.isRead()
         ? sendQuery(call)
-        : sendWithRetries(call.with(IDEMPOTENCY_KEY, newIdempotencyKey()), false);
+        : authenticated(
+            call.with(IDEMPOTENCY_KEY, newIdempotencyKey()), it -> sendWithRetries(it, false));
   }
 
   /** Like {@link #send}, for a request of any method that is harmless to repeat or abandon. */
   HttpResponse<byte[]> sendQuery(Call call) {
-    return sendWithRetries(call, true);
+    return authenticated(call, it -> sendWithRetries(it, true));
+  }
+
+  /**
+   * Sends a request that must not be repeated, without a token. It fails over only if no connection
+   * could be established. The JDK itself may still resend a {@code GET} once, if the connection
+   * closes before the first byte of the response.
+   */
+  HttpResponse<byte[]> sendOnce(Call call) {
+    long deadline = System.nanoTime() + settings.timeout().toNanos();
+    for (int attempt = 0; ; attempt++) {
+      URI member = endpoints.current();
+      try {
+        return attempt(call, member, Math.max(1, deadline - System.nanoTime()));
+      } catch (IOException e) {
+        Fault failure = Failures.of(member, e, /* isRead= */ false);
+        if (failure.sentinel() != Sentinel.NO_LEADER || !backOff(attempt, deadline)) {
+          throw failure;
+        }
+      }
+      endpoints.failOver(member);
+    }
   }
 
   /**
@@ -165,10 +131,14 @@ final class HttpTransport implements AutoCloseable {
    */
   HttpResponse<byte[]> sendWithoutFailover(Call call) {
     URI member = endpoints.current();
+    return authenticated(call, it -> sendTo(member, it));
+  }
+
+  private HttpResponse<byte[]> sendTo(URI member, Call call) {
     long deadline = System.nanoTime() + settings.timeout().toNanos();
     for (int attempt = 0; ; attempt++) {
       try {
-        return attempt(call.toRequest(member, settings.bulkTimeout().toNanos()));
+        return attempt(call, member, settings.bulkTimeout().toNanos());
       } catch (IOException e) {
         Fault failure = Failures.of(member, e, call.isRead());
         if (failure.sentinel() != Sentinel.NO_LEADER || !backOff(attempt, deadline)) {
@@ -221,8 +191,7 @@ final class HttpTransport implements AutoCloseable {
       long remaining = Math.max(1, deadline - System.nanoTime());
       Fault failure;
       try {
-        HttpResponse<byte[]> response =
-            attempt(call.toRequest(member, Math.min(remaining, attemptTimeout)));
+        HttpResponse<byte[]> response = attempt(call, member, Math.min(remaining, attemptTimeout));
         boolean isSameCluster = endpoints.update(response.headers());
         if (isSameCluster && mayHaveCommitted && INCONCLUSIVE.contains(response.statusCode())) {
           throw new Fault(
@@ -258,14 +227,31 @@ final class HttpTransport implements AutoCloseable {
     }
   }
 
-  private HttpRequest build(HttpRequest.Builder request) {
-    settings.token().ifPresent(token -> request.header("Authorization", "Bearer " + token));
-    return request.build();
+  /** Sends a request with the token. If a login's token is rejected, logs in and retries once. */
+  private HttpResponse<byte[]> authenticated(Call call, Function<Call, HttpResponse<byte[]>> send) {
+    Call first = withCurrentToken(call);
+    HttpResponse<byte[]> response = send.apply(first);
+    if (!needsNewLogin(response.statusCode())) {
+      return response;
+    }
+    session.orElseThrow().discardTokenOf(first);
+    return send.apply(withCurrentToken(call));
   }
 
-  private HttpResponse<byte[]> attempt(HttpRequest.Builder request) throws IOException {
+  /** Returns whether a request that got this status may succeed after logging in again. */
+  boolean needsNewLogin(int status) {
+    return status == 401 && session.isPresent();
+  }
+
+  private Call withCurrentToken(Call call) {
+    return session.map(Session::token).or(settings::token).map(call::withToken).orElse(call);
+  }
+
+  private HttpResponse<byte[]> attempt(Call call, URI member, long timeoutNanos)
+      throws IOException {
+    HttpRequest request = call.toRequest(member).timeout(Duration.ofNanos(timeoutNanos)).build();
     try {
-      HttpResponse<byte[]> response = http().send(build(request), BodyHandlers.ofByteArray());
+      HttpResponse<byte[]> response = http().send(request, BodyHandlers.ofByteArray());
       revisionOf(response)
           .ifPresent(revision -> observed = new ObservedRevision(revision, System.nanoTime()));
       return response;
@@ -306,9 +292,17 @@ final class HttpTransport implements AutoCloseable {
     if (client == null) {
       return CompletableFuture.failedFuture(new IOException("The client is closed."));
     }
+    Call call = withCurrentToken(Call.get(target));
     URI member = endpoints.current();
     CompletableFuture<HttpResponse<Void>> response =
-        client.sendAsync(build(HttpRequest.newBuilder(URI.create(member + target))), handler);
+        client.sendAsync(
+            call.toRequest(member).build(),
+            info -> {
+              if (needsNewLogin(info.statusCode())) {
+                session.orElseThrow().discardTokenOf(call);
+              }
+              return handler.apply(info);
+            });
     var unused = response.whenComplete((end, failure) -> endpoints.failOver(member));
     return response;
   }
@@ -323,6 +317,7 @@ final class HttpTransport implements AutoCloseable {
 
   @Override
   public void close() {
+    session.ifPresent(Session::close);
     Object client = http;
     http = null;
     // HttpClient is AutoCloseable only since Java 21. Before that, it shuts down once unreferenced.

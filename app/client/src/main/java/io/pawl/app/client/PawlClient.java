@@ -3,6 +3,7 @@ package io.pawl.app.client;
 
 import com.google.common.base.CharMatcher;
 import com.google.common.primitives.Longs;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.errorprone.annotations.CheckReturnValue;
 import io.pawl.app.api.Api;
 import io.pawl.app.api.Condition;
@@ -10,16 +11,17 @@ import io.pawl.app.api.KeyApi;
 import io.pawl.app.api.Problems;
 import io.pawl.app.api.ValueApi;
 import io.pawl.app.api.json.Json;
-import io.pawl.app.client.HttpTransport.Call;
+import io.pawl.app.client.WriteResult.Written;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
-import io.pawl.domain.log.Result;
 import io.pawl.domain.wire.Bytes;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,7 +36,7 @@ import java.util.stream.Stream;
  *
  * <pre>{@code
  * try (PawlClient pawl = PawlClient.connect("http://127.0.0.1:8001")) {
- *   pawl.put("app/db/password", "s3cret").orThrow();
+ *   pawl.put("app/db/password", "s3cret");
  *   String password = pawl.get("app/db/password").orElseThrow().text();
  * }
  * }</pre>
@@ -43,10 +45,9 @@ import java.util.stream.Stream;
  * response or its timeout expires. Writes to values carry an idempotency key, so they take effect
  * at most once.
  *
- * <p>Writing a value returns a {@link Result}: done, refused, or unknown if the client cannot tell
- * whether the write was committed. Use {@link Result#orThrow} if you do not expect a refusal. Any
- * other failure throws a {@link Fault}; for example, a read that times out fails with {@code
- * NO_LEADER}.
+ * <p>Every failure throws a {@link Fault}. Its sentinel is {@code OUTCOME_UNKNOWN} if the client
+ * cannot tell whether a write was committed. A condition that does not hold is not a failure, so
+ * conditional writes return a {@link WriteResult}.
  */
 @CheckReturnValue
 public final class PawlClient implements AutoCloseable {
@@ -75,6 +76,36 @@ public final class PawlClient implements AutoCloseable {
     /** Returns the content, decoded as UTF-8. */
     public String text() {
       return new String(bytes.toArray(), StandardCharsets.UTF_8);
+    }
+
+    /** Returns one of the {@link #fields}, or empty if there is no such field. */
+    public Optional<String> field(String name) {
+      return Optional.ofNullable(fields().get(name));
+    }
+
+    /**
+     * Returns the fields of a JSON object, which is how Vault clients store secrets, or an empty
+     * map for any other content. A field that is not a string is returned as JSON.
+     */
+    public Map<String, String> fields() {
+      Map<String, String> fields = new LinkedHashMap<>();
+      jsonObject()
+          .forEach(
+              (name, field) ->
+                  fields.put(
+                      String.valueOf(name),
+                      field instanceof String string ? string : Json.write(field)));
+      return Collections.unmodifiableMap(fields);
+    }
+
+    private Map<?, ?> jsonObject() {
+      try {
+        return Json.read(bytes.decodeUtf8().orElse("")) instanceof Map<?, ?> object
+            ? object
+            : Map.of();
+      } catch (Fault notJson) {
+        return Map.of();
+      }
     }
   }
 
@@ -132,8 +163,9 @@ public final class PawlClient implements AutoCloseable {
   }
 
   /** Unconditionally stores a string as a new version, with the media type {@code text/plain}. */
-  public Result put(String name, String text) {
-    return put(name, text.getBytes(StandardCharsets.UTF_8), "text/plain", Condition.NONE);
+  @CanIgnoreReturnValue
+  public Written put(String name, String text) {
+    return put(name, text.getBytes(StandardCharsets.UTF_8), "text/plain", Condition.NONE).orThrow();
   }
 
   /**
@@ -141,7 +173,7 @@ public final class PawlClient implements AutoCloseable {
    *
    * @param mediaType the media type that reads will report
    */
-  public Result put(String name, byte[] bytes, String mediaType, Condition condition) {
+  public WriteResult put(String name, byte[] bytes, String mediaType, Condition condition) {
     return writeValue(
         new Call(
             "PUT",
@@ -152,12 +184,12 @@ public final class PawlClient implements AutoCloseable {
   }
 
   /** Soft-deletes a value. Use {@link #undo} to restore it. */
-  public Result delete(String name, Condition condition) {
+  public WriteResult delete(String name, Condition condition) {
     return writeValue(Call.of("DELETE", mounted(Call.path(VALUES, name))), condition);
   }
 
   /** Permanently deletes a value and all of its versions. */
-  public Result deleteWithHistory(String name, Condition condition) {
+  public WriteResult deleteWithHistory(String name, Condition condition) {
     return writeValue(
         Call.of("DELETE", mounted(Call.path(VALUES, name) + "?history=true")), condition);
   }
@@ -166,25 +198,28 @@ public final class PawlClient implements AutoCloseable {
    * Rolls a value back by writing its previous version as a new one. If the value was deleted,
    * restores the deleted version.
    */
-  public Result undo(String name, Condition condition) {
+  public WriteResult undo(String name, Condition condition) {
     return writeValue(Call.of("POST", mounted(Call.path(VALUES, name) + "?undo=true")), condition);
   }
 
-  private Result writeValue(Call call, Condition condition) {
-    return write(
-        call.onlyIf(condition),
-        done -> new Result.Done(longHeader(done, ETAG), longHeader(done, VERSION)));
+  private WriteResult writeValue(Call call, Condition condition) {
+    WriteResult result =
+        write(
+            call.onlyIf(condition),
+            done -> new Written(longHeader(done, ETAG), longHeader(done, VERSION)));
+    // An undo can lose a race without a condition, and then its caller does not expect a conflict.
+    return condition.equals(Condition.NONE) ? result.orThrow() : result;
   }
 
   /** Applies the changes atomically: either all of them take effect, or none does. */
-  public Result apply(List<ValueApi.Change> changes) {
+  public WriteResult apply(List<ValueApi.Change> changes) {
     return write(
         Call.of("POST", mounted("/v1/transactions"), new ValueApi.Transaction(changes)),
         PawlClient::revision);
   }
 
-  private static Result.Done revision(HttpResponse<byte[]> done) {
-    return new Result.Done(Json.readResponse(done.body(), Api.WriteResponse.class).revision(), 0);
+  private static Written revision(HttpResponse<byte[]> done) {
+    return new Written(Json.readResponse(done.body(), Api.WriteResponse.class).revision(), 0);
   }
 
   /** Returns the retained versions of a value, oldest first, or an empty list if there are none. */
@@ -279,7 +314,12 @@ public final class PawlClient implements AutoCloseable {
    * @param transitMount the path of the mount, usually {@code transit}
    */
   public FileCipher fileCipher(String transitMount, String key) {
-    return new FileCipher(transport, transitMount, key);
+    return new FileCipher(transitCipher(transitMount, key));
+  }
+
+  /** Like {@link #fileCipher}, for small messages, which the cluster encrypts itself. */
+  public TransitCipher transitCipher(String transitMount, String key) {
+    return new TransitCipher(transport, transitMount, key);
   }
 
   /** Returns the client for tokens and permissions. */
@@ -297,7 +337,10 @@ public final class PawlClient implements AutoCloseable {
     return new VaultApiClient(transport);
   }
 
-  /** Closes all watches. Subsequent requests throw {@link IllegalStateException}. */
+  /**
+   * Closes all watches, and stops renewing the token. Subsequent requests throw {@link
+   * IllegalStateException}.
+   */
   @Override
   public void close() {
     watches.forEach(Watch::close);
@@ -325,23 +368,17 @@ public final class PawlClient implements AutoCloseable {
     };
   }
 
-  private Result write(Call call, Function<HttpResponse<byte[]>, Result.Done> done) {
-    HttpResponse<byte[]> response;
-    try {
-      response = transport.send(call);
-    } catch (Fault fault) {
-      if (fault.sentinel() == Sentinel.OUTCOME_UNKNOWN) {
-        return new Result.Unknown();
-      }
-      throw fault;
-    }
+  private WriteResult write(Call call, Function<HttpResponse<byte[]>, Written> parse) {
+    HttpResponse<byte[]> response = transport.send(call);
     if (response.statusCode() < 300) {
-      return done.apply(response);
+      return parse.apply(response);
     }
     Fault problem = Problems.fromResponse(response);
-    if (problem.sentinel() == Sentinel.REQUEST_FORGOTTEN) {
-      return new Result.Unknown();
-    }
-    return new Result.Refused(problem.sentinel(), problem.detail());
+    return switch (problem.sentinel()) {
+      case VERSION_MISMATCH -> new WriteResult.Conflict(problem.detail());
+      case REQUEST_FORGOTTEN ->
+          throw new Fault(Sentinel.OUTCOME_UNKNOWN, problem.detail(), problem);
+      default -> throw problem;
+    };
   }
 }

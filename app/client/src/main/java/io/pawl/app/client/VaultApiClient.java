@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.client;
 
+import static java.util.stream.Collectors.joining;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.app.api.Api;
+import io.pawl.app.api.Problems;
 import io.pawl.app.api.json.Json;
-import io.pawl.app.client.HttpTransport.Call;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
@@ -13,11 +17,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client that imports use for Vault's API. It reads from Vault or Pawl, and writes only to
- * Pawl. Paths are relative to {@code /v1/}.
+ * The client for Vault's API, which manages policies, mounts, roles, groups and transit keys. It
+ * can also read from Vault itself, as an import does. Paths are relative to {@code /v1/}.
  *
- * <p>A request that the server refuses throws a {@link Fault} with the server's reason. One that
- * gets no definitive response throws {@code IMPORT_INTERRUPTED}.
+ * <p>A failed request throws a {@link Fault} with the server's sentinel. Vault has none, so its
+ * refusals are reported as {@code NOT_PERMITTED} or {@code INPUT_MALFORMED}.
  */
 public final class VaultApiClient {
   private final HttpTransport transport;
@@ -42,6 +46,12 @@ public final class VaultApiClient {
       return fields.get(name) instanceof String string ? string : "";
     }
 
+    public List<String> strings(String name) {
+      return fields.get(name) instanceof List<?> list
+          ? list.stream().map(String::valueOf).toList()
+          : List.of();
+    }
+
     public long number(String name) {
       return fields.get(name) instanceof Long number ? number : 0;
     }
@@ -57,7 +67,9 @@ public final class VaultApiClient {
     }
   }
 
-  private record Body(Optional<Object> data, Optional<List<String>> errors) {}
+  private record Body(Optional<Object> data, Optional<Object> auth, Optional<List<String>> errors) {
+    static final Body EMPTY = new Body(Optional.empty(), Optional.empty(), Optional.empty());
+  }
 
   /** Returns the response's {@code data}, or empty if nothing exists at the path. */
   public Optional<Data> read(String path) {
@@ -71,18 +83,40 @@ public final class VaultApiClient {
 
   /** Returns the entries of a directory. Those of subdirectories end with a slash. */
   public List<String> list(String path) {
-    Data listing = get(target(path) + "?list=true").orElse(Data.EMPTY);
-    return listing.fields().get("keys") instanceof List<?> keys
-        ? keys.stream().map(String::valueOf).toList()
-        : List.of();
+    return get(target(path) + "?list=true").orElse(Data.EMPTY).strings("keys");
   }
 
-  public void write(String path, Map<?, ?> fields) {
-    requireSuccess(send(new Call("POST", target(path), Bytes.utf8(Json.write(fields)), Map.of())));
+  /** Writes to a path, and returns the response's {@code data}, which is usually empty. */
+  @CanIgnoreReturnValue
+  public Data write(String path, Map<?, ?> fields) {
+    return dataOf(transport.send(Call.vaultPost(path, fields)));
+  }
+
+  /** Like {@link #write}, for an endpoint that changes nothing, such as {@code oidc/auth_url}. */
+  public Data query(String path, Map<?, ?> fields) {
+    return dataOf(transport.sendQuery(Call.vaultPost(path, fields)));
   }
 
   public void delete(String path) {
-    requireSuccess(send(Call.of("DELETE", target(path))));
+    requireSuccess(transport.send(Call.vault("DELETE", target(path), Bytes.EMPTY)));
+  }
+
+  /**
+   * Completes an OIDC login, and returns the response's {@code auth}. An authorization code can be
+   * redeemed only once, so a failure is not retried: start a new login instead.
+   *
+   * @param path such as {@code auth/oidc/oidc/callback}
+   * @param parameters those of the provider's redirect, and the {@code client_nonce}
+   */
+  public Data oidcCallback(String path, Map<String, String> parameters) {
+    String query =
+        parameters.entrySet().stream()
+            .map(it -> Call.encodeQuery(it.getKey()) + "=" + Call.encodeQuery(it.getValue()))
+            .collect(joining("&", "?", ""));
+    HttpResponse<byte[]> response =
+        transport.sendOnce(Call.vault("GET", target(path) + query, Bytes.EMPTY));
+    requireSuccess(response);
+    return bodyOf(response).auth().map(Data::of).orElse(Data.EMPTY);
   }
 
   private static String target(String path) {
@@ -90,32 +124,53 @@ public final class VaultApiClient {
   }
 
   private Optional<Data> get(String target) {
-    HttpResponse<byte[]> response = send(Call.get(target));
+    HttpResponse<byte[]> response = transport.send(Call.vault("GET", target, Bytes.EMPTY));
     if (response.statusCode() == 404) {
       return Optional.empty();
     }
     requireSuccess(response);
-    return Json.readResponse(response.body(), Body.class).data().map(Data::of);
+    return bodyOf(response).data().map(Data::of);
   }
 
-  private HttpResponse<byte[]> send(Call call) {
-    try {
-      return transport.send(call.with("X-Vault-Request", "true"));
-    } catch (Fault e) {
-      throw new Fault(Sentinel.IMPORT_INTERRUPTED, e.detail(), e);
-    }
+  private static Data dataOf(HttpResponse<byte[]> response) {
+    requireSuccess(response);
+    return bodyOf(response).data().map(Data::of).orElse(Data.EMPTY);
+  }
+
+  private static Body bodyOf(HttpResponse<byte[]> response) {
+    return response.body().length == 0
+        ? Body.EMPTY
+        : Json.readResponse(response.body(), Body.class);
   }
 
   private static void requireSuccess(HttpResponse<byte[]> response) {
-    int status = response.statusCode();
-    if (status / 100 != 2) {
-      boolean isJson = response.headers().allValues("Content-Type").contains("application/json");
-      Optional<List<String>> errors =
-          isJson ? Json.readResponse(response.body(), Body.class).errors() : Optional.empty();
-      throw new Fault(
-          status / 100 == 4 ? Sentinel.INPUT_MALFORMED : Sentinel.IMPORT_INTERRUPTED,
-          "%s returned HTTP %s: %s"
-              .formatted(response.uri(), status, String.join(" ", errors.orElse(List.of()))));
+    if (response.statusCode() / 100 != 2) {
+      throw hasType(response, Api.PROBLEM_TYPE)
+          ? Problems.fromResponse(response)
+          : foreignError(response);
     }
+  }
+
+  /** Describes an error from Vault or a proxy. Omits the query, which may contain a credential. */
+  private static Fault foreignError(HttpResponse<byte[]> response) {
+    Body body = hasType(response, "application/json") ? bodyOf(response) : Body.EMPTY;
+    return new Fault(
+        sentinelOf(response.statusCode()),
+        "%s returned HTTP %s: %s"
+            .formatted(
+                response.uri().resolve(response.uri().getRawPath()),
+                response.statusCode(),
+                String.join(" ", body.errors().orElse(List.of()))));
+  }
+
+  private static Sentinel sentinelOf(int status) {
+    if (status == 403) {
+      return Sentinel.NOT_PERMITTED;
+    }
+    return status / 100 == 4 ? Sentinel.INPUT_MALFORMED : Sentinel.REQUEST_MALFORMED;
+  }
+
+  private static boolean hasType(HttpResponse<?> response, String mediaType) {
+    return response.headers().allValues("Content-Type").contains(mediaType);
   }
 }

@@ -39,6 +39,9 @@ final class Watch implements AutoCloseable {
   /** The current response, or null while disconnected. */
   private volatile @Nullable LineReader lines;
 
+  /** The status of the response before the current one. */
+  private int previousStatus;
+
   private volatile boolean closed;
 
   Watch(HttpTransport transport, String target, long after) {
@@ -57,7 +60,8 @@ final class Watch implements AutoCloseable {
           lines = current;
         } else {
           String line = current.next();
-          if (line.equals(LineReader.END) || HttpTransport.RETRYABLE.contains(current.status)) {
+          if (line.equals(LineReader.END) || isRetryable(current.status)) {
+            previousStatus = current.status;
             current.close();
             lines = null;
             Thread.sleep(RECONNECT_DELAY_MILLIS);
@@ -74,6 +78,12 @@ final class Watch implements AutoCloseable {
     }
     close();
     return null;
+  }
+
+  /** A rejected token is replaced, but not twice in a row. */
+  private boolean isRetryable(int status) {
+    return HttpTransport.RETRYABLE.contains(status)
+        || (transport.needsNewLogin(status) && status != previousStatus);
   }
 
   private @Nullable Event event(byte[] json, int status) {

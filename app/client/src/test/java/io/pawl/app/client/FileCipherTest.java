@@ -122,7 +122,7 @@ final class FileCipherTest {
 
       out.write(0);
       assertThat(dying.requests())
-          .containsExactly("POST /v1/a/b/datakey/plaintext/k ")
+          .containsExactly("POST /v1/a/b/datakey/plaintext/k {}")
           .isEqualTo(member.requests());
     }
   }

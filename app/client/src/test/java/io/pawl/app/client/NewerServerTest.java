@@ -2,12 +2,11 @@
 package io.pawl.app.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.app.api.AccessApi;
 import io.pawl.app.api.KeyApi;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.Purpose;
-import io.pawl.domain.log.Result;
 import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
@@ -55,12 +54,8 @@ class NewerServerTest {
          "sentinel": "QUOTA_EXCEEDED", "remedy": "Delete one.", "added": 1}
         """;
 
-    Result result = given(409, response, pawl -> pawl.put("a", "b"));
-
-    assertThat(result)
-        .isEqualTo(
-            new Result.Refused(
-                Sentinel.SENTINEL_UNKNOWN, "QUOTA_EXCEEDED: app has 9 values. Delete one."));
+    assertThatThrownBy(() -> given(409, response, pawl -> pawl.put("a", "b")))
+        .hasMessageStartingWith("SENTINEL_UNKNOWN: QUOTA_EXCEEDED: app has 9 values. Delete one.");
   }
 
   private static <T> T given(int status, String response, Function<PawlClient, T> call) {

@@ -11,9 +11,9 @@ import io.pawl.app.api.ValueApi;
 import io.pawl.app.api.tls.Credentials;
 import io.pawl.app.api.tls.TestCa;
 import io.pawl.app.client.PawlClient.Value;
+import io.pawl.app.client.WriteResult.Written;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.log.Result;
 import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -52,7 +53,7 @@ class PawlClientTest {
                   }
                 });
         PawlClient pawl = PawlClient.connect(member.address())) {
-      assertThat(pawl.put(NAME, "s3cret").orThrow()).isEqualTo(new Result.Done(18, 3));
+      assertThat(pawl.put(NAME, "s3cret")).isEqualTo(new Written(18, 3));
       Bytes content = Bytes.copyOf("s3cret".getBytes(StandardCharsets.UTF_8));
       assertThat(pawl.get(NAME)).contains(new Value(content, "text/plain", 3, 18));
       assertThat(member.requests())
@@ -76,10 +77,10 @@ class PawlClientTest {
                   ScriptedMember.committed(request, 1);
                 });
         PawlClient pawl = PawlClient.connect(killed.address() + "," + other.address())) {
-      assertThat(pawl.put(NAME, "a")).isEqualTo(new Result.Done(18, 1));
+      assertThat(pawl.put(NAME, "a")).isEqualTo(new Written(18, 1));
       assertThat(keys).hasSize(2).containsOnly(keys.element());
       assertThat(keys.element()).matches("17-[\\w-]{8,64}");
-      assertThat(pawl.put(NAME, "b")).isInstanceOf(Result.Done.class);
+      assertThat(pawl.put(NAME, "b")).isEqualTo(new Written(18, 1));
       assertThat(killed.requests()).hasSize(1);
       assertThat(Set.copyOf(keys)).hasSize(2);
     }
@@ -96,7 +97,7 @@ class PawlClientTest {
     try (ScriptedMember member = ScriptedMember.start(ScriptedMember::disconnect);
         PawlClient pawl =
             PawlClient.connect(ClientSettings.of(member.address()).withTimeout(timeout))) {
-      assertThat(pawl.put(NAME, "a")).isEqualTo(new Result.Unknown());
+      assertFault(() -> pawl.put(NAME, "a")).hasMessageStartingWith("OUTCOME_UNKNOWN");
       assertThat(member.requests()).hasSizeGreaterThan(1);
     }
   }
@@ -116,7 +117,7 @@ class PawlClientTest {
             ScriptedMember.start(
                 request -> ScriptedMember.problem(request, 401, Sentinel.TOKEN_UNKNOWN));
         PawlClient pawl = PawlClient.connect(killed.address() + "," + other.address())) {
-      assertThat(pawl.put(NAME, "a")).isEqualTo(new Result.Unknown());
+      assertFault(() -> pawl.put(NAME, "a")).hasMessageStartingWith("OUTCOME_UNKNOWN");
     }
   }
 
@@ -146,6 +147,7 @@ class PawlClientTest {
               defaults.members(),
               defaults.tls(),
               defaults.token(),
+              defaults.login(),
               timeout,
               defaults.bulkTimeout());
       try (PawlClient pawl = PawlClient.connect(settings)) {
@@ -163,24 +165,74 @@ class PawlClientTest {
   }
 
   @Test
-  void a_refused_write_returns_a_result_and_a_refused_read_throws() {
+  void only_a_condition_that_does_not_hold_is_returned() {
     try (ScriptedMember member =
             ScriptedMember.start(
                 request -> {
                   assertThat(request.getRequestHeaders().get("If-Match"))
                       .isIn(null, List.of("\"9\""));
-                  if (request.getRequestMethod().equals("GET")) {
-                    ScriptedMember.problem(request, 403, Sentinel.NOT_PERMITTED);
-                  } else {
-                    ScriptedMember.problem(request, 412, Sentinel.VERSION_MISMATCH);
-                  }
+                  ScriptedMember.problem(request, 412, Sentinel.VERSION_MISMATCH);
                 });
         PawlClient pawl = PawlClient.connect(member.address())) {
       assertThat(pawl.delete(NAME, new Condition(9)))
-          .isEqualTo(new Result.Refused(Sentinel.VERSION_MISMATCH, "Test detail."));
-      assertFault(() -> pawl.get(NAME)).hasMessageContaining(Sentinel.NOT_PERMITTED.name());
-      assertFault(pawl::keys).hasMessageContaining(Sentinel.NOT_PERMITTED.name());
+          .isEqualTo(new WriteResult.Conflict("Test detail."));
+      assertFault(() -> pawl.undo(NAME, Condition.NONE)).hasMessageStartingWith("VERSION_MISMATCH");
     }
+  }
+
+  @Test
+  void every_denied_request_throws() {
+    try (ScriptedMember member =
+            ScriptedMember.start(
+                request -> ScriptedMember.problem(request, 403, Sentinel.NOT_PERMITTED));
+        PawlClient pawl = PawlClient.connect(member.address())) {
+      List<ThrowingCallable> calls =
+          List.of(
+              () -> pawl.get(NAME),
+              () -> pawl.put(NAME, "a"),
+              () -> pawl.delete(NAME, new Condition(9)),
+              () -> pawl.apply(List.of(ValueApi.Change.delete(NAME))),
+              () -> pawl.vaultApi().read("sys/mounts"),
+              pawl::keys);
+      assertThat(calls)
+          .allSatisfy(call -> assertFault(call).hasMessageStartingWith("NOT_PERMITTED"));
+    }
+  }
+
+  @Test
+  void a_forgotten_write_has_an_unknown_outcome() {
+    try (ScriptedMember member =
+            ScriptedMember.start(
+                request -> ScriptedMember.problem(request, 409, Sentinel.REQUEST_FORGOTTEN));
+        PawlClient pawl = PawlClient.connect(member.address())) {
+      assertFault(() -> pawl.put(NAME, "a")).hasMessageStartingWith("OUTCOME_UNKNOWN");
+    }
+  }
+
+  @Test
+  void an_oidc_callback_skips_an_unreachable_member_but_is_not_retried() {
+    try (ScriptedMember proxy =
+            ScriptedMember.start(request -> ScriptedMember.json(request, 504, ""));
+        PawlClient pawl = PawlClient.connect("http://127.0.0.1:1," + proxy.address())) {
+      assertFault(
+              () -> pawl.vaultApi().oidcCallback("auth/a/oidc/callback", Map.of("code", "s3cret&")))
+          .hasMessageContaining("HTTP 504")
+          .hasMessageNotContaining("s3cret");
+      assertThat(proxy.requests()).containsExactly("GET /v1/auth/a/oidc/callback?code=s3cret%26 ");
+    }
+  }
+
+  @Test
+  void only_a_json_object_has_fields() {
+    assertThat(valueOf("{\"user\": \"a\", \"ports\": [1, 2]}").fields())
+        .isEqualTo(Map.of("user", "a", "ports", "[1,2]"));
+    for (String other : List.of("", "user", "[\"user\"]", "{\"user\": ")) {
+      assertThat(valueOf(other).field("user")).isEmpty();
+    }
+  }
+
+  private static Value valueOf(String content) {
+    return new Value(Bytes.utf8(content), "", 1, 1);
   }
 
   @Test
@@ -231,7 +283,7 @@ class PawlClientTest {
                       ValueApi.Change.put("a", "b"),
                       ValueApi.Change.put("c", Bytes.ofHex("00"), "x/y").onlyIf(Condition.ABSENT),
                       ValueApi.Change.delete("d").onlyIf(new Condition(9)))))
-          .isEqualTo(new Result.Done(18, 0));
+          .isEqualTo(new Written(18, 0));
       assertThat(member.requests())
           .containsExactly(
               """
@@ -267,7 +319,8 @@ class PawlClientTest {
         .hasSize(3);
     for (String other : List.of("http://10.0.0.1:1", "http://localhost.example:1")) {
       assertFault(() -> ClientSettings.of(other))
-          .hasMessageContaining(Sentinel.TLS_REQUIRED.name());
+          .hasMessageContaining(Sentinel.TLS_REQUIRED.name())
+          .hasMessageNotContaining("--");
       assertThat(ClientSettings.insecure(other).members()).hasSize(1);
     }
   }
@@ -302,7 +355,7 @@ class PawlClientTest {
             Credentials.of(ca.issueForServer("alpha")).context(),
             request -> ScriptedMember.committed(request, 1))) {
       try (PawlClient pawl = PawlClient.connect(ClientSettings.of(member.address(), billing))) {
-        assertThat(pawl.put(NAME, "a")).isInstanceOf(Result.Done.class);
+        assertThat(pawl.put(NAME, "a")).isEqualTo(new Written(18, 1));
       }
       try (PawlClient pawl = PawlClient.connect(member.address().replace("https", "http"))) {
         assertFault(() -> pawl.get(NAME)).hasMessageContaining(Sentinel.TLS_REQUIRED.name());

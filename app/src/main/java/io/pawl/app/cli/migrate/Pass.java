@@ -5,7 +5,9 @@ import io.pawl.app.cli.migrate.Finding.Status;
 import io.pawl.app.client.VaultApiClient;
 import io.pawl.app.client.VaultApiClient.Data;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Kind;
 import io.pawl.domain.fault.Sentinel;
+import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -49,11 +51,22 @@ public record Pass(
     try {
       step.run();
     } catch (Fault e) {
-      if (e.sentinel() != Sentinel.INPUT_MALFORMED) {
+      if (!isRefusal(e)) {
         throw e;
       }
-      report(Status.FAILED, path, e.detail());
+      report(Status.FAILED, path, e.detail().isEmpty() ? e.sentinel().description() : e.detail());
     }
+  }
+
+  /**
+   * A failed TLS handshake or an unexpected response, as from a sealed Vault, affects all paths.
+   */
+  private static boolean isRefusal(Fault fault) {
+    return switch (fault.sentinel()) {
+      case REQUEST_MALFORMED, TLS_REQUIRED, OUTPUT_FAILED -> false;
+      case NOT_AUTHENTICATED -> !(fault.getCause() instanceof IOException);
+      default -> fault.sentinel().kind().retry() == Kind.Retry.NEVER;
+    };
   }
 
   void report(Status status, String path, String detail) {

@@ -215,8 +215,8 @@ final class RouteAccessTest {
     boolean isAuthorized = isAuthorized(expected, sender);
     boolean ignoresTokens = expected.audience().endsWith("-cert");
     if (isAuthorized && expected.audience().equals("owner")) {
-      operator.put("app/a", "1").orThrow();
-      operator.put("app/a", "2").orThrow();
+      operator.put("app/a", "1");
+      operator.put("app/a", "2");
     }
     String[] headers = headers(sender, expected);
     Path auditLog = requireNonNull(cluster.node(member).auditLog);
