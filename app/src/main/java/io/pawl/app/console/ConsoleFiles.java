@@ -11,6 +11,7 @@ import com.google.common.io.Resources;
 import io.pawl.app.server.http.Call;
 import io.pawl.app.server.http.Response;
 import io.pawl.app.server.http.Routes;
+import io.pawl.app.server.http.SessionCookie;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.domain.fault.Sentinel;
@@ -36,7 +37,6 @@ public final class ConsoleFiles {
           "styles/components.css",
           "styles/views.css",
           "main.js",
-          "sign-in.js",
           "lib/api.js",
           "lib/dom.js",
           "lib/format.js",
@@ -56,7 +56,10 @@ public final class ConsoleFiles {
           "secrets/editor.js",
           "secrets/secret.js",
           "secrets/secrets.js",
-          "secrets/store.js");
+          "secrets/store.js",
+          "session/oidc.js",
+          "session/session.js",
+          "session/sign-in.js");
 
   private static final Map<String, String> TYPES =
       Map.of(
@@ -107,13 +110,20 @@ public final class ConsoleFiles {
     Routes routes = new Routes(ConsoleFiles::claims, (call, fault) -> Response.problem(fault));
     routes.get("/", call -> redirectToPage());
     routes.get("/ui", call -> redirectToPage());
-    routes.get("/ui/", call -> serve(requireNonNull(ASSETS.get(PAGE)).toResponse()));
+    routes.get("/ui/", call -> page());
+    routes.get("/ui/vault/auth/*/oidc/callback", call -> page());
     routes.get("/ui/*", ConsoleFiles::asset);
+    routes.put("/ui/session", call -> serve(SessionCookie.store(call)));
+    routes.delete("/ui/session", call -> serve(SessionCookie.clear(call)));
     return routes;
   }
 
   private static boolean claims(Call call) {
     return call.path().equals("/") || call.path().equals("/ui") || call.path().startsWith("/ui/");
+  }
+
+  private static Operation<Response> page() {
+    return serve(requireNonNull(ASSETS.get(PAGE)).toResponse());
   }
 
   private static Operation<Response> redirectToPage() {

@@ -8,9 +8,11 @@ import { clusterView } from "./cluster/cluster.js";
 import { keysView } from "./keys/keys.js";
 import { fill, h } from "./lib/dom.js";
 import { currentRoute, href } from "./lib/route.js";
-import { button, icon } from "./lib/widgets.js";
+import { button, icon, spinner } from "./lib/widgets.js";
 import { secretsView } from "./secrets/secrets.js";
-import { brand, signInPage } from "./sign-in.js";
+import { finishFlow, isCallback } from "./session/oidc.js";
+import { forget, resume, sessionEnded, signOut } from "./session/session.js";
+import { brand, signInPage } from "./session/sign-in.js";
 
 const PAGES = [
   { id: "cluster", title: "Cluster", icon: "cluster", view: clusterView },
@@ -27,16 +29,27 @@ function show(title, render) {
   currentScreen = new AbortController();
   document.title = `${title} · Pawl`;
   const app = fill(document.getElementById("app"), render(currentScreen.signal));
-  (app.querySelector("[autofocus]") ?? app.querySelector("h1")).focus();
+  (app.querySelector("[autofocus]") ?? app.querySelector("h1"))?.focus();
 }
 
-function showSignIn(reason) {
-  show("Sign in", () => signInPage(showView, reason));
+function showSpinner() {
+  show("Loading", spinner);
 }
 
-function signOut(session, reason) {
+function showSignIn(error) {
+  show("Sign in", () => signInPage(showView, error));
+}
+
+async function leave(session) {
+  showSpinner();
+  await signOut(session).then(() => showSignIn(), showSignIn);
   session.api.close();
-  showSignIn(reason);
+}
+
+function expire(session) {
+  forget(session.saved);
+  session.api.close();
+  showSignIn(sessionEnded());
 }
 
 function showView(session) {
@@ -44,12 +57,8 @@ function showView(session) {
   const page = PAGES.find((candidate) => candidate.id === id) ?? PAGES[0];
   show(page.title, (signal) => {
     const { api } = session;
-    const expire = () =>
-      signOut(session, "Your credential has expired, or was revoked or used up.");
-    api.addEventListener("rejected", expire, { signal });
+    api.addEventListener("rejected", () => expire(session), { signal });
     addEventListener("hashchange", () => showView(session), { signal });
-    // Otherwise, the Back button could restore the page with its token.
-    addEventListener("pagehide", () => signOut(session), { signal });
     const content = page.view({ api, session, parameters, signal });
     return h(
       "div",
@@ -77,9 +86,27 @@ function sidebar(current, session) {
       "div",
       { class: "session" },
       h("div", {}, h("strong", {}, session.principal), h("small", {}, session.note)),
-      button("Sign out", () => signOut(session)),
+      button("Sign out", () => leave(session)),
     ),
   );
 }
 
-showSignIn();
+/** A stray callback must not make a user who is still signed in appear to be signed out. */
+async function resumeDespite(error) {
+  return (await resume()) ?? Promise.reject(error);
+}
+
+function restart() {
+  showSpinner();
+  location.reload();
+}
+
+// Another tab has signed in or out.
+addEventListener("storage", restart);
+// Otherwise, the Back button could restore a revealed secret after the session has ended.
+addEventListener("pagehide", showSpinner);
+addEventListener("pageshow", ({ persisted }) => persisted && restart());
+
+showSpinner();
+const opening = isCallback() ? finishFlow().catch(resumeDespite) : resume();
+opening.then((session) => (session ? showView(session) : showSignIn()), showSignIn);

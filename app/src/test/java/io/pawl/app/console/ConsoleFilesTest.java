@@ -69,7 +69,7 @@ final class ConsoleFilesTest {
   void a_cached_file_is_used_only_while_its_content_is_current() {
     HttpResponse<String> script = http.get("/ui/main.js");
     String current = header(script, "ETag");
-    String other = header(http.get("/ui/sign-in.js"), "ETag");
+    String other = header(http.get("/ui/lib/api.js"), "ETag");
 
     assertThat(header(script, "Cache-Control")).isEqualTo("no-cache");
     assertThat(http.send("GET", "/ui/main.js", "", "If-None-Match", current).statusCode())
@@ -83,6 +83,9 @@ final class ConsoleFilesTest {
     "/, document, 302",
     "/ui/, document, 200",
     "/ui/, iframe, 403",
+    "/ui/vault/auth/corp/sso/oidc/callback?code=a, document, 200",
+    "/ui/vault/auth/oidc/oidc/callback, iframe, 403",
+    "/v1/auth/oidc/oidc/callback, document, 403",
     "/ui/main.js, script, 403",
     "/healthz, document, 403",
     "/ui/../v1/values/a, document, 403",

@@ -27,10 +27,12 @@ import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.openqa.selenium.By;
+import org.openqa.selenium.Cookie;
 import org.openqa.selenium.NoSuchElementException;
 import org.openqa.selenium.OutputType;
 import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.WebElement;
+import org.openqa.selenium.WindowType;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
@@ -107,6 +109,31 @@ final class Browser implements AutoCloseable {
     driver.get(url);
   }
 
+  /** Leaves the page, and discards the session that the console at this origin has saved. */
+  void forget(String origin) {
+    driver.get("about:blank");
+    driver.executeCdpCommand(
+        "Storage.clearDataForOrigin",
+        Map.of("origin", origin, "storageTypes", "cookies,local_storage"));
+  }
+
+  /** Runs some steps in a new tab, and returns to the current one. */
+  void inNewTab(Runnable steps) {
+    String current = driver.getWindowHandle();
+    driver.switchTo().newWindow(WindowType.TAB);
+    try {
+      steps.run();
+    } finally {
+      driver.close();
+      driver.switchTo().window(current);
+    }
+  }
+
+  /** The values of the page's cookies, including those that scripts cannot read. */
+  List<String> cookies() {
+    return driver.manage().getCookies().stream().map(Cookie::getValue).toList();
+  }
+
   /** Goes to a location within the console, which keeps the session. */
   void go(String fragment) {
     WebElement heading = find(By.tagName("h1"));
@@ -117,7 +144,8 @@ final class Browser implements AutoCloseable {
   /** Clicks a button or a link. While a dialog is open, only its controls count. */
   void click(String name) {
     act(
-        "(//button | //a)[normalize-space() = '%1$s' or @aria-label = '%1$s']".formatted(name),
+        "(//button | //a | //summary)[normalize-space() = '%1$s' or @aria-label = '%1$s']"
+            .formatted(name),
         WebElement::click);
   }
 
@@ -175,7 +203,7 @@ final class Browser implements AutoCloseable {
   /** The visible text of the page, with each run of white space as one space. */
   String text() {
     return CharMatcher.whitespace()
-        .collapseFrom((String) requireNonNull(run("return document.body.innerText")), ' ');
+        .collapseFrom((String) requireNonNull(run("return document.body?.innerText ?? ''")), ' ');
   }
 
   /** The text of every element that matches a CSS selector. */

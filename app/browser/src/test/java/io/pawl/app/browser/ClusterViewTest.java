@@ -50,6 +50,10 @@ final class ClusterViewTest extends ConsoleTest {
       three.node(2).launch();
       browser.click("Live updates");
       browser.awaitText("Healthy", "3 of 3");
+
+      // Signing in to n1 has not replaced the cookie of n2, which is on the same host.
+      browser.open(three.node(1).http().url() + "/ui/#/cluster");
+      browser.awaitText("Traffic on n2");
     }
   }
 

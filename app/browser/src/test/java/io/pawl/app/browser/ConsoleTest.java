@@ -55,7 +55,8 @@ abstract class ConsoleTest {
   }
 
   @AfterEach
-  void checkLogs() {
+  void endSessionAndCheckLogs() {
+    browser.forget(api().url());
     assertThat(browser.drainErrors()).isEmpty();
     assertThat(browser.drainRequests())
         .allMatch(url -> url.matches("https?://(127.0.0.1|localhost):.*"));

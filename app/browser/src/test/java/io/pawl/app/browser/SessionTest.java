@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import io.pawl.app.serve.TestNode;
+import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,29 +31,36 @@ final class SessionTest extends ConsoleTest {
   }
 
   @Test
-  void the_token_is_stored_nowhere_and_is_forgotten_with_the_page() {
+  void a_session_survives_a_reload_although_the_token_is_stored_nowhere() {
     signIn("secrets");
-    browser.awaitText("Mounts");
 
-    assertThat(
-            browser.run(
-                """
-                return (async () => [
-                  localStorage.length, sessionStorage.length, document.cookie.length,
-                  (await indexedDB.databases()).length, (await caches.keys()).length])();
-                """))
-        .isEqualTo(List.of(0L, 0L, 0L, 0L, 0L));
-    assertThat(
-            browser.run(
-                "return [location, name, JSON.stringify(history.state), document.body.outerHTML].join()"))
-        .asString()
-        .doesNotContain(operatorToken);
+    browser.open(api().url() + "/ui/#/secrets");
+
+    browser.awaitText("alice", "Mounts");
+    String[] encodings = {operatorToken, Bytes.utf8(operatorToken).toHex()};
+    String readable =
+        "return JSON.stringify([localStorage, sessionStorage, location, name, history.state, document.body.outerHTML])";
+    assertThat(browser.run(readable)).asString().doesNotContain(encodings);
+    assertThat(browser.cookies()).singleElement().asString().doesNotContain(encodings);
+    assertThat(browser.run("return document.cookie")).isEqualTo("");
+    assertThat(browser.run("return fetch('/v1/status').then(it => it.status)")).isEqualTo(401L);
     assertThat(browser.drainRequests()).isNotEmpty().noneMatch(url -> url.contains(operatorToken));
+  }
 
-    browser.run("location.assign('/healthz')");
-    browser.awaitNoText("Mounts");
-    browser.back();
+  @Test
+  void all_tabs_share_a_session_and_end_it_together() {
+    signIn("secrets");
+
+    browser.inNewTab(
+        () -> {
+          browser.open(api().url());
+          browser.click("Sign out");
+          browser.awaitText("Sign in");
+        });
+
     browser.awaitText("Sign in");
+    assertThat(browser.cookies()).isEmpty();
+    assertThat(browser.run("return localStorage.length")).isEqualTo(0L);
   }
 
   @Test
@@ -61,6 +68,7 @@ final class SessionTest extends ConsoleTest {
     signIn("secrets");
     browser.click("Keys");
     browser.click("Sign out");
+    browser.awaitText("Sign in");
 
     browser.back();
 

@@ -1,4 +1,4 @@
-// The only module that uses the network, and the only one that holds the token.
+// The only module that uses the network.
 
 const PROBLEM_TYPE = "application/problem+json";
 
@@ -33,18 +33,17 @@ export function onStatus(status, result) {
 
 /** A client for the member that served the page. Fires `rejected` once its credential is invalid. */
 export class Api extends EventTarget {
-  #authorization;
+  #credential;
   #open = new AbortController();
 
-  /** Without a token, the member authenticates the connection. */
-  constructor(token) {
+  /** @param share the page's share of a token. Without it, the member authenticates the connection */
+  constructor(share) {
     super();
-    this.#authorization = token ? { Authorization: `Bearer ${token}` } : {};
+    this.#credential = share ? { "Pawl-Session": share } : {};
   }
 
-  /** Forgets the token, and fails every request that is under way or follows. */
+  /** Fails every request that is under way or follows. */
   close() {
-    this.#authorization = {};
     this.#open.abort();
   }
 
@@ -61,7 +60,7 @@ export class Api extends EventTarget {
       method,
       body,
       // The Accept header makes the Vault-style endpoints report errors as the native ones do.
-      headers: { Accept: PROBLEM_TYPE, ...this.#authorization, ...headers },
+      headers: { Accept: PROBLEM_TYPE, ...this.#credential, ...headers },
       redirect: "error",
       // Under the page's policy of no-referrer, some browsers would send `Origin: null`.
       referrerPolicy: "same-origin",
@@ -81,6 +80,12 @@ export class Api extends EventTarget {
   async get(target, options) {
     const response = await this.send("GET", target, options);
     return response.json();
+  }
+
+  /** Resolves to the response's document, or to null if it has none. */
+  async post(target, fields = {}, options = {}) {
+    const response = await this.send("POST", target, { body: JSON.stringify(fields), ...options });
+    return response.status === 204 ? null : response.json();
   }
 
   /** Lists a directory of the Vault-style API, which reports an empty one as missing. */

@@ -33,3 +33,7 @@ export function relativeTime(timestamp) {
   }
   return seconds < 0 ? `${duration(-seconds)} ago` : `in ${duration(seconds)}`;
 }
+
+export function hex(array) {
+  return Array.from(array, (byte) => byte.toString(16).padStart(2, "0")).join("");
+}

@@ -96,11 +96,15 @@ export function placeholder(iconName, title, text, ...actions) {
   );
 }
 
+export function spinner() {
+  return h("div", { class: "placeholder loading", role: "status" }, "Loading…");
+}
+
 /** Shows a spinner until `render` resolves, and then its content or the reason that it failed. */
 export function load(render) {
   const region = h("div", { class: "stack", tabindex: -1 });
   async function run() {
-    fill(region, h("div", { class: "placeholder loading", role: "status" }, "Loading…"));
+    fill(region, spinner());
     try {
       fill(region, await render());
     } catch (error) {

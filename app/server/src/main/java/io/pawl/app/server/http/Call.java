@@ -162,13 +162,23 @@ public final class Call {
 
   /**
    * The bearer token. A malformed {@code Authorization} header counts as an invalid token, so that
-   * the request never falls back to the privileges of its connection.
+   * the request never falls back to the privileges of its connection. The token of a console
+   * session is withheld, so that no route can reveal it to the page.
    */
   public Optional<String> token() {
-    return token(headers);
+    return bearerToken(headers);
   }
 
-  static Optional<String> token(HttpHeaders headers) {
+  /** Whether the request has a bearer token or a console session, valid or not. */
+  public boolean presentsToken() {
+    return presentedToken(headers).isPresent();
+  }
+
+  static Optional<String> presentedToken(HttpHeaders headers) {
+    return bearerToken(headers).or(() -> SessionCookie.token(headers));
+  }
+
+  private static Optional<String> bearerToken(HttpHeaders headers) {
     return Optional.ofNullable(headers.get(VAULT_TOKEN))
         .filter(token -> !token.isEmpty())
         .or(() -> Optional.ofNullable(headers.get("Authorization")).map(Call::withoutScheme));

@@ -100,7 +100,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         new Caller(
             transport.address(),
             transport.certificate().get(),
-            Call.token(head.headers()).map(Token::digestOf));
+            Call.presentedToken(head.headers()).map(Token::digestOf));
     Lease lease = tracked.beginRequest(router.get().pipeline().accountOf(caller));
     return new Exchange(this, channel, router, head, caller, lease);
   }

@@ -6,7 +6,7 @@ import com.google.common.net.HostAndPort;
 import com.google.common.net.InetAddresses;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Keeps web pages from using a node through the browser of someone who can reach it. A browser adds
@@ -16,7 +16,8 @@ import java.util.Set;
  *     against DNS rebinding; otherwise empty
  */
 public record OriginCheck(Optional<String> localName) {
-  private static final Set<String> CONSOLE_PATHS = Set.of("/", "/ui", "/ui/");
+  private static final Pattern CONSOLE_PAGES =
+      Pattern.compile("/|/ui/?|/ui/vault/auth/.+/oidc/callback");
 
   /** Why the request must be refused, if it must. */
   Optional<String> violation(Call call) {
@@ -44,12 +45,12 @@ public record OriginCheck(Optional<String> localName) {
   }
 
   /**
-   * Other pages, including the consoles of other members, may link to the console. Opening it has
-   * no effect, because it sends no request to the API until the user signs in.
+   * Other pages may link to the console, and an OpenID provider redirects to it. Opening it changes
+   * nothing and reads no secret, and it finishes only a login that the same tab started.
    */
   private static boolean isLinkToConsole(Call call) {
     return call.method().equals("GET")
-        && CONSOLE_PATHS.contains(call.path())
+        && CONSOLE_PAGES.matcher(call.path()).matches()
         && call.header("Sec-Fetch-Dest").equals(Optional.of("document"));
   }
 

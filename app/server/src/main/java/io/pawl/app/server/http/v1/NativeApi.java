@@ -55,7 +55,7 @@ public final class NativeApi {
   private static boolean needsState(Call call, Fault fault) {
     return switch (fault.sentinel()) {
       case TOKEN_UNKNOWN -> true;
-      case NOT_AUTHENTICATED -> call.method().equals("GET") && call.token().isPresent();
+      case NOT_AUTHENTICATED -> call.method().equals("GET") && call.presentsToken();
       default -> false;
     };
   }
