@@ -21,6 +21,7 @@ import io.pawl.app.server.state.token.Lifetime;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.app.server.state.token.TokenChange;
 import io.pawl.app.server.state.token.TokenSpec;
+import io.pawl.app.state.SignOnFixtures;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
@@ -89,6 +90,8 @@ public final class Samples {
     List<Command> commands = new ArrayList<>(commands());
     MountSamples.addTo(commands);
     TransitSamples.addTo(commands);
+    commands.add(SignOnFixtures.UPGRADE);
+    commands.addAll(SignOnFixtures.commands(commands.size() + 1L, envelope(ROTATED)));
     return IntStream.range(0, commands.size())
         .mapToObj(index -> new Proposal(new RequestId(0, 0, index), commands.get(index)))
         .collect(ImmutableList.toImmutableList());

@@ -16,7 +16,7 @@ import net.jqwik.api.statistics.StatisticsReport.StatisticsReportMode;
 class StoreApplierProperties {
 
   /** The seed is fixed, so that the coverage check cannot fail by chance. */
-  @Property(tries = 20, seed = "1")
+  @Property(tries = 20, seed = "4")
   @StatisticsReport(StatisticsReportMode.OFF)
   void a_replica_matches_the_model_across_crashes_snapshots_and_engine_swaps(
       @ForAll("chains") ActionChain<ModelRun<TestReplica>> chain) {

@@ -7,11 +7,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.management.ThreadMXBean;
 import io.pawl.app.Features;
+import io.pawl.app.features.jwt.state.JwtBinding;
 import io.pawl.app.features.kv.state.KvMounts;
+import io.pawl.app.features.login.state.LoginChange;
+import io.pawl.app.features.login.state.Role;
+import io.pawl.app.features.login.state.TokenSettings;
 import io.pawl.app.server.state.access.AccessGuard;
 import io.pawl.app.server.state.access.Premise;
+import io.pawl.domain.arbitrary.UnencryptedEnvelope;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Guard;
@@ -37,6 +43,7 @@ import net.jqwik.api.domains.Domain;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -56,6 +63,28 @@ class CodecsTest {
 
     assertThat(Features.CATALOG.decodeEntry(Proposal.encode(proposals)))
         .isEqualTo(new Decoded.Value<>(proposals));
+  }
+
+  static List<Command> signOnCommands() {
+    return SignOnFixtures.commands(3, UnencryptedEnvelope.of(TestState.STORAGE, Bytes.EMPTY));
+  }
+
+  @ParameterizedTest
+  @MethodSource("signOnCommands")
+  void a_sign_on_command_round_trips_and_needs_cluster_version_2(Command command) {
+    assertThat(Features.CATALOG.decodeCommand(command.encode()).orElseThrow()).isEqualTo(command);
+    assertThat(command.since()).isEqualTo(ClusterVersion.V2);
+  }
+
+  /** It would count as a command of cluster version 1, although release 1.0 cannot decode it. */
+  @Test
+  void a_jwt_role_with_empty_optional_fields_is_rejected() {
+    Role role =
+        new Role(LoginFixtures.WEB, TokenSettings.DEFAULT, new JwtBinding(SignOnFixtures.RULES));
+    Bytes padded = new LoginChange.PutRole(1, role).encode().concat(Bytes.wrap(new byte[6]));
+
+    assertThatThrownBy(() -> Features.CATALOG.decodeCommand(padded).orElseThrow())
+        .hasMessageContaining("must be omitted");
   }
 
   /** Version 1 of the format has neither, and version 2 has both. */
@@ -129,6 +158,7 @@ class CodecsTest {
   void a_corrupt_row_is_rejected_or_round_trips(
       @ForAll @Size(20) List<Command> commands, @ForAll @IntRange(min = 1, max = 255) int mask) {
     TestState state = TestState.bootstrapped();
+    state.execute(SignOnFixtures.UPGRADE);
     commands.forEach(state::execute);
     for (Map.Entry<Bytes, Bytes> row : state.rows().entrySet()) {
       assertThat(RowCodecs.reencode(row.getKey(), row.getValue())).isEqualTo(row.getValue());

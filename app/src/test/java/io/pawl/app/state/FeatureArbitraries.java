@@ -59,6 +59,7 @@ public class FeatureArbitraries extends DomainArbitraries {
         Tuple.of(2, AppRoles.changes(tokenSpecs())),
         Tuple.of(1, mountChanges()),
         Tuple.of(2, ProviderLogins.changes(envelopes())),
+        Tuple.of(5, envelopes().flatMap(it -> Arbitraries.of(SignOnFixtures.commands(3, it)))),
         Tuple.of(5, TransitKeys.changes(dekIds(), storageKeys())));
   }
 

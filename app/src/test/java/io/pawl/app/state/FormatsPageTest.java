@@ -14,6 +14,7 @@ import io.pawl.app.server.state.mount.MountChange;
 import io.pawl.app.server.state.policy.Policy;
 import io.pawl.app.server.state.policy.PolicyChange;
 import io.pawl.app.server.state.token.Token;
+import io.pawl.domain.arbitrary.UnencryptedEnvelope;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.log.ClusterVersion;
@@ -25,6 +26,7 @@ import io.pawl.domain.machine.Slices;
 import io.pawl.domain.machine.StateMachine;
 import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.registry.Register;
+import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -84,6 +86,9 @@ class FormatsPageTest {
             configure(),
             TransitFixtures.createKey(100))
         .forEach(state::execute);
+    SignOnFixtures.commands(
+            state.view().revision() + 1, UnencryptedEnvelope.of(TestState.STORAGE, Bytes.EMPTY))
+        .forEach(command -> state.execute(command).orThrow());
     state.putCounter("!transit-restored", 1);
     // Triggers a cleanup, which writes its cursor.
     state.skipTo(StateMachine.RESULT_RETENTION + 999);

@@ -12,6 +12,8 @@ import com.google.common.collect.Maps;
 import io.pawl.app.features.approle.state.AppRoleBinding;
 import io.pawl.app.features.approle.state.SecretId;
 import io.pawl.app.features.approle.state.SecretIdChange;
+import io.pawl.app.features.groups.state.Group;
+import io.pawl.app.features.jwt.state.ClaimMapping;
 import io.pawl.app.features.jwt.state.ClaimRules;
 import io.pawl.app.features.jwt.state.JwtBinding;
 import io.pawl.app.features.jwt.state.JwtConfig;
@@ -23,6 +25,9 @@ import io.pawl.app.features.login.state.LoginChange;
 import io.pawl.app.features.login.state.Role;
 import io.pawl.app.features.login.state.RoleName;
 import io.pawl.app.features.login.state.TokenSettings;
+import io.pawl.app.features.oidc.state.FlowChange;
+import io.pawl.app.features.oidc.state.FlowId;
+import io.pawl.app.features.oidc.state.OidcBinding;
 import io.pawl.app.features.transit.state.KeyMaterial;
 import io.pawl.app.features.transit.state.TransitChange;
 import io.pawl.app.features.transit.state.TransitName;
@@ -32,6 +37,7 @@ import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.mount.MountChange;
 import io.pawl.app.server.state.mount.ValueSettings;
 import io.pawl.app.server.state.policy.Identity;
+import io.pawl.app.server.state.policy.Memberships;
 import io.pawl.app.server.state.policy.PathPattern;
 import io.pawl.app.server.state.policy.Policy;
 import io.pawl.app.server.state.policy.PolicyName;
@@ -190,6 +196,48 @@ class LimitsTest {
                         new KubernetesBinding(List.of("a"), List.of("a"), text(n))))));
   }
 
+  static Stream<Limit> signOn() {
+    return Stream.of(
+        new Limit(
+            "group name",
+            1,
+            256,
+            n -> new Group("1", text(n), policies(0), NO_LABELS, Optional.empty())),
+        new Limit(
+            "policies of a group",
+            0,
+            32,
+            n -> new Group("1", "a", policies(n), NO_LABELS, Optional.empty())),
+        new Limit(
+            "group metadata",
+            0,
+            2044,
+            n ->
+                new Group(
+                    "1", "a", policies(0), ImmutableSortedMap.of("k", text(n)), Optional.empty())),
+        new Limit("alias name", 1, 256, n -> SignOnFixtures.alias("1", text(n), 0)),
+        new Limit(
+            "groups of a token",
+            0,
+            64,
+            n ->
+                new Memberships(
+                    0,
+                    ImmutableSortedSet.copyOf(
+                        Iterables.transform(policies(n), PolicyName::value)))),
+        new Limit("redirect URI", 1, 500, n -> oidcBinding(List.of("https://" + text(n)), "a")),
+        new Limit(
+            "redirect URIs", 1, NO_LIMIT, n -> oidcBinding(nCopies((int) n, "https://a"), "a")),
+        new Limit("scope", 1, NO_LIMIT, n -> oidcBinding(List.of("https://a"), text(n))),
+        new Limit("flow expiry", 0, NO_LIMIT, SignOnFixtures::flow),
+        new Limit("flow ID", 16, 16, n -> new FlowId(0, bytes(n))),
+        new Limit(
+            "swept flows",
+            0,
+            500,
+            n -> new FlowChange.Sweep(nCopies((int) n, SignOnFixtures.flow(0)))));
+  }
+
   static Stream<Limit> engines() {
     return Stream.of(
         new Limit("retained versions", 0, 100, n -> new ValueSettings(n, false, 0)),
@@ -232,7 +280,7 @@ class LimitsTest {
   }
 
   @ParameterizedTest
-  @MethodSource({"core", "access", "digests", "logins", "engines"})
+  @MethodSource({"core", "access", "digests", "logins", "signOn", "engines"})
   void exactly_the_values_within_a_limit_are_accepted(Limit limit) {
     LongFunction<?> constructor = limit.constructor();
 
@@ -255,6 +303,10 @@ class LimitsTest {
   private static SortedSet<PolicyName> policies(long count) {
     return ImmutableSortedSet.copyOf(
         Stream.iterate(0, i -> i + 1).limit(count).map(i -> new PolicyName("p" + i)).toList());
+  }
+
+  private static OidcBinding oidcBinding(List<String> redirectUris, String scope) {
+    return new OidcBinding(SignOnFixtures.RULES, ClaimMapping.NONE, redirectUris, List.of(scope));
   }
 
   private static Mount mount(String path) {

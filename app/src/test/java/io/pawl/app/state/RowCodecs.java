@@ -4,6 +4,7 @@ package io.pawl.app.state;
 import io.pawl.app.Features;
 import io.pawl.app.features.approle.state.SecretId;
 import io.pawl.app.features.approle.state.SecretIdCodec;
+import io.pawl.app.features.groups.state.Group;
 import io.pawl.app.features.kv.state.ChangeTable;
 import io.pawl.app.features.kv.state.ValueCodec;
 import io.pawl.app.features.kv.state.ValueTable;
@@ -33,6 +34,9 @@ import java.util.Optional;
 
 /** Round-trips a row through the codec of its table. */
 public final class RowCodecs {
+  /** The opcode, version, kind and count, after which a command has the group as it is stored. */
+  private static final int GROUP_PUT_HEADER = 4;
+
   private RowCodecs() {}
 
   /** Decodes {@code row} as if it were stored under {@code key}, and encodes the result. */
@@ -56,6 +60,7 @@ public final class RowCodecs {
       case "!role" -> LoginCodec.write(out, (Role) decoded).toBytes();
       case "!login-config" -> LoginCodec.write(out, (LoginConfig) decoded).toBytes();
       case "!secret-id" -> SecretIdCodec.write(out, (SecretId) decoded).toBytes();
+      case "!group" -> SignOnFixtures.put((Group) decoded).encode().suffix(GROUP_PUT_HEADER);
       case "!token" -> TokenCodec.write(out, (Token) decoded).toBytes();
       case "!transit-key" -> TransitCodec.encode((TransitKey) decoded);
       case "!transit-version" -> TransitCodec.encode((TransitVersion) decoded);

@@ -55,6 +55,7 @@ class SliceProperties {
 
   private static TestState stateAfter(List<Command> commands) {
     TestState state = TestState.bootstrapped();
+    state.execute(SignOnFixtures.UPGRADE);
     commands.forEach(state::execute);
     return state;
   }

@@ -76,6 +76,7 @@ class StateMachineTest {
 
   private static Map<Bytes, Bytes> rowsAfter(List<Command> commands) {
     TestState state = TestState.bootstrapped();
+    state.execute(SignOnFixtures.UPGRADE);
     commands.forEach(state::execute);
     return state.rows();
   }

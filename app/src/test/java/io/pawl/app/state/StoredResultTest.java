@@ -4,6 +4,8 @@ package io.pawl.app.state;
 import static io.pawl.app.state.LoginFixtures.createSecretId;
 import static io.pawl.app.state.LoginFixtures.putRole;
 import static io.pawl.app.state.LoginFixtures.redeem;
+import static io.pawl.app.state.SignOnFixtures.flow;
+import static io.pawl.app.state.SignOnFixtures.group;
 import static io.pawl.app.state.TestState.RAFT;
 import static io.pawl.app.state.TestState.STORAGE;
 import static io.pawl.app.state.TestState.TIME;
@@ -27,6 +29,7 @@ import io.pawl.app.features.kv.state.ValueChange.Undo;
 import io.pawl.app.features.kv.state.ValueMetadata;
 import io.pawl.app.features.kv.state.ValueName;
 import io.pawl.app.features.kv.state.Write;
+import io.pawl.app.features.oidc.state.FlowChange;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.mount.MountChange;
 import io.pawl.app.server.state.mount.ValueSettings;
@@ -223,6 +226,15 @@ class StoredResultTest {
               withFull("!policy-bytes"),
               "0046 0000000004000000",
               new PolicyChange.Put(Policy.DEFAULT));
+      case "NAME_IN_USE" -> empty("008c", SignOnFixtures.put(group("1", "ops"), group("2", "ops")));
+      case "GROUPS_FULL" ->
+          sample(
+              withFull("!group-bytes"),
+              "008d 0000000001000000",
+              SignOnFixtures.put(group("1", "ops")));
+      case "FLOW_COMPLETED" ->
+          empty("0096", SignOnFixtures.UPGRADE, completeFlow(), completeFlow());
+      case "FLOWS_FULL" -> sample(withFull("!oidc-bytes"), "0097 0000000004000000", completeFlow());
       default -> throw new AssertionError("Add a sample for " + code + ".");
     };
   }
@@ -323,6 +335,10 @@ class StoredResultTest {
 
   private static Command patch(String key) {
     return configure(Permitted.BOTH, true, key);
+  }
+
+  private static Command completeFlow() {
+    return new FlowChange.Complete(flow(0), TOKEN);
   }
 
   private static Command undo() {

@@ -6,10 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pawl.app.Features;
 import io.pawl.app.features.approle.state.AppRoleRefusal;
 import io.pawl.app.features.approle.state.SecretIdChange;
+import io.pawl.app.features.groups.state.GroupChange;
+import io.pawl.app.features.groups.state.GroupRefusal;
 import io.pawl.app.features.kv.state.KvRefusal;
 import io.pawl.app.features.kv.state.ValueChange;
 import io.pawl.app.features.login.state.LoginChange;
 import io.pawl.app.features.login.state.LoginRefusal;
+import io.pawl.app.features.oidc.state.FlowChange;
+import io.pawl.app.features.oidc.state.OidcRefusal;
 import io.pawl.app.features.transit.state.TransitChange;
 import io.pawl.app.features.transit.state.TransitRefusal;
 import io.pawl.app.server.state.AccessRefusal;
@@ -55,14 +59,18 @@ final class Coverage {
     STALE_GUARD,
     STALE_PREMISE,
     GUARD_NEWER_THAN_CLUSTER,
+    COMMAND_NEWER_THAN_CLUSTER,
     EXPIRED_TOKEN,
     INVALID_ANCESTOR,
+    LOGIN_METHOD_DISABLED,
     RENEWAL_CAPPED,
     LAST_USE,
     TOKEN_SWEPT,
     SECRET_ID_USED_UP,
     SECRET_ID_SWEPT,
     LOGIN_SECRET_DESTROYED,
+    ALIAS_SWEPT,
+    FLOW_SWEPT,
     TRANSIT_ROTATION_OVERTAKEN,
     TRANSIT_VERSION_TRIMMED,
     TRANSIT_VERSION_REENCRYPTED,
@@ -122,6 +130,8 @@ final class Coverage {
             KvRefusal.METADATA_TOO_LARGE,
             AccessRefusal.TOKENS_FULL,
             LoginRefusal.ROLES_FULL,
+            GroupRefusal.GROUPS_FULL,
+            OidcRefusal.FLOWS_FULL,
             AppRoleRefusal.SECRET_IDS_FULL,
             TransitRefusal.TRANSIT_KEYS_FULL,
             AccessRefusal.POLICIES_FULL));
@@ -133,6 +143,8 @@ final class Coverage {
             TokenChange.class,
             LoginChange.class,
             SecretIdChange.class,
+            GroupChange.class,
+            FlowChange.class,
             TransitChange.class,
             AccessGuard.class,
             Premise.class,

@@ -103,14 +103,14 @@ final class LoginCommands {
             .orElse(new MountChange.Add(wanted));
   }
 
-  private static Template<Command> bind(String role, Binding binding) {
+  static Template<Command> bind(String role, Binding binding) {
     Action put =
         (mount, name, model) ->
             new LoginChange.PutRole(mount.id(), new Role(name, TokenSettings.DEFAULT, binding));
     return inMount(mount(binding.method()), role, put);
   }
 
-  private static Template<Command> configure(LoginConfig config, Template<DekId> key) {
+  static Template<Command> configure(LoginConfig config, Template<DekId> key) {
     Action configure =
         (mount, name, model) -> {
           Optional<Bytes> secret =

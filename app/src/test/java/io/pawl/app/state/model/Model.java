@@ -5,14 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.Features;
 import io.pawl.app.features.approle.state.SecretIdChange;
+import io.pawl.app.features.groups.state.GroupChange;
 import io.pawl.app.features.kv.state.Write;
 import io.pawl.app.features.login.state.LoginChange;
+import io.pawl.app.features.oidc.state.FlowChange;
+import io.pawl.app.features.oidc.state.OidcBinding;
 import io.pawl.app.features.transit.state.TransitChange;
 import io.pawl.app.server.state.Rules;
 import io.pawl.app.server.state.access.AccessGuard;
 import io.pawl.app.server.state.mount.MountChange;
 import io.pawl.app.server.state.policy.PolicyChange;
 import io.pawl.app.server.state.token.TokenChange;
+import io.pawl.app.state.SignOnFixtures;
 import io.pawl.app.state.model.Coverage.Scenario;
 import io.pawl.domain.fault.CoreRefusal;
 import io.pawl.domain.fault.RefusalCode;
@@ -49,11 +53,13 @@ final class Model {
 
   final KeysModel keys = new KeysModel();
   final ValuesModel values = new ValuesModel(keys);
-  final TokensModel tokens = new TokensModel();
   final MountsModel mounts = new MountsModel();
+  final TokensModel tokens = new TokensModel(mounts);
   final LoginsModel logins = new LoginsModel(keys, tokens, values);
   final TransitModel transit = new TransitModel(keys);
   final PoliciesModel policies = new PoliciesModel();
+  final GroupsModel groups = new GroupsModel();
+  private final FlowsModel flows = new FlowsModel(tokens);
 
   private final List<Proposal> history = new ArrayList<>();
   private final Map<RequestId, Result> results = new HashMap<>();
@@ -86,6 +92,10 @@ final class Model {
       Coverage.record(Scenario.GUARD_NEWER_THAN_CLUSTER);
       return new Refused(Sentinel.UPGRADE_REQUIRED, "");
     }
+    if (needsVersion2(proposal.command()) && clusterVersion < 2) {
+      Coverage.record(Scenario.COMMAND_NEWER_THAN_CLUSTER);
+      return new Refused(Sentinel.UPGRADE_REQUIRED, "");
+    }
     Coverage.record(proposal.guard().getClass());
     if (id.seenRevision() > revision) {
       Coverage.record(Scenario.FUTURE_ID);
@@ -116,6 +126,22 @@ final class Model {
           ? rejection.toResult()
           : remember(id, rejection.toResult());
     }
+  }
+
+  /**
+   * Whether release 1.0 cannot decode the command. This is independent of {@link Command#since}.
+   */
+  private static boolean needsVersion2(Command command) {
+    if (command instanceof TokenChange.Create create) {
+      return create.token().identity().memberships().isPresent();
+    } else if (command instanceof LoginChange.PutRole put) {
+      return SignOnFixtures.BINDINGS.contains(put.role().binding());
+    } else if (command instanceof LoginChange.Configure configure) {
+      return SignOnFixtures.CONFIGS.contains(configure.config());
+    } else if (command instanceof MountChange.Add add) {
+      return add.mount().type().equals(OidcBinding.METHOD);
+    }
+    return command instanceof GroupChange || command instanceof FlowChange;
   }
 
   private boolean holds(Guard guard) {
@@ -173,6 +199,11 @@ final class Model {
       rulesVersion = next;
     } else if (command instanceof SecretIdChange change) {
       logins.change(change, next);
+    } else if (command instanceof GroupChange change) {
+      groups.change(change);
+      rulesVersion = next;
+    } else if (command instanceof FlowChange change) {
+      flows.change(change);
     } else if (command instanceof PolicyChange.Put put) {
       policies.put(put.policy());
       rulesVersion = next;
@@ -189,17 +220,20 @@ final class Model {
       mounts.remove(remove.path());
       rulesVersion = next;
     } else if (command instanceof MountChange.Sweep sweep) {
-      sweep(sweep);
+      sweep(sweep, next);
     } else if (!(command instanceof Command.Noop)) {
       throw new AssertionError("Add a rule to the model for " + command.getClass());
     }
     return new Done(next, 0);
   }
 
-  private void sweep(MountChange.Sweep sweep) {
+  private void sweep(MountChange.Sweep sweep, long next) {
     if (mounts.isUnswept(sweep.mount())) {
       values.sweep(sweep.keys());
       transit.sweep(sweep.keys());
+      if (groups.sweep(sweep.keys())) {
+        rulesVersion = next;
+      }
       if (sweep.keys().isEmpty()) {
         mounts.swept(sweep.mount());
       }
@@ -228,6 +262,8 @@ final class Model {
     values.verify(state, Tables.rows(rows, "!envelope|").size());
     tokens.verify(rows);
     logins.verify(rows);
+    groups.verify(rows);
+    flows.verify(rows);
     policies.verify(rows);
     mounts.verify(rows);
 

@@ -58,6 +58,7 @@ public final class ModelRun<S extends SystemUnderTest> {
         .withAction(20, appending(Proposals.tokenEntries()))
         .withAction(12, appending(Proposals.loginEntries()))
         .withAction(14, appending(Proposals.transitEntries()))
+        .withAction(12, appending(Proposals.signOnEntries()))
         .withAction(2, appending(Arbitraries.just(Proposals.transitRemoval())))
         .withAction(1, appending(Arbitraries.just(Proposals.tooManyGenerations())))
         .withAction(2, appending(Arbitraries.just(Proposals.mountRemoval())))

@@ -40,6 +40,20 @@ final class Proposals {
     return TransitCommands.changes().map(Proposals::unguarded).list().ofMinSize(10).ofMaxSize(16);
   }
 
+  /** Entries that only concern groups and OIDC. Some end by disabling the login method. */
+  static Arbitrary<List<Template<Proposal>>> signOnEntries() {
+    return combine(
+            SignOnCommands.changes().list().ofMinSize(12).ofMaxSize(16),
+            Arbitraries.of(false, true))
+        .as(
+            (changes, disables) ->
+                Stream.concat(
+                        changes.stream(),
+                        disables ? SignOnCommands.removal().stream() : Stream.empty())
+                    .map(Proposals::unguarded)
+                    .toList());
+  }
+
   static List<Template<Proposal>> transitUse() {
     return TransitCommands.use().stream().map(Proposals::unguarded).toList();
   }

@@ -61,10 +61,10 @@ final class Rejection extends Exception {
       case "MOUNT_PATH_IN_USE" -> Sentinel.MOUNT_CONFLICT;
       case "MOUNT_UNKNOWN" -> Sentinel.MOUNT_UNKNOWN;
       case "MOUNTS_FULL" -> Sentinel.MOUNTS_FULL;
-      case "ROLE_ID_IN_USE", "SECRET_ID_EXISTS" -> Sentinel.INPUT_MALFORMED;
+      case "ROLE_ID_IN_USE", "SECRET_ID_EXISTS", "NAME_IN_USE" -> Sentinel.INPUT_MALFORMED;
       case "ROLE_UNKNOWN" -> Sentinel.ROLE_UNKNOWN;
       case "ROLES_FULL" -> Sentinel.ROLES_FULL;
-      case "SECRET_ID_INVALID" -> Sentinel.LOGIN_FAILED;
+      case "SECRET_ID_INVALID", "FLOW_COMPLETED" -> Sentinel.LOGIN_FAILED;
       case "SECRET_IDS_FULL" -> Sentinel.SECRET_IDS_FULL;
       case "TRANSIT_KEY_UNKNOWN" -> Sentinel.TRANSIT_KEY_UNKNOWN;
       case "TRANSIT_DELETION_FORBIDDEN", "TRANSIT_VERSIONS_TRIMMED", "TRANSIT_VERSIONS_UNORDERED" ->

@@ -70,4 +70,17 @@ public final class Tables {
           .isEqualTo(envelopes.getOrDefault(key.id(), 0L));
     }
   }
+
+  /** Returns the rows under a prefix except their counter, and checks that it holds their size. */
+  static Map<Bytes, Bytes> countedRows(State state, String prefix, String counter) {
+    Map<Bytes, Bytes> rows = rows(state, prefix);
+    rows.remove(Bytes.utf8(counter));
+    assertThat(state.counter(Bytes.utf8(counter)))
+        .as(counter)
+        .isEqualTo(
+            rows.entrySet().stream()
+                .mapToLong(row -> row.getKey().length() + row.getValue().length())
+                .sum());
+    return rows;
+  }
 }

@@ -12,6 +12,7 @@ import io.pawl.app.server.state.AccessRefusal;
 import io.pawl.app.server.state.token.Lifetime;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.app.server.state.token.TokenChange;
+import io.pawl.app.server.state.token.TokenSpec;
 import io.pawl.app.server.state.token.TokenTable;
 import io.pawl.app.state.model.Coverage.Scenario;
 import io.pawl.domain.row.OrderedBytes;
@@ -33,6 +34,7 @@ final class TokensModel {
   private static final long LAST_USE_MILLIS = 60_000;
 
   private final SortedMap<Bytes, Entry> tokens = new TreeMap<>();
+  private final MountsModel mounts;
 
   /** A token as it was created, and what has happened to it since. */
   private static final class Entry {
@@ -61,6 +63,10 @@ final class TokensModel {
     }
   }
 
+  TokensModel(MountsModel mounts) {
+    this.mounts = mounts;
+  }
+
   /** The digests of the stored tokens, valid or not. */
   List<Bytes> digests() {
     return List.copyOf(tokens.keySet());
@@ -83,7 +89,15 @@ final class TokensModel {
       Coverage.record(Scenario.EXPIRED_TOKEN);
       return false;
     }
+    if (entry.created.spec().login().filter(this::isDisabled).isPresent()) {
+      Coverage.record(Scenario.LOGIN_METHOD_DISABLED);
+      return false;
+    }
     return !entry.revoked;
+  }
+
+  private boolean isDisabled(TokenSpec.Login login) {
+    return mounts.get(login.mountPath()).filter(mount -> mount.id() == login.mountId()).isEmpty();
   }
 
   /** A token and its ancestors. A parent is never removed before its children. */
