@@ -70,7 +70,7 @@ final class GoldenFilesRecorderTest {
     pawl.put(GoldenFiles.VALUE, GoldenFiles.PLAINTEXT);
     pawl.put(GoldenFiles.VALUE, "newer");
     pawl.put("gone", "x");
-    pawl.delete("gone", Condition.NONE);
+    pawl.delete("gone", Condition.NONE).orThrow();
     VaultApiClient vault = pawl.vaultApi();
     vault.write("secret/metadata/app/db", Map.of("custom_metadata", Map.of("owner", "billing")));
     vault.write(
