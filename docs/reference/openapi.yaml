@@ -453,8 +453,12 @@ paths:
       tags: [access]
       operationId: revokeAccess
       summary: Remove the rules for a prefix, or suspend a principal
-      description: Without any query parameter, this suspends the principal.
+      description: Without `prefix`, this suspends the principal. An unknown name gets a 404 that suggests matches.
       parameters:
+        - name: force
+          in: query
+          description: Suspend a name that has no rule, token or role, such as that of a client certificate.
+          schema: {type: boolean}
         - name: prefix
           in: query
           x-selects-route: true
@@ -1071,6 +1075,7 @@ components:
       properties:
         id: {type: string}
         name: {type: string, description: The principal that the token authenticates.}
+        display_name: {type: string, description: A label for people that grants nothing. Release 1.0 omits it.}
         policies: {type: array, items: {type: string}}
         created: {type: string, format: date-time}
         expires: {type: string, format: date-time}

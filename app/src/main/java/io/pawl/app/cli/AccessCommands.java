@@ -8,15 +8,19 @@ import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.cli.command.TextTable;
 import io.pawl.app.cli.command.TimeArguments;
+import io.pawl.app.client.AccessControl;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.PolicyName;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -106,6 +110,12 @@ final class AccessCommands {
         description = "Remove only the rules for this prefix, as shown by `pawl access`.")
     private @Nullable String prefix;
 
+    @Option(
+        names = "--force",
+        description =
+            "Accept a name that has no rule, token or role, such as that of a client certificate.")
+    private boolean force;
+
     private record Denied(String principal, @Nullable String prefix) {
       @Override
       public String toString() {
@@ -119,11 +129,25 @@ final class AccessCommands {
     protected Stream<Denied> run(PawlClient pawl, Console console) {
       if (prefix == null) {
         rejectMount();
-        pawl.access().deny(principal);
+        suspend(pawl.access());
       } else {
         pawl.access().removeRules(principal, prefix);
       }
       return Stream.of(new Denied(principal, prefix));
+    }
+
+    private void suspend(AccessControl access) {
+      if (force) {
+        access.forceDenial(principal);
+        return;
+      }
+      try {
+        access.deny(principal);
+      } catch (Fault e) {
+        throw e.sentinel() == Sentinel.RULE_UNKNOWN
+            ? new Fault(e.sentinel(), e.detail() + " To do so, add --force.", e)
+            : e;
+      }
     }
   }
 
@@ -271,14 +295,21 @@ final class AccessCommands {
   @Command(
       name = "list",
       description = "List the valid tokens, without their secrets.",
-      footer = "pawl token list")
+      footer = "pawl token list dana")
   static final class ListTokens extends ClusterCommand {
+
+    @Parameters(
+        arity = "0..1",
+        paramLabel = "NAME",
+        description =
+            "Show only tokens whose principal or display name contains NAME, ignoring case.")
+    private String name = "";
 
     private record TokenList(List<AccessApi.TokenInfo> tokens) {
       @Override
       public String toString() {
         return TextTable.format(
-            "ID, PRINCIPAL, POLICIES, CREATED, EXPIRES",
+            "ID, PRINCIPAL, POLICIES, CREATED, EXPIRES, DISPLAY NAME",
             tokens,
             token ->
                 Arrays.asList(
@@ -290,13 +321,21 @@ final class AccessCommands {
                         .expires()
                         .map(expiry -> expiry.truncatedTo(ChronoUnit.SECONDS))
                         .map(Instant::toString)
-                        .orElse("never")));
+                        .orElse("never"),
+                    token.displayName().orElse("")));
       }
     }
 
     @Override
     protected Stream<TokenList> run(PawlClient pawl, Console console) {
-      return Stream.of(new TokenList(pawl.access().tokens()));
+      return Stream.of(
+          new TokenList(pawl.access().tokens().stream().filter(this::matches).toList()));
+    }
+
+    private boolean matches(AccessApi.TokenInfo token) {
+      return Stream.of(token.name(), token.displayName().orElse(""))
+          .anyMatch(
+              label -> label.toLowerCase(Locale.ROOT).contains(name.toLowerCase(Locale.ROOT)));
     }
   }
 

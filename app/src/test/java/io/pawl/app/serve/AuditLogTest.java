@@ -199,8 +199,8 @@ final class AuditLogTest {
       assertThat(client.get("a").orElseThrow().text()).as("after failover").isEqualTo(SECRET);
 
       assertThat(http.get("/v1/tokens").body()).contains(token);
-      assertThat(http.send("DELETE", "/v1/tokens/" + token, "").statusCode()).isEqualTo(200);
       assertThat(http.send("DELETE", "/v1/access/eve", "").statusCode()).isEqualTo(200);
+      assertThat(http.send("DELETE", "/v1/tokens/" + token, "").statusCode()).isEqualTo(200);
       assertThat(http.send("POST", "/v1/access/eve?restore=true", "").statusCode()).isEqualTo(503);
       assertThat(serverLog.list)
           .filteredOn(event -> List.of(AuditMarkers.OPERATOR).equals(event.getMarkerList()))

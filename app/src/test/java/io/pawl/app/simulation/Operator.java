@@ -125,7 +125,7 @@ final class Operator {
             allowed ->
                 issueThenRevoke(
                     new Credential(name, InMemoryMember.certificate(name)),
-                    member -> member.access.deny(name),
+                    member -> member.access.deny(name, /* evenIfUnknown= */ false),
                     Event.PRINCIPAL_DENIED));
   }
 

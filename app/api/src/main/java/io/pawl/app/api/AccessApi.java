@@ -30,9 +30,20 @@ public final class AccessApi {
   /** A page of tokens, without their secrets. */
   public record TokenList(List<TokenInfo> tokens, Optional<String> next) {}
 
-  /** The metadata of a token, without its secret. */
+  /**
+   * The metadata of a token, without its secret.
+   *
+   * @param name the principal that the token authenticates
+   * @param displayName a label for people, such as who logged in; empty if the member runs release
+   *     1.0
+   */
   public record TokenInfo(
-      String id, String name, List<String> policies, Instant created, Optional<Instant> expires) {}
+      String id,
+      String name,
+      Optional<String> displayName,
+      List<String> policies,
+      Instant created,
+      Optional<Instant> expires) {}
 
   /** Grants a level of access to all values under a prefix. */
   public record Grant(Level level, String prefix) {}

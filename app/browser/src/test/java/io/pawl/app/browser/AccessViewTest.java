@@ -36,7 +36,7 @@ final class AccessViewTest extends ConsoleTest {
     post("auth/ci/github/role/deploy", Map.of("user_claim", "sub", "bound_subject", MARKUP));
     post("sys/auth/kubernetes", Map.of("type", "kubernetes"));
     operator.access().allow("reports", Level.READ, "reports/");
-    operator.access().deny("mallory");
+    operator.access().forceDenial("mallory");
   }
 
   @Test

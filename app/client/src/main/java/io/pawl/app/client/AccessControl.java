@@ -4,6 +4,8 @@ package io.pawl.app.client;
 import io.pawl.app.api.AccessApi;
 import io.pawl.app.api.Api;
 import io.pawl.app.api.Level;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -71,9 +73,26 @@ public final class AccessControl {
     write(Call.of("POST", Call.path(RULES, principal) + "?restore=true"));
   }
 
-  /** Revokes all of a principal's permissions, effective immediately. */
+  /**
+   * Revokes all of a principal's permissions, effective immediately.
+   *
+   * @throws Fault {@code RULE_UNKNOWN} if the cluster has no record of the principal
+   */
   public void deny(String principal) {
     write(Call.of("DELETE", Call.path(RULES, principal)));
+  }
+
+  /** Like {@link #deny}, but accepts any name, such as one that only a client certificate has. */
+  public void forceDenial(String principal) {
+    try {
+      write(Call.of("DELETE", Call.path(RULES, principal) + "?force=true"));
+    } catch (Fault e) {
+      if (e.sentinel() != Sentinel.INPUT_MALFORMED) {
+        throw e;
+      }
+      // Release 1.0 rejects the parameter, and denies any name without it.
+      deny(principal);
+    }
   }
 
   /** Lists the rules of every principal that has any. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.command;
 
+import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
 import com.google.common.base.Strings;
 import java.util.ArrayList;
@@ -38,7 +39,8 @@ public final class TextTable {
     if (cell == null || cell.equals("")) {
       return "-";
     }
-    return cell.toString();
+    // Clients choose some cells, such as display names, and must not control the terminal.
+    return CharMatcher.javaIsoControl().replaceFrom(cell.toString(), ' ');
   }
 
   private static String align(List<String> cells, List<Integer> widths) {

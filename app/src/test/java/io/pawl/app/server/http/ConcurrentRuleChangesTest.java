@@ -84,7 +84,7 @@ final class ConcurrentRuleChangesTest {
 
       after(
               0,
-              () -> operator.send("DELETE", "access/billing", "").expect(200),
+              () -> operator.send("DELETE", "access/billing?force=true", "").expect(200),
               () -> client.send("PUT", "values/db", "second"))
           .expect(403);
     }

@@ -114,7 +114,7 @@ final class RouteAccessTest {
     revokedToken = revoked.token();
     operator.access().revokeToken(revoked.id());
     operator.access().deny(Sender.DENIED_OPERATOR.principal);
-    operator.access().deny(Sender.DENIED_TOKEN.principal);
+    operator.access().forceDenial(Sender.DENIED_TOKEN.principal);
     operator.access().allow(Sender.OWNER.principal, Level.WRITE, "app/");
     operator.access().allow(Sender.OWNER_TOKEN.principal, Level.WRITE, "app/");
     Stream.of(

@@ -18,6 +18,7 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** An HTTP request, as a route reads it. Its accessors throw if that part is malformed. */
@@ -135,8 +136,8 @@ public final class Call {
     }
   }
 
-  public boolean hasParameters() {
-    return !decode(target::parameters).isEmpty();
+  public Set<String> parameterNames() {
+    return decode(target::parameters).keySet();
   }
 
   /** A query parameter. One that is present but empty is not the same as a missing one. */

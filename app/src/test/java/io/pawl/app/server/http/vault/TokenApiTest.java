@@ -316,6 +316,44 @@ final class TokenApiTest {
   }
 
   @Test
+  void denying_a_display_name_is_refused_with_the_commands_that_work() {
+    var issued = operator.post("auth/token/create", "policies", "default", "display_name", "Dana");
+    String id = issued.text("auth.accessor");
+
+    operator
+        .send("DELETE", "access/dana", "")
+        .expect(404, "`pawl token revoke %1$s`, or `pawl deny auth/token/%1$s`".formatted(id));
+    assertValid(api.withToken(issued));
+
+    operator.send("DELETE", "access/auth/token/" + id, "").expect(200);
+    api.withToken(issued).get(LOOKUP_SELF).expect(403, "pawl deny");
+  }
+
+  @Test
+  void an_unknown_name_is_denied_only_by_force() {
+    api.putPolicy("principal:billing", Rule.of("secret/*", Capability.READ));
+    Client unknown = api.withCertificate("biling");
+
+    operator.send("DELETE", "access/biling", "").expect(404, "Did you mean billing?");
+    operator.send("DELETE", "access/biling?force=false", "").expect(404);
+    operator.send("DELETE", "access/biling?force=true&prefx=a", "").expect(400);
+    assertValid(unknown);
+
+    operator.send("DELETE", "access/biling?force=true", "").expect(200);
+    unknown.get(LOOKUP_SELF).expect(403, "pawl deny");
+  }
+
+  @Test
+  void a_role_can_be_denied_before_its_first_login() {
+    operator.post("sys/auth/jobs", "type", "approle").expect(204);
+    operator.send("DELETE", "access/auth/jobs/nightly", "").expect(404);
+
+    operator.post("auth/jobs/role/nightly").expect(204);
+
+    operator.send("DELETE", "access/auth/jobs/nightly", "").expect(200);
+  }
+
+  @Test
   void a_principal_cannot_escape_a_denial_by_creating_tokens() {
     api.putPolicy("principal:app", Rule.of("auth/token/create*", Capability.UPDATE));
     Client orphan =

@@ -84,8 +84,11 @@ public record AccessRoutes(TokenService tokens, AccessService access) {
 
   private Operation<Response> deny(Call call) {
     // A misspelled ?prefix must not revoke everything.
-    checkArgument(!call.hasParameters(), "The only query parameter is ?prefix.");
-    return changed(access.deny(principal(call)));
+    checkArgument(
+        Set.of("force").containsAll(call.parameterNames()),
+        "The only query parameters are ?prefix and ?force.");
+    boolean isForced = call.parameter("force").equals(Optional.of("true"));
+    return changed(access.deny(principal(call), isForced));
   }
 
   public static String principal(Call call) {
@@ -107,6 +110,7 @@ public record AccessRoutes(TokenService tokens, AccessService access) {
     return new AccessApi.TokenInfo(
         token.accessor(),
         token.identity().name(),
+        Optional.of(token.spec().displayName()),
         names(token.identity().policies()),
         Instant.ofEpochMilli(token.createdAt()),
         token.expiry().map(Instant::ofEpochMilli));

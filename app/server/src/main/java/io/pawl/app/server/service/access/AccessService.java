@@ -23,6 +23,7 @@ import io.pawl.app.server.state.policy.Rule;
 import io.pawl.app.server.state.token.RoleOwner;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.app.server.state.token.TokenSpec;
+import io.pawl.app.server.state.token.TokenTable;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.Result;
@@ -61,8 +62,11 @@ public final class AccessService {
   /**
    * Suspends a principal, and removes its own rules. Its credentials stay valid, but permit
    * nothing.
+   *
+   * @param evenIfUnknown whether to accept a name that the cluster has no record of. It may be a
+   *     mistake, or the name in a certificate
    */
-  public Operation<Done> deny(String principal) {
+  public Operation<Done> deny(String principal, boolean evenIfUnknown) {
     String role = principal.substring(principal.lastIndexOf('/') + 1);
     checkArgument(
         !principal.startsWith(Principal.ASSIGNED) || role.equals(Ascii.toLowerCase(role)),
@@ -76,10 +80,41 @@ public final class AccessService {
                   !principal.equals(context.principal().name()),
                   "%s would lock itself out. Ask another operator.",
                   principal);
-              return context.propose(suspension).thenApply(Result::orThrow);
+              return evenIfUnknown || isKnown(principal, context)
+                  ? context.propose(suspension).thenApply(Result::orThrow)
+                  : refuseUnknown(principal, context);
             })
         .withResources(principal)
         .evenIfAuditFails();
+  }
+
+  /**
+   * These lookups are unguarded, so that a principal cannot stall its denial by editing its role.
+   */
+  private static boolean isKnown(String principal, Context context) {
+    State state = context.unguardedState();
+    if (TokenTable.hasAny(state, principal)
+        || PolicyTable.get(state, PolicyName.ownedBy(principal)).isPresent()) {
+      return true;
+    }
+    return principal.startsWith(Principal.ASSIGNED)
+        ? isRole(principal, state)
+        : context.identityOfCertificate(principal).policies().contains(PolicyName.ROOT);
+  }
+
+  private static boolean isRole(String principal, State state) {
+    int nameStart = principal.lastIndexOf('/') + 1;
+    return MountTable.get(state, principal.substring(0, nameStart))
+        .map(mount -> new TokenSpec.Login(mount.path(), mount.id(), principal.substring(nameStart)))
+        .flatMap(role -> RoleOwner.find(state, role))
+        .isPresent();
+  }
+
+  private static CompletableFuture<Done> refuseUnknown(String principal, Context context) {
+    return context
+        .blocking(
+            () -> new UnknownPrincipal(principal).refusal(context.unguardedState(), context.now()))
+        .thenCompose(CompletableFuture::failedFuture);
   }
 
   /** Lifts a suspension. */

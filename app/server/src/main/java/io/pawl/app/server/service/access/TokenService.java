@@ -354,7 +354,7 @@ public record TokenService(Entropy entropy) {
     return accessors;
   }
 
-  private static Listing list(Bytes after, State state, long now) {
+  static Listing list(Bytes after, State state, long now) {
     Page<Token> page = TokenTable.list(state, after, Page.MAX_ITEMS);
     return new Listing(
         page.items().stream().filter(token -> isUsable(token, state, now)).toList(),

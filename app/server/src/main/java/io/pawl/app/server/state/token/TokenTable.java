@@ -117,6 +117,11 @@ public final class TokenTable {
         + token.parent().flatMap(it -> stored(state, it)).map(it -> depth(state, it)).orElse(0);
   }
 
+  /** Whether any stored token, valid or not, acts for this principal. */
+  public static boolean hasAny(State state, String principal) {
+    return bytesOf(state, principal) > 0;
+  }
+
   static long bytesOf(State state, String principal) {
     return state.counter(sizeKey(principal));
   }

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server.service.access;
+
+import com.google.common.base.Ascii;
+import com.google.common.base.Strings;
+import io.pawl.app.server.state.policy.PolicyName;
+import io.pawl.app.server.state.policy.PolicyTable;
+import io.pawl.app.server.state.token.Token;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.wire.Bytes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Explains why a name cannot be denied, and what the operator may have meant. */
+record UnknownPrincipal(String name) {
+  /** Bounds the search to a few thousand tokens, however many there are. */
+  private static final int MAX_PAGES = 10;
+
+  private static final int MAX_SUGGESTIONS = 3;
+
+  /** Reads pages of tokens and policies, so it may block. */
+  Fault refusal(State state, long now) {
+    List<Token> tokens = someTokens(state, now);
+    List<String> sentences = new ArrayList<>();
+    sentences.add(
+        "Nothing was denied, because no rule, token or role has the principal %s.".formatted(name));
+    tokens.stream()
+        .filter(this::hasSimilarDisplayName)
+        .limit(MAX_SUGGESTIONS)
+        .map(UnknownPrincipal::howToRevoke)
+        .forEach(sentences::add);
+    Stream.concat(someOwners(state), tokens.stream().map(token -> token.identity().name()))
+        .filter(this::resembles)
+        .distinct()
+        .limit(MAX_SUGGESTIONS)
+        .map("Did you mean %s?"::formatted)
+        .forEach(sentences::add);
+    sentences.add("Search all tokens with `pawl token list %s`.".formatted(name));
+    sentences.add("If it is the name in a client certificate, force the denial.");
+    return new Fault(Sentinel.RULE_UNKNOWN, String.join(" ", sentences));
+  }
+
+  private static List<Token> someTokens(State state, long now) {
+    List<Token> tokens = new ArrayList<>();
+    Optional<Bytes> after = Optional.of(Bytes.EMPTY);
+    for (int i = 0; i < MAX_PAGES && after.isPresent(); i++) {
+      TokenService.Listing page = TokenService.list(after.get(), state, now);
+      tokens.addAll(page.tokens());
+      after = page.next();
+    }
+    return tokens;
+  }
+
+  private static Stream<String> someOwners(State state) {
+    return PolicyTable.list(state, PolicyName.OWN, "").items().stream()
+        .map(policy -> policy.name().owner());
+  }
+
+  private boolean hasSimilarDisplayName(Token token) {
+    String displayName = token.spec().displayName();
+    return resembles(displayName) && !displayName.equals(token.identity().name());
+  }
+
+  /** Whether it contains the name, or differs from it by one character. Case is ignored. */
+  private boolean resembles(String candidate) {
+    String given = Ascii.toLowerCase(name);
+    String other = Ascii.toLowerCase(candidate);
+    int shared =
+        Strings.commonPrefix(given, other).length() + Strings.commonSuffix(given, other).length();
+    return other.contains(given) || shared >= Math.max(given.length(), other.length()) - 1;
+  }
+
+  private static String howToRevoke(Token token) {
+    return "%s is a token's display name: run `pawl token revoke %s`, or `pawl deny %s` to suspend every token of its principal."
+        .formatted(token.spec().displayName(), token.accessor(), token.identity().name());
+  }
+}
