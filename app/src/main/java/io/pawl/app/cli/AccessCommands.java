@@ -4,6 +4,7 @@ package io.pawl.app.cli;
 import com.google.common.base.Joiner;
 import io.pawl.app.api.AccessApi;
 import io.pawl.app.api.Level;
+import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.cli.command.TextTable;

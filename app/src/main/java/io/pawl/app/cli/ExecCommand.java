@@ -77,7 +77,7 @@ final class ExecCommand extends MountCommand {
   private List<String> command = List.of();
 
   @Override
-  void checkUsage() {
+  protected void checkUsage() {
     if (valuesByVariable.isEmpty() && valuesByVariablePrefix.isEmpty()) {
       throw usageError("Choose the variables with --env or --env-prefix.");
     }

@@ -2,6 +2,7 @@
 package io.pawl.app.cli;
 
 import io.pawl.app.api.KeyApi;
+import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.KekOptions;
 import io.pawl.app.cli.command.PawlCommand;

@@ -4,6 +4,7 @@ package io.pawl.app.cli;
 import static java.util.Objects.requireNonNull;
 
 import io.pawl.app.api.KeyApi;
+import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.TextTable;
 import io.pawl.app.cli.command.TimeArguments;
@@ -188,7 +189,7 @@ final class KeyCommands {
     }
 
     @Override
-    void checkUsage() {
+    protected void checkUsage() {
       if ((purpose == null) == (every == null)) {
         throw usageError("Pass either --purpose or --every.");
       }

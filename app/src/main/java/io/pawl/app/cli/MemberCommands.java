@@ -3,6 +3,7 @@ package io.pawl.app.cli;
 
 import com.google.common.collect.Iterables;
 import io.pawl.app.api.ClusterApi;
+import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.TextTable;
 import io.pawl.app.client.PawlClient;
@@ -279,7 +280,7 @@ final class MemberCommands {
 
     /** A token in the environment belongs to another cluster, and the new one would reject it. */
     @Override
-    boolean usesToken() {
+    protected boolean usesToken() {
       return false;
     }
 
@@ -353,7 +354,7 @@ final class MemberCommands {
 
     /** Without a quorum, no node can tell whether a token has been revoked. */
     @Override
-    boolean usesToken() {
+    protected boolean usesToken() {
       return false;
     }
 

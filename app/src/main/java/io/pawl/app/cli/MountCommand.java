@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli;
 
+import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.client.PawlClient;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -14,7 +15,7 @@ abstract class MountCommand extends ClusterCommand {
   @Nullable String mount;
 
   @Override
-  final PawlClient view(PawlClient pawl) {
+  protected final PawlClient view(PawlClient pawl) {
     return mount == null ? pawl : pawl.inMount(mount);
   }
 }

@@ -4,7 +4,8 @@ package io.pawl.app.cli;
 import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Strings;
-import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableTable;
+import com.google.common.collect.Maps;
 import io.pawl.adapters.ratis.RatisLog;
 import io.pawl.app.Release;
 import io.pawl.app.cli.certs.CertsCommand;
@@ -30,8 +31,10 @@ import org.slf4j.helpers.NOP_FallbackServiceProvider;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
@@ -47,44 +50,51 @@ import picocli.CommandLine.ParameterException;
     },
     footer = "pawl dev")
 public final class Pawl extends PawlCommand {
-  /** All subcommands, in the order in which {@code --help} lists them. */
-  static final ImmutableMap<String, Class<? extends PawlCommand>> COMMANDS =
-      ImmutableMap.<String, Class<? extends PawlCommand>>builder()
-          .put("put", ValueCommands.Put.class)
-          .put("get", ValueCommands.Get.class)
-          .put("delete", ValueCommands.Delete.class)
-          .put("undo", ValueCommands.Undo.class)
-          .put("list", ValueCommands.ListValues.class)
-          .put("history", ValueCommands.History.class)
-          .put("apply", ValueCommands.Apply.class)
-          .put("watch", ValueCommands.Watch.class)
-          .put("exec", ExecCommand.class)
-          .put("encrypt", FileCommand.Encrypt.class)
-          .put("decrypt", FileCommand.Decrypt.class)
-          .put("token", AccessCommands.Tokens.class)
-          .put("allow", AccessCommands.Allow.class)
-          .put("deny", AccessCommands.Deny.class)
-          .put("access", AccessCommands.ListAccess.class)
-          .put("audit", AuditCommand.class)
-          .put("init", MemberCommands.Init.class)
-          .put("members", MemberCommands.Members.class)
-          .put("upgrade", UpgradeCommand.class)
-          .put("backup", BackupCommand.class)
-          .put("import", ImportCommand.class)
-          .put("snapshot", MemberCommands.Snapshot.class)
-          .put("recover", MemberCommands.Recover.class)
-          .put("keys", KeyCommands.Keys.class)
-          .put("rotate", KeyCommands.Rotate.class)
-          .put("compact", KeyCommands.Compact.class)
-          .put("writers", KeyCommands.Writers.class)
-          .put("demo", DemoCommand.class)
-          .put("dev", NodeCommands.Dev.class)
-          .put("serve", ServeCommand.class)
-          .put("certs", CertsCommand.class)
-          .put("kek", KekCommand.class)
-          .put("check-nonces", CheckNoncesCommand.class)
-          .put("inspect", InspectCommand.class)
-          .put("generate-completion", Completion.class)
+  private static final String SECRETS = "Secrets";
+  private static final String ENCRYPTION = "Encryption for applications";
+  private static final String ACCESS = "Access control";
+  private static final String CLUSTER = "Cluster";
+  private static final String KEYS = "The cluster's keys";
+  private static final String LOCAL = "Nodes and tools";
+
+  /** All subcommands by heading and name, in the order in which {@code --help} lists them. */
+  static final ImmutableTable<String, String, Class<? extends PawlCommand>> COMMANDS =
+      ImmutableTable.<String, String, Class<? extends PawlCommand>>builder()
+          .put(SECRETS, "put", ValueCommands.Put.class)
+          .put(SECRETS, "get", ValueCommands.Get.class)
+          .put(SECRETS, "delete", ValueCommands.Delete.class)
+          .put(SECRETS, "undo", ValueCommands.Undo.class)
+          .put(SECRETS, "list", ValueCommands.ListValues.class)
+          .put(SECRETS, "history", ValueCommands.History.class)
+          .put(SECRETS, "apply", ValueCommands.Apply.class)
+          .put(SECRETS, "watch", ValueCommands.Watch.class)
+          .put(SECRETS, "exec", ExecCommand.class)
+          .put(ENCRYPTION, "encrypt", FileCommand.Encrypt.class)
+          .put(ENCRYPTION, "decrypt", FileCommand.Decrypt.class)
+          .put(ACCESS, "token", AccessCommands.Tokens.class)
+          .put(ACCESS, "allow", AccessCommands.Allow.class)
+          .put(ACCESS, "deny", AccessCommands.Deny.class)
+          .put(ACCESS, "access", AccessCommands.ListAccess.class)
+          .put(ACCESS, "audit", AuditCommand.class)
+          .put(CLUSTER, "init", MemberCommands.Init.class)
+          .put(CLUSTER, "members", MemberCommands.Members.class)
+          .put(CLUSTER, "upgrade", UpgradeCommand.class)
+          .put(CLUSTER, "backup", BackupCommand.class)
+          .put(CLUSTER, "import", ImportCommand.class)
+          .put(CLUSTER, "snapshot", MemberCommands.Snapshot.class)
+          .put(CLUSTER, "recover", MemberCommands.Recover.class)
+          .put(KEYS, "keys", KeyCommands.Keys.class)
+          .put(KEYS, "rotate", KeyCommands.Rotate.class)
+          .put(KEYS, "compact", KeyCommands.Compact.class)
+          .put(KEYS, "writers", KeyCommands.Writers.class)
+          .put(LOCAL, "demo", DemoCommand.class)
+          .put(LOCAL, "dev", NodeCommands.Dev.class)
+          .put(LOCAL, "serve", ServeCommand.class)
+          .put(LOCAL, "certs", CertsCommand.class)
+          .put(LOCAL, "kek", KekCommand.class)
+          .put(LOCAL, "check-nonces", CheckNoncesCommand.class)
+          .put(LOCAL, "inspect", InspectCommand.class)
+          .put(LOCAL, "generate-completion", Completion.class)
           .buildOrThrow();
 
   private static final Set<String> NODE_COMMANDS = Set.of("serve", "dev", "demo");
@@ -198,11 +208,11 @@ public final class Pawl extends PawlCommand {
    */
   static CommandLine commandLine(String... args) {
     CommandLine commandLine = new CommandLine(new Pawl());
-    Class<?> selected = COMMANDS.get(args.length == 0 ? "" : args[0]);
-    if (selected == null) {
-      COMMANDS.forEach(commandLine::addSubcommand);
-    } else {
-      commandLine.addSubcommand(args[0], selected);
+    String first = args.length == 0 ? "" : args[0];
+    for (var command : COMMANDS.cellSet()) {
+      if (first.equals(command.getColumnKey()) || !COMMANDS.containsColumn(first)) {
+        commandLine.addSubcommand(command.getColumnKey(), command.getValue());
+      }
     }
     return withConverters(commandLine).setDefaultValueProvider(Pawl::environmentDefault);
   }
@@ -219,7 +229,24 @@ public final class Pawl extends PawlCommand {
   private static String help(CommandLine commandLine) {
     commandLine.setUsageHelpWidth(HELP_WIDTH);
     commandLine.getCommandSpec().usageMessage().footerHeading("%nExample:%n  ");
+    if (commandLine.getParent() == null) {
+      commandLine.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
+      commandLine
+          .getHelpSectionMap()
+          .put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, Pawl::commandsByHeading);
+    }
     return commandLine.getUsageMessage().stripTrailing();
+  }
+
+  private static String commandsByHeading(Help help) {
+    StringBuilder text = new StringBuilder();
+    for (String heading : COMMANDS.rowKeySet()) {
+      text.append(help.createHeading("%n%s:%n", heading));
+      text.append(
+          help.commandList(
+              Maps.filterKeys(help.subcommands(), COMMANDS.row(heading)::containsKey)));
+    }
+    return text.toString();
   }
 
   private static int fail(Console console, Fault failure, boolean json) {

@@ -2,6 +2,7 @@
 package io.pawl.app.cli;
 
 import io.pawl.app.api.ClusterApi;
+import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.client.PawlClient;
 import java.util.stream.Stream;

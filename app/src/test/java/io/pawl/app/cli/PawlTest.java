@@ -4,6 +4,7 @@ package io.pawl.app.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Splitter;
+import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.domain.fault.ExitClass;
 import io.pawl.domain.fault.Sentinel;
@@ -36,6 +37,14 @@ final class PawlTest {
 
   private static String example(CommandLine commandLine) {
     return String.join(" ", commandLine.getCommandSpec().usageMessage().footer());
+  }
+
+  @Test
+  void the_help_lists_the_commands_under_headings() {
+    assertThat(Output.of("--help").out())
+        .containsSubsequence(
+            "\nSecrets:\n  put ", "\nAccess control:\n", "\n  deny ", "\nCluster:\n  init ")
+        .containsOnlyOnce("\n  deny ");
   }
 
   @Test
@@ -96,7 +105,7 @@ final class PawlTest {
                 .flatMap(error -> COMMAND_REFERENCE.matcher(error.remedy()).results())
                 .map(command -> command.group(1)))
         .isNotEmpty()
-        .isSubsetOf(Pawl.COMMANDS.keySet());
+        .isSubsetOf(Pawl.COMMANDS.columnKeySet());
   }
 
   @Test

@@ -1,14 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.cli;
+package io.pawl.app.cli.command;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.base.Strings;
-import io.pawl.app.cli.command.Console;
-import io.pawl.app.cli.command.PawlCommand;
-import io.pawl.app.cli.command.TimeArguments;
-import io.pawl.app.cli.command.TlsOptions;
-import io.pawl.app.cli.command.ValueOutput;
 import io.pawl.app.client.ClientSettings;
 import io.pawl.app.client.PawlClient;
 import java.io.IOException;
@@ -19,7 +14,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Base class for commands that connect to a cluster. */
-abstract class ClusterCommand extends PawlCommand {
+public abstract class ClusterCommand extends PawlCommand {
 
   @Option(
       names = "--addr",
@@ -63,12 +58,12 @@ abstract class ClusterCommand extends PawlCommand {
   }
 
   /** The client that the command runs with. */
-  PawlClient view(PawlClient pawl) {
+  protected PawlClient view(PawlClient pawl) {
     return pawl;
   }
 
   /** Rejects arguments that picocli cannot check, before any connection setting is read. */
-  void checkUsage() {}
+  protected void checkUsage() {}
 
   private ClientSettings settings() {
     checkArgument(
@@ -85,7 +80,7 @@ abstract class ClusterCommand extends PawlCommand {
   }
 
   /** Whether the command authenticates with {@code $PAWL_TOKEN}, if that is set. */
-  boolean usesToken() {
+  protected boolean usesToken() {
     return true;
   }
 
@@ -98,7 +93,7 @@ abstract class ClusterCommand extends PawlCommand {
   }
 
   /** Fails with a usage error if JSON and a value's raw bytes would share standard output. */
-  final void requireOutFileForJson(ValueOutput output) {
+  protected final void requireOutFileForJson(ValueOutput output) {
     if (isJson() && !output.isFile()) {
       throw usageError(
           "--json requires --out, because the value would also go to standard output.");
