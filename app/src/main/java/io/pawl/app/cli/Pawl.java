@@ -12,6 +12,9 @@ import io.pawl.app.cli.certs.CertsCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.OptionHints;
 import io.pawl.app.cli.command.PawlCommand;
+import io.pawl.app.cli.login.LoginCommand;
+import io.pawl.app.cli.login.LogoutCommand;
+import io.pawl.app.cli.login.StatusCommand;
 import io.pawl.app.cli.offline.CheckNoncesCommand;
 import io.pawl.app.cli.offline.InspectCommand;
 import io.pawl.domain.fault.ExitClass;
@@ -45,11 +48,12 @@ import picocli.CommandLine.ParameterException;
       "A replicated store for secrets and configuration that encrypts every value and keeps"
           + " AES-GCM nonces unique.",
       "Commands connect to the cluster at --addr or $PAWL_ADDR. They authenticate with a client"
-          + " certificate (--tls-cert) or with the token in $PAWL_TOKEN.",
+          + " certificate (--tls-cert), the token in $PAWL_TOKEN, or the one that `pawl login` saved.",
       "Run `pawl COMMAND --help` for a command's options."
     },
     footer = "pawl dev")
 public final class Pawl extends PawlCommand {
+  private static final String LOGIN = "Your login";
   private static final String SECRETS = "Secrets";
   private static final String ENCRYPTION = "Encryption for applications";
   private static final String ACCESS = "Access control";
@@ -60,6 +64,9 @@ public final class Pawl extends PawlCommand {
   /** All subcommands by heading and name, in the order in which {@code --help} lists them. */
   static final ImmutableTable<String, String, Class<? extends PawlCommand>> COMMANDS =
       ImmutableTable.<String, String, Class<? extends PawlCommand>>builder()
+          .put(LOGIN, "login", LoginCommand.class)
+          .put(LOGIN, "logout", LogoutCommand.class)
+          .put(LOGIN, "status", StatusCommand.class)
           .put(SECRETS, "put", ValueCommands.Put.class)
           .put(SECRETS, "get", ValueCommands.Get.class)
           .put(SECRETS, "delete", ValueCommands.Delete.class)

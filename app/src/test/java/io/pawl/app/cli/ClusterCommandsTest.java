@@ -290,6 +290,7 @@ These rules also match, but do not count:
             "-cp",
             System.getProperty("java.class.path"),
             Pawl.class.getName());
+    pawl.environment().remove("HOME");
     pawl.command().addAll(Stream.of(onCluster("get", "app/log", "--out", "/dev/stdout")).toList());
 
     assertThat(

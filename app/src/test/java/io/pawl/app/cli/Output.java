@@ -6,6 +6,8 @@ import io.pawl.ports.testkit.Deadline;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Optional;
 
 /** The exit code and output of a command that was run in-process. */
 public record Output(int code, String out, String err) {
@@ -18,10 +20,16 @@ public record Output(int code, String out, String err) {
   }
 
   static Output withInput(String input, String... command) {
+    return run(Optional.empty(), input, new ByteArrayOutputStream(), command);
+  }
+
+  /** Runs a command with a home directory. Other threads can follow its standard error. */
+  static Output run(
+      Optional<Path> home, String input, ByteArrayOutputStream err, String... command) {
     ByteArrayInputStream in = new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8));
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    ByteArrayOutputStream err = new ByteArrayOutputStream();
-    int code = Pawl.run(new Console(in, out, err), command);
+
+    int code = Pawl.run(new Console(in, out, err, home), command);
     return new Output(
         code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
   }

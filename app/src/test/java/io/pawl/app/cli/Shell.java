@@ -75,12 +75,14 @@ public record Shell(Path home, Map<String, String> environment) {
     }
   }
 
+  /** The script sets HOME, so that no test sees the developer's saved tokens. */
   private void installPawl() throws IOException {
     Path pawl = home.resolve("pawl");
     Files.writeString(
         pawl,
-        "#!/bin/sh\nexec '%s/bin/java' -Xmx256m -XX:TieredStopAtLevel=1 -cp '%s' %s \"$@\"\n"
+        "#!/bin/sh\nHOME='%s' exec '%s/bin/java' -Xmx256m -XX:TieredStopAtLevel=1 -cp '%s' %s \"$@\"\n"
             .formatted(
+                home,
                 System.getProperty("java.home"),
                 System.getProperty("java.class.path"),
                 Pawl.class.getName()));

@@ -101,6 +101,11 @@ public final class VaultApiClient {
     requireSuccess(transport.send(Call.vault("DELETE", target(path), Bytes.EMPTY)));
   }
 
+  /** Logs in once, and returns the response's {@code auth}. This client does not use the token. */
+  public Data logIn(Login login) {
+    return authOf(transport.sendQuery(login.request()));
+  }
+
   /**
    * Completes an OIDC login, and returns the response's {@code auth}. An authorization code can be
    * redeemed only once, so a failure is not retried: start a new login instead.
@@ -115,8 +120,7 @@ public final class VaultApiClient {
             .collect(joining("&", "?", ""));
     HttpResponse<byte[]> response =
         transport.sendOnce(Call.vault("GET", target(path) + query, Bytes.EMPTY));
-    requireSuccess(response);
-    return bodyOf(response).auth().map(Data::of).orElse(Data.EMPTY);
+    return authOf(response);
   }
 
   private static String target(String path) {
@@ -135,6 +139,11 @@ public final class VaultApiClient {
   private static Data dataOf(HttpResponse<byte[]> response) {
     requireSuccess(response);
     return bodyOf(response).data().map(Data::of).orElse(Data.EMPTY);
+  }
+
+  static Data authOf(HttpResponse<byte[]> response) {
+    requireSuccess(response);
+    return bodyOf(response).auth().map(Data::of).orElse(Data.EMPTY);
   }
 
   private static Body bodyOf(HttpResponse<byte[]> response) {

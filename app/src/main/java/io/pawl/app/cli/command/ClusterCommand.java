@@ -7,6 +7,8 @@ import com.google.common.base.Strings;
 import io.pawl.app.client.ClientSettings;
 import io.pawl.app.client.PawlClient;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +50,7 @@ public abstract class ClusterCommand extends PawlCommand {
   @Override
   protected final Stream<? extends Record> run(Console console) throws IOException {
     checkUsage();
-    PawlClient pawl = PawlClient.connect(parseArgument(this::settings));
+    PawlClient pawl = connect(usesToken() ? token(console) : Optional.empty());
     try {
       return run(view(pawl), console).onClose(pawl::close);
     } catch (IOException | RuntimeException e) {
@@ -65,21 +67,44 @@ public abstract class ClusterCommand extends PawlCommand {
   /** Rejects arguments that picocli cannot check, before any connection setting is read. */
   protected void checkUsage() {}
 
+  /** Creates a client for the cluster, which the caller must close. */
+  protected final PawlClient connect(Optional<String> token) {
+    ClientSettings settings = parseArgument(this::settings);
+    return PawlClient.connect(parseArgument(() -> token.map(settings::withToken).orElse(settings)));
+  }
+
+  private Optional<String> token(Console console) throws IOException {
+    return hasExplicitCredential() || console.home().isEmpty()
+        ? environmentToken()
+        : savedToken(console).read();
+  }
+
+  /** Whether a credential has been configured that takes precedence over the saved token. */
+  protected final boolean hasExplicitCredential() {
+    return environmentToken().isPresent() || tls.hasCertificate();
+  }
+
+  /** There is deliberately no --token option: other users can see a process's arguments. */
+  private static Optional<String> environmentToken() {
+    return Optional.ofNullable(Strings.emptyToNull(System.getenv("PAWL_TOKEN")));
+  }
+
+  protected final SavedToken savedToken(Console console) {
+    Path home =
+        console.home().orElseThrow(() -> usageError("Set HOME to the directory for saved tokens."));
+    return new SavedToken(home, parseArgument(this::settings).members());
+  }
+
   private ClientSettings settings() {
     checkArgument(
         urls != null,
         "No cluster address. Pass --addr or set PAWL_ADDR, for example to http://127.0.0.1:8200.");
 
     ClientSettings settings = connection(urls);
-    if (timeout != null) {
-      settings = settings.withTimeout(TimeArguments.parseTimeout(timeout));
-    }
-    // There is deliberately no --token option: other users can see a process's arguments.
-    String token = Strings.nullToEmpty(System.getenv("PAWL_TOKEN"));
-    return token.isEmpty() || !usesToken() ? settings : settings.withToken(token);
+    return timeout == null ? settings : settings.withTimeout(TimeArguments.parseTimeout(timeout));
   }
 
-  /** Whether the command authenticates with {@code $PAWL_TOKEN}, if that is set. */
+  /** Whether the command authenticates with {@code $PAWL_TOKEN} or the saved token. */
   protected boolean usesToken() {
     return true;
   }

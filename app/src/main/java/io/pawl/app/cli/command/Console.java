@@ -11,18 +11,28 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * The standard streams. Text is always written as UTF-8, because the platform charset could mangle
  * value names.
+ *
+ * @param home the directory for saved tokens; empty if none may be read or saved
  */
-public record Console(InputStream in, OutputStream out, OutputStream err) {
+public record Console(InputStream in, OutputStream out, OutputStream err, Optional<Path> home) {
+
+  /** Creates a console without access to the user's saved tokens. */
+  public Console(InputStream in, OutputStream out, OutputStream err) {
+    this(in, out, err, Optional.empty());
+  }
 
   public static Console system() {
     return new Console(
         System.in,
         new FileOutputStream(FileDescriptor.out),
-        new FileOutputStream(FileDescriptor.err));
+        new FileOutputStream(FileDescriptor.err),
+        Optional.ofNullable(System.getenv("HOME")).filter(home -> !home.isEmpty()).map(Path::of));
   }
 
   /**

@@ -45,6 +45,10 @@ public final class TlsOptions {
     return files == null ? null : Credentials.of(files).context();
   }
 
+  boolean hasCertificate() {
+    return cert != null;
+  }
+
   /** Returns the configured files, or null if TLS is disabled. */
   public @Nullable TlsFiles files() {
     if (cert != null && key != null && ca != null) {

@@ -3,6 +3,7 @@ package io.pawl.app.cli.command;
 
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.wire.Bytes;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,12 +13,38 @@ import picocli.CommandLine.Option;
 
 /** The {@code --in} option: reads a file, or standard input by default. */
 public final class ValueInput {
+  /** The size of the largest request. */
+  private static final int MAX_TEXT_LENGTH = 2 << 20;
+
   @Option(names = "--in", paramLabel = "FILE", description = "Input file. Default: standard input.")
   private @Nullable Path file;
 
   /** Reads the entire input. */
   public byte[] read(Console console, int maxLength) {
     return read(file, console, maxLength);
+  }
+
+  /** Reads a credential without surrounding whitespace. A terminal prompts for it and hides it. */
+  @SuppressWarnings("SystemConsoleNull") // Console.isTerminal() needs Java 22.
+  public String readSecret(Console console, String prompt) {
+    java.io.Console terminal = System.console();
+    if (file == null && terminal != null && console.in().equals(System.in)) {
+      char[] typed = terminal.readPassword("%s: ", prompt);
+      return typed == null ? "" : new String(typed).strip();
+    }
+    return readText(console).strip();
+  }
+
+  /** Reads the entire input as UTF-8. */
+  public String readText(Console console) {
+    return readText(file, console);
+  }
+
+  /** Reads {@code file}, or standard input if it is null, as UTF-8. */
+  public static String readText(@Nullable Path file, Console console) {
+    return Bytes.wrap(read(file, console, MAX_TEXT_LENGTH))
+        .decodeUtf8()
+        .orElseThrow(() -> new Fault(Sentinel.INPUT_MALFORMED, "The input is not UTF-8 text."));
   }
 
   /** Reads {@code file}, or standard input if it is null. */

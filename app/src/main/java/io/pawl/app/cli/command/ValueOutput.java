@@ -73,8 +73,7 @@ public final class ValueOutput {
   }
 
   /** The file appears only when it is complete and on disk. */
-  private static void writeAtomically(Path file, Content content, CopyOption... move)
-      throws IOException {
+  static void writeAtomically(Path file, Content content, CopyOption... move) throws IOException {
     Path directory = file.toAbsolutePath().resolveSibling("");
     // Only its owner can read a temporary file.
     Path temp = Files.createTempFile(directory, ".", ".pawl-tmp");

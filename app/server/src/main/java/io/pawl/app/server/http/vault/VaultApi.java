@@ -74,7 +74,7 @@ public final class VaultApi {
   /** This member may not know of a new mount yet. Anonymous callers are denied either way. */
   private static Operation<Response> noRoute(Call call) {
     String path = call.path().substring(Math.min(ROOT.length(), call.path().length()));
-    if (path.startsWith("auth/") && path.endsWith("/login")) {
+    if (path.startsWith("auth/") && (path.endsWith("/login") || path.endsWith("/auth_url"))) {
       return Operation.refusedAfterBarrier(
           Permission.PUBLIC,
           new Fault(Sentinel.LOGIN_METHOD_UNKNOWN, "No login method is enabled at this path."));

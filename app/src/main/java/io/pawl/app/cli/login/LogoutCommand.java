@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.cli.login;
+
+import io.pawl.app.cli.command.ClusterCommand;
+import io.pawl.app.cli.command.Console;
+import io.pawl.app.cli.command.SavedToken;
+import io.pawl.app.client.PawlClient;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+
+/** Never revokes {@code $PAWL_TOKEN}, which an application may share. */
+@Command(
+    description = "Revoke the token that `pawl login` saved, and delete it.",
+    footer = "pawl logout")
+public final class LogoutCommand extends ClusterCommand {
+
+  private record LoggedOut(boolean revoked) {
+    @Override
+    public String toString() {
+      return revoked
+          ? "Logged out. The token is revoked."
+          : "Logged out. The token was no longer valid.";
+    }
+  }
+
+  @Override
+  protected boolean usesToken() {
+    return false;
+  }
+
+  @Override
+  protected Stream<LoggedOut> run(PawlClient anonymous, Console console) throws IOException {
+    SavedToken saved = savedToken(console);
+    String token =
+        saved
+            .read()
+            .orElseThrow(
+                () ->
+                    usageError(
+                        "No token is saved for this address. Use the same --addr as for `pawl login`."));
+    try (PawlClient pawl = connect(Optional.of(token))) {
+      pawl.vaultApi().write("auth/token/revoke-self", Map.of());
+    } catch (Fault e) {
+      if (e.sentinel() == Sentinel.NOT_PERMITTED) {
+        saved.delete(token);
+        throw new Fault(
+            e.sentinel(),
+            "The token was deleted here, but may not revoke itself. Ask an operator to revoke it.",
+            e);
+      }
+      if (e.sentinel() != Sentinel.TOKEN_UNKNOWN) {
+        throw e; // The token stays, so that the user can retry.
+      }
+      saved.delete(token);
+      return Stream.of(new LoggedOut(false));
+    }
+    saved.delete(token);
+    return Stream.of(new LoggedOut(true));
+  }
+}

@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.cli.login;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.collect.Maps;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.netty.handler.codec.http.QueryStringDecoder;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.security.MessageDigest;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** Receives an OIDC provider's redirect on the loopback interface, as in RFC 8252. */
+final class RedirectListener implements AutoCloseable {
+  private static final String PATH = "/oidc/callback";
+
+  private final HttpServer server;
+  private final String state;
+  private final CompletableFuture<Map<String, String>> redirect = new CompletableFuture<>();
+
+  /** Starts listening for the response to an authorization request. */
+  RedirectListener(int port, URI request) {
+    state = Objects.requireNonNull(parameters(request).get("state"));
+    try {
+      server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
+    } catch (IOException e) {
+      throw new Fault(
+          Sentinel.ADDRESS_UNAVAILABLE,
+          "Cannot listen on port %s. Another login may be waiting there.".formatted(port),
+          e);
+    }
+    server.createContext(PATH, this::handle);
+    server.start();
+  }
+
+  static String redirectUri(int port) {
+    return "http://localhost:" + port + PATH;
+  }
+
+  /** Returns the parameters of the redirect that complete the login. */
+  Map<String, String> await(Duration timeout) {
+    Map<String, String> received =
+        redirect.completeOnTimeout(Map.of(), timeout.toMillis(), TimeUnit.MILLISECONDS).join();
+    if (received.isEmpty()) {
+      throw new Fault(
+          Sentinel.LOGIN_FAILED, "Timed out waiting for the browser. Run `pawl login` again.");
+    }
+    if (received.containsKey("error")) {
+      throw new Fault(
+          Sentinel.LOGIN_FAILED,
+          "The provider refused the login: %s.".formatted(received.get("error")));
+    }
+    return Maps.filterKeys(received, Set.of("state", "code", "iss")::contains);
+  }
+
+  /** Any web page can send a request here, so one without the state must not end the login. */
+  private void handle(HttpExchange exchange) throws IOException {
+    Map<String, String> received = parameters(exchange.getRequestURI());
+    if (!MessageDigest.isEqual(
+        state.getBytes(UTF_8), received.getOrDefault("state", "").getBytes(UTF_8))) {
+      respond(exchange, 400, "This is not the current login. Open the URL shown in your terminal.");
+      return;
+    }
+    try {
+      respond(
+          exchange, 200, "You can close this page. Your terminal shows the result of the login.");
+    } finally {
+      redirect.complete(received);
+    }
+  }
+
+  private static void respond(HttpExchange exchange, int status, String text) throws IOException {
+    try (exchange) {
+      byte[] body = text.getBytes(UTF_8);
+      exchange.getResponseHeaders().set("Content-Type", "text/plain; charset=utf-8");
+      exchange.getResponseHeaders().set("Cache-Control", "no-store");
+      exchange.sendResponseHeaders(status, body.length);
+      exchange.getResponseBody().write(body);
+    }
+  }
+
+  private static Map<String, String> parameters(URI uri) {
+    return Maps.transformValues(new QueryStringDecoder(uri).parameters(), values -> values.get(0));
+  }
+
+  @Override
+  public void close() {
+    server.stop(0);
+  }
+}

@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.cli.login;
+
+import io.pawl.app.cli.command.ClusterCommand;
+import io.pawl.app.cli.command.Console;
+import io.pawl.app.client.PawlClient;
+import io.pawl.app.client.VaultApiClient.Data;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Kind;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+
+/** Looks up the caller. That is a linearizable read, so it also shows that there is a quorum. */
+@Command(
+    description = "Show who you are, your policies, and whether the cluster serves requests.",
+    footer = "pawl status")
+public final class StatusCommand extends ClusterCommand {
+
+  /** The token's ID is empty for a caller without a token. */
+  private record Status(
+      String displayName,
+      Optional<String> tokenId,
+      List<String> policies,
+      List<String> identityPolicies,
+      Optional<Instant> expires) {
+    static Status of(Data self) {
+      return new Status(
+          self.string("display_name"),
+          self.string("id").isEmpty() ? Optional.empty() : Optional.of(self.string("accessor")),
+          self.strings("policies"),
+          self.strings("identity_policies"),
+          Optional.of(self.string("expire_time"))
+              .filter(time -> !time.isEmpty())
+              .map(time -> Instant.parse(time).truncatedTo(ChronoUnit.SECONDS)));
+    }
+
+    @Override
+    public String toString() {
+      List<String> all = new ArrayList<>(policies);
+      identityPolicies.forEach(policy -> all.add(policy + " (from a group)"));
+      String expiry = expires.map(time -> "expires at " + time).orElse("never expires");
+      return """
+          Cluster:   serving
+          User:      %s
+          Policies:  %s
+          Token:     %s\
+          """
+          .formatted(
+              displayName,
+              String.join(", ", all),
+              tokenId.map(id -> id + ", " + expiry).orElse("none"));
+    }
+  }
+
+  @Override
+  protected Stream<Status> run(PawlClient pawl, Console console) {
+    try {
+      return Stream.of(
+          Status.of(
+              pawl.vaultApi()
+                  .read("auth/token/lookup-self")
+                  .orElseThrow(() -> usageError("This is not a Pawl cluster. Check --addr."))));
+    } catch (Fault e) {
+      throw e.sentinel().kind() == Kind.UNAUTHENTICATED
+          ? new Fault(e.sentinel(), "You are not logged in: run `pawl login`. " + e.detail(), e)
+          : e;
+    }
+  }
+}
