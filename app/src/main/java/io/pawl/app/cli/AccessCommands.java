@@ -20,9 +20,12 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -210,8 +213,28 @@ final class AccessCommands {
     private record Explained(String path, AccessApi.Explanation access) {
       @Override
       public String toString() {
+        Set<String> policies = new LinkedHashSet<>(access.policies());
+        groups().forEach(group -> policies.addAll(group.policies()));
         return "%s has the policies %s.\n%s"
-            .formatted(access.principal(), String.join(", ", access.policies()), verdict());
+            .formatted(access.principal(), describe(policies), verdict());
+      }
+
+      private List<AccessApi.GroupPolicies> groups() {
+        return access.groups().orElse(List.of());
+      }
+
+      /** Names a policy once for each source, because removing only one would change nothing. */
+      private String describe(Collection<String> policies) {
+        List<String> sources = new ArrayList<>();
+        for (String policy : policies) {
+          if (access.policies().contains(policy)) {
+            sources.add(policy);
+          }
+          groups().stream()
+              .filter(group -> group.policies().contains(policy))
+              .forEach(group -> sources.add(policy + " through group " + group.name()));
+        }
+        return String.join(", ", sources);
       }
 
       private String verdict() {
@@ -235,7 +258,7 @@ final class AccessCommands {
           if (lines.size() == 2) {
             lines.add("These rules also match, but do not count:");
           }
-          lines.add("  %s  (from %s)".formatted(match.rule(), String.join(", ", match.policies())));
+          lines.add("  %s  (from %s)".formatted(match.rule(), describe(match.policies())));
         }
         return String.join("\n", lines);
       }
@@ -282,13 +305,30 @@ final class AccessCommands {
     @Option(names = "--operator", description = "Give the token full administrative access.")
     private boolean operator;
 
+    @Option(
+        names = "--policy",
+        split = ",",
+        paramLabel = "POLICY",
+        description =
+            "Give the token these policies instead of a principal's rules. PRINCIPAL then only sets its display name, and it expires within 32 days. Repeatable.")
+    private List<String> policies = new ArrayList<>();
+
+    @Override
+    protected void checkUsage() {
+      if (operator && !policies.isEmpty()) {
+        throw usageError("Specify either --operator or --policy.");
+      }
+    }
+
     @Override
     protected Stream<CreatedToken> run(PawlClient pawl, Console console) {
       Optional<Duration> lifetime =
           Optional.ofNullable(ttl)
               .map(text -> parseArgument(() -> TimeArguments.parseDuration(text)));
       AccessApi.CreateTokenResponse created =
-          pawl.access().createToken(principal, operator, lifetime);
+          policies.isEmpty()
+              ? pawl.access().createToken(principal, operator, lifetime)
+              : pawl.access().createTokenWithPolicies(principal, policies, lifetime);
       return Stream.of(new CreatedToken(created.token(), created.id(), principal));
     }
   }

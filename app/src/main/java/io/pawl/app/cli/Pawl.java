@@ -8,6 +8,13 @@ import com.google.common.collect.ImmutableTable;
 import com.google.common.collect.Maps;
 import io.pawl.adapters.ratis.RatisLog;
 import io.pawl.app.Release;
+import io.pawl.app.cli.admin.ApiCommand;
+import io.pawl.app.cli.admin.AuthCommands;
+import io.pawl.app.cli.admin.GroupCommands;
+import io.pawl.app.cli.admin.MountCommands;
+import io.pawl.app.cli.admin.PolicyCommands;
+import io.pawl.app.cli.admin.RoleCommands;
+import io.pawl.app.cli.admin.TransitCommands;
 import io.pawl.app.cli.certs.CertsCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.OptionHints;
@@ -76,8 +83,14 @@ public final class Pawl extends PawlCommand {
           .put(SECRETS, "apply", ValueCommands.Apply.class)
           .put(SECRETS, "watch", ValueCommands.Watch.class)
           .put(SECRETS, "exec", ExecCommand.class)
+          .put(SECRETS, "mount", MountCommands.class)
+          .put(ENCRYPTION, "transit", TransitCommands.class)
           .put(ENCRYPTION, "encrypt", FileCommand.Encrypt.class)
           .put(ENCRYPTION, "decrypt", FileCommand.Decrypt.class)
+          .put(ACCESS, "policy", PolicyCommands.class)
+          .put(ACCESS, "auth", AuthCommands.class)
+          .put(ACCESS, "role", RoleCommands.class)
+          .put(ACCESS, "group", GroupCommands.class)
           .put(ACCESS, "token", AccessCommands.Tokens.class)
           .put(ACCESS, "allow", AccessCommands.Allow.class)
           .put(ACCESS, "deny", AccessCommands.Deny.class)
@@ -99,6 +112,7 @@ public final class Pawl extends PawlCommand {
           .put(LOCAL, "serve", ServeCommand.class)
           .put(LOCAL, "certs", CertsCommand.class)
           .put(LOCAL, "kek", KekCommand.class)
+          .put(LOCAL, "api", ApiCommand.class)
           .put(LOCAL, "check-nonces", CheckNoncesCommand.class)
           .put(LOCAL, "inspect", InspectCommand.class)
           .put(LOCAL, "generate-completion", Completion.class)

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.client;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import io.pawl.app.api.AccessApi;
 import io.pawl.app.api.Api;
 import io.pawl.app.api.Level;
@@ -8,6 +10,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -36,6 +39,22 @@ public final class AccessControl {
     AccessApi.CreateTokenRequest request =
         new AccessApi.CreateTokenRequest(principal, operator, ttl.map(Duration::toSeconds));
     return transport.read(AccessApi.CreateTokenResponse.class, Call.of("POST", TOKENS, request));
+  }
+
+  /**
+   * Creates a renewable token with the given policies, which outlives this client's own token.
+   *
+   * @param ttl at most 32 days, which is also the default
+   */
+  public AccessApi.CreateTokenResponse createTokenWithPolicies(
+      String displayName, List<String> policies, Optional<Duration> ttl) {
+    checkArgument(!policies.isEmpty(), "Name a policy, or the token would inherit all of yours.");
+    Map<String, ?> request =
+        Map.of(
+            "display_name", displayName, "policies", policies, "ttl", ttl.map(Duration::toSeconds));
+    VaultApiClient.Data auth =
+        VaultApiClient.authOf(transport.send(Call.vaultPost("auth/token/create-orphan", request)));
+    return new AccessApi.CreateTokenResponse(auth.string("client_token"), auth.string("accessor"));
   }
 
   /** Lists the valid tokens, without their secrets. */

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.cli.admin;
+
+import io.pawl.app.api.json.Json;
+import io.pawl.app.cli.command.ClusterCommand;
+import io.pawl.app.cli.command.Console;
+import io.pawl.app.cli.command.ValueInput;
+import io.pawl.app.client.PawlClient;
+import io.pawl.app.client.VaultApiClient;
+import java.util.Map;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** Reaches the endpoints that are used too rarely to have a command. */
+@Command(
+    description = {
+      "Send a request to Vault's API, and print the response's data as JSON.",
+      "The input of post is a JSON object."
+    },
+    footer = "pawl api get secret/metadata/app/db")
+public final class ApiCommand extends ClusterCommand {
+  private enum Verb {
+    GET,
+    LIST,
+    POST
+  }
+
+  @Parameters(index = "0", paramLabel = "get|list|post", description = "Kind of request.")
+  private Verb verb = Verb.GET;
+
+  @Parameters(index = "1", paramLabel = "PATH", description = "Path below /v1/, as in a policy.")
+  private String path = "";
+
+  @Mixin private final ValueInput input = new ValueInput();
+
+  private record Reply(Map<?, ?> data) {
+    @Override
+    public String toString() {
+      return Json.write(data);
+    }
+  }
+
+  @Override
+  protected Stream<Reply> run(PawlClient pawl, Console console) {
+    VaultApiClient api = pawl.vaultApi();
+    Map<?, ?> data =
+        switch (verb) {
+          case GET ->
+              api.read(path).orElseThrow(() -> usageError(path + " does not exist.")).fields();
+          case LIST -> Map.of("keys", api.list(path));
+          case POST -> api.write(path, body(console)).fields();
+        };
+    return Stream.of(new Reply(data));
+  }
+
+  private Map<?, ?> body(Console console) {
+    if (Json.read(input.readText(console)) instanceof Map<?, ?> object) {
+      return object;
+    }
+    throw usageError("The input must be a JSON object.");
+  }
+}

@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.cli.admin;
+
+import com.google.common.collect.Maps;
+import io.pawl.app.cli.command.ClusterCommand;
+import io.pawl.app.cli.command.Console;
+import io.pawl.app.cli.command.ValueInput;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import picocli.CommandLine.Parameters;
+
+/** A command that takes {@code FIELD=VALUE} after a name. The server validates the fields. */
+abstract class FieldsCommand extends ClusterCommand {
+  @Parameters(
+      index = "1..*",
+      paramLabel = "FIELD=VALUE",
+      description =
+          "A field of the request. Separate the items of a list with commas. FIELD=@FILE reads the value from a file, which keeps a secret off the command line.")
+  private Map<String, String> arguments = new LinkedHashMap<>();
+
+  final Map<String, Object> fields(Console console) {
+    return new LinkedHashMap<>(Maps.transformValues(arguments, value -> resolve(value, console)));
+  }
+
+  private static String resolve(String value, Console console) {
+    return value.startsWith("@")
+        ? ValueInput.readText(Path.of(value.substring(1)), console).stripTrailing()
+        : value;
+  }
+}

@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.cli.admin;
+
+import io.pawl.app.cli.admin.Results.Changed;
+import io.pawl.app.cli.command.ClusterCommand;
+import io.pawl.app.cli.command.Console;
+import io.pawl.app.cli.command.MountPaths;
+import io.pawl.app.cli.command.PawlCommand;
+import io.pawl.app.cli.command.TextTable;
+import io.pawl.app.client.PawlClient;
+import io.pawl.app.client.VaultApiClient;
+import io.pawl.app.client.VaultApiClient.Data;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code pawl group}. */
+@Command(
+    description = "Give policies to the groups of an identity provider.",
+    footer = "pawl group list",
+    subcommands = {
+      GroupCommands.ListAll.class,
+      GroupCommands.Put.class,
+      GroupCommands.Delete.class
+    })
+public final class GroupCommands extends PawlCommand {
+  private static final String GROUPS = "identity/group/name/";
+
+  private static final class NamedGroup extends Resource {
+    @Parameters(index = "0", paramLabel = "NAME", description = "Name of the group.")
+    private String name = "";
+
+    NamedGroup() {
+      super(Sentinel.GROUP_UNKNOWN);
+    }
+
+    @Override
+    String path() {
+      return GROUPS + name;
+    }
+  }
+
+  @Command(
+      name = "list",
+      description = "List the groups, with their policies and aliases.",
+      footer = "pawl group list")
+  static final class ListAll extends ClusterCommand {
+    private record Row(String name, List<String> policies, String method, String alias) {
+      static Row of(Data group) {
+        Data alias = group.object("alias");
+        return new Row(
+            group.string("name"),
+            group.strings("policies"),
+            alias.string("mount_path"),
+            alias.string("name"));
+      }
+    }
+
+    private record Listing(List<Row> groups) {
+      @Override
+      public String toString() {
+        return TextTable.format(
+            "NAME, POLICIES, METHOD, ALIAS",
+            groups,
+            row ->
+                List.of(row.name(), String.join(",", row.policies()), row.method(), row.alias()));
+      }
+    }
+
+    @Override
+    protected Stream<Listing> run(PawlClient pawl, Console console) {
+      VaultApiClient api = pawl.vaultApi();
+      Stream<Data> groups =
+          api.list(GROUPS).stream().flatMap(name -> api.read(GROUPS + name).stream());
+      return Stream.of(new Listing(groups.map(Row::of).toList()));
+    }
+  }
+
+  @Command(
+      name = "put",
+      description = "Create or change a group and its alias. Whatever you omit stays as it is.",
+      footer = "pawl group put billing --policy billing --alias billing-developers")
+  static final class Put extends ClusterCommand {
+    @Mixin private final NamedGroup group = new NamedGroup();
+
+    @Option(
+        names = "--policy",
+        split = ",",
+        paramLabel = "POLICY",
+        description = "The group's policies, in place of its current ones. Repeatable.")
+    private @Nullable List<String> policies;
+
+    @Option(
+        names = "--alias",
+        paramLabel = "NAME",
+        description =
+            "The provider's name for the group, as in the groups claim. A group without one has no members.")
+    private @Nullable String alias;
+
+    @Option(
+        names = "--method",
+        paramLabel = "METHOD",
+        description = "Path of the login method that --alias applies to. Default: oidc.")
+    private String method = "oidc";
+
+    @Override
+    protected Stream<Changed> run(PawlClient pawl, Console console) {
+      VaultApiClient api = pawl.vaultApi();
+      if (alias == null) {
+        store(api);
+      } else {
+        storeWithAlias(api, alias);
+      }
+      return Stream.of(new Changed("stored", group.path()));
+    }
+
+    private void store(VaultApiClient api) {
+      api.write(
+          group.path(), Map.of("type", "external", "policies", Optional.ofNullable(policies)));
+    }
+
+    /** Looks up the method first, so that a wrong one changes nothing. */
+    private void storeWithAlias(VaultApiClient api, String name) {
+      String path = MountPaths.loginMethod(method) + "/";
+      String accessor = api.read("sys/auth").orElse(Data.EMPTY).object(path).string("accessor");
+      if (accessor.isEmpty()) {
+        throw new Fault(Sentinel.LOGIN_METHOD_UNKNOWN, "auth/%s does not exist.".formatted(path));
+      }
+      store(api);
+      String id = group.read(api).string("id");
+      api.write(
+          "identity/group-alias",
+          Map.of("name", name, "mount_accessor", accessor, "canonical_id", id));
+    }
+  }
+
+  @Command(
+      name = "delete",
+      description = "Delete a group and its alias. Existing tokens lose its policies immediately.",
+      footer = "pawl group delete billing")
+  static final class Delete extends Verbs.Delete {
+    Delete() {
+      super(new NamedGroup());
+    }
+  }
+}

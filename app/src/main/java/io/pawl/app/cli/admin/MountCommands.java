@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.cli.admin;
+
+import io.pawl.app.cli.command.MountPaths;
+import io.pawl.app.cli.command.PawlCommand;
+import io.pawl.app.client.VaultApiClient;
+import io.pawl.app.client.VaultApiClient.Data;
+import io.pawl.domain.fault.Sentinel;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code pawl mount}. */
+@Command(
+    description = "Manage KV and transit mounts.",
+    footer = "pawl mount list",
+    subcommands = {
+      MountCommands.ListAll.class,
+      MountCommands.Add.class,
+      MountCommands.Tune.class,
+      MountCommands.Config.class,
+      MountCommands.Remove.class
+    })
+public final class MountCommands extends PawlCommand {
+
+  private static final class NamedMount extends Resource {
+    @Parameters(index = "0", paramLabel = "PATH", description = "Path of the mount.")
+    private String name = "";
+
+    private final String prefix;
+
+    NamedMount(String prefix) {
+      super(Sentinel.MOUNT_UNKNOWN);
+      this.prefix = prefix;
+    }
+
+    @Override
+    String path() {
+      return prefix + MountPaths.mount(name);
+    }
+  }
+
+  @Command(name = "list", description = "List the mounts.", footer = "pawl mount list")
+  static final class ListAll extends MountVerbs.ListAll {
+    ListAll() {
+      super("sys/mounts");
+    }
+  }
+
+  @Command(
+      name = "add",
+      description = "Add a mount of type kv-v2, kv-v1 or transit. It takes the fields of `tune`.",
+      footer = "pawl mount add kv-v2 --path billing")
+  static final class Add extends MountVerbs.Add {
+    Add() {
+      super(path -> "sys/mounts/" + MountPaths.mount(path));
+    }
+  }
+
+  @Command(
+      name = "tune",
+      description = "Show or change a mount's description and TTLs.",
+      footer = "pawl mount tune billing description=Invoices")
+  static final class Tune extends Verbs.Configure {
+    Tune() {
+      super(new NamedMount("sys/mounts/"), "/tune");
+    }
+  }
+
+  @Command(
+      name = "config",
+      description = "Show or change a kv-v2 mount's retention and check-and-set settings.",
+      footer = "pawl mount config billing max_versions=20")
+  static final class Config extends Verbs.Configure {
+    Config() {
+      super(new NamedMount(""), "/config");
+    }
+
+    /** In a kv-v1 mount, the same request would overwrite the value named config. */
+    @Override
+    void check(VaultApiClient api, Resource mount) {
+      Data found = mount.read(api, "sys/internal/ui/mounts/" + mount.path());
+      if (!found.object("options").string("version").equals("2")) {
+        throw usageError(mount.path() + " is not a kv-v2 mount, so it has no such settings.");
+      }
+    }
+  }
+
+  @Command(
+      name = "remove",
+      description = "Remove a mount, and permanently delete its values or keys.",
+      footer = "pawl mount remove billing")
+  static final class Remove extends Verbs.Delete {
+    Remove() {
+      super(new NamedMount("sys/mounts/"));
+    }
+  }
+}

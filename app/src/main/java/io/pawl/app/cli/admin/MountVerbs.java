@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.cli.admin;
+
+import io.pawl.app.cli.admin.Results.Changed;
+import io.pawl.app.cli.command.ClusterCommand;
+import io.pawl.app.cli.command.Console;
+import io.pawl.app.cli.command.TextTable;
+import io.pawl.app.client.PawlClient;
+import io.pawl.app.client.VaultApiClient.Data;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** What mounts and login methods have in common. Each kind has its own table below {@code sys/}. */
+final class MountVerbs {
+  private MountVerbs() {}
+
+  abstract static class ListAll extends ClusterCommand {
+    private final String table;
+
+    ListAll(String table) {
+      this.table = table;
+    }
+
+    private record Row(String path, String type, String accessor, String description) {
+      static Row of(String path, Data mount) {
+        String version = mount.object("options").string("version");
+        String type = mount.string("type") + (version.isEmpty() ? "" : "-v" + version);
+        return new Row(path, type, mount.string("accessor"), mount.string("description"));
+      }
+    }
+
+    private record Listing(List<Row> mounts) {
+      @Override
+      public String toString() {
+        return TextTable.format(
+            "PATH, TYPE, ACCESSOR, DESCRIPTION",
+            mounts,
+            row -> List.of(row.path(), row.type(), row.accessor(), row.description()));
+      }
+    }
+
+    @Override
+    protected final Stream<Listing> run(PawlClient pawl, Console console) {
+      Data all = pawl.vaultApi().read(table).orElse(Data.EMPTY);
+      Stream<String> paths = all.fields().keySet().stream().map(Object::toString);
+      return Stream.of(new Listing(paths.map(path -> Row.of(path, all.object(path))).toList()));
+    }
+  }
+
+  abstract static class Add extends FieldsCommand {
+    @Parameters(index = "0", paramLabel = "TYPE", description = "One of the types above.")
+    private String type = "";
+
+    @Option(names = "--path", paramLabel = "PATH", description = "Where to add it. Default: TYPE.")
+    private @Nullable String path;
+
+    private final UnaryOperator<String> locate;
+
+    /** Takes a function from the mount's path to that of its entry in the table. */
+    Add(UnaryOperator<String> locate) {
+      this.locate = locate;
+    }
+
+    @Override
+    protected final Stream<Changed> run(PawlClient pawl, Console console) {
+      String target = locate.apply(path == null ? type : path);
+      Map<String, Object> config = fields(console);
+      Object description = Objects.requireNonNullElse(config.remove("description"), "");
+      pawl.vaultApi()
+          .write(target, Map.of("type", type, "description", description, "config", config));
+      return Stream.of(new Changed("added", target));
+    }
+  }
+}

@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.cli.admin;
+
+import io.pawl.app.cli.admin.Results.Changed;
+import io.pawl.app.cli.admin.Results.Names;
+import io.pawl.app.cli.admin.Results.Text;
+import io.pawl.app.cli.command.ClusterCommand;
+import io.pawl.app.cli.command.Console;
+import io.pawl.app.cli.command.PawlCommand;
+import io.pawl.app.cli.command.ValueInput;
+import io.pawl.app.client.PawlClient;
+import io.pawl.domain.fault.Sentinel;
+import java.util.Map;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code pawl policy}. */
+@Command(
+    description = "Manage policies.",
+    footer = "pawl policy list",
+    subcommands = {
+      PolicyCommands.ListAll.class,
+      PolicyCommands.Get.class,
+      PolicyCommands.Put.class,
+      PolicyCommands.Delete.class
+    })
+public final class PolicyCommands extends PawlCommand {
+  private static final String POLICIES = "sys/policies/acl/";
+
+  private static final class NamedPolicy extends Resource {
+    @Parameters(index = "0", paramLabel = "NAME", description = "Name of the policy.")
+    private String name = "";
+
+    NamedPolicy() {
+      super(Sentinel.POLICY_UNKNOWN);
+    }
+
+    @Override
+    String path() {
+      return POLICIES + name;
+    }
+  }
+
+  @Command(name = "list", description = "List the policies.", footer = "pawl policy list")
+  static final class ListAll extends ClusterCommand {
+    @Override
+    protected Stream<Names> run(PawlClient pawl, Console console) {
+      return Stream.of(new Names(pawl.vaultApi().list(POLICIES)));
+    }
+  }
+
+  @Command(name = "get", description = "Print a policy.", footer = "pawl policy get billing")
+  static final class Get extends ClusterCommand {
+    @Mixin private final NamedPolicy policy = new NamedPolicy();
+
+    @Override
+    protected Stream<Text> run(PawlClient pawl, Console console) {
+      return Stream.of(new Text(policy.read(pawl.vaultApi()).string("policy")));
+    }
+  }
+
+  @Command(
+      name = "put",
+      description =
+          "Create or replace a policy, in HCL or JSON. It applies to existing tokens too.",
+      footer = "pawl policy put billing --in billing.hcl")
+  static final class Put extends ClusterCommand {
+    @Mixin private final NamedPolicy policy = new NamedPolicy();
+    @Mixin private final ValueInput input = new ValueInput();
+
+    @Override
+    protected Stream<Changed> run(PawlClient pawl, Console console) {
+      pawl.vaultApi().write(policy.path(), Map.of("policy", input.readText(console)));
+      return Stream.of(new Changed("stored", policy.path()));
+    }
+  }
+
+  @Command(name = "delete", description = "Delete a policy.", footer = "pawl policy delete billing")
+  static final class Delete extends Verbs.Delete {
+    Delete() {
+      super(new NamedPolicy());
+    }
+  }
+}

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.cli.admin;
+
+import io.pawl.app.api.json.Json;
+import io.pawl.app.cli.command.TextTable;
+import java.util.List;
+import java.util.Map;
+
+/** What the commands print. */
+final class Results {
+  private Results() {}
+
+  record Changed(String outcome, String path) {
+    @Override
+    public String toString() {
+      return outcome + ": " + path;
+    }
+  }
+
+  record Names(List<String> names) {
+    @Override
+    public String toString() {
+      return String.join("\n", names);
+    }
+  }
+
+  /** A single string, which is printed on its own for scripts. */
+  record Text(String value) {
+    @Override
+    public String toString() {
+      return value.stripTrailing();
+    }
+  }
+
+  record Description(Map<?, ?> data) {
+    @Override
+    public String toString() {
+      return TextTable.format(
+          "FIELD, VALUE",
+          List.copyOf(data.keySet()),
+          field ->
+              List.of(
+                  field,
+                  data.get(field) instanceof String text ? text : Json.write(data.get(field))));
+    }
+  }
+}

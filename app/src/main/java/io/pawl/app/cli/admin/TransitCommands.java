@@ -1,0 +1,204 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.cli.admin;
+
+import io.pawl.app.api.ValueApi;
+import io.pawl.app.cli.admin.Results.Names;
+import io.pawl.app.cli.admin.Results.Text;
+import io.pawl.app.cli.command.ClusterCommand;
+import io.pawl.app.cli.command.Console;
+import io.pawl.app.cli.command.MountPaths;
+import io.pawl.app.cli.command.PawlCommand;
+import io.pawl.app.cli.command.ValueInput;
+import io.pawl.app.cli.command.ValueOutput;
+import io.pawl.app.client.PawlClient;
+import io.pawl.app.client.VaultApiClient.Data;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.wire.Bytes;
+import java.util.Base64;
+import java.util.Map;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code pawl transit}. */
+@Command(
+    description = "Manage transit keys, and encrypt small messages with them.",
+    footer = "pawl transit list",
+    subcommands = {
+      TransitCommands.ListAll.class,
+      TransitCommands.Get.class,
+      TransitCommands.Create.class,
+      TransitCommands.Config.class,
+      TransitCommands.Rotate.class,
+      TransitCommands.Trim.class,
+      TransitCommands.Delete.class,
+      TransitCommands.Encrypt.class,
+      TransitCommands.Decrypt.class,
+      TransitCommands.Rewrap.class
+    })
+public final class TransitCommands extends PawlCommand {
+
+  private static final class MountOption {
+    @Option(
+        names = "--mount",
+        paramLabel = "PATH",
+        description = "Transit mount. Default: transit/.")
+    private String path = "transit";
+
+    String resolve(String endpoint) {
+      return MountPaths.mount(path) + "/" + endpoint;
+    }
+  }
+
+  private static final class NamedKey extends Resource {
+    @Parameters(index = "0", paramLabel = "KEY", description = "Name of the key.")
+    private String name = "";
+
+    @Mixin private final MountOption mount = new MountOption();
+
+    NamedKey() {
+      super(Sentinel.TRANSIT_KEY_UNKNOWN);
+    }
+
+    @Override
+    String path() {
+      return pathOf("keys");
+    }
+
+    String pathOf(String endpoint) {
+      return mount.resolve(endpoint + "/" + name);
+    }
+  }
+
+  /** A command that sends its input to the cluster, with fields such as associated_data. */
+  abstract static class MessageCommand extends FieldsCommand {
+    @Mixin private final NamedKey key = new NamedKey();
+    @Mixin final ValueInput input = new ValueInput();
+
+    final Data send(PawlClient pawl, Console console, String endpoint, Map<String, ?> message) {
+      Map<String, Object> request = fields(console);
+      request.putAll(message);
+      return pawl.vaultApi().query(key.pathOf(endpoint), request);
+    }
+
+    final Map<String, String> ciphertext(Console console) {
+      return Map.of("ciphertext", input.readText(console).strip());
+    }
+  }
+
+  @Command(
+      name = "list",
+      description = "List the keys of a transit mount.",
+      footer = "pawl transit list")
+  static final class ListAll extends ClusterCommand {
+    @Mixin private final MountOption mount = new MountOption();
+
+    @Override
+    protected Stream<Names> run(PawlClient pawl, Console console) {
+      return Stream.of(new Names(pawl.vaultApi().list(mount.resolve("keys"))));
+    }
+  }
+
+  @Command(
+      name = "get",
+      description = "Show a key's versions and settings.",
+      footer = "pawl transit get orders")
+  static final class Get extends Verbs.Get {
+    Get() {
+      super(new NamedKey());
+    }
+  }
+
+  @Command(
+      name = "create",
+      description = "Create a key, unless it exists.",
+      footer = "pawl transit create orders")
+  static final class Create extends Verbs.Post {
+    Create() {
+      super(new NamedKey(), "", "stored");
+    }
+  }
+
+  @Command(
+      name = "config",
+      description = "Change a key's settings.",
+      footer = "pawl transit config orders auto_rotate_period=30d")
+  static final class Config extends Verbs.Post {
+    Config() {
+      super(new NamedKey(), "/config", "configured");
+    }
+  }
+
+  @Command(
+      name = "rotate",
+      description = "Add a version to a key, and encrypt under it from now on.",
+      footer = "pawl transit rotate orders")
+  static final class Rotate extends Verbs.Post {
+    Rotate() {
+      super(new NamedKey(), "/rotate", "rotated");
+    }
+  }
+
+  @Command(
+      name = "trim",
+      description = "Destroy a key's oldest versions.",
+      footer = "pawl transit trim orders min_available_version=2")
+  static final class Trim extends Verbs.Post {
+    Trim() {
+      super(new NamedKey(), "/trim", "trimmed");
+    }
+  }
+
+  @Command(
+      name = "delete",
+      description = "Destroy a key, once it is configured with deletion_allowed=true.",
+      footer = "pawl transit delete orders")
+  static final class Delete extends Verbs.Delete {
+    Delete() {
+      super(new NamedKey());
+    }
+  }
+
+  @Command(
+      name = "encrypt",
+      description = "Encrypt up to 1 MiB, and print the ciphertext.",
+      footer = "pawl transit encrypt orders --in card")
+  static final class Encrypt extends MessageCommand {
+    @Override
+    protected Stream<Text> run(PawlClient pawl, Console console) {
+      Bytes plaintext = Bytes.wrap(input.read(console, ValueApi.MAX_VALUE_LENGTH));
+      Data encrypted = send(pawl, console, "encrypt", Map.of("plaintext", plaintext));
+      return Stream.of(new Text(encrypted.string("ciphertext")));
+    }
+  }
+
+  @Command(
+      name = "decrypt",
+      description = "Print the plaintext of a ciphertext.",
+      footer = "pawl transit decrypt orders --in card.enc")
+  static final class Decrypt extends MessageCommand {
+    @Mixin private final ValueOutput output = new ValueOutput();
+
+    @Override
+    protected Stream<Record> run(PawlClient pawl, Console console) {
+      requireOutFileForJson(output);
+      Data decrypted = send(pawl, console, "decrypt", ciphertext(console));
+      output.write(console, Base64.getDecoder().decode(decrypted.string("plaintext")));
+      return Stream.empty();
+    }
+  }
+
+  @Command(
+      name = "rewrap",
+      description = "Re-encrypt a ciphertext under the key's latest version.",
+      footer = "pawl transit rewrap orders --in card.enc")
+  static final class Rewrap extends MessageCommand {
+    @Override
+    protected Stream<Text> run(PawlClient pawl, Console console) {
+      Data rewrapped = send(pawl, console, "rewrap", ciphertext(console));
+      return Stream.of(new Text(rewrapped.string("ciphertext")));
+    }
+  }
+}

@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.cli.admin;
+
+import io.pawl.app.cli.admin.Results.Changed;
+import io.pawl.app.cli.admin.Results.Description;
+import io.pawl.app.cli.command.ClusterCommand;
+import io.pawl.app.cli.command.Console;
+import io.pawl.app.client.PawlClient;
+import io.pawl.app.client.VaultApiClient;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import java.util.Map;
+import java.util.stream.Stream;
+import picocli.CommandLine.Mixin;
+
+/** Base classes for the commands that work alike for every {@link Resource}. */
+final class Verbs {
+  private Verbs() {}
+
+  abstract static class Get extends ClusterCommand {
+    @Mixin private final Resource resource;
+
+    Get(Resource resource) {
+      this.resource = resource;
+    }
+
+    @Override
+    protected final Stream<Description> run(PawlClient pawl, Console console) {
+      return Stream.of(new Description(resource.read(pawl.vaultApi()).fields()));
+    }
+  }
+
+  /** Sends fields to the resource's path, followed by a suffix. */
+  abstract static class Post extends FieldsCommand {
+    @Mixin private final Resource resource;
+    private final String suffix;
+    private final String outcome;
+
+    Post(Resource resource, String suffix, String outcome) {
+      this.resource = resource;
+      this.suffix = suffix;
+      this.outcome = outcome;
+    }
+
+    @Override
+    protected final Stream<Changed> run(PawlClient pawl, Console console) {
+      pawl.vaultApi().write(resource.path() + suffix, fields(console));
+      return Stream.of(new Changed(outcome, resource.path()));
+    }
+  }
+
+  /** Changes settings, or shows them if no field is given. */
+  abstract static class Configure extends FieldsCommand {
+    @Mixin private final Resource resource;
+    private final String suffix;
+
+    Configure(Resource resource, String suffix) {
+      this.resource = resource;
+      this.suffix = suffix;
+    }
+
+    /** Rejects a resource that has no such settings, if the server would not. */
+    void check(VaultApiClient api, Resource target) {}
+
+    @Override
+    protected final Stream<Record> run(PawlClient pawl, Console console) {
+      check(pawl.vaultApi(), resource);
+      String path = resource.path() + suffix;
+      Map<String, Object> changes = fields(console);
+      if (changes.isEmpty()) {
+        return Stream.of(new Description(resource.read(pawl.vaultApi(), path).fields()));
+      }
+      pawl.vaultApi().write(path, changes);
+      return Stream.of(new Changed("stored", path));
+    }
+  }
+
+  abstract static class Delete extends ClusterCommand {
+    @Mixin private final Resource resource;
+
+    Delete(Resource resource) {
+      this.resource = resource;
+    }
+
+    @Override
+    protected final Stream<Changed> run(PawlClient pawl, Console console) {
+      rejectIfMissing(pawl.vaultApi());
+      pawl.vaultApi().delete(resource.path());
+      return Stream.of(new Changed("deleted", resource.path()));
+    }
+
+    /** The API reports success for a misspelled name, which would leave access in place. */
+    private void rejectIfMissing(VaultApiClient api) {
+      try {
+        var unused = resource.read(api);
+      } catch (Fault e) {
+        // In these cases, a deletion can succeed although a read cannot.
+        if (e.sentinel() != Sentinel.NOT_PERMITTED && e.sentinel() != Sentinel.AUDIT_FAILED) {
+          throw e;
+        }
+      }
+    }
+  }
+}
