@@ -6,11 +6,11 @@ import com.google.common.base.CharMatcher;
 import com.google.common.collect.Sets;
 import com.google.errorprone.annotations.FormatMethod;
 import io.pawl.app.api.ValueApi;
-import io.pawl.app.api.json.Json;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.client.PawlClient;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -138,15 +138,12 @@ final class ExecCommand extends MountCommand {
     }
   }
 
-  /** Reads {@code NAME} or {@code NAME#FIELD}. */
-  private static String read(String source, PawlClient pawl) {
-    int separator = source.lastIndexOf('#');
-    String name = separator < 0 ? source : source.substring(0, separator);
-    String field = separator < 0 ? "" : source.substring(separator + 1);
-    return text(name, pawl)
-        .map(text -> field.isEmpty() ? text : fields(text).get(field))
-        .orElseThrow(
-            () -> new Fault(Sentinel.VALUE_UNKNOWN, "%s does not exist.".formatted(source)));
+  private String read(String source, PawlClient pawl) {
+    ValueReference reference = ValueReference.parse(source);
+    PawlClient.Value value =
+        withMountHint(
+            pawl, source, () -> pawl.get(reference.name()).orElseThrow(reference::noSuchValue));
+    return text(source, reference.select(value));
   }
 
   private static void addAll(
@@ -157,10 +154,12 @@ final class ExecCommand extends MountCommand {
     }
     for (ValueApi.Version value : values) {
       String variable = start + normalize(value.name().substring(prefix.lastIndexOf('/') + 1));
-      Optional<String> text = text(value.name(), pawl);
-      if (text.isPresent()) {
-        add(variables, variable, text.get());
-        fields(text.get())
+      Optional<PawlClient.Value> current = pawl.get(value.name());
+      if (current.isPresent()) {
+        add(variables, variable, text(value.name(), current.get().bytes()));
+        current
+            .get()
+            .fields()
             .forEach(
                 (field, content) -> add(variables, variable + "_" + normalize(field), content));
       }
@@ -181,30 +180,8 @@ final class ExecCommand extends MountCommand {
     }
   }
 
-  /**
-   * Returns the fields of a JSON object, which is how Vault clients store secrets, or an empty map
-   * for any other content.
-   */
-  private static Map<String, String> fields(String text) {
-    Map<String, String> result = new HashMap<>();
-    try {
-      if (text.startsWith("{") && Json.read(text) instanceof Map<?, ?> secret) {
-        secret.forEach(
-            (name, field) ->
-                result.put(
-                    String.valueOf(name),
-                    field instanceof String string ? string : Json.write(field)));
-      }
-    } catch (Fault notJson) {
-      // Not JSON after all, so there are no fields to export.
-    }
-    return result;
-  }
-
-  private static Optional<String> text(String name, PawlClient pawl) {
-    return pawl.get(name)
-        .map(value -> value.bytes().decodeUtf8())
-        .map(text -> text.orElseThrow(() -> malformed("%s contains binary data.", name)));
+  private static String text(String name, Bytes content) {
+    return content.decodeUtf8().orElseThrow(() -> malformed("%s contains binary data.", name));
   }
 
   @FormatMethod

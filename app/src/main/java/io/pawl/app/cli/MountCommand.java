@@ -1,13 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli;
 
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Sets;
 import io.pawl.app.cli.command.ClusterCommand;
+import io.pawl.app.cli.command.MountPaths;
 import io.pawl.app.client.PawlClient;
+import io.pawl.app.client.VaultApiClient.Data;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Base class for commands that concern the values of one KV mount. */
 abstract class MountCommand extends ClusterCommand {
+  private static final ImmutableSet<Sentinel> CAUSED_BY_A_WRONG_NAME =
+      Sets.immutableEnumSet(
+          Sentinel.VALUE_UNKNOWN, Sentinel.VERSION_UNKNOWN, Sentinel.NOT_PERMITTED);
+
   @Option(
       names = "--mount",
       paramLabel = "PATH",
@@ -17,5 +29,41 @@ abstract class MountCommand extends ClusterCommand {
   @Override
   protected final PawlClient view(PawlClient pawl) {
     return mount == null ? pawl : pawl.inMount(mount);
+  }
+
+  /**
+   * Runs a request for a value. If it fails and the name starts with a mount, the error says so.
+   */
+  final <T> T withMountHint(PawlClient pawl, String name, Supplier<T> request) {
+    try {
+      return request.get();
+    } catch (Fault e) {
+      if (!CAUSED_BY_A_WRONG_NAME.contains(e.sentinel()) || !name.contains("/")) {
+        throw e;
+      }
+      String path = leadingMount(pawl, name).orElseThrow(() -> e);
+      throw new Fault(
+          e.sentinel(),
+          "%s A name does not include its mount: try %s with --mount %s."
+              .formatted(e.detail(), name.substring(path.length()), MountPaths.mount(path)),
+          e);
+    }
+  }
+
+  private Optional<String> leadingMount(PawlClient pawl, String name) {
+    String selected = mount == null ? "secret/" : MountPaths.mount(mount) + "/";
+    if (name.startsWith(selected)) {
+      return Optional.of(selected);
+    }
+    try {
+      Data visible =
+          pawl.vaultApi().read("sys/internal/ui/mounts").orElse(Data.EMPTY).object("secret");
+      return visible.fields().keySet().stream()
+          .map(Object::toString)
+          .filter(path -> name.startsWith(path) && visible.object(path).string("type").equals("kv"))
+          .findFirst();
+    } catch (Fault e) {
+      return Optional.empty(); // The original error matters more than the hint.
+    }
   }
 }

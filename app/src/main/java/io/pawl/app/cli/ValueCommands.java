@@ -12,6 +12,7 @@ import io.pawl.app.client.PawlClient;
 import io.pawl.app.client.WriteResult;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.wire.Bytes;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -33,8 +34,11 @@ final class ValueCommands {
     @Parameters(paramLabel = "NAME", description = "Name of the value, such as app/db/password.")
     String name = "";
 
-    final Fault notFound() {
-      return new Fault(Sentinel.VALUE_UNKNOWN, "%s does not exist.".formatted(name));
+    abstract Stream<? extends Record> runOnValue(PawlClient pawl, Console console);
+
+    @Override
+    protected final Stream<? extends Record> run(PawlClient pawl, Console console) {
+      return withMountHint(pawl, name, () -> runOnValue(pawl, console));
     }
   }
 
@@ -65,7 +69,7 @@ final class ValueCommands {
     abstract WriteResult change(PawlClient pawl, Condition condition, Console console);
 
     @Override
-    protected final Stream<Changed> run(PawlClient pawl, Console console) {
+    final Stream<Changed> runOnValue(PawlClient pawl, Console console) {
       WriteResult.Written done = change(pawl, condition(pawl), console).orThrow();
       String outcome = this instanceof Delete ? "deleted" : "stored";
       return Stream.of(new Changed(outcome, name, done.version()));
@@ -145,7 +149,10 @@ final class ValueCommands {
   }
 
   @Command(
-      description = "Print a value exactly as it was stored, without adding a newline.",
+      description = {
+        "Print a value exactly as it was stored, without adding a newline.",
+        "NAME#FIELD prints one field of a JSON object. If NAME itself contains a #, append another."
+      },
       footer = "pawl get app/db/password --out password")
   static final class Get extends SingleValueCommand {
     @Mixin private final ValueOutput output = new ValueOutput();
@@ -164,20 +171,22 @@ final class ValueCommands {
     }
 
     @Override
-    protected Stream<Written> run(PawlClient pawl, Console console) {
+    Stream<Written> runOnValue(PawlClient pawl, Console console) {
       requireOutFileForJson(output);
+      ValueReference reference = ValueReference.parse(name);
       PawlClient.Value value =
           version == null
-              ? pawl.get(name).orElseThrow(this::notFound)
-              : pawl.get(name, version)
+              ? pawl.get(reference.name()).orElseThrow(reference::noSuchValue)
+              : pawl.get(reference.name(), version)
                   .orElseThrow(
                       () ->
                           new Fault(
                               Sentinel.VERSION_UNKNOWN,
-                              "%s has no version %s.".formatted(name, version)));
-      output.write(console, value.bytes().toArray());
+                              "%s has no version %s.".formatted(reference.name(), version)));
+      Bytes content = reference.select(value);
+      output.write(console, content.toArray());
       return output.isFile()
-          ? Stream.of(new Written(name, value.version(), value.bytes().length()))
+          ? Stream.of(new Written(name, value.version(), content.length()))
           : Stream.empty();
     }
   }
@@ -225,10 +234,10 @@ final class ValueCommands {
       footer = "pawl history app/db/password")
   static final class History extends SingleValueCommand {
     @Override
-    protected Stream<Version> run(PawlClient pawl, Console console) {
+    Stream<Version> runOnValue(PawlClient pawl, Console console) {
       List<ValueApi.Version> versions = pawl.history(name);
       if (versions.isEmpty()) {
-        throw notFound();
+        throw new Fault(Sentinel.VALUE_UNKNOWN, name + " does not exist.");
       }
       return versions.stream().map(Version::of);
     }

@@ -99,6 +99,25 @@ final class ClusterCommandsTest {
   }
 
   @Test
+  void get_prints_one_field() {
+    put("fields/db", "{\"user\": \"sa\"}");
+    put("fields/c#", "sharp");
+
+    assertThat(pawl("get", "fields/db#user")).isEqualTo(new Output(0, "sa", ""));
+    assertThat(pawl("get", "fields/db#usr").err()).contains("fields/db#usr does not exist");
+    assertThat(pawl("get", "fields/c##").out()).isEqualTo("sharp");
+  }
+
+  @Test
+  void the_error_says_if_a_name_starts_with_its_mount() {
+    pawl("mount", "add", "kv-v2", "--path", "shop/eu");
+
+    assertThat(pawl("get", "secret/db#user").err()).contains("try db#user with --mount secret.");
+    assertThat(pawl("history", "shop/eu/db").err()).contains("try db with --mount shop/eu.");
+    assertThat(pawl("get", "shop/db").err()).startsWith("VALUE_UNKNOWN: ").doesNotContain("mount");
+  }
+
+  @Test
   void the_commands_for_values_can_address_another_mount() {
     int port = ClientSettings.of(cluster.addresses()).members().get(0).getPort();
     new TestHttpClient(port, null).send("POST", "/v1/sys/mounts/team", "{\"type\": \"kv-v2\"}");
