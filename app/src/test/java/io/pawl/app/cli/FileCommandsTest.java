@@ -140,6 +140,6 @@ final class FileCommandsTest {
     assertThat(pawl("encrypt", "--key=k", "--mount=secret").err()).startsWith("MOUNT_UNKNOWN: ");
     assertThat(pawl("encrypt", "--key=none").err())
         .startsWith("TRANSIT_KEY_UNKNOWN: transit/keys/none does not exist.")
-        .contains("`vault write -f ");
+        .contains("`pawl transit create ");
   }
 }

@@ -9,6 +9,7 @@ import io.pawl.app.cli.Shell;
 import io.pawl.app.docs.Guide;
 import io.pawl.app.features.jwt.io.TestIssuer;
 import io.pawl.app.features.login.io.TestProvider;
+import io.pawl.app.features.oidc.TestOpenIdProvider;
 import io.pawl.app.serve.TestHttpClient;
 import io.pawl.app.serve.TestNode;
 import io.pawl.ports.testkit.Deadline;
@@ -121,6 +122,19 @@ final class GuidesTest {
       prepareIssuer(provider);
 
       Guide.of("docs/how-to/login.md").run(shell());
+    }
+  }
+
+  @Test
+  void single_sign_on_without_terraform() throws IOException {
+    startPawl();
+    try (TestProvider provider = new TestProvider(home)) {
+      var unused = new TestOpenIdProvider(provider);
+      environment.put("ISSUER_URL", provider.endpoint("").url());
+      Files.writeString(home.resolve("issuer-ca.pem"), provider.endpoint("").caPem());
+      Files.writeString(home.resolve("client-secret"), TestOpenIdProvider.CLIENT_SECRET);
+
+      Guide.of("docs/how-to/single-sign-on.md", "Configure Pawl without Terraform").run(shell());
     }
   }
 

@@ -106,7 +106,7 @@ public enum Sentinel {
   RULE_UNKNOWN(
       Kind.NOT_FOUND, "There is no such access rule.", "List the rules with `pawl access`."),
   POLICY_UNKNOWN(
-      Kind.NOT_FOUND, "There is no such policy.", "List the policies with `vault policy list`."),
+      Kind.NOT_FOUND, "There is no such policy.", "List the policies with `pawl policy list`."),
   POLICIES_FULL(
       Kind.CONFLICT,
       "The cluster has reached its limit for policies.",
@@ -120,7 +120,7 @@ public enum Sentinel {
   MOUNT_UNKNOWN(
       Kind.NOT_FOUND,
       "There is no such mount.",
-      "List the mounts with `vault secrets list` or `vault auth list`."),
+      "List the mounts with `pawl mount list` or `pawl auth list`."),
   MOUNT_CONFLICT(Kind.CONFLICT, "The mount path is in use.", "Choose another path."),
   MOUNTS_FULL(
       Kind.CONFLICT,
@@ -129,7 +129,7 @@ public enum Sentinel {
   TRANSIT_KEY_UNKNOWN(
       Kind.NOT_FOUND,
       "The transit mount has no such key.",
-      "Create it with `vault write -f MOUNT/keys/NAME`."),
+      "Create it with `pawl transit create NAME`."),
   TRANSIT_KEYS_FULL(
       Kind.CONFLICT,
       "The transit mount has reached its limit for keys.",
@@ -137,7 +137,7 @@ public enum Sentinel {
   LOGIN_METHOD_UNKNOWN(
       Kind.FORBIDDEN,
       "No login method is enabled at this path.",
-      "Check the path. An operator can list the methods with `vault auth list`, and add one with `vault auth enable`."),
+      "Check the path. An operator can list the methods with `pawl auth list`, and add one with `pawl auth add`."),
   LOGIN_FAILED(
       Kind.INVALID,
       "The login method did not accept the credential.",
@@ -153,7 +153,7 @@ public enum Sentinel {
   ROLE_UNKNOWN(
       Kind.NOT_FOUND,
       "The login method has no such role or configuration.",
-      "List the roles with `vault list auth/METHOD/role`."),
+      "List the roles with `pawl role list METHOD`."),
   ROLES_FULL(
       Kind.CONFLICT,
       "The cluster has reached its limit for roles.",
@@ -166,7 +166,7 @@ public enum Sentinel {
   SECRET_ID_UNKNOWN(
       Kind.NOT_FOUND,
       "The role has no such secret ID.",
-      "List the accessors with `vault list auth/METHOD/role/NAME/secret-id`."),
+      "List the accessors with `pawl api list auth/METHOD/role/NAME/secret-id`."),
   SECRET_IDS_FULL(
       Kind.CONFLICT,
       "The role has reached its limit for secret IDs.",

@@ -60,7 +60,7 @@ final class SingleSignOnTest {
     environment.put("TF_CLI_ARGS", "-no-color");
     Files.copy(keycloak.ca(), terraform.resolve("issuer-ca.pem"));
     operator = new Shell(terraform, environment);
-    Guide.of("docs/how-to/single-sign-on.md")
+    Guide.of("docs/how-to/single-sign-on.md", "Configure Pawl")
         .runThen(operator, "vault kv put secret/billing/db password=tickets");
   }
 

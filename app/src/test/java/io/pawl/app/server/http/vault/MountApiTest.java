@@ -160,7 +160,7 @@ final class MountApiTest {
     String error =
         api.anonymous("192.0.2.1")
             .post("auth/ci/login", "role_id", "r")
-            .expect(403, "permission denied", "`vault auth enable`")
+            .expect(403, "permission denied", "`pawl auth add`")
             .body();
 
     assertThat(error).doesNotContain("pawl access explain");
