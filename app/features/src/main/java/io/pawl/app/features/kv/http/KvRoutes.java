@@ -122,6 +122,13 @@ public record KvRoutes(ValueReads reads, ValueWrites writes) {
   }
 
   private Operation<Response> list(Call call) {
+    if (call.parameter("deleted").equals(Optional.of("true"))) {
+      return reads
+          .childrenWithDeletions(call.mount(), call.wildcard())
+          .map(
+              found ->
+                  VaultResponse.data(Map.of("keys", found.children(), "deleted", found.deleted())));
+    }
     return reads
         .children(call.mount(), call.wildcard())
         .map(keys -> VaultResponse.data(Map.of("keys", keys)));

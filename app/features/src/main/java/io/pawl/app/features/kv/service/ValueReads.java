@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 
 /** Reads values, their histories and their changes. Every read is linearizable. */
@@ -61,6 +62,13 @@ public record ValueReads(StorageCipher cipher, ChangeHub changes) {
    * @param next the name after which the listing continues
    */
   public record Listing(List<Entry> entries, Optional<String> next) {}
+
+  /**
+   * The direct children of a directory.
+   *
+   * @param deleted the values among them that have no current version
+   */
+  public record Directory(List<String> children, List<String> deleted) {}
 
   /**
    * Reads a version. One that is deleted must be restored first, which takes another permission.
@@ -208,12 +216,7 @@ public record ValueReads(StorageCipher cipher, ChangeHub changes) {
    * the result is neither filtered nor paginated, so a large directory is refused.
    */
   public Operation<List<String>> children(Mount mount, String name) {
-    ValuePrefix directory = new ValuePrefix(mount, name.isEmpty() ? "" : name + "/");
-    return Operation.read(
-            "value.list",
-            directory.permission(),
-            context -> context.blocking(() -> children(directory, context.state())))
-        .withResources(directory.toString());
+    return readDirectory(mount, name, (directory, context) -> children(directory, context.state()));
   }
 
   private static List<String> children(ValuePrefix directory, State state) {
@@ -236,6 +239,44 @@ public record ValueReads(StorageCipher cipher, ChangeHub changes) {
       throw new Fault(Sentinel.VALUE_UNKNOWN, "Directory '%s' is empty.".formatted(directory));
     }
     return children;
+  }
+
+  /**
+   * Like {@link #children}, but also tells which values are deleted. It does so only for those
+   * whose data or metadata the caller may read, since either would reveal that anyway.
+   */
+  public Operation<Directory> childrenWithDeletions(Mount mount, String name) {
+    return readDirectory(
+        mount,
+        name,
+        (directory, context) -> {
+          List<String> children = children(directory, context.state());
+          List<String> deleted =
+              children.stream()
+                  .filter(child -> !child.endsWith("/"))
+                  .filter(
+                      child ->
+                          isVisiblyDeleted(ValuePath.of(mount, directory.text() + child), context))
+                  .toList();
+          return new Directory(children, deleted);
+        });
+  }
+
+  private static boolean isVisiblyDeleted(ValuePath path, Context context) {
+    boolean mayKnow =
+        context.permits(path.permission(Section.DATA, Capability.READ))
+            || context.permits(path.permission(Section.METADATA, Capability.READ));
+    return mayKnow && history(path.name(), context).flatMap(ValueHistory::current).isEmpty();
+  }
+
+  private static <T> Operation<T> readDirectory(
+      Mount mount, String name, BiFunction<ValuePrefix, Context, T> reader) {
+    ValuePrefix directory = new ValuePrefix(mount, name.isEmpty() ? "" : name + "/");
+    return Operation.read(
+            "value.list",
+            directory.permission(),
+            context -> context.blocking(() -> reader.apply(directory, context)))
+        .withResources(directory.toString());
   }
 
   /**
