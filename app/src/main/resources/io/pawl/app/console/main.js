@@ -3,22 +3,30 @@
 // A view is a function that returns nodes. It is given the API client, the session, the parameters
 // in the location, and a signal that aborts when the user leaves it.
 
-import { accessView } from "./access/access.js";
+import { ACCESS_TABS, accessView } from "./access/access.js";
 import { clusterView } from "./cluster/cluster.js";
 import { keysView } from "./keys/keys.js";
+import { closeDialogs, hasDraft } from "./lib/dialog.js";
 import { fill, h } from "./lib/dom.js";
 import { currentRoute, href } from "./lib/route.js";
-import { button, icon, spinner } from "./lib/widgets.js";
+import { button, clearToast, icon, spinner } from "./lib/widgets.js";
 import { secretsView } from "./secrets/secrets.js";
 import { finishFlow, isCallback } from "./session/oidc.js";
+import { OPERATOR } from "./session/permissions.js";
 import { forget, resume, sessionEnded, signOut } from "./session/session.js";
 import { brand, signInPage } from "./session/sign-in.js";
 
 const PAGES = [
   { id: "cluster", title: "Cluster", icon: "cluster", view: clusterView },
   { id: "secrets", title: "Secrets", icon: "lock", view: secretsView },
-  { id: "keys", title: "Keys", icon: "key", view: keysView },
-  { id: "access", title: "Access", icon: "shield", view: accessView },
+  { id: "keys", title: "Keys", icon: "key", view: keysView, anyOf: [OPERATOR] },
+  {
+    id: "access",
+    title: "Access",
+    icon: "shield",
+    view: accessView,
+    anyOf: ACCESS_TABS.flatMap((tab) => tab.anyOf),
+  },
 ];
 
 let currentScreen = new AbortController();
@@ -33,11 +41,25 @@ function show(title, render) {
 }
 
 function showSpinner() {
+  closeDialogs({ keepDrafts: false });
   show("Loading", spinner);
 }
 
 function showSignIn(error) {
-  show("Sign in", () => signInPage(showView, error));
+  closeDialogs({ keepDrafts: false });
+  clearToast();
+  show("Sign in", () => signInPage(enter, error));
+}
+
+/** Operators start with the cluster's health, and everyone else with their secrets. */
+async function enter(session) {
+  const { permissions } = session;
+  const [pages, isOperator] = await Promise.all([
+    permissions.filter(PAGES),
+    permissions.allow(OPERATOR),
+  ]);
+  const home = pages.find(({ id }) => id === (isOperator ? "cluster" : "secrets"));
+  showView({ ...session, pages: [home, ...pages.filter((page) => page !== home)] });
 }
 
 async function leave(session) {
@@ -54,7 +76,8 @@ function expire(session) {
 
 function showView(session) {
   const { page: id, parameters } = currentRoute();
-  const page = PAGES.find((candidate) => candidate.id === id) ?? PAGES[0];
+  const page = session.pages.find((candidate) => candidate.id === id) ?? session.pages[0];
+  closeDialogs({ keepDrafts: true });
   show(page.title, (signal) => {
     const { api } = session;
     api.addEventListener("rejected", () => expire(session), { signal });
@@ -81,7 +104,7 @@ function sidebar(current, session) {
     "header",
     { class: "sidebar" },
     brand(),
-    h("nav", { "aria-label": "Main" }, PAGES.map(link)),
+    h("nav", { "aria-label": "Main" }, session.pages.map(link)),
     h(
       "div",
       { class: "session" },
@@ -101,6 +124,7 @@ function restart() {
   location.reload();
 }
 
+addEventListener("beforeunload", (event) => hasDraft() && event.preventDefault());
 // Another tab has signed in or out.
 addEventListener("storage", restart);
 // Otherwise, the Back button could restore a revealed secret after the session has ended.
@@ -109,4 +133,4 @@ addEventListener("pageshow", ({ persisted }) => persisted && restart());
 
 showSpinner();
 const opening = isCallback() ? finishFlow().catch(resumeDespite) : resume();
-opening.then((session) => (session ? showView(session) : showSignIn()), showSignIn);
+opening.then((session) => (session ? enter(session) : showSignIn()), showSignIn);

@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.browser;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.api.AccessApi;
 import io.pawl.app.api.Level;
+import io.pawl.app.api.json.Json;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
@@ -55,12 +59,104 @@ final class AccessViewTest extends ConsoleTest {
     browser.awaitText("auth/approle/", "invoices", "auth/ci/github/", "deploy", "No roles");
     browser.review("access-roles");
 
-    browser.click("Settings of invoices");
-    browser.awaitText("token_policies billing", "token_ttl 2 hours");
+    browser.click("invoices");
+    browser.awaitText("Policies billing", "Token TTL 2 hours");
     browser.review("access-role");
     browser.click("Close");
-    browser.click("Settings of deploy");
-    browser.awaitText("bound_subject " + MARKUP);
+    browser.click("deploy");
+    browser.awaitText("Subject " + MARKUP);
+  }
+
+  @Test
+  void a_new_policy_does_not_replace_an_existing_one() {
+    signIn("access");
+
+    browser.click("New policy");
+    browser.type("Name", "billing", Keys.ENTER);
+
+    browser.awaitText("The policy billing already exists");
+  }
+
+  @Test
+  void an_edit_changes_only_what_the_user_has_changed() {
+    String role = "auth/ci/github/role/release";
+    post(
+        role,
+        Map.of(
+            "user_claim",
+            "sub",
+            "bound_audiences",
+            List.of("a,b"),
+            "bound_claims",
+            Map.of("ref", "v*"),
+            "bound_claims_type",
+            "glob",
+            "token_max_ttl",
+            5401));
+    Map<Object, Object> expected = new HashMap<>(read(role));
+    expected.put("token_policies", List.of("a", "b"));
+    signIn("access?tab=roles");
+
+    browser.click("Edit: release");
+    browser.type("Policies", "a, b", Keys.ENTER);
+
+    browser.awaitText("Saved the role");
+    assertThat(read(role)).isEqualTo(expected);
+  }
+
+  @Test
+  void a_kubernetes_method_is_configured_and_warns_about_a_weak_role() {
+    post("sys/auth/staging", Map.of("type", "kubernetes"));
+    signIn("access?tab=roles");
+
+    browser.click("Configure: staging");
+    browser.click("Save");
+    browser.click("New role: staging");
+    browser.type("Name", "web");
+    browser.type("Service accounts", "web");
+    browser.type("Namespaces", "shop", Keys.ENTER);
+
+    browser.awaitText("Created the role web", "has no audience");
+    assertThat(read("auth/staging/config").get("kubernetes_host"))
+        .isEqualTo("https://kubernetes.default.svc");
+  }
+
+  @Test
+  void the_alias_of_a_group_is_added_and_removed() {
+    post("identity/group/name/ci", Map.of("type", "external", "policies", "billing"));
+    signIn("access?tab=groups");
+
+    browser.click("Edit: ci");
+    browser.type("Group at the provider", "runners", Keys.ENTER);
+    browser.awaitText("ci billing runners auth/ci/github/");
+    browser.click("Edit: ci");
+    browser.type("Group at the provider", Keys.ENTER);
+    browser.awaitText("ci billing – –");
+  }
+
+  @Test
+  void a_new_token_is_shown_once_and_found_by_its_display_name() throws IOException {
+    signIn("access?tab=tokens");
+    browser.click("New token");
+    browser.type("Display name", "contractor");
+    browser.type("Policies", " ", Keys.ENTER);
+    browser.awaitText("Name at least one");
+    browser.review("access-new-token");
+    browser.type("Policies", "billing", Keys.ENTER);
+    browser.awaitText("Token created");
+    String token = browser.texts("dialog pre").get(0);
+    browser.click("Close");
+
+    browser.type("Filter by name", "Contract", Keys.ENTER);
+
+    browser.awaitText("token-contractor", "1 in total");
+    assertThat(browser.text()).doesNotContain(token);
+    assertThat(post("auth/token/lookup", Map.of("token", token))).contains("billing");
+  }
+
+  private static Map<?, ?> read(String path) {
+    Map<?, ?> response = (Map<?, ?>) requireNonNull(Json.read(api().get("/v1/" + path).body()));
+    return (Map<?, ?>) requireNonNull(response.get("data"));
   }
 
   @Test

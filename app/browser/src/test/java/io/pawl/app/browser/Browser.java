@@ -44,6 +44,10 @@ import org.openqa.selenium.logging.LogType;
 final class Browser implements AutoCloseable {
   private static final Path SCREENSHOTS = Path.of("../target/screenshots");
 
+  /** Selects what is not hidden, and is in the topmost dialog if there is one. */
+  private static final String REACHABLE =
+      "[not(ancestor-or-self::*[@hidden])][ancestor::dialog[not(following::dialog)] or not(//dialog)]";
+
   private static final String RUN_AXE =
       """
       return axe.run({resultTypes: ["violations"]}).then(({violations}) => violations
@@ -163,6 +167,23 @@ final class Browser implements AutoCloseable {
     act("%s/option[. = '%s']".formatted(control(label), option), WebElement::click);
   }
 
+  void toggle(String label) {
+    act(control(label), WebElement::click);
+  }
+
+  void upload(String label, Path file) {
+    act(control(label), control -> control.sendKeys(file.toString()));
+  }
+
+  /** Clicks a button, and waits until the browser has saved this file. */
+  void download(String button, Path file) {
+    driver.executeCdpCommand(
+        "Browser.setDownloadBehavior",
+        Map.of("behavior", "allow", "downloadPath", String.valueOf(file.getParent())));
+    click(button);
+    await(file + " is saved", () -> file.toFile().length() > 0);
+  }
+
   String valueOf(String label) {
     return requireNonNull(find(By.xpath(control(label))).getDomProperty("value"));
   }
@@ -172,7 +193,7 @@ final class Browser implements AutoCloseable {
   }
 
   private void act(String xpath, Consumer<WebElement> action) {
-    By reachable = By.xpath("(%s)[ancestor::dialog or not(//dialog)]".formatted(xpath));
+    By reachable = By.xpath("(%s)%s".formatted(xpath, REACHABLE));
     await(
         xpath + " is usable",
         () -> {
@@ -312,7 +333,7 @@ final class Browser implements AutoCloseable {
     return log(LogType.PERFORMANCE)
         .filter(event -> event.contains("\"Network.requestWillBeSent\""))
         .map(event -> field(Json.read(event), "message", "params", "request", "url"))
-        .filter(url -> !url.matches("(about|chrome|data):.*"))
+        .filter(url -> !url.matches("(about|blob|chrome|data):.*"))
         .toList();
   }
 

@@ -76,7 +76,11 @@ abstract class ConsoleTest {
 
   /** Creates a token with the given fields of {@code auth/token/create}. */
   static String createToken(Map<String, ?> fields) {
-    Map<?, ?> response = (Map<?, ?>) requireNonNull(Json.read(post("auth/token/create", fields)));
+    return tokenIn(post("auth/token/create", fields));
+  }
+
+  static String tokenIn(String body) {
+    Map<?, ?> response = (Map<?, ?>) requireNonNull(Json.read(body));
     return String.valueOf(((Map<?, ?>) requireNonNull(response.get("auth"))).get("client_token"));
   }
 

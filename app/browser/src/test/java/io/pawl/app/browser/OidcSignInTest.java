@@ -41,7 +41,11 @@ final class OidcSignInTest extends ConsoleTest {
 
   @Test
   void a_sign_in_returns_to_its_link_and_signing_out_revokes_its_token() {
-    redirectTo(startFlow());
+    String callback = startFlow();
+    // Another port is still the same site, but another host is not.
+    browser.open(server.endpoint("/authorization").url().replace("127.0.0.1", "localhost"));
+
+    redirectTo(callback);
 
     browser.awaitText("dana", "Healthy");
     assertThat(browser.run("return location.href")).isEqualTo(api().url() + "/ui/#/cluster");

@@ -10,11 +10,14 @@ import io.pawl.app.api.json.Json;
 import io.pawl.app.client.PawlClient;
 import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -29,7 +32,7 @@ final class SecretsViewTest extends ConsoleTest {
   }
 
   @Test
-  void browsing_and_searching_fetch_no_value_and_every_reveal_is_audited() throws IOException {
+  void browsing_and_searching_fetch_no_value_and_every_read_is_audited() throws IOException {
     post("teams/billing/data/prod/db", data("username", "billing", "password", "hunter2"));
     post("teams/billing/data/prod/queue/Orders-DB", data("url", "amqp://", "password", "x"));
     post("teams/billing/data/prod/stripe", data("id", "acct", "key", "sk"));
@@ -37,7 +40,6 @@ final class SecretsViewTest extends ConsoleTest {
 
     signIn("secrets");
     browser.awaitText("legacy/ KV version 1", "teams/billing/ KV version 2 Owned by billing");
-    assertThat(browser.text()).doesNotContain("transit");
     browser.review("secrets-mounts");
     browser.click("teams/billing/");
     browser.click("prod/");
@@ -53,15 +55,18 @@ final class SecretsViewTest extends ConsoleTest {
     browser.review("secret-concealed");
     assertThat(audited()).noneMatch(record -> record.startsWith("value.get teams/"));
 
-    browser.click("Reveal");
-    browser.awaitText("password hunter2");
+    browser.click("Show fields");
+    browser.awaitText("password •");
+    assertThat(browser.texts("html").get(0)).doesNotContain("hunter2");
+    browser.click("Reveal password");
+    browser.awaitText("password hunter2", "username •");
     assertThat(audited()).containsOnlyOnce(read);
     browser.review("secret-revealed");
     browser.click("Copy password");
     browser.awaitText("Copied");
     assertThat(browser.clipboard()).isEqualTo("hunter2");
 
-    browser.click("Hide");
+    browser.click("Hide password");
     browser.awaitNoText("hunter2");
     browser.click("Copy");
     browser.await("the secret is copied", () -> browser.clipboard().contains("username"));
@@ -158,6 +163,193 @@ final class SecretsViewTest extends ConsoleTest {
     assertThat(stored("deleted")).isEqualTo("kept");
   }
 
+  @Test
+  void a_deleted_secret_is_marked_until_it_is_deleted_permanently() throws IOException {
+    List.of("old/api", "old/db", "old/db")
+        .forEach(name -> post("secret/data/" + name, data("a", "1", "b", "2")));
+    api().send("DELETE", "/v1/values/old/db", "");
+    signIn("secrets?path=secret/old/");
+    browser.awaitText("api db deleted");
+    browser.review("secrets-marked");
+
+    browser.go("/secrets?path=secret/old/db");
+    browser.click("Destroy: version 1");
+    browser.click("Destroy");
+    browser.awaitText("2 deleted", "1 destroyed");
+
+    browser.click("Delete permanently");
+    browser.type("Type db to confirm", "api", Keys.ENTER);
+    browser.awaitText("That is not the name");
+    browser.type("Type db to confirm", "db", Keys.ENTER);
+    browser.awaitText("No such secret");
+    assertThat(api().get("/v1/secret/metadata/old/db").statusCode()).isEqualTo(404);
+  }
+
+  @Test
+  void a_listing_reveals_no_deletion_to_a_caller_who_may_only_list() {
+    for (String name : List.of("gone/hidden", "gone/readable")) {
+      post("secret/data/" + name, data("a", "1", "b", "2"));
+      api().send("DELETE", "/v1/values/" + name, "");
+    }
+    String policy =
+        """
+        path "secret/metadata/gone/" { capabilities = ["list"] }
+        path "secret/data/gone/readable" { capabilities = ["read"] }
+        """;
+    post("sys/policies/acl/lister", Map.of("policy", policy));
+
+    signIn(api(), "secrets?path=secret/gone/", createToken(Map.of("policies", "lister")));
+
+    browser.awaitText("hidden readable deleted");
+  }
+
+  @Test
+  void invalid_json_is_not_saved_and_a_draft_is_not_discarded_without_asking() throws IOException {
+    post("secret/data/nested", Map.of("data", Map.of("pool", Map.of("min", 1))));
+    signIn("secrets?path=secret/nested");
+    browser.click("Edit");
+    assertThat(browser.valueOf("Value in JSON")).hasLineCount(5);
+    String draft = "{\"a\": 1\n\"b\": 2}";
+    browser.type("Value in JSON", draft);
+
+    browser.click("Save");
+    browser.awaitText("not valid JSON at line 2");
+    browser.press(Keys.ESCAPE, Keys.ESCAPE, Keys.ESCAPE);
+    browser.awaitText("Discard your changes?");
+    browser.review("secret-discard");
+    browser.click("Cancel");
+    browser.go("/secrets");
+    assertThat(browser.valueOf("Value in JSON")).isEqualTo(draft);
+
+    browser.press(Keys.ESCAPE);
+    browser.click("Discard");
+    browser.awaitNoText("Value in JSON");
+    assertThat(Json.read(stored("nested"))).isEqualTo(Map.of("pool", Map.of("min", 1L)));
+  }
+
+  @Test
+  void editing_a_field_keeps_the_others_even_if_they_change_meanwhile() {
+    String json = "{\"pool\":%s,\"id\":12345678901234567890,\"ratio\":%s,\"__proto__\":\"a\\r\"}";
+    api().send("PUT", "/v1/values/field", json.formatted("[1]", "1.0"));
+    signIn("secrets?path=secret/field");
+    browser.click("Show fields");
+    browser.click("Edit pool");
+    browser.type("Field value", "[1 2]");
+    browser.click("Save");
+    browser.awaitText("The field pool is not valid JSON");
+
+    browser.type("Field value", "[1, 2]");
+    api().send("PUT", "/v1/values/field", json.formatted("[1]", "2.0"));
+    browser.click("Save");
+    browser.click("Review the changes");
+    browser.click("Save anyway");
+
+    browser.awaitText("Saved version 3");
+    assertThat(stored("field")).isEqualTo(json.formatted("[1,2]", "2.0"));
+  }
+
+  @Test
+  void fields_are_imported_from_dotenv_and_json(@TempDir Path directory) throws IOException {
+    String dotenv =
+        """
+        # A comment
+        export PLAIN = a=b#c # and another\r
+        EMPTY=
+        DOUBLE="a\\n\\"b\\" # $c"
+        SINGLE='a\\n
+        b'
+        """;
+    post("secret/data/imported", Map.of("data", Map.of("kept", true)));
+    signIn("secrets?path=secret/imported");
+    browser.click("Show fields");
+    browser.click("Add fields");
+
+    browser.click("Import .env or JSON");
+    browser.type("Paste .env or JSON", "A=1\nB=\"open");
+    browser.click("Import");
+    browser.awaitText("Line 2 is not");
+    browser.type("Paste .env or JSON", "{\"ports\": [80]}");
+    browser.click("Import");
+    browser.click("Import .env or JSON");
+    browser.upload("Or choose a file", Files.writeString(directory.resolve(".env"), dotenv));
+    browser.review("secret-import");
+    browser.click("Import");
+    browser.click("Add file");
+    browser.upload("File", Files.writeString(directory.resolve("ca.pem"), "a\r\n"));
+    browser.click("Add");
+    browser.click("Save");
+
+    browser.awaitText("Saved version 2");
+    String expected =
+        """
+        {"kept": true, "ports": [80], "PLAIN": "a=b#c", "EMPTY": "", "DOUBLE": "a\\n\\"b\\" # $c",
+         "SINGLE": "a\\\\n\\nb", "ca.pem": "a\\r\\n"}
+        """;
+    assertThat(Json.read(stored("imported"))).isEqualTo(Json.read(expected));
+  }
+
+  @Test
+  void a_file_is_uploaded_and_downloaded_byte_for_byte(@TempDir Path directory) throws IOException {
+    Path file = Files.write(directory.resolve("upload"), Bytes.ofHex("00ff800d0a").toArray());
+    api().send("PUT", "/v1/values/tls/store.p12", "old");
+    signIn("secrets?path=secret/tls/store.p12");
+
+    browser.click("Upload");
+    browser.upload("File", file);
+    browser.click("Save");
+    browser.awaitText("2 current");
+    browser.download("Download", directory.resolve("store.p12"));
+
+    assertThat(directory.resolve("store.p12")).hasSameBinaryContentAs(file);
+  }
+
+  @Test
+  void editing_metadata_keeps_the_settings_that_were_not_touched() {
+    post("secret/metadata/described", Map.of("delete_version_after", "90m", "cas_required", true));
+    signIn("secrets?path=secret/described");
+
+    browser.click("Edit metadata");
+    browser.type("Custom metadata", "{\"owner\": \"web\"}");
+    browser.click("Save");
+
+    browser.awaitText("has no value", "owner: web", "1h30m0s", "conditional writes Yes");
+  }
+
+  @Test
+  void a_transit_key_is_created_rotated_and_deleted() throws IOException {
+    signIn("secrets?path=transit/");
+    browser.click("New key");
+    browser.type("Name", "orders");
+    browser.type("Rotation period", "30d", Keys.ENTER);
+    browser.click("Rotate: orders");
+    browser.click("Rotate");
+    browser.awaitText("orders 2 30 days", "Edit");
+    browser.review("transit-keys");
+    assertThat(browser.text()).doesNotContain("Delete");
+
+    browser.click("Edit: orders");
+    browser.toggle("Allow deletion");
+    browser.click("Save");
+    browser.click("Delete: orders");
+    browser.type("Type orders to confirm", "orders", Keys.ENTER);
+    browser.awaitText("No keys yet");
+  }
+
+  @Test
+  void a_mount_is_described_and_deleted() {
+    post("sys/mounts/teams/old", Map.of("type", "kv"));
+    signIn("secrets");
+
+    browser.click("Edit: teams/old");
+    browser.type("Description", "Unused", Keys.ENTER);
+    browser.awaitText("KV version 1 Unused");
+    browser.click("Delete: teams/old");
+    browser.type("Type teams/old to confirm", "teams/old", Keys.ENTER);
+
+    browser.awaitText("Deleted the mount");
+    assertThat(api().get("/v1/sys/mounts").body()).doesNotContain("teams/old");
+  }
+
   static Stream<Arguments> fragileValues() {
     return Stream.of(
         arguments("application/octet-stream", Bytes.ofHex("00ff80c3280d0a")),
@@ -190,7 +382,8 @@ final class SecretsViewTest extends ConsoleTest {
 
     browser.click("app/");
     browser.click("db");
-    browser.click("Edit");
+    browser.click("Show fields");
+    browser.click("Edit password");
     browser.type("Field value", "new");
     browser.click("Save");
     browser.awaitText("Saved");
@@ -211,7 +404,8 @@ final class SecretsViewTest extends ConsoleTest {
 
     browser.click("../");
     browser.click(name);
-    browser.click("Reveal");
+    browser.click("Show fields");
+    browser.click("Reveal value");
     browser.awaitText("Hide");
 
     assertThat(browser.texts("h1, pre")).containsExactly(name, MARKUP);
@@ -234,7 +428,7 @@ final class SecretsViewTest extends ConsoleTest {
 
     browser.go("/secrets?path=secret/./&search=hid");
     browser.click("hidden");
-    browser.awaitText("Reveal");
+    browser.awaitText("Show fields");
   }
 
   @Test
@@ -244,8 +438,11 @@ final class SecretsViewTest extends ConsoleTest {
     browser.review("secret-missing");
     browser.click("Open as a directory");
     browser.awaitText("No secrets here yet");
-    browser.go("/secrets?path=transit/");
+    browser.click("New secret");
+    browser.type("Field name", "a");
+    browser.type("Path", "transit/a", Keys.ENTER);
     browser.awaitText("Not a KV mount");
+    browser.click("Cancel");
     browser.go("/secrets?path=app/db");
     browser.awaitText("starts with its mount");
   }

@@ -83,7 +83,8 @@ final class SessionTest extends ConsoleTest {
     operator.put("expiry", "hunter2").orThrow();
     String token = createToken(Map.of("policies", "root", "ttl", "1h"));
     signIn(api(), "secrets?path=secret/expiry", token);
-    browser.click("Reveal");
+    browser.click("Show fields");
+    browser.click("Reveal value");
     browser.awaitText("hunter2");
 
     post("auth/token/renew", Map.of("token", token, "increment", "1s"));
@@ -96,41 +97,44 @@ final class SessionTest extends ConsoleTest {
     assertThat(browser.texts("html").get(0)).doesNotContain("hunter2");
     browser.review("sign-in-expired");
     browser.type("Token", operatorToken, Keys.ENTER);
-    browser.awaitText("expiry", "Reveal");
+    browser.awaitText("expiry", "Show fields");
   }
 
   @Test
-  void a_restricted_token_reaches_its_own_prefix_and_nothing_else() throws IOException {
-    operator.put("teams/web/db", "hunter2").orThrow();
+  void a_restricted_token_is_offered_only_what_it_may_do() throws IOException {
+    post("secret/data/teams/web/db", Map.of("data", Map.of("password", "hunter2")));
     String policy =
         """
         path "secret/data/teams/web/*" { capabilities = ["read"] }
         path "secret/metadata/teams/web/*" { capabilities = ["list"] }
         """;
     post("sys/policies/acl/web", Map.of("policy", policy));
-    signIn(api(), "secrets", createToken(Map.of("policies", "web", "no_default_policy", true)));
+    signIn(api(), "access", createToken(Map.of("policies", "web")));
 
-    browser.awaitText("You may not list the mounts");
-    browser.review("restricted-mounts");
+    browser.awaitText("You may not list this directory");
+    assertThat(browser.texts(".sidebar a")).containsExactly("Secrets", "Cluster");
+    browser.review("restricted-start");
     browser.click("Enter a path");
     browser.type("Path", "secret/teams/web/", Keys.ENTER);
+    browser.type("Search paths below this directory", "");
+    assertThat(browser.text()).doesNotContain("New secret");
+
     browser.click("db");
-    browser.click("Reveal");
-    browser.awaitText("hunter2", "You may not read this secret's metadata");
+    browser.click("Show fields");
+    browser.click("Reveal password");
+    browser.awaitText("hunter2");
+    browser.review("restricted-secret");
+    assertThat(browser.text()).doesNotContain("Edit", "Add", "Upload", "Delete", "denied");
+  }
 
-    browser.click("Edit");
-    browser.click("Save");
-    browser.await("the write is refused", () -> !browser.texts("dialog .notice").isEmpty());
-    browser.review("restricted-edit");
-    browser.click("Cancel");
-    browser.click("teams");
-    browser.awaitText("You may not list this directory");
+  @Test
+  void a_token_that_cannot_query_its_capabilities_is_told_of_each_denial() {
+    signIn(
+        api(),
+        "access?tab=tokens",
+        createToken(Map.of("policies", "none", "no_default_policy", true)));
 
-    browser.click("Keys");
-    browser.awaitText("Key ring", "Permission denied");
-    browser.go("/access?tab=tokens");
     browser.awaitText("Valid tokens", "Permission denied");
-    browser.review("restricted-tokens");
   }
 
   @Test
@@ -146,7 +150,7 @@ final class SessionTest extends ConsoleTest {
     activate("secret/");
     browser.awaitText("keyboard");
     activate("keyboard");
-    browser.awaitText("Versions");
+    browser.awaitText("Versions", "Upload Edit");
     assertThat(browser.focused()).isEqualTo("keyboard");
 
     activate("Edit");
@@ -200,7 +204,7 @@ final class SessionTest extends ConsoleTest {
       assertThat(node.http().get("/metrics").body()).contains("ORIGIN_REFUSED");
       assertThat(node.http().get("/v1/values/forged").statusCode()).isEqualTo(404);
 
-      browser.run("location.assign(arguments[0])", url + "/ui/#/secrets");
+      browser.run("location.assign(arguments[0])", url + "/ui/#/secrets?path=secret/");
       browser.click("Continue without a token");
       browser.click("New secret");
       browser.type("Path", "secret/binary");

@@ -15,13 +15,17 @@ import {
   submitButton,
   table,
 } from "../lib/widgets.js";
+import { OPERATOR } from "../session/permissions.js";
 
-export function explainLink(principal) {
+export function explainLink({ permissions }, principal) {
   const target = href("access", { tab: "explain", principal });
-  return h("a", { class: "button", href: target, "aria-label": `Explain ${principal}` }, "Explain");
+  return permissions.offer(
+    OPERATOR,
+    h("a", { class: "button", href: target, "aria-label": `Explain ${principal}` }, "Explain"),
+  );
 }
 
-export function explainTab(api, { principal = "", path = "" }) {
+export function explainTab({ api }, { principal = "", path = "" }) {
   const query = form(
     { class: "body stack" },
     (fields) => navigate(href("access", { tab: "explain", ...fields })),
@@ -49,7 +53,7 @@ export function explainTab(api, { principal = "", path = "" }) {
 }
 
 function result(explanation) {
-  const { denied, policies, matches } = explanation;
+  const { denied, policies, groups = [], matches } = explanation;
   const decisive = denied || policies.includes("root") ? null : matches[0];
   const columns = {
     Pattern: ({ rule }) => h("span", { class: "mono" }, rule.path),
@@ -61,7 +65,16 @@ function result(explanation) {
   return [
     verdict(explanation),
     matches.length > 0 && card("Matching rules", note, table(columns, matches)),
+    groups.length > 0 && groupsCard(groups),
   ];
+}
+
+function groupsCard(groups) {
+  const columns = {
+    Group: ({ name }) => h("strong", {}, name),
+    Policies: ({ policies }) => badges(policies),
+  };
+  return card("Policies from groups", null, table(columns, groups));
 }
 
 function verdict({ principal, policies, denied, matches: [first] }) {

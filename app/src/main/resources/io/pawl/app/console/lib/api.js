@@ -21,10 +21,10 @@ export function url(literals, ...values) {
   return String.raw(literals, ...values.map(encodeURIComponent));
 }
 
-/** Returns a rejection handler that turns an error with this status into a result. */
+/** Returns a rejection handler that turns an error with this status, or one of these, into a result. */
 export function onStatus(status, result) {
   return (error) => {
-    if (error.status !== status) {
+    if (![status].flat().includes(error.status)) {
       throw error;
     }
     return result;

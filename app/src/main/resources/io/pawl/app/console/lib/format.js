@@ -26,6 +26,12 @@ export function duration(seconds) {
   return plural(Math.round(seconds / SECONDS[unit]), unit);
 }
 
+/** In the API's notation, with the largest unit that needs no rounding, as in "90m". */
+export function exactDuration(seconds) {
+  const unit = Object.keys(SECONDS).find((name) => seconds % SECONDS[name] === 0);
+  return `${seconds / SECONDS[unit]}${unit[0]}`;
+}
+
 export function relativeTime(timestamp) {
   const seconds = (new Date(timestamp) - Date.now()) / 1000;
   if (Math.abs(seconds) < 5) {

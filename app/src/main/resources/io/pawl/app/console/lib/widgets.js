@@ -107,6 +107,7 @@ export function load(render) {
     fill(region, spinner());
     try {
       fill(region, await render());
+      region.querySelector("[autofocus]")?.focus();
     } catch (error) {
       const failure =
         error.status === 403
@@ -159,7 +160,10 @@ export function form(attributes, submit, ...content) {
       fill(failure);
       return submit(Object.fromEntries(new FormData(target)));
     },
-    (error) => fill(failure, notice("bad", error.title ?? "Invalid input", errorText(error))),
+    (error) => {
+      fill(failure, notice("bad", error.title ?? "Invalid input", errorText(error)));
+      failure.scrollIntoView({ block: "nearest" });
+    },
   );
   return h("form", { autocomplete: "off", onsubmit, ...attributes }, failure, content);
 }
@@ -175,24 +179,19 @@ export function field(label, control, hint) {
   return h("label", { class: "field" }, label, control, hint && h("small", {}, prose(hint)));
 }
 
-/**
- * Opens a modal dialog, which the browser gives the focus and closes on Escape.
- *
- * @param confirm the submit button, if there is one
- * @param submit called as for {@link form}. The dialog stays open if it fails or resolves to false
- */
-export function dialog({ title, content, confirm, submit }) {
-  const element = h("dialog", { "aria-label": title, onclose: () => element.remove() });
-  async function submitAndClose(fields) {
-    if ((await submit(fields)) !== false) {
-      element.close();
-    }
-  }
-  const cancel = button(confirm ? "Cancel" : "Close", () => element.close());
-  const footer = h("footer", { class: "actions" }, cancel, confirm);
-  fill(element, h("h2", {}, title), form({ class: "stack" }, submitAndClose, content, footer));
-  document.querySelector("main").append(element);
-  element.showModal();
+/** @param options maps each value to its label */
+export function select({ value: chosen, ...attributes }, options) {
+  const option = ([value, label]) => h("option", { value, selected: value === chosen }, label);
+  return h("select", attributes, Object.entries(options).map(option));
+}
+
+export function searchForm(label, value, onSearch) {
+  return form(
+    { class: "search", role: "search" },
+    ({ search }) => onSearch(search),
+    icon("search"),
+    input({ name: "search", type: "search", value, placeholder: label, "aria-label": label }),
+  );
 }
 
 export function submitButton(label, tone = "primary") {
@@ -203,6 +202,10 @@ export function toast(text) {
   const message = h("p", {}, prose(text));
   fill(document.getElementById("toast"), message);
   setTimeout(() => message.remove(), TOAST_MS);
+}
+
+export function clearToast() {
+  fill(document.getElementById("toast"));
 }
 
 /** @param columns maps each heading to a function that renders an item's cell */
@@ -220,6 +223,14 @@ function rows(columns, items) {
       h("td", { "data-column": name }, render(item) ?? "–"),
     );
   return items.map((item) => h("tr", {}, cells(item)));
+}
+
+/** Serves an array to {@link pagedTable}. */
+export function pager(items, pageSize) {
+  return (cursor) => {
+    const end = Number(cursor) + pageSize;
+    return { items: items.slice(Number(cursor), end), next: end < items.length ? end : null };
+  };
 }
 
 /**

@@ -1,46 +1,60 @@
 // Converts between the bytes of a value and the forms in which people read and edit it.
 
+import { formatJson, parseJson } from "../lib/json.js";
+
+export const JSON_TYPE = "application/json";
+
 /** Control characters other than tabs and line breaks. */
 const UNPRINTABLE = /[^\P{Cc}\t\n\r]/u;
 
 /**
- * Chooses how to show a value: `{format, text}`, where the format is "Fields", "Text" or "Base64".
- * A JSON object of strings also has `fields`, as pairs of a name and a value.
+ * Chooses how to show a value: `{format, text}`, where the format is "JSON", "Text" or "Base64".
+ * A JSON object also has `fields`, as pairs of a name and a value.
  */
 export function decode({ bytes, type }) {
   const text = toText(bytes);
   if (text === null || UNPRINTABLE.test(text)) {
     return { format: "Base64", text: toBase64(bytes) };
   }
-  const fields = type === "application/json" ? toFields(text) : null;
-  return fields ? { format: "Fields", text, fields } : { format: "Text", text };
+  const fields = toFields(text);
+  return { format: fields || type === JSON_TYPE ? "JSON" : "Text", text, fields };
 }
 
-/** Like {@link decode}, but avoids a format whose controls would alter the line breaks. */
+/** Like {@link decode}, but indents an object, and protects carriage returns from a text area. */
 export function decodeForEditing(value) {
-  const content = decode(value);
-  if (content.text.includes("\r")) {
-    return { format: "Base64", text: toBase64(value.bytes) };
+  const { format, text, fields } = decode(value);
+  if (fields) {
+    return { format, text: formatJson(Object.fromEntries(fields)) };
   }
-  const isAltered = ([name, text]) => /[\r\n]/.test(name) || text.includes("\r");
-  return content.fields?.some(isAltered) ? { format: "Text", text: content.text } : content;
+  return text.includes("\r") ? { format: "Base64", text: toBase64(value.bytes) } : { format, text };
 }
 
 /** The inverse of {@link decode}. Throws if the user's input is not valid in its format. */
-export function encode({ format, text, fields }) {
+export function encode(format, text) {
   if (format === "Base64") {
     return fromBase64(text);
   }
-  if (format === "Fields" && new Map(fields).size < fields.length) {
-    throw new Error("Two fields have the same name. Rename one of them.");
+  return new TextEncoder().encode(format === "JSON" ? JSON.stringify(parseJson(text)) : text);
+}
+
+export function encodeFields(fields) {
+  const names = fields.map(([name]) => name);
+  const duplicate = names.find((name, i) => names.indexOf(name) < i);
+  if (duplicate !== undefined) {
+    throw new Error(`There is already a field named ${duplicate}. Rename or remove one of them.`);
   }
-  return new TextEncoder().encode(fields ? JSON.stringify(Object.fromEntries(fields)) : text);
+  return new TextEncoder().encode(JSON.stringify(Object.fromEntries(fields)));
+}
+
+export function fieldText(value) {
+  return typeof value === "string" ? value : formatJson(value);
 }
 
 /** The lines by which two values are compared. */
 export function lines(value) {
   const { text, fields } = decode(value);
-  return (fields?.map((pair) => pair.join(": ")).join("\n") ?? text).split("\n");
+  const line = ([name, content]) => `${name}: ${fieldText(content)}`;
+  return (fields?.map(line).join("\n") ?? text).split("\n");
 }
 
 function toText(bytes) {
@@ -51,12 +65,10 @@ function toText(bytes) {
   }
 }
 
-/** Other JSON stays text, because parsing it would round large numbers. */
+/** The same rule as for Vault's clients: the content decides, and not the media type. */
 function toFields(text) {
   try {
-    const fields = Object.entries(JSON.parse(text));
-    const isFlat = text.startsWith("{") && fields.every(([, value]) => typeof value === "string");
-    return isFlat && fields.length > 0 ? fields : null;
+    return text.startsWith("{") ? Object.entries(parseJson(text)) : null;
   } catch {
     return null;
   }

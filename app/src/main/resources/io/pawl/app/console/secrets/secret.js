@@ -1,6 +1,7 @@
 // One secret with its versions. Opening it reads only metadata.
 
 import { onStatus } from "../lib/api.js";
+import { confirmDanger, dialog } from "../lib/dialog.js";
 import { fill, h } from "../lib/dom.js";
 import { bytes } from "../lib/format.js";
 import { href, navigate } from "../lib/route.js";
@@ -8,7 +9,6 @@ import {
   badge,
   button,
   card,
-  dialog,
   field,
   load,
   placeholder,
@@ -17,80 +17,57 @@ import {
   time,
   toast,
 } from "../lib/widgets.js";
-import { decode } from "./content.js";
 import { diff } from "./diff.js";
-import { editSecret } from "./editor.js";
+import { createSecret } from "./editor.js";
+import { metadataCard } from "./metadata.js";
+import { valueCard } from "./value.js";
 
 export async function secretDetails(secret) {
   // A policy may grant the value without its metadata.
-  const versions = await secret.history().catch(onStatus(404, [])).catch(onStatus(403, null));
-  if (versions === null) {
-    const text = "You may not read this secret's metadata, but you may be able to read its value.";
-    return [
-      valueCard(secret),
-      card("Versions", null, placeholder("lock", "Permission denied", text)),
-    ];
+  const history =
+    (await secret.may("inspect")) &&
+    (await secret.history().catch(onStatus(404, [])).catch(onStatus(403, null)));
+  if (!history) {
+    return valueCard(secret, null, deleteButton(secret, null));
   }
-  if (versions.length === 0) {
-    const link = h(
-      "a",
-      { href: href("secrets", { path: `${secret.path}/` }) },
-      "Open as a directory",
-    );
-    return placeholder("secret", "No such secret", "Nothing is stored at this path.", link);
+  const metadata = secret.isVersioned && (await secret.metadata().catch(onStatus(404, null)));
+  if (!metadata) {
+    return history.length > 0
+      ? valueCard(secret, history[0], deleteButton(secret, history[0]))
+      : missing(secret);
   }
+  const versions = history.map((it) => ({
+    ...it,
+    destroyed: metadata.versions[it.version]?.destroyed,
+  }));
   const [current] = versions;
   return [
-    current.deleted ? deletedCard(secret, current) : valueCard(secret, current),
-    secret.isVersioned && versionsCard(secret, versions),
+    current && !current.deleted
+      ? await valueCard(secret, current, deleteButton(secret, current))
+      : deletedCard(secret, current),
+    versionsCard(secret, versions),
+    metadataCard(secret, metadata),
   ];
 }
 
-function valueCard(secret, current) {
-  const concealed = h(
+function missing(secret) {
+  const target = href("secrets", { path: `${secret.path}/` });
+  const actions = h(
     "div",
-    { class: "concealed" },
-    h("span", { "aria-hidden": "true" }, "•".repeat(16)),
-    h("small", {}, "Revealing, copying or editing reads the value, which is audited."),
+    { class: "actions" },
+    secret.offer(
+      "create",
+      button("Create it", () => createSecret(secret)),
+    ),
+    h("a", { class: "button", href: target }, "Open as a directory"),
   );
-  const body = h("div", {}, concealed);
-
-  async function toggle({ currentTarget }) {
-    const isConcealed = body.contains(concealed);
-    fill(body, isConcealed ? revealed(await secret.read(current?.version)) : concealed);
-    fill(currentTarget, isConcealed ? "Hide" : "Reveal");
-  }
-
-  const actions = [
-    button("Reveal", toggle),
-    button("Copy", async () => copy(decode(await secret.read(current?.version)).text)),
-    button("Edit", () => editSecret(secret)),
-    current && button("Delete", () => confirmDeletion(secret, current)),
-  ];
-  return card("Value", actions, body);
+  return placeholder("secret", "No such secret", "Nothing is stored at this path.", actions);
 }
 
-function revealed(value) {
-  const { format, text, fields } = decode(value);
-  if (!fields) {
-    const note = format === "Base64" && h("small", {}, "Binary data, shown in Base64");
-    return h("div", { class: "body" }, note, h("pre", {}, text));
-  }
-  const columns = {
-    Field: ([name]) => h("strong", {}, name),
-    Value: ([, content]) => h("pre", {}, content),
-    Actions: ([name, content]) =>
-      button("Copy", () => copy(content), { "aria-label": `Copy ${name}` }),
-  };
-  return table(columns, fields);
-}
-
-async function copy(text) {
-  if (!navigator.clipboard) {
-    throw new Error("The browser allows copying only over HTTPS. Reveal the value and select it.");
-  }
-  await navigator.clipboard.writeText(text);
-  toast("Copied to the clipboard.");
+/** A deletion is conditional. Without the metadata, only a read tells which version is current. */
+function deleteButton(secret, current) {
+  const open = async () => confirmDeletion(secret, current ?? (await secret.read()));
+  return secret.offer("delete", button("Delete", open));
 }
 
 function confirmDeletion(secret, current) {
@@ -98,40 +75,70 @@ function confirmDeletion(secret, current) {
     ? "Applications can no longer read it. Its versions are kept, so you can restore it."
     : "This mount keeps no versions, so the secret cannot be restored.";
   const submit = () => report(secret.delete(current), `Deleted ${secret.path}.`);
-  const confirm = submitButton("Delete", "danger");
-  dialog({ title: `Delete ${secret.path}?`, content: h("p", {}, text), confirm, submit });
+  confirmDanger({ title: `Delete ${secret.path}?`, text, action: "Delete", submit });
 }
 
+function confirmDestruction(secret, chosen) {
+  confirmDanger({
+    title: `Destroy version ${chosen.version}?`,
+    text: "Its value cannot be restored. The other versions are kept.",
+    action: "Destroy",
+    submit: () => report(secret.destroy(chosen), `Destroyed version ${chosen.version}.`),
+  });
+}
+
+function confirmPurge(secret, current) {
+  confirmDanger({
+    title: `Delete ${secret.path} permanently?`,
+    text: "All its versions and its metadata are removed, and cannot be restored.",
+    action: "Delete permanently",
+    name: secret.name.split("/").at(-1),
+    submit: () => report(secret.purge(current), `Permanently deleted ${secret.path}.`),
+  });
+}
+
+/** @param current undefined if only metadata has been stored */
 function deletedCard(secret, current) {
   const restore = () => report(secret.undelete(current), `Restored ${secret.path}.`);
-  const text = "Applications cannot read it until it is restored.";
-  return card(
-    "Value",
-    null,
-    placeholder("secret", "This secret is deleted", text, button("Restore", restore)),
+  const actions = h(
+    "div",
+    { class: "actions" },
+    current && !current.destroyed && secret.offer("restore", button("Restore", restore)),
+    secret.offer(
+      "replace",
+      button("Store a new value", () => createSecret(secret)),
+    ),
   );
+  const title = current ? "This secret is deleted" : "This secret has no value";
+  return card("Value", null, placeholder("secret", title, "Applications cannot read it.", actions));
 }
 
 function versionsCard(secret, versions) {
   const [current] = versions;
   const readable = versions.filter((version) => !version.deleted);
   const status = (it) =>
-    it.deleted ? badge("deleted", "bad") : it === current && badge("current", "good");
-  const action = (label, { version }, run) =>
-    button(label, run, { "aria-label": `${label}: version ${version}` });
+    it.deleted
+      ? badge(it.destroyed ? "destroyed" : "deleted", "bad")
+      : it === current && badge("current", "good");
+  function actions(it) {
+    const offer = (action, label, run) =>
+      secret.offer(action, button(label, run, { "aria-label": `${label}: version ${it.version}` }));
+    const isEarlier = it !== current && !it.deleted;
+    return [
+      isEarlier && offer("read", "Compare", () => compare(secret, readable, it)),
+      isEarlier && offer("edit", "Roll back", () => confirmRollback(secret, it, current)),
+      !it.destroyed && offer("destroy", "Destroy", () => confirmDestruction(secret, it)),
+    ];
+  }
   const columns = {
     Version: (it) => h("span", { class: "actions" }, h("strong", {}, it.version), status(it)),
     Stored: ({ stored }) => time(stored),
     Size: ({ length }) => bytes(length),
     Type: ({ type }) => type,
-    Actions: (it) =>
-      it !== current &&
-      !it.deleted && [
-        action("Compare", it, () => compare(secret, readable, it)),
-        action("Roll back", it, () => confirmRollback(secret, it, current)),
-      ],
+    Actions: actions,
   };
-  return card("Versions", null, table(columns, versions));
+  const purge = button("Delete permanently", () => confirmPurge(secret, current));
+  return card("Versions", secret.offer("purge", purge), table(columns, versions));
 }
 
 function compare(secret, versions, older) {

@@ -2,10 +2,10 @@
 
 import { ApiError, onStatus, url } from "../lib/api.js";
 
-const PAGE_SIZE = 100;
+export const PAGE_SIZE = 100;
 
-/** Resolves a path such as `secret/app/db` to an {@link Entry} of the mount that covers it. */
-export async function locate(api, path) {
+/** Resolves to the description of the mount that covers a path such as `secret/app/db`. */
+export async function findMount(api, path) {
   const { data } = await api.get(url`/v1/sys/internal/ui/mounts/${path}`).catch((error) => {
     // The API denies a path without a mount too, and the pawl command leaves the mount out.
     if (error.status === 403) {
@@ -13,45 +13,87 @@ export async function locate(api, path) {
     }
     throw error;
   });
-  if (data.type !== "kv") {
-    throw new ApiError({
-      title: "Not a KV mount",
-      detail: `${data.path} is a mount of type ${data.type}.`,
-      remedy: "Choose a path in a KV mount.",
-    });
-  }
-  return new Entry(api, data.path, data.options.version === "2", path.slice(data.path.length));
+  return data;
 }
 
 /** A secret or a directory, which need not exist. */
-class Entry {
+export class Entry {
+  #session;
   #api;
   #url;
 
-  constructor(api, mount, isVersioned, name) {
-    this.#api = api;
-    this.#url = url`/v1/values/${name}?mount=${mount}`;
-    Object.assign(this, { mount, isVersioned, name, path: mount + name });
+  constructor(session, mount, path) {
+    if (mount.type !== "kv") {
+      throw new ApiError({
+        title: "Not a KV mount",
+        detail: `${mount.path} is a mount of type ${mount.type}.`,
+        remedy: "Choose a path in a KV mount.",
+      });
+    }
+    this.mount = mount.path;
+    this.name = path.slice(mount.path.length);
+    this.path = this.mount + this.name;
+    this.isVersioned = mount.options.version === "2";
+    this.#session = session;
+    this.#api = session.api;
+    this.#url = url`/v1/values/${this.name}?mount=${this.mount}`;
+  }
+
+  /** Resolves to the entry at another path, in any mount. */
+  async locate(path) {
+    return new Entry(this.#session, await findMount(this.#api, path), path);
+  }
+
+  may(action) {
+    return this.#session.permissions.allow(this.#requirement(action));
+  }
+
+  offer(action, element) {
+    return this.#session.permissions.offer(this.#requirement(action), element);
+  }
+
+  #requirement(action) {
+    const path = (section) => this.#section(section) + this.name;
+    return {
+      list: { [path("metadata")]: ["list"] },
+      createBelow: { [`${path("data")}*`]: ["create"] },
+      create: { [path("data")]: ["create"] },
+      read: { [path("data")]: ["read"] },
+      replace: { [path("data")]: ["update"] },
+      edit: { [path("data")]: ["read", "update"] },
+      delete: { [path("data")]: ["delete"] },
+      restore: { [path("data")]: ["read", "update"], [path("undelete")]: ["update"] },
+      destroy: { [path("destroy")]: ["update"] },
+      inspect: { [path("metadata")]: ["read"] },
+      configure: { [path("metadata")]: ["update"] },
+      purge: { [path("metadata")]: ["delete"] },
+    }[action];
+  }
+
+  #section(section) {
+    return this.isVersioned ? `${this.mount}${section}/` : this.mount;
+  }
+
+  #vaultUrl(section) {
+    return `/v1/${this.#section(section)}${url`${this.name.replace(/\/$/, "")}`}`;
   }
 
   get isDirectory() {
     return this.path.endsWith("/");
   }
 
-  /** Resolves to a pager over the direct children, or to null if there are too many to list. */
-  async children() {
-    const root = `/v1/${this.mount}${this.isVersioned ? "metadata/" : ""}`;
-    const names = await this.#api
-      .list(root + url`${this.name.slice(0, -1)}`)
+  /** Resolves to each direct child's `{name, isDeleted}`, or to null if there are too many. */
+  children() {
+    function toEntries({ data }) {
+      const deleted = new Set(data.deleted);
+      return data.keys
+        .toSorted((a, b) => b.endsWith("/") - a.endsWith("/"))
+        .map((name) => ({ name, isDeleted: deleted.has(name) }));
+    }
+    return this.#api
+      .get(`${this.#vaultUrl("metadata")}?list=true&deleted=true`)
+      .then(toEntries, onStatus(404, []))
       .catch(onStatus(422, null));
-    const sorted = names?.toSorted((a, b) => b.endsWith("/") - a.endsWith("/"));
-    return (
-      sorted &&
-      ((cursor) => {
-        const end = Number(cursor) + PAGE_SIZE;
-        return { items: sorted.slice(Number(cursor), end), next: end < sorted.length ? end : null };
-      })
-    );
   }
 
   /** Resolves to a page of the secrets at any depth whose relative path contains the text. */
@@ -66,6 +108,14 @@ class Entry {
   async history() {
     const { versions } = await this.#api.get(`${this.#url}&history=true`);
     return versions.toReversed();
+  }
+
+  async metadata() {
+    return (await this.#api.get(this.#vaultUrl("metadata"))).data;
+  }
+
+  configure(metadata) {
+    return this.#api.post(this.#vaultUrl("metadata"), metadata);
   }
 
   /** Resolves to `{bytes, type, version, etag}`. Without a number, reads the current version. */
@@ -88,6 +138,14 @@ class Entry {
 
   delete(base) {
     return this.#api.send("DELETE", this.#url, { headers: condition(base) });
+  }
+
+  destroy({ version }) {
+    return this.#api.post(this.#vaultUrl("destroy"), { versions: [version] });
+  }
+
+  purge(base) {
+    return this.#api.send("DELETE", `${this.#url}&history=true`, { headers: condition(base) });
   }
 
   undelete(base) {

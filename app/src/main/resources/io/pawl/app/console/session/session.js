@@ -5,6 +5,7 @@
 
 import { Api, ApiError } from "../lib/api.js";
 import { hex } from "../lib/format.js";
+import { Permissions } from "./permissions.js";
 
 const STORAGE_KEY = "pawl-session";
 const COOKIE_URL = "/ui/session";
@@ -81,11 +82,12 @@ export function forget(saved) {
   }
 }
 
-/** Resolves to `{api, saved, principal, note, mayPoll}`, unless the credential is refused. */
+/** Resolves to `{api, permissions, saved, principal, note, mayPoll}`, or rejects the credential. */
 async function open(saved) {
   const api = new Api(saved.share);
   const user = await (saved.share ? describeToken(api) : describeConnection(api));
-  return { api, saved, ...user };
+  // Like polling, querying permissions would use up a token that has a use limit.
+  return { api, permissions: new Permissions(api, user.mayPoll), saved, ...user };
 }
 
 async function describeToken(api) {
