@@ -15,6 +15,7 @@ import io.pawl.app.features.kv.state.ValueChange.Undo;
 import io.pawl.app.features.kv.state.ValueMetadata;
 import io.pawl.app.features.kv.state.ValueName;
 import io.pawl.app.features.kv.state.Write;
+import io.pawl.app.server.state.Annotations;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.mount.MountChange;
 import io.pawl.app.server.state.mount.ValueSettings;
@@ -106,6 +107,7 @@ public class FeatureArbitraries extends DomainArbitraries {
     return Arbitraries.of(
         new MountChange.Add(new Mount("auth/a/", 0, JwtBinding.METHOD, Mount.Settings.UNSET)),
         new MountChange.Tune(tuned),
+        new MountChange.Tune(tuned.with(tuned.settings().with(Annotations.NONE.with("a", "é")))),
         new MountChange.Remove(tuned.path()),
         new MountChange.Sweep(0, List.of(row)));
   }

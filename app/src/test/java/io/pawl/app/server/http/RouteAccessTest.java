@@ -95,15 +95,26 @@ final class RouteAccessTest {
   /** Maps each audience in {@code routes.txt} to a regex of the senders that it admits. */
   private static final Map<String, String> AUDIENCES =
       Map.of(
-          "anyone", ".*",
-          "anyone-cert", ".*",
-          "known", "UNPRIVILEGED.*|OWNER.*|OPERATOR.*|MEMBER",
-          "client", "UNPRIVILEGED.*|OWNER.*|OPERATOR.*",
-          "client-cert", "UNPRIVILEGED|OWNER|OPERATOR",
-          "owner", "OWNER.*|OPERATOR.*",
-          "operator", "OPERATOR.*",
-          "operator-cert", "OPERATOR",
-          "member", "MEMBER");
+          "anyone",
+          ".*",
+          "anyone-cert",
+          ".*",
+          "no-bad-token",
+          "(?!(INVALID|REVOKED|DENIED)_TOKEN).*",
+          "known",
+          "UNPRIVILEGED.*|OWNER.*|OPERATOR.*|MEMBER",
+          "client",
+          "UNPRIVILEGED.*|OWNER.*|OPERATOR.*",
+          "client-cert",
+          "UNPRIVILEGED|OWNER|OPERATOR",
+          "owner",
+          "OWNER.*|OPERATOR.*",
+          "operator",
+          "OPERATOR.*",
+          "operator-cert",
+          "OPERATOR",
+          "member",
+          "MEMBER");
 
   @BeforeAll
   static void start() throws IOException {

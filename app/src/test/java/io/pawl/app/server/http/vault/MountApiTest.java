@@ -13,11 +13,13 @@ import io.pawl.app.features.kv.state.ValueVersion;
 import io.pawl.app.features.kv.state.Write;
 import io.pawl.app.server.http.InMemoryApi;
 import io.pawl.app.server.http.InMemoryApi.Client;
+import io.pawl.app.server.http.InMemoryApi.Reply;
 import io.pawl.app.server.state.mount.MountChange;
 import io.pawl.app.server.state.mount.MountTable;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Rule;
 import io.pawl.app.state.model.Tables;
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.wire.Bytes;
 import java.time.Duration;
@@ -32,6 +34,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The life cycle of mounts, on three members. */
 final class MountApiTest {
+  private static final String VISIBLE = "sys/internal/ui/mounts";
+
   private final InMemoryApi api = new InMemoryApi();
   private final Client operator = api.operator;
 
@@ -131,6 +135,71 @@ final class MountApiTest {
         .expect(200, "\"default_lease_ttl\":3600", "\"max_lease_ttl\":7200", "\"CI\"");
     operator.get("sys/auth").expect(200, "\"ci/\"", "\"token/\"", "auth_jwt_");
     operator.get("sys/auth/other").expect(400, "No auth engine at other/");
+  }
+
+  @Test
+  void settings_without_an_effect_are_read_back_after_other_changes() {
+    operator
+        .post("sys/auth/ci", "type", "jwt", "config", Map.of("token_type", "service"))
+        .expect(204);
+    operator.post("sys/auth/ci/tune", "listing_visibility", "hidden").expect(204);
+    operator.post("sys/auth/ci/tune", "description", "CI", "token_type", "").expect(204);
+    operator.post("sys/mounts/team", "type", "kv-v2", "local", true).expect(204);
+    operator.post("team/config", "max_versions", 3).expect(204);
+
+    operator.get("sys/auth/ci/tune").expect(200, "\"service\"", "\"hidden\"");
+    operator.get("sys/mounts/team").expect(200, "\"local\":true");
+
+    operator.post("sys/auth/ci/tune", "token_type", "default-service").expect(204);
+    operator.get("sys/auth/ci/tune").expect(200, "\"default-service\"", "\"hidden\"");
+  }
+
+  @Test
+  void cluster_version_1_drops_those_settings_and_refuses_to_advertise() {
+    Client old = new InMemoryApi(ClusterVersion.INITIAL).operator;
+
+    old.post("sys/auth/ci", "type", "jwt", "local", true).expect(204);
+    old.post("sys/auth/ci/tune", "token_type", "service", "listing_visibility", "hidden")
+        .expect(204);
+
+    old.get("sys/auth/ci/tune").expect(200, "default-service");
+    old.post("sys/auth/ci/tune", "listing_visibility", "unauth").expect(400, "pawl upgrade");
+  }
+
+  @Test
+  void an_anonymous_caller_sees_only_advertised_login_methods_and_leaves_no_audit_record() {
+    Client anonymous = api.anonymous("10.0.0.1");
+    operator.post("sys/auth/ci", "type", "jwt").expect(204);
+    operator.post("sys/auth/sso", "type", "oidc", "description", "Staff").expect(204);
+    operator.post("sys/auth/sso/tune", "listing_visibility", "unauth").expect(204);
+    operator.post("sys/mounts/secret/tune", "listing_visibility", "unauth").expect(204);
+    int audited = api.auditLog().size();
+
+    for (Reply reply : anonymous.race("GET", VISIBLE, "")) {
+      assertThat(reply.field("data.auth"))
+          .isEqualTo(Map.of("sso/", Map.of("type", "oidc", "description", "Staff")));
+      assertThat(reply.field("data.secret")).isEqualTo(Map.of());
+    }
+    assertThat(api.auditLog()).hasSize(audited);
+
+    operator.post("sys/auth/sso/tune", "listing_visibility", "hidden").expect(204);
+    assertThat(anonymous.get(VISIBLE).field("data.auth")).isEqualTo(Map.of());
+  }
+
+  @Test
+  void a_token_also_sees_the_mounts_that_it_has_access_to() {
+    operator.post("sys/mounts/team", "type", "kv-v2").expect(204);
+    operator.post("sys/auth/ci", "type", "jwt").expect(204);
+    operator.post("sys/auth/other", "type", "jwt").expect(204);
+
+    Reply reply =
+        with(Rule.of("team/data/a", Capability.READ), Rule.of("auth/ci/role/*", Capability.READ))
+            .get(VISIBLE);
+
+    assertThat(reply.field("data.secret.team/.options.version")).isEqualTo("2");
+    assertThat(reply.field("data.auth.ci/.type")).isEqualTo("jwt");
+    assertThat(reply.body()).doesNotContain("secret/", "other/");
+    api.withToken("wrong").get(VISIBLE).expect(403, "invalid token");
   }
 
   @Test

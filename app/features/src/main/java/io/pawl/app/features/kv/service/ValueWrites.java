@@ -156,12 +156,7 @@ public record ValueWrites(StorageCipher cipher, ValueReads reads) {
             Permission.on(mount.path() + "config", UPDATE),
             context -> {
               Mount.Settings old = context.withSettings(mount).settings();
-              Mount.Settings changed =
-                  new Mount.Settings(
-                      old.description(),
-                      old.defaultTtl(),
-                      old.maxTtl(),
-                      update.applyTo(old.values()));
+              Mount.Settings changed = old.with(update.applyTo(old.values()));
               return context
                   .propose(new MountChange.Tune(mount.with(changed)))
                   .thenAccept(Result::orThrow);

@@ -14,6 +14,7 @@ import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.access.MountService;
 import io.pawl.app.server.service.access.MountService.Endpoint;
 import io.pawl.app.server.service.access.MountService.Target;
+import io.pawl.app.server.state.Annotations;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.mount.Mount.Settings;
 import io.pawl.app.server.state.mount.MountType;
@@ -28,7 +29,15 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code /v1/sys/mounts}, {@code /v1/sys/auth}, and the lookup with which KV clients start. */
 public record MountRoutes(MountService mounts, List<MountType> types) {
-  private static final String TOKEN_TYPE = "default-service";
+  private static final AnnotationField TOKEN_TYPE =
+      new AnnotationField("token_type", "default-service");
+  private static final AnnotationField VISIBILITY = new AnnotationField(Mount.VISIBILITY, "");
+
+  /** It has no effect, because nothing is replicated between clusters. */
+  private static final AnnotationField LOCAL = new AnnotationField("local", "false");
+
+  /** What anyone may know about an advertised login method. */
+  private record Summary(String type, String description) {}
 
   private record Description(
       String type,
@@ -55,6 +64,7 @@ public record MountRoutes(MountService mounts, List<MountType> types) {
         Settings settings,
         boolean isLogin,
         @Nullable Map<String, String> options) {
+      Annotations annotations = settings.annotations();
       return new Description(
           type,
           accessor,
@@ -63,16 +73,21 @@ public record MountRoutes(MountService mounts, List<MountType> types) {
               MILLISECONDS.toSeconds(settings.defaultTtl()),
               MILLISECONDS.toSeconds(settings.maxTtl()),
               false,
-              isLogin ? Optional.of(TOKEN_TYPE) : Optional.empty()),
+              isLogin ? Optional.of(TOKEN_TYPE.valueIn(annotations)) : Optional.empty(),
+              annotations.get(VISIBILITY.name())),
           options,
-          false,
+          Boolean.parseBoolean(LOCAL.valueIn(annotations)),
           false,
           false);
     }
   }
 
   private record Config(
-      long defaultLeaseTtl, long maxLeaseTtl, boolean forceNoCache, Optional<String> tokenType) {}
+      long defaultLeaseTtl,
+      long maxLeaseTtl,
+      boolean forceNoCache,
+      Optional<String> tokenType,
+      Optional<String> listingVisibility) {}
 
   public void addTo(Routes routes) {
     for (Endpoint endpoint : Endpoint.values()) {
@@ -90,6 +105,9 @@ public record MountRoutes(MountService mounts, List<MountType> types) {
           root + "/*", call -> VaultResponse.noContent(mounts.remove(target(endpoint, call))));
     }
     routes.get(
+        "/v1/sys/internal/ui/mounts",
+        call -> mounts.visible(call.presentsToken()).map(MountRoutes::visible));
+    routes.get(
         "/v1/sys/internal/ui/mounts/*",
         call -> mounts.covering(call.wildcard()).map(MountRoutes::describe));
   }
@@ -99,9 +117,9 @@ public record MountRoutes(MountService mounts, List<MountType> types) {
   }
 
   private Operation<Response> add(Target target, Fields fields) {
-    // Without replication between clusters, every mount is local.
-    fields.ignore("local");
-    Settings described = description(fields).apply(Settings.UNSET);
+    Annotations local =
+        LOCAL.set(Annotations.NONE, fields.flag(LOCAL.name()).orElse(false).toString());
+    Settings described = description(fields).apply(Settings.UNSET.with(local));
     Settings settings = fields.object("config", MountRoutes::config).apply(described);
     MountType type = type(fields.required("type"), version(fields).orElse(1L));
     return VaultResponse.noContent(mounts.add(target, type, settings));
@@ -170,12 +188,18 @@ public record MountRoutes(MountService mounts, List<MountType> types) {
   private static UnaryOperator<Settings> description(Fields fields) {
     Optional<String> text = fields.string("description");
     return old ->
-        new Settings(text.orElse(old.description()), old.defaultTtl(), old.maxTtl(), old.values());
+        new Settings(
+            text.orElse(old.description()),
+            old.defaultTtl(),
+            old.maxTtl(),
+            old.values(),
+            old.annotations());
   }
 
   private static UnaryOperator<Settings> config(Fields fields) {
-    fields.require("token_type", TOKEN_TYPE, "service");
-    fields.require("listing_visibility", "hidden");
+    fields.require(TOKEN_TYPE.name(), TOKEN_TYPE.defaultValue(), "service");
+    fields.require(VISIBILITY.name(), "hidden", "unauth");
+    var annotate = TOKEN_TYPE.read(fields).andThen(VISIBILITY.read(fields));
     Optional<Long> defaultTtl = ttl(fields, "default_lease_ttl");
     Optional<Long> maxTtl = ttl(fields, "max_lease_ttl");
     return old ->
@@ -183,7 +207,8 @@ public record MountRoutes(MountService mounts, List<MountType> types) {
             old.description(),
             defaultTtl.orElse(old.defaultTtl()),
             maxTtl.orElse(old.maxTtl()),
-            old.values());
+            old.values(),
+            annotate.apply(old.annotations()));
   }
 
   /** An empty string leaves a TTL unchanged, and {@code system} resets it. */
@@ -205,9 +230,28 @@ public record MountRoutes(MountService mounts, List<MountType> types) {
                       Description.of(
                           type, "auth_" + type + "_00000000", Settings.UNSET, true, null)));
     }
-    int prefix = endpoint == Endpoint.AUTH ? Mount.AUTH.length() : 0;
-    all.forEach(mount -> byPath.put(mount.path().substring(prefix), Description.of(mount)));
+    all.forEach(mount -> byPath.put(listedPath(mount), Description.of(mount)));
     return VaultResponse.dataAlsoAtTopLevel(byPath);
+  }
+
+  private static Response visible(MountService.Visible visible) {
+    Map<String, Object> methods = new TreeMap<>();
+    Map<String, Object> engines = new TreeMap<>();
+    for (Mount mount : visible.advertised()) {
+      methods.put(
+          listedPath(mount), new Summary(mount.type().name(), mount.settings().description()));
+    }
+    for (Mount mount : visible.accessible()) {
+      Map<String, Object> section = mount.type().isLoginMethod() ? methods : engines;
+      section.put(listedPath(mount), Description.of(mount));
+    }
+    return VaultResponse.data(Map.of("auth", methods, "secret", engines));
+  }
+
+  private static String listedPath(Mount mount) {
+    return mount.type().isLoginMethod()
+        ? mount.path().substring(Mount.AUTH.length())
+        : mount.path();
   }
 
   private static Response describe(Mount mount) {

@@ -6,6 +6,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
+import io.pawl.app.server.state.Rules;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.mount.MountChange;
 import io.pawl.app.server.state.mount.MountTable;
@@ -16,13 +17,29 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.State;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /** Lists, adds, tunes and removes secrets engines and login methods. */
 public final class MountService {
   private static final int BYTES_PER_LISTED_MOUNT = 8 << 10;
+
+  /** No state has this version, so the first request scans the store. */
+  private volatile Advertised advertised = new Advertised(-1, List.of());
+
+  /** The advertised login methods, as of a version of the rules. */
+  private record Advertised(long rulesVersion, List<Mount> methods) {}
+
+  /**
+   * The mounts that a caller may know of.
+   *
+   * @param advertised the login methods that anyone may see
+   * @param accessible the mounts in which the caller has any capability
+   */
+  public record Visible(List<Mount> advertised, List<Mount> accessible) {}
 
   /** Vault's two paths for mounts. */
   public enum Endpoint {
@@ -87,16 +104,63 @@ public final class MountService {
     return Operation.read(
         "mount.list",
         Permission.on(endpoint.path, Capability.READ),
-        context -> context.blocking(() -> list(endpoint, context)));
+        context ->
+            matching(
+                mount -> mount.type().isLoginMethod() == (endpoint == Endpoint.AUTH), context));
   }
 
-  private static List<Mount> list(Endpoint endpoint, Context context) {
-    List<Mount> mounts =
-        MountTable.all(context.state()).stream()
-            .filter(mount -> mount.type().isLoginMethod() == (endpoint == Endpoint.AUTH))
-            .toList();
+  private static CompletableFuture<List<Mount>> matching(Predicate<Mount> filter, Context context) {
+    return context.blocking(
+        () -> charged(MountTable.all(context.state()).stream().filter(filter).toList(), context));
+  }
+
+  private static List<Mount> charged(List<Mount> mounts, Context context) {
     context.reserve((long) BYTES_PER_LISTED_MOUNT * mounts.size());
     return mounts;
+  }
+
+  /**
+   * Lists mounts for a user interface. Anyone may ask, so only denials are audited.
+   *
+   * @param hasToken whether the request presents a token, which must then be valid
+   */
+  public Operation<Visible> visible(boolean hasToken) {
+    return Operation.read(
+            "mount.list-visible",
+            hasToken ? Permission.CLIENT : Permission.PUBLIC,
+            context ->
+                advertised(context)
+                    .thenCompose(methods -> withAccessible(charged(methods, context), context)))
+        .auditOnlyIfDenied();
+  }
+
+  private static CompletableFuture<Visible> withAccessible(
+      List<Mount> advertised, Context context) {
+    if (!context.permits(Permission.CLIENT)) {
+      return completedFuture(new Visible(advertised, List.of()));
+    }
+    return matching(mount -> context.permits(new Permission.Within(mount.path())), context)
+        .thenApply(accessible -> new Visible(advertised, accessible));
+  }
+
+  /** Cached, so that anonymous callers cause at most one scan for each change of the rules. */
+  private CompletableFuture<List<Mount>> advertised(Context context) {
+    Advertised cached = advertised;
+    return cached.rulesVersion() == Rules.version(context.state())
+        ? completedFuture(cached.methods())
+        : context.blocking(() -> refreshAdvertised(context.state()));
+  }
+
+  private synchronized List<Mount> refreshAdvertised(State state) {
+    long rulesVersion = Rules.version(state);
+    if (advertised.rulesVersion() != rulesVersion) {
+      List<Mount> methods =
+          MountTable.all(state).stream()
+              .filter(mount -> mount.type().isLoginMethod() && mount.isAdvertised())
+              .toList();
+      advertised = new Advertised(rulesVersion, methods);
+    }
+    return advertised.methods();
   }
 
   public Operation<Mount> get(Target target) {
@@ -138,14 +202,14 @@ public final class MountService {
     target.checkEndpoint();
     // Otherwise, the permission to tune one mount would also add another.
     checkArgument(!target.name().endsWith("/tune"), "A mount path must not end with /tune.");
-    Command add = new MountChange.Add(new Mount(target.path(), 0, type, settings));
+    Mount mount = new Mount(target.path(), 0, type, settings);
     ReservedPaths.checkAvailable(target.path());
     return target.withResourceAndSudo(
         "",
-        Operation.write(
+        Operation.readThenWrite(
             "mount.add",
             target.permission("", Capability.UPDATE),
-            context -> propose(add, context)));
+            context -> propose(new MountChange.Add(storable(mount, context)), context)));
   }
 
   /** Changes a mount. The proposal's guard ensures that no concurrent change is lost. */
@@ -155,7 +219,10 @@ public final class MountService {
         Operation.readThenWrite(
             "mount.tune",
             target.permission("/tune", Capability.UPDATE),
-            context -> propose(new MountChange.Tune(change.apply(target.find(context))), context)));
+            context ->
+                propose(
+                    new MountChange.Tune(storable(change.apply(target.find(context)), context)),
+                    context)));
   }
 
   /** Removes a mount with all its data, if it exists. The tokens that it issued become invalid. */
@@ -172,6 +239,14 @@ public final class MountService {
                     : propose(new MountChange.Remove(target.path()), context));
     return target.withResourceAndSudo(
         "", target.endpoint == Endpoint.AUTH ? removal.evenIfAuditFails() : removal);
+  }
+
+  /** Advertising has an effect, so a cluster that cannot store it must refuse the change. */
+  private static Mount storable(Mount mount, Context context) {
+    Mount.Settings settings = mount.settings();
+    return mount.isAdvertised()
+        ? mount
+        : mount.with(settings.with(settings.annotations().storableIn(context.state())));
   }
 
   private static CompletableFuture<Void> propose(Command command, Context context) {

@@ -4,6 +4,8 @@ package io.pawl.app.server.state.mount;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.base.Utf8;
+import io.pawl.app.server.state.Annotations;
+import io.pawl.domain.log.ClusterVersion;
 import java.util.regex.Pattern;
 
 /**
@@ -17,6 +19,9 @@ public record Mount(String path, long id, MountType type, Settings settings) {
   static final int MAX_SEGMENTS = 5;
   public static final String AUTH = "auth/";
 
+  /** The annotation that {@linkplain #isAdvertised advertises} a mount. */
+  public static final String VISIBILITY = "listing_visibility";
+
   private static final int MAX_PATH_LENGTH = 128;
   private static final int MAX_DESCRIPTION_BYTES = 512;
   private static final Pattern PATH = Pattern.compile("(\\w[\\w.-]*/){1," + MAX_SEGMENTS + "}");
@@ -28,7 +33,12 @@ public record Mount(String path, long id, MountType type, Settings settings) {
    * @param maxTtl of those tokens, in milliseconds; 0 if unset
    * @param values the defaults for the values of a KV mount
    */
-  public record Settings(String description, long defaultTtl, long maxTtl, ValueSettings values) {
+  public record Settings(
+      String description,
+      long defaultTtl,
+      long maxTtl,
+      ValueSettings values,
+      Annotations annotations) {
     public static final Settings UNSET = new Settings("", 0, 0, ValueSettings.UNSET);
 
     public Settings {
@@ -39,6 +49,18 @@ public record Mount(String path, long id, MountType type, Settings settings) {
       checkArgument(defaultTtl >= 0 && maxTtl >= 0, "A TTL must not be negative.");
       checkArgument(
           maxTtl == 0 || defaultTtl <= maxTtl, "default_lease_ttl must not exceed max_lease_ttl.");
+    }
+
+    public Settings(String description, long defaultTtl, long maxTtl, ValueSettings values) {
+      this(description, defaultTtl, maxTtl, values, Annotations.NONE);
+    }
+
+    public Settings with(ValueSettings changed) {
+      return new Settings(description, defaultTtl, maxTtl, changed, annotations);
+    }
+
+    public Settings with(Annotations changed) {
+      return new Settings(description, defaultTtl, maxTtl, values, changed);
     }
   }
 
@@ -60,5 +82,15 @@ public record Mount(String path, long id, MountType type, Settings settings) {
   /** Identifies the mount in Vault's API. A later mount at the same path has another one. */
   public String accessor() {
     return "%s%s_%08x".formatted(type.isLoginMethod() ? "auth_" : "", type.name(), id);
+  }
+
+  /** Whether a sign-in page may offer it to callers that have no credential yet. */
+  public boolean isAdvertised() {
+    return settings.annotations().get(VISIBILITY).filter("unauth"::equals).isPresent();
+  }
+
+  /** The first cluster version that can store it. */
+  ClusterVersion since() {
+    return type.since().max(settings.annotations().since());
   }
 }

@@ -58,7 +58,7 @@ public sealed interface MountChange extends Command {
 
     @Override
     public ClusterVersion since() {
-      return mount.type().since();
+      return mount.since();
     }
   }
 
@@ -88,7 +88,7 @@ public sealed interface MountChange extends Command {
 
     @Override
     public ClusterVersion since() {
-      return mount.type().since();
+      return mount.since();
     }
   }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.state.mount;
 
+import io.pawl.app.server.state.Annotations;
 import io.pawl.domain.machine.Slices;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
@@ -11,6 +12,7 @@ import io.pawl.domain.wire.ByteWriter;
  * <pre>
  * mount   path_len u16 | path | id u64 | type u8 | description_len u16 | description
  *           | default_ttl_ms u64 | max_ttl_ms u64 | settings, see {@link ValueSettings}
+ *           | if there are any, from cluster version 2: annotations
  * </pre>
  */
 public final class MountCodec {
@@ -20,7 +22,8 @@ public final class MountCodec {
     Mount.Settings settings = mount.settings();
     out.string(mount.path()).u64(mount.id()).u8(mount.type().code());
     out.string(settings.description()).u64(settings.defaultTtl()).u64(settings.maxTtl());
-    return settings.values().writeTo(out);
+    settings.values().writeTo(out);
+    return settings.annotations().isEmpty() ? out : settings.annotations().writeTo(out);
   }
 
   public static Mount read(ByteReader in, Slices slices) {
@@ -32,7 +35,8 @@ public final class MountCodec {
             in.string("description"),
             in.u64("default_ttl_ms"),
             in.u64("max_ttl_ms"),
-            ValueSettings.read(in)));
+            ValueSettings.read(in),
+            in.remaining() == 0 ? Annotations.NONE : Annotations.read(in)));
   }
 
   public static MountType readType(ByteReader in, Slices slices) {
