@@ -10,6 +10,7 @@ import io.pawl.app.features.login.state.LoginChange;
 import io.pawl.app.features.login.state.Role;
 import io.pawl.app.features.login.state.RoleName;
 import io.pawl.app.features.login.state.TokenSettings;
+import io.pawl.app.server.state.Annotations;
 import io.pawl.app.server.state.policy.PolicyName;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.app.server.state.token.TokenSpec;
@@ -39,6 +40,10 @@ final class AppRoles {
     return Arbitraries.oneOf(
         Arbitraries.<LoginChange>of(
             new LoginChange.PutRole(MOUNT_ID, new Role(WEB, tokens, new AppRoleBinding("ü", 6, 7))),
+            new LoginChange.PutRole(
+                MOUNT_ID,
+                new Role(
+                    WEB, tokens, new AppRoleBinding("a", 0, 0), Annotations.NONE.with("a", "ü"))),
             new LoginChange.DeleteRole(MOUNT_ID, WEB)),
         Arbitraries.<SecretIdChange>of(
             new SecretIdChange.Create(MOUNT_ID, WEB, secretId),

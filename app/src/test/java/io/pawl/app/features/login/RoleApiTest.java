@@ -9,6 +9,7 @@ import io.pawl.app.server.http.InMemoryApi.Reply;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Policy;
 import io.pawl.app.server.state.policy.Rule;
+import io.pawl.domain.log.ClusterVersion;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +62,41 @@ final class RoleApiTest {
         .containsEntry("secret_id_num_uses", 3L)
         .doesNotContainValue(roleId);
     operator.get(WEB + "/role-id").expect(200, roleId);
+  }
+
+  @Test
+  void a_deprecated_name_is_read_back_until_the_current_one_is_written() {
+    operator.post(WEB, "policies", "a", "ttl", 60, "period", 30, "num_uses", 0).expect(204);
+    operator.post(WEB + "/role-id", "role_id", "mine").expect(204);
+    operator.post(WEB, "token_period", 40).expect(204);
+
+    assertThat(operator.get(WEB).field("data"))
+        .asInstanceOf(InstanceOfAssertFactories.MAP)
+        .containsEntry("policies", List.of("a"))
+        .containsEntry("ttl", 60L)
+        .doesNotContainKeys("period", "max_ttl", "num_uses");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, default, serviceaccount_uid", "2, service, serviceaccount_name"})
+  void settings_without_an_effect_are_read_back_from_cluster_version_2(
+      int version, String tokenType, String aliasSource) {
+    Client client = new InMemoryApi(new ClusterVersion(version)).operator;
+    String role = "auth/k8s/role/web";
+    client.post("sys/auth/k8s", "type", "kubernetes").expect(204);
+    client
+        .post(role, "bound_service_account_names", "a", "bound_service_account_namespaces", "b")
+        .expect(200);
+
+    client
+        .post(role, "token_type", "service", "alias_name_source", "serviceaccount_name")
+        .expect(200);
+    client.post(role, "policies", "a").expect(200);
+
+    assertThat(client.get(role).field("data"))
+        .asInstanceOf(InstanceOfAssertFactories.MAP)
+        .containsEntry("token_type", tokenType)
+        .containsEntry("alias_name_source", aliasSource);
   }
 
   @Test

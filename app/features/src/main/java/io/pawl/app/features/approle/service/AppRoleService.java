@@ -134,7 +134,8 @@ public record AppRoleService(LoginService logins, Entropy entropy) {
               AppRoleBinding old = AppRoleBinding.of(role);
               Binding binding = new AppRoleBinding(roleId, old.secretIdTtl(), old.secretIdUses());
               return RoleService.propose(
-                  new LoginChange.PutRole(mount.id(), new Role(name, role.tokens(), binding)),
+                  new LoginChange.PutRole(
+                      mount.id(), new Role(name, role.tokens(), binding, role.annotations())),
                   context);
             })
         .withResources(path(mount, name));

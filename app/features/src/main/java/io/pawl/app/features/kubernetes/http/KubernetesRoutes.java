@@ -11,6 +11,7 @@ import io.pawl.app.features.login.state.Endpoint;
 import io.pawl.app.server.http.Call;
 import io.pawl.app.server.http.Response;
 import io.pawl.app.server.http.Routes;
+import io.pawl.app.server.http.vault.AnnotationField;
 import io.pawl.app.server.http.vault.Fields;
 import io.pawl.app.server.http.vault.TokenRoutes;
 import io.pawl.app.server.http.vault.VaultResponse;
@@ -71,8 +72,6 @@ public record KubernetesRoutes(RoleService roles, KubernetesLogin kubernetes)
 
   @Override
   public KubernetesBinding read(Fields fields, Optional<KubernetesBinding> current) {
-    // It only concerns identity entities, which Pawl does not have.
-    fields.ignore("alias_name_source");
     return new KubernetesBinding(
         fields.strings(NAMES).or(() -> current.map(KubernetesBinding::names)).orElse(List.of()),
         fields
@@ -80,6 +79,12 @@ public record KubernetesRoutes(RoleService roles, KubernetesLogin kubernetes)
             .or(() -> current.map(KubernetesBinding::namespaces))
             .orElse(List.of()),
         fields.string("audience").or(() -> current.map(KubernetesBinding::audience)).orElse(""));
+  }
+
+  @Override
+  public List<AnnotationField> annotationFields() {
+    // It only concerns identity entities, which Pawl does not have.
+    return List.of(new AnnotationField("alias_name_source", "serviceaccount_uid"));
   }
 
   @Override
@@ -93,13 +98,6 @@ public record KubernetesRoutes(RoleService roles, KubernetesLogin kubernetes)
   @Override
   public Map<String, ?> describe(KubernetesBinding binding) {
     return Map.of(
-        NAMES,
-        binding.names(),
-        NAMESPACES,
-        binding.namespaces(),
-        "audience",
-        binding.audience(),
-        "alias_name_source",
-        "serviceaccount_uid");
+        NAMES, binding.names(), NAMESPACES, binding.namespaces(), "audience", binding.audience());
   }
 }

@@ -10,9 +10,11 @@ import io.pawl.app.features.login.state.TokenSettings;
 import io.pawl.app.server.http.Call;
 import io.pawl.app.server.http.Response;
 import io.pawl.app.server.http.Routes;
+import io.pawl.app.server.http.vault.AnnotationField;
 import io.pawl.app.server.http.vault.Fields;
 import io.pawl.app.server.http.vault.VaultResponse;
 import io.pawl.app.server.pipeline.Operation;
+import io.pawl.app.server.state.Annotations;
 import io.pawl.app.server.state.mount.MountType;
 import io.pawl.app.server.state.policy.PolicyName;
 import java.util.List;
@@ -24,6 +26,11 @@ import java.util.function.Function;
 /** {@code role/} below every mount of one login method. */
 public record RoleRoutes<B extends Binding>(
     RoleService roles, MountType method, Class<B> bindingType, Format<B> format) {
+  private static final AnnotationField TOKEN_TYPE = new AnnotationField("token_type", "default");
+
+  /** A role that was written with one of these names returns the setting under both. */
+  private static final List<String> DEPRECATED_NAMES =
+      List.of("policies", "ttl", "max_ttl", "period", "num_uses");
 
   /** The fields of a role that are specific to the method. */
   public interface Format<B> {
@@ -31,6 +38,11 @@ public record RoleRoutes<B extends Binding>(
     B read(Fields fields, Optional<B> current);
 
     Map<String, ?> describe(B binding);
+
+    /** The fields that have no effect, and are only read back. */
+    default List<AnnotationField> annotationFields() {
+      return List.of();
+    }
 
     /** What to tell the operator about a binding that is valid, but weak. */
     default Optional<String> warning(B binding) {
@@ -69,11 +81,12 @@ public record RoleRoutes<B extends Binding>(
     return new Role(
         name,
         read(fields, current.map(Role::tokens).orElse(TokenSettings.DEFAULT)),
-        format.read(fields, current.map(Role::binding).map(bindingType::cast)));
+        format.read(fields, current.map(Role::binding).map(bindingType::cast)),
+        annotate(fields, current.map(Role::annotations).orElse(Annotations.NONE)));
   }
 
   private static TokenSettings read(Fields fields, TokenSettings current) {
-    fields.require("token_type", "default", "service", "default-service");
+    fields.require(TOKEN_TYPE.name(), TOKEN_TYPE.defaultValue(), "service", "default-service");
     return new TokenSettings(
         ImmutableSortedSet.copyOf(setting("policies", fields::policies).orElse(current.policies())),
         setting("no_default_policy", fields::flag).orElse(current.omitsDefaultPolicy()),
@@ -90,6 +103,21 @@ public record RoleRoutes<B extends Binding>(
     return reader.apply("token_" + name).or(() -> deprecated);
   }
 
+  private Annotations annotate(Fields fields, Annotations current) {
+    Annotations annotations = TOKEN_TYPE.read(fields).apply(current);
+    for (AnnotationField field : format.annotationFields()) {
+      annotations = field.read(fields).apply(annotations);
+    }
+    for (String name : DEPRECATED_NAMES) {
+      if (fields.raw(name).isPresent()) {
+        annotations = annotations.with(name, "token_" + name);
+      } else if (fields.raw("token_" + name).isPresent()) {
+        annotations = annotations.without(name);
+      }
+    }
+    return annotations;
+  }
+
   private Response describe(Role role) {
     TokenSettings tokens = role.tokens();
     Map<String, Object> data = new TreeMap<>(format.describe(bindingType.cast(role.binding())));
@@ -101,7 +129,17 @@ public record RoleRoutes<B extends Binding>(
     data.put("token_period", tokens.period() / 1000);
     data.put("token_num_uses", tokens.maxUses());
     data.put("token_bound_cidrs", List.of());
-    data.put("token_type", "default");
+    data.put(TOKEN_TYPE.name(), TOKEN_TYPE.valueIn(role.annotations()));
+    for (AnnotationField field : format.annotationFields()) {
+      data.put(field.name(), field.valueIn(role.annotations()));
+    }
+    for (String name : DEPRECATED_NAMES) {
+      role.annotations()
+          .get(name)
+          .map(data::get)
+          .filter(value -> !value.equals(0L) && !value.equals(List.of()))
+          .ifPresent(value -> data.put(name, value));
+    }
     return VaultResponse.data(data);
   }
 }

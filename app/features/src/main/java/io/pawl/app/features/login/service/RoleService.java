@@ -64,7 +64,7 @@ public final class RoleService {
             context -> {
               Optional<Role> current = LoginTable.role(context.state(), mount.id(), name);
               requireCreateOrUpdate(path, current.isPresent(), context);
-              Role role = edit.apply(current);
+              Role role = edit.apply(current).storableIn(context.state());
               if (role.tokens().policies().stream().anyMatch(PolicyName::isOwnedByPrincipal)) {
                 context.require(Permission.OPERATOR);
               }

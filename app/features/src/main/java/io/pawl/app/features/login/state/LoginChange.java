@@ -60,7 +60,7 @@ public sealed interface LoginChange extends Command {
 
     @Override
     public ClusterVersion since() {
-      return role.binding().since();
+      return role.binding().since().max(role.annotations().since());
     }
   }
 

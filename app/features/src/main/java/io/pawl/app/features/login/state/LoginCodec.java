@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.features.login.state;
 
+import io.pawl.app.server.state.Annotations;
 import io.pawl.app.server.state.token.TokenCodec;
 import io.pawl.domain.machine.Slices;
 import io.pawl.domain.wire.ByteReader;
@@ -16,12 +17,17 @@ import io.pawl.domain.wire.ByteWriter;
  *           delete role 2  mount_id u64 | name
  *           configure 3    mount_id u64 | config | has_secret u8 | if so: length u16 | envelope
  * role      name | count u8 | policies | omits_default u8 | ttl_ms u64 | max_ttl_ms u64
- *           | explicit_max_ttl_ms u64 | period_ms u64 | max_uses u64 | method u8 | binding
+ *           | explicit_max_ttl_ms u64 | period_ms u64 | max_uses u64
+ *           | if there are any, from cluster version 2: 00 | annotations
+ *           | method u8 | binding
  * config    method u8 | fields
  * strings   length u16 | UTF-8
  * </pre>
  */
 public final class LoginCodec {
+  /** Precedes annotations. No login method has this code. */
+  private static final int ANNOTATED = 0;
+
   private LoginCodec() {}
 
   public static ByteWriter write(ByteWriter out, Role role) {
@@ -33,12 +39,15 @@ public final class LoginCodec {
         .u64(tokens.explicitMaxTtl())
         .u64(tokens.period())
         .u64(tokens.maxUses());
+    if (!role.annotations().isEmpty()) {
+      role.annotations().writeTo(out.u8(ANNOTATED));
+    }
     return role.binding().writeTo(out.u8(role.binding().method().code()));
   }
 
   static Role readRole(ByteReader in, Slices slices) {
-    return new Role(
-        readName(in),
+    RoleName name = readName(in);
+    TokenSettings tokens =
         new TokenSettings(
             TokenCodec.readPolicies(in),
             in.flag("omits_default"),
@@ -46,8 +55,14 @@ public final class LoginCodec {
             in.u64("max_ttl_ms"),
             in.u64("explicit_max_ttl_ms"),
             in.u64("period_ms"),
-            in.u64("max_uses")),
-        readMethod(in, slices).readBinding(in));
+            in.u64("max_uses"));
+    Annotations annotations = Annotations.NONE;
+    int code = in.u8("method");
+    if (code == ANNOTATED) {
+      annotations = Annotations.read(in);
+      code = in.u8("method");
+    }
+    return new Role(name, tokens, method(code, slices).readBinding(in), annotations);
   }
 
   public static RoleName readName(ByteReader in) {
@@ -59,11 +74,10 @@ public final class LoginCodec {
   }
 
   static LoginConfig readConfig(ByteReader in, Slices slices) {
-    return readMethod(in, slices).readConfig(in);
+    return method(in.u8("method"), slices).readConfig(in);
   }
 
-  private static LoginMethod readMethod(ByteReader in, Slices slices) {
-    int code = in.u8("method");
+  private static LoginMethod method(int code, Slices slices) {
     return slices.implementing(LoginMethod.class).stream()
         .filter(method -> method.type().code() == code)
         .findFirst()
