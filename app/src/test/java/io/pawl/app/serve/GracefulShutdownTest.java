@@ -67,6 +67,7 @@ final class GracefulShutdownTest {
                   .isPresent());
       assertThat(http.notReadyReason()).contains("shutting down");
       assertThat(http.get("/v1/sys/health?standbyok=true").statusCode()).isEqualTo(503);
+      assertThat(http.get("/v1/sys/health?sealedcode=299").statusCode()).isEqualTo(299);
       assertThat(http.get("/healthz").statusCode()).isEqualTo(200);
       assertThat(http.put("a", "late").statusCode()).isEqualTo(204);
       stopped.join();

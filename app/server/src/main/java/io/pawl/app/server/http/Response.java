@@ -83,6 +83,11 @@ public record Response(
     };
   }
 
+  /** Whether this is a final HTTP status whose response may have a body. */
+  public static boolean allowsBody(long status) {
+    return status >= 200 && status <= 599 && status != 204 && status != 205 && status != 304;
+  }
+
   /** How long an overloaded node ignores the connection after this response; usually zero. */
   int backoffSeconds() {
     return status == 429 ? headers.getInt(HttpHeaderNames.RETRY_AFTER, 0) : 0;

@@ -78,6 +78,24 @@ final class VaultConventionsTest {
     client.race("HEAD", "sys/health?standbyok=True", "").forEach(reply -> reply.expect(200));
   }
 
+  @Test
+  void a_health_check_has_the_fields_that_spring_requires() {
+    for (InMemoryApi.Reply reply : operator.race("GET", "sys/health", "")) {
+      assertThat(reply.field("performance_standby")).isEqualTo(false);
+      assertThat(reply.field("server_time_utc")).isInstanceOf(Long.class);
+      assertThat(reply.field("cluster_id")).isInstanceOf(String.class);
+    }
+  }
+
+  @Test
+  void a_health_check_chooses_its_statuses() {
+    assertThat(operator.race("GET", "sys/health?activecode=201&standbycode=299", ""))
+        .map(InMemoryApi.Reply::status)
+        .containsExactlyInAnyOrder(201, 299, 299);
+    assertThat(operator.get("sys/health?standbyok=1&activecode=204").expect(204).body()).isEmpty();
+    operator.get("sys/health?standbyok=1&activecode=100").expect(400, "activecode");
+  }
+
   /** Vault Agent logs in again if it finds the phrase, which would not help a valid token. */
   @Test
   void only_the_denial_of_an_invalid_token_says_so() {

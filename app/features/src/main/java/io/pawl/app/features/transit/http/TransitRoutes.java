@@ -24,7 +24,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -33,7 +32,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Encryption and decryption in a transit mount. No error quotes what the client sent. */
 public record TransitRoutes(TransitService transit) {
-  private static final Set<Long> WITHOUT_BODY = Set.of(204L, 205L, 304L);
   private static final String PREFIX = "vault:v";
   private static final int MAX_BATCH_SIZE = 1000;
 
@@ -101,7 +99,7 @@ public record TransitRoutes(TransitService transit) {
   private static Optional<Integer> partialFailureStatus(Fields fields) {
     Optional<Long> status = fields.number("partial_failure_response_code");
     checkArgument(
-        status.stream().allMatch(it -> it >= 200 && it <= 599 && !WITHOUT_BODY.contains(it)),
+        status.stream().allMatch(Response::allowsBody),
         "partial_failure_response_code must be an HTTP status that allows a body.");
     return status.map(Long::intValue);
   }

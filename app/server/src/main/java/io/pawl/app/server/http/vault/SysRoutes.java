@@ -1,14 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.http.vault;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import io.pawl.app.api.MemberStatus;
 import io.pawl.app.server.http.Call;
 import io.pawl.app.server.http.Response;
 import io.pawl.app.server.http.Routes;
+import io.pawl.app.server.service.cluster.StandbyService;
 import io.pawl.app.server.service.cluster.StatusService;
 import io.pawl.ports.Member;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** {@code /v1/sys/}: what Vault's clients and load balancers ask before anything else. */
@@ -22,7 +27,58 @@ public record SysRoutes(StatusService status, Function<Member, String> urlOf) {
   private static final String VERSION = "2.0.1+pawl";
 
   private record HealthResponse(
-      boolean initialized, boolean sealed, boolean standby, String version) {}
+      boolean initialized,
+      boolean sealed,
+      boolean standby,
+      boolean performanceStandby,
+      String replicationPerformanceMode,
+      String replicationDrMode,
+      long serverTimeUtc,
+      String version,
+      boolean enterprise,
+      Optional<String> clusterName,
+      Optional<String> clusterId) {
+    static HealthResponse of(
+        Optional<String> cluster, boolean sealed, boolean standby, Instant time) {
+      return new HealthResponse(
+          cluster.isPresent(),
+          sealed,
+          standby,
+          /* performanceStandby= */ false,
+          "disabled",
+          "disabled",
+          time.getEpochSecond(),
+          VERSION,
+          /* enterprise= */ false,
+          cluster,
+          cluster);
+    }
+  }
+
+  /** The outcomes of a health check. A query parameter replaces the status of each. */
+  private enum Verdict {
+    ACTIVE("activecode", 200),
+    STANDBY("standbycode", 429),
+    UNINITIALIZED("uninitcode", 501),
+    UNAVAILABLE("sealedcode", 503);
+
+    private final String parameter;
+    private final long defaultStatus;
+
+    Verdict(String parameter, long defaultStatus) {
+      this.parameter = parameter;
+      this.defaultStatus = defaultStatus;
+    }
+
+    Response respond(Call call, HealthResponse body) {
+      long status = call.number(parameter).orElse(defaultStatus);
+      checkArgument(
+          status >= 200 && status <= 599, "?%s must be a status from 200 to 599.", parameter);
+      return Response.allowsBody(status)
+          ? Response.json((int) status, body)
+          : Response.of((int) status);
+    }
+  }
 
   private record SealStatusResponse(
       boolean initialized,
@@ -33,9 +89,14 @@ public record SysRoutes(StatusService status, Function<Member, String> urlOf) {
       String version,
       String type,
       String storageType,
-      String clusterName) {}
+      String clusterName,
+      String clusterId,
+      String nonce,
+      boolean migration,
+      boolean recoverySeal) {}
 
-  private record LeaderResponse(boolean haEnabled, boolean isSelf, String leaderAddress) {}
+  private record LeaderResponse(
+      boolean haEnabled, boolean isSelf, String leaderAddress, boolean performanceStandby) {}
 
   public void addTo(Routes routes) {
     routes.get(HEALTH, call -> status.health().map(health -> health(health, call)));
@@ -45,21 +106,34 @@ public record SysRoutes(StatusService status, Function<Member, String> urlOf) {
     routes.get(LEADER, call -> status.health().map(this::leader));
   }
 
-  static void addUninitializedTo(Routes routes) {
-    Routes.Handler uninitialized =
-        call -> Routes.probe(Response.json(501, new HealthResponse(false, true, true, "")));
+  static void addUninitializedTo(Routes routes, StandbyService standby) {
+    Routes.Handler uninitialized = call -> standby.time().map(time -> uninitialized(time, call));
     List.of(HEALTH, SEAL_STATUS, LEADER).forEach(path -> routes.get(path, uninitialized));
     routes.add("HEAD", HEALTH, uninitialized);
     routes.get(INIT, call -> Routes.probe(Response.json(Map.of("initialized", false))));
   }
 
+  private static Response uninitialized(Instant time, Call call) {
+    return Verdict.UNINITIALIZED.respond(
+        call, HealthResponse.of(Optional.empty(), /* sealed= */ true, /* standby= */ true, time));
+  }
+
   private static Response health(StatusService.Health health, Call call) {
-    boolean isAcceptable = health.isLeader() || Fields.isSet(call, "standbyok");
-    return Response.json(
-        !health.hasKeys() || health.status().notReadyReason().isPresent()
-            ? 503
-            : isAcceptable ? 200 : 429,
-        new HealthResponse(true, !health.hasKeys(), !health.isLeader(), VERSION));
+    MemberStatus self = health.status();
+    HealthResponse body =
+        HealthResponse.of(
+            Optional.of(self.cluster().toString()),
+            !health.hasKeys(),
+            !health.isLeader(),
+            self.clock().map(MemberStatus.Clock::time).orElse(Instant.EPOCH));
+    return verdict(health, call).respond(call, body);
+  }
+
+  private static Verdict verdict(StatusService.Health health, Call call) {
+    if (!health.hasKeys() || health.status().notReadyReason().isPresent()) {
+      return Verdict.UNAVAILABLE;
+    }
+    return health.isLeader() || Fields.isSet(call, "standbyok") ? Verdict.ACTIVE : Verdict.STANDBY;
   }
 
   private static Response seal(StatusService.Health health) {
@@ -74,11 +148,19 @@ public record SysRoutes(StatusService status, Function<Member, String> urlOf) {
             VERSION,
             self.kekKind(),
             self.engine(),
-            self.cluster().toString()));
+            self.cluster().toString(),
+            self.cluster().toString(),
+            /* nonce= */ "",
+            /* migration= */ false,
+            /* recoverySeal= */ false));
   }
 
   private Response leader(StatusService.Health health) {
     return Response.json(
-        new LeaderResponse(true, health.isLeader(), health.leader().map(urlOf).orElse("")));
+        new LeaderResponse(
+            true,
+            health.isLeader(),
+            health.leader().map(urlOf).orElse(""),
+            /* performanceStandby= */ false));
   }
 }

@@ -35,7 +35,7 @@ public final class VaultApi {
   /** The API of a node that belongs to no cluster, or whose member is suspended. */
   public static Routes ofStandby(StandbyService standby) {
     Routes routes = newRoutes();
-    SysRoutes.addUninitializedTo(routes);
+    SysRoutes.addUninitializedTo(routes, standby);
     routes.otherwise(call -> standby.refuse());
     return routes;
   }

@@ -7,6 +7,7 @@ import io.pawl.app.api.MemberStatus;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.domain.fault.Fault;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -44,6 +45,15 @@ public final class StandbyService {
 
   public Supplier<Fault> reason() {
     return reason;
+  }
+
+  /** This node's time, which is all that a health check can learn from it. */
+  public Operation<Instant> time() {
+    return Operation.localRead(
+            "health",
+            Permission.PUBLIC,
+            context -> completedFuture(Instant.ofEpochMilli(context.now())))
+        .auditOnlyIfDenied();
   }
 
   public Operation<MemberStatus> status() {
