@@ -359,4 +359,16 @@ final class TransitTest {
                 decrypt("k", "vault:v" + secret + ":")))
         .allSatisfy(reply -> assertThat(reply.expect(400).body()).doesNotContain(secret));
   }
+
+  @Test
+  void a_name_in_the_body_does_not_select_the_key() {
+    String ciphertext =
+        operator
+            .post("transit/encrypt/k", "name", "a", "plaintext", PLAINTEXT)
+            .text("data.ciphertext");
+
+    operator
+        .post("transit/decrypt/k", "name", "b", "ciphertext", ciphertext)
+        .expect(200, PLAINTEXT);
+  }
 }

@@ -57,6 +57,18 @@ final class MountApiTest {
         .expect(200, "\"path\":\"team/kv/\"", "\"version\":\"2\"");
   }
 
+  @Test
+  void generic_is_the_former_name_of_kv() {
+    operator.post("sys/mounts/old", "type", "generic").expect(204);
+
+    operator.get("sys/mounts/old").expect(200, "\"type\":\"kv\"", "\"version\":\"1\"");
+  }
+
+  @Test
+  void a_mount_is_also_described_at_the_top_level() {
+    assertThat(operator.get("sys/mounts/secret").field("options.version")).isEqualTo("2");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"kv", "kv-v2", "transit"})
   void an_unknown_version_is_refused(String type) {

@@ -51,6 +51,31 @@ final class VaultConventionsTest {
 
   @ParameterizedTest
   @CsvSource({
+    "0s0ns, 0s",
+    "90s500000000ns, 1m30.5s",
+    "2000000000ns, 2s",
+    "1500us, 0.002s",
+    "1µs, 0.001s"
+  })
+  void a_duration_is_rounded_up_to_milliseconds(String sent, String stored) {
+    operator.post("secret/metadata/a", "delete_version_after", sent).expect(204);
+
+    assertThat(operator.get("secret/metadata/a").text("data.delete_version_after"))
+        .isEqualTo(stored);
+  }
+
+  @Test
+  void lease_is_the_former_name_of_ttl() {
+    operator
+        .post("auth/token/create", "lease", "1m", "ttl", "")
+        .expect(200, "\"lease_duration\":60,");
+    operator
+        .post("auth/token/create", "lease", "1m", "ttl", "2m")
+        .expect(200, "\"lease_duration\":120,");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
     "ttl, -1",
     "ttl, soon",
     "ttl, 999999999d",

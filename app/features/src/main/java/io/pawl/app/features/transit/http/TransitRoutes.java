@@ -85,6 +85,8 @@ public record TransitRoutes(TransitService transit) {
         call,
         fields -> {
           TransitKeyRoutes.requireKeyType(fields);
+          // Some clients repeat the name of the key. Only the one in the path counts.
+          fields.ignore("name");
           Optional<Integer> partialFailure = partialFailureStatus(fields);
           Optional<Object> batch = fields.raw("batch_input");
           if (batch.isEmpty()) {

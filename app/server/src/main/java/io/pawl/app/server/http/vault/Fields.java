@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -32,10 +33,26 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Fields {
   private static final Pattern DURATION_PART =
-      Pattern.compile("(\\d{1,9}(?:\\.\\d{1,9})?)(ms|s|m|h|d)");
+      Pattern.compile("(\\d{1,18}(?:\\.\\d{1,9})?)(ns|us|µs|ms|s|m|h|d)");
 
-  private static final Map<String, Long> MILLIS_PER_UNIT =
-      Map.of("ms", 1L, "s", 1000L, "m", 60_000L, "h", 3_600_000L, "d", 86_400_000L);
+  private static final Map<String, TimeUnit> UNITS =
+      Map.of(
+          "ns",
+          TimeUnit.NANOSECONDS,
+          "us",
+          TimeUnit.MICROSECONDS,
+          "µs",
+          TimeUnit.MICROSECONDS,
+          "ms",
+          TimeUnit.MILLISECONDS,
+          "s",
+          TimeUnit.SECONDS,
+          "m",
+          TimeUnit.MINUTES,
+          "h",
+          TimeUnit.HOURS,
+          "d",
+          TimeUnit.DAYS);
 
   /** What clients send for a field that the user has not set. */
   private static final Set<Object> UNSET =
@@ -151,8 +168,8 @@ public final class Fields {
       if (!part.region(at, withUnit.length()).lookingAt()) {
         throw invalid(name, "a number of seconds, or a duration such as 1h30m");
       }
-      millis +=
-          Double.parseDouble(part.group(1)) * requireNonNull(MILLIS_PER_UNIT.get(part.group(2)));
+      double millisPerUnit = requireNonNull(UNITS.get(part.group(2))).toNanos(1) / 1e6;
+      millis += Double.parseDouble(part.group(1)) * millisPerUnit;
     }
     checkArgument(millis <= Lifetime.LONGEST, "%s must not exceed 100 years.", name);
     // Rounded up, because 0 means no limit.

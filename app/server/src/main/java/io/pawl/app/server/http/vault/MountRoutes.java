@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code /v1/sys/mounts}, {@code /v1/sys/auth}, and the lookup with which KV clients start. */
 public record MountRoutes(MountService mounts, List<MountType> types) {
+  private static final Map<String, String> FORMER_TYPE_NAMES = Map.of("generic", "kv");
+
   private static final AnnotationField TOKEN_TYPE =
       new AnnotationField("token_type", "default-service");
   private static final AnnotationField VISIBILITY = new AnnotationField(Mount.VISIBILITY, "");
@@ -109,7 +111,7 @@ public record MountRoutes(MountService mounts, List<MountType> types) {
         call -> mounts.visible(call.presentsToken()).map(MountRoutes::visible));
     routes.get(
         "/v1/sys/internal/ui/mounts/*",
-        call -> mounts.covering(call.wildcard()).map(MountRoutes::describe));
+        call -> mounts.covering(call.wildcard()).map(MountRoutes::describeWithPath));
   }
 
   private static Target target(Endpoint endpoint, Call call) {
@@ -121,7 +123,8 @@ public record MountRoutes(MountService mounts, List<MountType> types) {
         LOCAL.set(Annotations.NONE, fields.flag(LOCAL.name()).orElse(false).toString());
     Settings described = description(fields).apply(Settings.UNSET.with(local));
     Settings settings = fields.object("config", MountRoutes::config).apply(described);
-    MountType type = type(fields.required("type"), version(fields).orElse(1L));
+    String name = fields.required("type");
+    MountType type = type(FORMER_TYPE_NAMES.getOrDefault(name, name), version(fields).orElse(1L));
     return VaultResponse.noContent(mounts.add(target, type, settings));
   }
 
@@ -255,6 +258,10 @@ public record MountRoutes(MountService mounts, List<MountType> types) {
   }
 
   private static Response describe(Mount mount) {
+    return VaultResponse.dataAlsoAtTopLevel(Json.fields(Description.of(mount)));
+  }
+
+  private static Response describeWithPath(Mount mount) {
     Map<String, @Nullable Object> data = new LinkedHashMap<>(Json.fields(Description.of(mount)));
     data.put("path", mount.path());
     return VaultResponse.data(data);

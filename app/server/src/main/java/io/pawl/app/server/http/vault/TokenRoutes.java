@@ -115,11 +115,12 @@ public record TokenRoutes(TokenService tokens) {
         call,
         fields -> {
           fields.require("type", "service");
+          long lease = fields.millis("lease").orElse(0L);
           return new TokenRequest(
               requestedPolicies(fields),
               fields.flag("no_default_policy").orElse(false),
               fields.flag("no_parent").orElse(false),
-              fields.millis("ttl").orElse(0L),
+              fields.millis("ttl").filter(ttl -> ttl > 0).orElse(lease),
               fields.millis("explicit_max_ttl").orElse(0L),
               fields.millis("period").orElse(0L),
               fields.flag("renewable").orElse(true),
