@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Policies through Vault's API, and who gets them. */
@@ -194,5 +195,24 @@ final class PolicyApiTest {
     operator.get("access/auth/token/" + query).expect(200, PROBE);
     api.advance(Duration.ofMinutes(1));
     operator.get("access/" + query).expect(404, "TOKEN_NOT_FOUND");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "sys/capabilities, token, auth.client_token",
+    "sys/capabilities-accessor, accessor, auth.accessor"
+  })
+  void the_capabilities_of_another_token_are_reported_while_it_is_valid(
+      String path, String field, String source) {
+    api.putPolicy("reader", Rule.of("a", Capability.READ));
+    Reply issued = api.operator.post("auth/token/create", "policies", "reader");
+    Object[] query = {field, issued.text(source), "paths", "a,b"};
+
+    assertThat(api.operator.post(path, query).field("data"))
+        .isEqualTo(Map.of("a", List.of("read"), "b", List.of("deny")));
+    api.withToken(issued).post(path, query).expect(403);
+
+    api.withToken(issued).post("auth/token/revoke-self").expect(204);
+    api.operator.post(path, query).expect(400, "token not found");
   }
 }

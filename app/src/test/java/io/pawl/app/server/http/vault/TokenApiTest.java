@@ -13,6 +13,7 @@ import io.pawl.app.server.state.policy.Rule;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.app.server.state.token.TokenChange;
 import io.pawl.app.server.state.token.TokenTable;
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.row.Page;
 import io.pawl.domain.wire.Bytes;
@@ -407,5 +408,29 @@ final class TokenApiTest {
             "- token.login [%s]".formatted(second.text("auth.accessor")),
             "%s token.lookup-self []".formatted(first.text("auth.accessor")),
             "%s policy.get [default]".formatted(second.text("auth.accessor")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"POST, lookup-self, UPDATE", "GET, lookup, READ", "POST, lookup, UPDATE"})
+  void a_lookup_that_names_no_token_describes_the_callers(
+      String method, String endpoint, Capability capability) {
+    String path = "auth/token/" + endpoint;
+    Reply issued = api.operator.post("auth/token/create", "policies", "lookup");
+    Client client = api.withToken(issued);
+    client.send(method, path, "{}").expect(403);
+
+    api.putPolicy("lookup", Rule.of(path, capability));
+
+    client.send(method, path, "{}").expect(200, issued.text("auth.accessor"));
+    client.send(method, path + "?token=other", "{}").expect(400, "URL");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, '', 200", "2, app, 200", "2, read-only, 400", "1, read-only, 200"})
+  void a_certificate_login_cannot_select_a_role(int clusterVersion, String name, int status) {
+    new InMemoryApi(new ClusterVersion(clusterVersion))
+        .withCertificate("app")
+        .post("auth/cert/login", "name", name)
+        .expect(status);
   }
 }

@@ -136,7 +136,7 @@ final class DiskReserveTest {
     List<Command> commands =
         List.of(
             commandOf(cluster.member.writes.put(edit())),
-            commandOf(cluster.member.tokens.loginWithCertificate()),
+            commandOf(cluster.member.tokens.loginWithCertificate("")),
             registration(),
             write(new Undo(NAME, Condition.NONE)),
             write(new Delete(NAME, Condition.NONE, false)),

@@ -25,7 +25,11 @@ public record PolicyRoutes(PolicyService policies) {
           directory + "*", call -> VaultResponse.noContent(policies.delete(endpoint, name(call))));
     }
     routes.get("/v1/sys/policy", call -> list(Endpoint.LEGACY));
-    routes.post("/v1/sys/capabilities-self", this::capabilities);
+    for (String suffix : List.of("", "-accessor", "-self")) {
+      routes.post(
+          "/v1/sys/capabilities" + suffix,
+          call -> Fields.read(call, fields -> capabilities(call, fields)));
+    }
   }
 
   private static PolicyName name(Call call) {
@@ -65,17 +69,10 @@ public record PolicyRoutes(PolicyService policies) {
     return VaultResponse.noContent(policies.put(endpoint, PolicyParser.parse(name(call), source)));
   }
 
-  private Operation<Response> capabilities(Call call) {
-    List<String> paths =
-        Fields.read(
-            call,
-            fields -> {
-              // Vault's CLI repeats its own token here.
-              fields.ignore("token");
-              return fields.strings("paths").or(() -> fields.strings("path")).orElse(List.of());
-            });
+  private Operation<Response> capabilities(Call call, Fields fields) {
+    List<String> paths = fields.strings("paths").or(() -> fields.strings("path")).orElse(List.of());
     return policies
-        .ownCapabilities(paths)
+        .capabilities(TokenRoutes.subject(call, fields).ref(), paths)
         .map(
             byPath -> {
               Map<String, List<String>> data = new LinkedHashMap<>(byPath);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.http.vault;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import com.google.common.collect.Sets;
 import io.pawl.app.server.http.Call;
 import io.pawl.app.server.http.Response;
@@ -9,6 +11,7 @@ import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.access.TokenRef;
 import io.pawl.app.server.service.access.TokenRequest;
 import io.pawl.app.server.service.access.TokenService;
+import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.PolicyName;
 import io.pawl.app.server.state.token.Lifetime;
 import io.pawl.app.server.state.token.Token;
@@ -78,7 +81,7 @@ public record TokenRoutes(TokenService tokens) {
    * @param secret echoed in the response, because clients such as {@code vault login} store it from
    *     there. Empty if the request has only the accessor
    */
-  private record Subject(TokenRef ref, String secret) {
+  record Subject(TokenRef ref, String secret) {
     /** Omits the token. */
     @Override
     public String toString() {
@@ -87,27 +90,29 @@ public record TokenRoutes(TokenService tokens) {
   }
 
   public void addTo(Routes routes) {
-    routes.post(
-        "/v1/auth/cert/login",
-        call -> tokens.loginWithCertificate().map(TokenRoutes::certificateLogin));
+    routes.post("/v1/auth/cert/login", this::logIn);
     routes.post(PATH + "create", call -> tokens.derive(request(call)).map(TokenRoutes::issued));
     routes.post(
         PATH + "create-orphan",
         call -> tokens.deriveOrphan(request(call)).map(TokenRoutes::issued));
-    routes.get(
-        PATH + "lookup-self",
-        call -> tokens.lookupSelf().map(lease -> lookup(call.token().orElse(""), lease)));
+    routes.get(PATH + "lookup-self", call -> lookupSelf(call, Capability.READ));
+    routes.post(PATH + "lookup-self", call -> lookupSelf(call, Capability.UPDATE));
+    routes.get(PATH + "lookup", call -> lookupSelf(call, Capability.READ));
+    routes.post(PATH + "lookup", this::lookupNamedOrSelf);
+    routes.post(PATH + "lookup-accessor", this::lookup);
     routes.add(
         "LIST",
         PATH + "accessors",
         call -> tokens.accessors().map(keys -> VaultResponse.data(Map.of("keys", keys))));
-    for (String suffix : List.of("", "-accessor")) {
-      routes.post(PATH + "lookup" + suffix, this::lookup);
-    }
     for (String suffix : List.of("", "-accessor", "-self")) {
       routes.post(PATH + "renew" + suffix, this::renew);
       routes.post(PATH + "revoke" + suffix, this::revoke);
     }
+  }
+
+  private Operation<Response> logIn(Call call) {
+    String role = Fields.read(call, fields -> fields.string("name").orElse(""));
+    return tokens.loginWithCertificate(role).map(TokenRoutes::certificateLogin);
   }
 
   private static TokenRequest request(Call call) {
@@ -144,7 +149,8 @@ public record TokenRoutes(TokenService tokens) {
     return hasOnlyBlanks ? Set.of(PolicyName.DEFAULT) : named;
   }
 
-  private static Subject subject(Call call, Fields fields) {
+  /** The token that a request names, in the way that the end of its path announces. */
+  static Subject subject(Call call, Fields fields) {
     if (call.path().endsWith("-self")) {
       fields.ignore("token");
       return new Subject(new TokenRef.Self(), call.token().orElse(""));
@@ -154,6 +160,20 @@ public record TokenRoutes(TokenService tokens) {
     }
     String secret = fields.required("token");
     return new Subject(new TokenRef.ByDigest(Token.digestOf(secret)), secret);
+  }
+
+  private Operation<Response> lookupSelf(Call call, Capability capability) {
+    checkArgument(
+        call.parameter("token").isEmpty(),
+        "A token must not be part of a URL. Send it in the body of POST auth/token/lookup.");
+    return tokens
+        .lookupSelf(call.path().substring(PATH.length()), capability)
+        .map(lease -> lookup(call.token().orElse(""), lease));
+  }
+
+  private Operation<Response> lookupNamedOrSelf(Call call) {
+    String named = Fields.read(call, fields -> fields.string("token").orElse(""));
+    return named.isEmpty() ? lookupSelf(call, Capability.UPDATE) : lookup(call);
   }
 
   private Operation<Response> lookup(Call call) {

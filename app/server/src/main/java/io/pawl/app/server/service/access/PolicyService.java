@@ -26,6 +26,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /** Reads and changes ACL policies. A change applies to existing tokens, on every member at once. */
 public final class PolicyService {
@@ -110,26 +112,37 @@ public final class PolicyService {
         : Permission.on(endpoint.path + name, capability);
   }
 
-  /** What the caller may do on each path: {@code root}, {@code deny}, or some capabilities. */
-  public Operation<Map<String, List<String>>> ownCapabilities(List<String> paths) {
+  /** What a token may do on each path: {@code root}, {@code deny}, or some capabilities. */
+  public Operation<Map<String, List<String>>> capabilities(TokenRef ref, List<String> paths) {
     checkArgument(!paths.isEmpty() && paths.size() <= 100, "paths must name 1 to 100 paths.");
-    return Operation.read(
-        "policy.capabilities",
-        Permission.on("sys/capabilities-self", Capability.UPDATE),
-        context ->
-            completedFuture(
-                Maps.toMap(
-                    paths,
-                    path -> capabilities(CharMatcher.is('/').trimLeadingFrom(path), context))));
+    return TokenService.withAccessor(
+        ref,
+        Operation.read(
+            "policy.capabilities",
+            Permission.on("sys/capabilities" + ref.suffix(), Capability.UPDATE),
+            context ->
+                permissionsOf(ref, context)
+                    .thenApply(permits -> Maps.toMap(paths, path -> granted(path, permits)))));
   }
 
-  private static List<String> capabilities(String path, Context context) {
-    if (context.permits(Permission.OPERATOR)) {
+  private static CompletableFuture<Predicate<Permission>> permissionsOf(
+      TokenRef ref, Context context) {
+    if (ref instanceof TokenRef.Self) {
+      return completedFuture(context::permits);
+    }
+    return TokenService.findValid(ref, context)
+        .thenCompose(
+            token -> context.blocking(() -> token.identity().permissions(context.state())));
+  }
+
+  private static List<String> granted(String path, Predicate<Permission> permits) {
+    if (permits.test(Permission.OPERATOR)) {
       return List.of(PolicyName.ROOT.value());
     }
+    String relative = CharMatcher.is('/').trimLeadingFrom(path);
     List<String> granted =
         Arrays.stream(Capability.values())
-            .filter(capability -> context.permits(Permission.on(path, capability)))
+            .filter(capability -> permits.test(Permission.on(relative, capability)))
             .map(Capability::toString)
             .sorted()
             .toList();

@@ -19,6 +19,7 @@ import io.pawl.app.server.state.token.TokenSpec;
 import io.pawl.app.server.state.token.TokenTable;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.Command;
@@ -162,8 +163,12 @@ public record TokenService(Entropy entropy) {
     return context.identity().orElseGet(() -> Identity.named("operator", true));
   }
 
-  /** Issues a token to the holder of a client certificate. */
-  public Operation<Issued> loginWithCertificate() {
+  /**
+   * Issues a token to the holder of a client certificate.
+   *
+   * @param role that the client asks for, or empty
+   */
+  public Operation<Issued> loginWithCertificate(String role) {
     String secret = generateSecret();
     return Operation.readThenWrite(
             "token.login",
@@ -174,11 +179,25 @@ public record TokenService(Entropy entropy) {
                       .identity()
                       .orElseThrow(
                           () -> new Fault(Sentinel.NOT_AUTHENTICATED, "This login requires TLS."));
+              requireOwnRole(role, client, context.state());
               TokenSpec spec = TokenSpec.of(client, CERTIFICATE_LOGIN_TTL.toMillis());
               return issue(secret, spec, Optional.empty(), context);
             })
         .withResources(accessorOf(secret))
         .certificateOnly();
+  }
+
+  /**
+   * A client that names a role may expect fewer permissions than its certificate has. Cluster
+   * version 1 ignores the role, so that replacing a member's binary locks nobody out.
+   */
+  private static void requireOwnRole(String role, Identity client, State state) {
+    checkArgument(
+        role.isEmpty()
+            || role.equals(client.name())
+            || !state.clusterVersion().isAtLeast(ClusterVersion.V2),
+        "Pawl has no certificate roles. Omit name, or set it to the certificate's name, %s.",
+        client.name());
   }
 
   private static String accessorOf(String secret) {
@@ -200,11 +219,15 @@ public record TokenService(Entropy entropy) {
         .thenApply(done -> Issued.of(secret, token, context));
   }
 
-  /** Describes the caller's token. A caller without one is described as if it had one. */
-  public Operation<Lease> lookupSelf() {
+  /**
+   * Describes the caller's token. A caller without one is described as if it had one.
+   *
+   * @param endpoint below {@code auth/token/}, on which the request needs the capability
+   */
+  public Operation<Lease> lookupSelf(String endpoint, Capability capability) {
     return Operation.read(
         "token.lookup-self",
-        Permission.on(PATH + "lookup-self", Capability.READ),
+        Permission.on(PATH + endpoint, capability),
         context -> {
           Token token =
               context
@@ -310,7 +333,7 @@ public record TokenService(Entropy entropy) {
     return Permission.on(PATH + verb + ref.suffix(), Capability.UPDATE);
   }
 
-  private static <T> Operation<T> withAccessor(TokenRef ref, Operation<T> operation) {
+  static <T> Operation<T> withAccessor(TokenRef ref, Operation<T> operation) {
     return ref.resource().map(operation::withResources).orElse(operation);
   }
 

@@ -9,6 +9,7 @@ import io.pawl.domain.machine.State;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.function.Predicate;
 
 /**
  * A client principal, its policies and its groups. Both are looked up by name for every request.
@@ -72,5 +73,11 @@ public record Identity(
         Sets.union(policies, groupPolicies(state)).stream()
             .flatMap(policy -> PolicyTable.get(state, policy).stream())
             .toList());
+  }
+
+  /** For reporting what it may do. Only the pipeline authorizes a request. */
+  public Predicate<Permission> permissions(State state) {
+    Acl acl = acl(state);
+    return permission -> permission.isGrantedTo(principal(), acl);
   }
 }
