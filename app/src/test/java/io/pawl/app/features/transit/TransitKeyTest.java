@@ -199,4 +199,17 @@ final class TransitKeyTest {
     operator.post("sys/auth/transit", "type", "transit").expect(400);
     decrypt(ofVersion1).expect(200);
   }
+
+  @Test
+  void a_change_succeeds_even_if_the_key_is_deleted_before_the_response() {
+    Reply reply =
+        api.against(
+            () -> {
+              var unused = operator.send("DELETE", "transit/keys/k", "");
+            },
+            () -> configure("deletion_allowed", true));
+
+    reply.expect(200, "has since been deleted");
+    operator.get("transit/keys/k").expect(404);
+  }
 }

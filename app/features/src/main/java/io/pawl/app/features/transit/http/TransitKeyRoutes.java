@@ -34,21 +34,21 @@ public record TransitKeyRoutes(TransitKeyService keys) {
 
   public void addTo(Routes routes) {
     routes.add("LIST", "{transit}/keys", call -> keys.list(call.mount()).map(VaultResponse::keys));
-    routes.get("{transit}/keys/+", call -> describe(keys.get(path(call))));
+    routes.get("{transit}/keys/+", call -> keys.get(path(call)).map(TransitKeyRoutes::describe));
     routes.post(
         "{transit}/keys/+",
-        call -> describe(Fields.read(call, fields -> create(path(call), fields))));
+        call -> changed(Fields.read(call, fields -> create(path(call), fields))));
     routes.delete("{transit}/keys/+", call -> VaultResponse.noContent(keys.delete(path(call))));
     routes.post(
         "{transit}/keys/+/rotate",
-        call -> describe(Fields.read(call, none -> keys.rotate(path(call)))));
+        call -> changed(Fields.read(call, none -> keys.rotate(path(call)))));
     routes.post(
         "{transit}/keys/+/config",
-        call -> describe(keys.configure(path(call), Fields.read(call, TransitKeyRoutes::update))));
+        call -> changed(keys.configure(path(call), Fields.read(call, TransitKeyRoutes::update))));
     routes.post(
         "{transit}/keys/+/trim",
         call ->
-            describe(
+            changed(
                 keys.trim(
                     path(call),
                     Fields.read(
@@ -63,7 +63,8 @@ public record TransitKeyRoutes(TransitKeyService keys) {
     fields.require("type", KEY_TYPE);
   }
 
-  private Operation<TransitKeyService.Description> create(TransitKeyPath path, Fields fields) {
+  private Operation<Optional<TransitKeyService.Description>> create(
+      TransitKeyPath path, Fields fields) {
     requireKeyType(fields);
     return keys.create(path, fields.millis("auto_rotate_period").orElse(0L));
   }
@@ -77,11 +78,18 @@ public record TransitKeyRoutes(TransitKeyService keys) {
         fields.millis("auto_rotate_period"));
   }
 
-  private static Operation<Response> describe(Operation<TransitKeyService.Description> operation) {
-    return operation.map(description -> VaultResponse.data(fieldsOf(description)));
+  private static Operation<Response> changed(
+      Operation<Optional<TransitKeyService.Description>> change) {
+    return change.map(
+        key ->
+            key.map(TransitKeyRoutes::describe)
+                .orElseGet(
+                    () ->
+                        VaultResponse.warning(
+                            "The change was applied, but the key has since been deleted.")));
   }
 
-  private static Map<String, Object> fieldsOf(TransitKeyService.Description description) {
+  private static Response describe(TransitKeyService.Description description) {
     TransitKey key = description.key();
     Map<String, Object> data = new TreeMap<>();
     data.put("name", key.name().value());
@@ -96,6 +104,6 @@ public record TransitKeyRoutes(TransitKeyService keys) {
     data.put("supports_encryption", true);
     data.put("supports_decryption", true);
     ALWAYS_FALSE.forEach(field -> data.put(field, false));
-    return data;
+    return VaultResponse.data(data);
   }
 }

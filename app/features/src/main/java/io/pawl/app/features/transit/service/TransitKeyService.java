@@ -24,7 +24,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
-/** Creates, rotates, configures and deletes transit keys. */
+/**
+ * Creates, rotates, configures and deletes transit keys. A change returns the key, unless another
+ * request has already deleted it.
+ */
 public record TransitKeyService(TransitCipher cipher) {
   private static final int BYTES_PER_LISTED_VERSION = 256;
 
@@ -39,7 +42,7 @@ public record TransitKeyService(TransitCipher cipher) {
     return Operation.read(
             "transit-key.get",
             path.permission("keys/%s", Capability.READ),
-            context -> describe(path, context))
+            context -> describe(path.existing(context), context))
         .withResources(path.toString());
   }
 
@@ -54,7 +57,7 @@ public record TransitKeyService(TransitCipher cipher) {
   }
 
   /** Creates a key, unless it exists. */
-  public Operation<Description> create(TransitKeyPath path, long autoRotatePeriod) {
+  public Operation<Optional<Description>> create(TransitKeyPath path, long autoRotatePeriod) {
     return change(
         "transit-key.create",
         path,
@@ -66,7 +69,7 @@ public record TransitKeyService(TransitCipher cipher) {
                     material -> new TransitChange.Create(path.name(), autoRotatePeriod, material)));
   }
 
-  public Operation<Description> rotate(TransitKeyPath path) {
+  public Operation<Optional<Description>> rotate(TransitKeyPath path) {
     return change(
         "transit-key.rotate",
         path,
@@ -78,7 +81,7 @@ public record TransitKeyService(TransitCipher cipher) {
                     material -> new TransitChange.Rotate(path.name(), Optional.empty(), material)));
   }
 
-  public Operation<Description> configure(TransitKeyPath path, TransitKey.Update update) {
+  public Operation<Optional<Description>> configure(TransitKeyPath path, TransitKey.Update update) {
     checkState(update.minAvailableVersion().isEmpty(), "Trimming has its own permission.");
     TransitChange change = new TransitChange.Configure(path.name(), update);
     return change(
@@ -86,7 +89,7 @@ public record TransitKeyService(TransitCipher cipher) {
   }
 
   /** Destroys the versions below this one. */
-  public Operation<Description> trim(TransitKeyPath path, long minAvailableVersion) {
+  public Operation<Optional<Description>> trim(TransitKeyPath path, long minAvailableVersion) {
     checkArgument(minAvailableVersion > 0, "min_available_version must be at least 1.");
     TransitChange change =
         new TransitChange.Configure(path.name(), TransitKey.Update.trimTo(minAvailableVersion));
@@ -101,7 +104,7 @@ public record TransitKeyService(TransitCipher cipher) {
         .withResources(path.toString());
   }
 
-  private static Operation<Description> change(
+  private static Operation<Optional<Description>> change(
       String name, TransitKeyPath path, String endpoint, Operation.Body<TransitChange> change) {
     return Operation.write(
             name,
@@ -111,7 +114,7 @@ public record TransitKeyService(TransitCipher cipher) {
                     .run(context)
                     .thenCompose(prepared -> propose(prepared, context))
                     .thenCompose(done -> context.barrier())
-                    .thenCompose(applied -> describe(path, context)))
+                    .thenCompose(applied -> describeIfPresent(path, context)))
         .withResources(path.toString());
   }
 
@@ -119,8 +122,14 @@ public record TransitKeyService(TransitCipher cipher) {
     return context.propose(change).thenAccept(Result::orThrow);
   }
 
-  private static CompletableFuture<Description> describe(TransitKeyPath path, Context context) {
-    TransitKey key = path.existing(context);
+  private static CompletableFuture<Optional<Description>> describeIfPresent(
+      TransitKeyPath path, Context context) {
+    return TransitTable.key(context.state(), path.name())
+        .map(key -> describe(key, context).thenApply(Optional::of))
+        .orElse(completedFuture(Optional.empty()));
+  }
+
+  private static CompletableFuture<Description> describe(TransitKey key, Context context) {
     context.reserve((key.latestVersion() - key.minDecryptionVersion()) * BYTES_PER_LISTED_VERSION);
     return context.blocking(
         () -> {
