@@ -3,6 +3,7 @@ package example;
 import javax.sql.DataSource;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
+import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceProperties;
 import org.springframework.cloud.context.config.annotation.RefreshScope;
 import org.springframework.cloud.context.refresh.ContextRefresher;
@@ -18,10 +19,12 @@ import org.springframework.scheduling.annotation.Scheduled;
 public class Billing {
   private final ContextRefresher refresher;
   private final JdbcClient database;
+  private final HealthEndpoint health;
 
-  Billing(ContextRefresher refresher, JdbcClient database) {
+  Billing(ContextRefresher refresher, JdbcClient database, HealthEndpoint health) {
     this.refresher = refresher;
     this.database = database;
+    this.health = health;
   }
 
   /** Recreated on each refresh, so that it uses the current password. */
@@ -34,6 +37,9 @@ public class Billing {
   @Scheduled(fixedDelay = 1000)
   void work() {
     refresher.refresh();
+    System.out.printf(
+        "Health: %s, Pawl: %s%n",
+        health.health().getStatus(), health.healthForPath("vault").getStatus());
     System.out.println("Connected as " + database.sql("select user()").query().singleValue());
   }
 
