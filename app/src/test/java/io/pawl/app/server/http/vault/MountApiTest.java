@@ -300,4 +300,12 @@ final class MountApiTest {
 
     assertThat(operator.get("values/a?mount=team").body()).contains("INTEGRITY");
   }
+
+  @Test
+  void terraform_sends_an_empty_list_as_one_empty_string() {
+    operator.post("sys/mounts/secret/tune", "audit_non_hmac_request_keys", List.of("")).expect(204);
+    operator
+        .post("sys/mounts/secret/tune", "audit_non_hmac_request_keys", List.of("a"))
+        .expect(400);
+  }
 }

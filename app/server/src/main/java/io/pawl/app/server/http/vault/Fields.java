@@ -56,7 +56,7 @@ public final class Fields {
 
   /** What clients send for a field that the user has not set. */
   private static final Set<Object> UNSET =
-      Set.of("", "0", "0s", "false", 0L, false, List.of(), Map.of());
+      Set.of("", "0", "0s", "false", 0L, false, List.of(), List.of(""), Map.of());
 
   private final Map<?, ?> fields;
   private final Set<String> known = new HashSet<>();
