@@ -4,28 +4,34 @@ package io.pawl.app.cli.login;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.collect.Maps;
+import com.google.common.net.InetAddresses;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
 import java.net.URI;
 import java.security.MessageDigest;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /** Receives an OIDC provider's redirect on the loopback interface, as in RFC 8252. */
 final class RedirectListener implements AutoCloseable {
   private static final String PATH = "/oidc/callback";
 
-  private final HttpServer server;
+  private final List<HttpServer> servers = new ArrayList<>();
+  private final ExecutorService threads = Executors.newCachedThreadPool();
   private final String state;
   private final CompletableFuture<Map<String, String>> redirect = new CompletableFuture<>();
 
@@ -33,13 +39,24 @@ final class RedirectListener implements AutoCloseable {
   RedirectListener(int port, URI request) {
     state = Objects.requireNonNull(parameters(request).get("state"));
     try {
-      server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
+      listen("127.0.0.1", port);
+      // A browser may prefer this address for localhost, so no other user must get it.
+      if (NetworkInterface.getByInetAddress(InetAddresses.forString("::1")) != null) {
+        listen("::1", port);
+      }
     } catch (IOException e) {
+      close();
       throw new Fault(
           Sentinel.ADDRESS_UNAVAILABLE,
           "Cannot listen on port %s. Another login may be waiting there.".formatted(port),
           e);
     }
+  }
+
+  private void listen(String address, int port) throws IOException {
+    HttpServer server = HttpServer.create(new InetSocketAddress(address, port), 0);
+    servers.add(server);
+    server.setExecutor(threads);
     server.createContext(PATH, this::handle);
     server.start();
   }
@@ -96,6 +113,7 @@ final class RedirectListener implements AutoCloseable {
 
   @Override
   public void close() {
-    server.stop(0);
+    servers.forEach(server -> server.stop(0));
+    threads.shutdown();
   }
 }

@@ -4,8 +4,11 @@ package io.pawl.app.cli.login;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.net.InetAddresses;
 import io.pawl.app.serve.TestHttpClient;
 import io.pawl.ports.testkit.Deadline;
+import java.io.IOException;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -54,5 +57,11 @@ final class RedirectListenerTest {
   void a_busy_port_is_reported() {
     assertThatThrownBy(() -> new RedirectListener(port, REQUEST))
         .hasMessageContaining("Another login");
+  }
+
+  @Test
+  void nobody_else_can_listen_on_the_ipv6_address_of_localhost() {
+    assertThatThrownBy(() -> new ServerSocket(port, 1, InetAddresses.forString("::1")).close())
+        .isInstanceOf(IOException.class);
   }
 }
