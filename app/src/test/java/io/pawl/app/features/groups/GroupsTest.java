@@ -105,6 +105,7 @@ class GroupsTest {
     assertWrites(memberOf("root", "billing", "/billing", " /Billing"), 403);
     assertWrites(api.withToken(login("other", "/Billing")), 403);
     login("sso", Map.of("too", "many")).expect(400, "groups_claim");
+    login("sso", List.of(Map.of("name", "/Billing"))).expect(400, "groups_claim");
   }
 
   @ParameterizedTest
@@ -120,15 +121,15 @@ class GroupsTest {
       String method, String target, String body) {
     Client dana = memberOf("/Billing");
     Client child = api.withToken(dana.post("auth/token/create"));
-    Client orphan = api.withToken(dana.post("auth/token/create-orphan"));
-    Stream.of(dana, child, orphan).forEach(client -> assertWrites(client, 204));
+
+    Stream.of(dana, child).forEach(client -> assertWrites(client, 204));
 
     api.against(
             () -> operator.send(method, target.equals("group") ? GROUP : alias, body),
             () -> dana.send("PUT", VALUE, "y"))
         .expect(403);
 
-    Stream.of(dana, child, orphan).forEach(client -> assertWrites(client, 403));
+    Stream.of(dana, child).forEach(client -> assertWrites(client, 403));
   }
 
   @Test
@@ -137,20 +138,16 @@ class GroupsTest {
 
     dana.post("auth/token/create", "policies", "billing").expect(400, "subset of parent");
     dana.post("auth/token/create", "policies", "default").expect(400, "needs sudo");
+    dana.post("auth/token/create-orphan").expect(400, "needs sudo");
   }
 
   /** Vault and OpenBao let a differently spelled name through (CVE-2025-5999, CVE-2025-54996). */
   @Test
-  void no_group_grants_root_and_only_an_operator_lends_a_principals_policy() {
+  void no_group_grants_root_or_a_principals_own_policy() {
     for (String spelling : List.of("root", "ROOT", " root\t")) {
       operator.post(GROUP, "policies", List.of(spelling)).expect(400, "root policy");
     }
-    policy("identity", "identity/*", "\"update\"");
-    Client admin = api.withToken(operator.post("auth/token/create", "policies", "identity"));
-
-    admin.post(GROUP, "policies", "billing").expect(204);
-    admin.post(GROUP, "policies", "principal:app").expect(403);
-    admin.post(alias, "canonical_id", group("app", "principal:app")).expect(403);
+    operator.post(GROUP, "policies", "principal:app").expect(400, "own policy");
   }
 
   @Test

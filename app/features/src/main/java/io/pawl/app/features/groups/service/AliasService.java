@@ -68,7 +68,7 @@ public record AliasService(GroupService groups) {
 
   private static CompletableFuture<Group> assign(
       Group.Alias alias, Optional<Group> from, Group to, Context context) {
-    GroupService.requireGrantable(to, context);
+
     // This lookup guards the proposal, so that a disabled method cannot gain an alias.
     checkArgument(alias.mount(context.state()).isPresent(), "The login method has been disabled.");
     Group owner = to.with(alias);

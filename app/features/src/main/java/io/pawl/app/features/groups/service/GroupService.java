@@ -90,7 +90,7 @@ public record GroupService(Entropy entropy) {
                       ? ref.find(context.state()).orElseGet(() -> create(newId, ref.value(), edit))
                       : ref.existing(context.state());
               Group edited = edit.applyTo(current);
-              requireGrantable(edited, context);
+
               return propose(new GroupChange.Put(List.of(edited)), context)
                   .thenApply(done -> Optional.of(edited).filter(group -> group.id().equals(newId)));
             })
@@ -119,13 +119,6 @@ public record GroupService(Entropy entropy) {
   String generateId() {
     ByteBuffer random = entropy.nextBytes(2 * Long.BYTES);
     return new UUID(random.getLong(0), random.getLong(Long.BYTES)).toString();
-  }
-
-  /** Only an operator decides who has a principal's own policy. */
-  static void requireGrantable(Group group, Context context) {
-    if (group.policies().stream().anyMatch(PolicyName::isOwnedByPrincipal)) {
-      context.require(Permission.OPERATOR);
-    }
   }
 
   static CompletableFuture<Void> propose(GroupChange change, Context context) {

@@ -67,6 +67,9 @@ public record Group(
         "A group's name must be one segment of a path. Its alias may contain slashes.");
     checkArgument(!policies.contains(PolicyName.ROOT), "A group cannot grant the root policy.");
     checkArgument(
+        policies.stream().noneMatch(PolicyName::isOwnedByPrincipal),
+        "A group cannot grant a principal's own policy. Write a named policy instead.");
+    checkArgument(
         policies.size() <= MAX_POLICIES, "A group can have at most %s policies.", MAX_POLICIES);
     checkArgument(
         Utf8.encodedLength(metadata.toString()) <= MAX_METADATA_BYTES,

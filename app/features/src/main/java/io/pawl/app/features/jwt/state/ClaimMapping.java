@@ -40,14 +40,17 @@ public record ClaimMapping(String groupsClaim, SortedMap<String, String> metadat
   /** A group may deny access, so a missing claim must not count as having no groups. */
   public Optional<String> violation(Claims claims) {
     return groupsClaim.isEmpty()
-            || claims
-                .get(groupsClaim)
-                .filter(it -> it instanceof List || it instanceof String)
-                .isPresent()
+            || claims.get(groupsClaim).filter(ClaimMapping::isNames).isPresent()
         ? Optional.empty()
         : Optional.of(
-            "The groups_claim %s is missing, or is not a list. Check that the user is in a group, and that the provider sends this claim."
+            "The groups_claim %s is missing, or is not a list of names. Check that the user is in a group, and that the provider sends this claim."
                 .formatted(groupsClaim));
+  }
+
+  private static boolean isNames(Object claim) {
+    return claim instanceof List<?> list
+        ? list.stream().allMatch(it -> it instanceof String || it instanceof Number)
+        : claim instanceof String;
   }
 
   /** Whether every claim that the mapping names is present. */

@@ -125,6 +125,10 @@ public record TokenService(Entropy entropy) {
               checkArgument(
                   context.token().filter(Token::hasUseLimit).isEmpty(),
                   "restricted use token cannot generate child tokens.");
+              // Revoking a person's tokens must end the access that their groups gave them.
+              checkArgument(
+                  hasSudo || mayBeChild || self(context).memberships().isEmpty(),
+                  "A token that belongs to groups needs sudo to create an orphan. Create a child instead.");
               Optional<Bytes> parent =
                   context
                       .token()
