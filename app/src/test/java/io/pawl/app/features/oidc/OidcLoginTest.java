@@ -5,19 +5,23 @@ import static io.pawl.app.features.login.io.TestProvider.reply;
 import static io.pawl.app.features.oidc.TestOpenIdProvider.CLIENT_SECRET;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import com.google.common.collect.ImmutableSortedSet;
 import io.pawl.app.api.json.Json;
 import io.pawl.app.features.jwt.io.TestIssuer;
 import io.pawl.app.features.login.io.ProviderFixture;
 import io.pawl.app.server.http.InMemoryApi;
 import io.pawl.app.server.http.InMemoryApi.Client;
 import io.pawl.app.server.http.InMemoryApi.Reply;
+import io.pawl.app.server.state.policy.Memberships;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.wire.Bytes;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -230,6 +234,7 @@ class OidcLoginTest extends ProviderFixture {
     operator.post(ROLE, "allowed_redirect_uris", "https://pawl.example/").expect(204);
     anonymous.get(callback).expect(400, "allowed_redirect_uris");
     operator.post(ROLE, "allowed_redirect_uris", "javascript:alert(1)").expect(400);
+    operator.post(ROLE, "allowed_redirect_uris", "https://{host}/").expect(400);
   }
 
   @Test
@@ -254,6 +259,55 @@ class OidcLoginTest extends ProviderFixture {
 
     provider.on("/userinfo", reply(200, Map.of("sub", "dana", "email", "d", "groups", "none")));
     api.withToken(login()).get("auth/token/lookup-self").expect(200, "sso-d");
+  }
+
+  /**
+   * UTF-8 cannot encode the second name. As a duplicate of the first, it would halt every member.
+   */
+  @Test
+  void user_info_must_be_well_formed_unicode() {
+    String group = operator.post("identity/group/name/a", "type", "external").text("data.id");
+    String accessor = operator.get("sys/auth/sso").text("data.accessor");
+    operator
+        .post(
+            "identity/group-alias", "name", "a?", "mount_accessor", accessor, "canonical_id", group)
+        .expect(200);
+    operator.post(ROLE, "groups_claim", "teams").expect(204);
+    provider.on("/userinfo", reply(200, "{\"sub\": \"dana\", \"teams\": [\"a?\", \"a\\ud800\"]}"));
+
+    login().expect(503, "did not send a user's claims");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> new Memberships(1, ImmutableSortedSet.of("a" + Character.MIN_SURROGATE)));
+  }
+
+  @Test
+  void a_subject_must_not_be_empty_and_cannot_control_a_terminal() {
+    openId.claims.put("sub", "");
+    login().expect(400, "(sub)");
+
+    openId.claims.put("sub", "a\033b");
+    api.withToken(login()).get("auth/token/lookup-self").expect(200, "sso-a?b");
+  }
+
+  @Test
+  void codes_that_a_provider_throttles_count_as_failed_logins() {
+    String callback = callbackFor(authUrl());
+    provider.on("/token", reply(429, ""));
+
+    assertThat(Stream.generate(() -> anonymous.get(callback).status()).limit(60)).contains(429);
+  }
+
+  @Test
+  void one_address_cannot_take_all_connections_to_the_provider() {
+    String callback = callbackFor(authUrl());
+    List<String> responses = new ArrayList<>();
+    // Each callback arrives while all earlier ones are waiting for the provider.
+    for (int i = 0; i < 30; i++) {
+      api.providers.duringNextCall(() -> responses.add(anonymous.get(callback).body()));
+    }
+
+    anonymous.get(callback).expect(200);
+    assertThat(responses).first().asString().contains("waiting for the provider");
   }
 
   @Test

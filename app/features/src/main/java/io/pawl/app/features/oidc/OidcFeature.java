@@ -9,6 +9,7 @@ import io.pawl.app.features.oidc.http.OidcRoutes;
 import io.pawl.app.features.oidc.io.NimbusOidcProvider;
 import io.pawl.app.features.oidc.service.OidcLogin;
 import io.pawl.app.features.oidc.service.OidcProvider;
+import io.pawl.app.features.oidc.service.RedemptionLimiter;
 import io.pawl.app.features.oidc.state.OidcSlice;
 import io.pawl.app.server.spi.Feature;
 import io.pawl.app.server.spi.Host;
@@ -31,6 +32,7 @@ public final class OidcFeature implements Feature {
             host.require(JwtLogin.class),
             host.require(ConfigSecrets.class),
             provider,
+            new RedemptionLimiter(),
             host.environment().entropy());
     new OidcRoutes(new RoleService(), login).addTo(host.vaultRoutes());
   }

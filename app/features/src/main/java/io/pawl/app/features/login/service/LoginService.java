@@ -3,6 +3,7 @@ package io.pawl.app.features.login.service;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import com.google.common.base.CharMatcher;
 import io.pawl.app.features.login.state.LoginConfig;
 import io.pawl.app.features.login.state.LoginTable;
 import io.pawl.app.features.login.state.Role;
@@ -58,9 +59,10 @@ public final class LoginService {
                       Sentinel.LOGIN_FAILED, "%s is not configured.".formatted(mount.path())));
     }
 
-    /** Prefixes a user's name with the mount's, as Vault does. */
+    /** Prefixes a user's name with the mount's, as Vault does. The result is safe to print. */
     public String displayName(String user) {
-      return mount.path().substring(Mount.AUTH.length()).replace('/', '-') + user;
+      return mount.path().substring(Mount.AUTH.length()).replace('/', '-')
+          + CharMatcher.javaIsoControl().replaceFrom(user, '?');
     }
 
     /** Omits the credential. */

@@ -29,10 +29,10 @@ import com.nimbusds.oauth2.sdk.util.JSONObjectUtils;
 import com.nimbusds.openid.connect.sdk.AuthenticationRequest;
 import com.nimbusds.openid.connect.sdk.Nonce;
 import com.nimbusds.openid.connect.sdk.OIDCTokenResponse;
-import com.nimbusds.openid.connect.sdk.claims.UserInfo;
 import com.nimbusds.openid.connect.sdk.op.OIDCProviderConfigurationRequest;
 import com.nimbusds.openid.connect.sdk.op.OIDCProviderMetadata;
 import com.nimbusds.openid.connect.sdk.token.OIDCTokens;
+import io.pawl.app.api.json.Json;
 import io.pawl.app.features.jwt.state.Claims;
 import io.pawl.app.features.login.io.ProviderClient;
 import io.pawl.app.features.login.io.ProviderClient.Reply;
@@ -47,6 +47,7 @@ import java.net.URI;
 import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
@@ -166,7 +167,7 @@ public final class NimbusOidcProvider implements OidcProvider {
   }
 
   private static Tokens parseTokens(Reply reply) {
-    if (reply.status() == 400 || reply.status() == 401 || reply.status() == 403) {
+    if (reply.status() / 100 == 4) {
       throw new Fault(
           Sentinel.LOGIN_FAILED,
           "The provider refused the code (%s). Sign in again. If that fails too, check oidc_client_id and oidc_client_secret."
@@ -206,8 +207,16 @@ public final class NimbusOidcProvider implements OidcProvider {
     return http.send(
             endpoint, request -> request.header("Authorization", "Bearer " + tokens.accessToken()))
         .thenApplyAsync(
-            reply -> new Claims(parse(reply, "a user's claims", UserInfo::parse).toJSONObject()),
+            reply -> parse(reply, "a user's claims", NimbusOidcProvider::parseClaims),
             http.executor());
+  }
+
+  /** As strictly as an ID token. The SDK would accept duplicate keys and malformed Unicode. */
+  private static Claims parseClaims(String json) throws ParseException {
+    if (Json.read(json) instanceof Map<?, ?> claims) {
+      return new Claims(claims);
+    }
+    throw new ParseException("Not a JSON object.");
   }
 
   private interface Parser<T> {

@@ -32,7 +32,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The OIDC login method: the authorization code flow with PKCE. */
 public record OidcLogin(
-    JwtLogin jwt, ConfigSecrets secrets, OidcProvider provider, Entropy entropy) {
+    JwtLogin jwt,
+    ConfigSecrets secrets,
+    OidcProvider provider,
+    RedemptionLimiter limiter,
+    Entropy entropy) {
   /** How long a user may take at the provider. */
   private static final Duration FLOW_TTL = Duration.ofMinutes(10);
 
@@ -145,7 +149,8 @@ public record OidcLogin(
       Role role = attempt.roleNamed(flow.role().value(), context);
       OidcBinding binding = requireAllowed(flow.redirectUri(), role);
       if (redemption == null) {
-        redemption = provider.redeem(client, flow, callback.code());
+        redemption =
+            limiter.run(context.origin(), () -> provider.redeem(client, flow, callback.code()));
       }
       return context
           .resume(redemption)

@@ -29,7 +29,8 @@ public record OidcBinding(
     implements ClaimBinding {
   public static final MountType METHOD = MountType.loginMethod(19, "oidc", ClusterVersion.V2);
 
-  private static final Pattern REDIRECT_URI = Pattern.compile("https?://[!-~&&[^#*]]{1,500}");
+  private static final Pattern REDIRECT_URI =
+      Pattern.compile("https?://[\\w.~:/?\\[\\]@!$&'()+,;=%-]{1,500}");
   private static final Pattern SCOPE = Pattern.compile("[!-~][ -~]*");
 
   public OidcBinding {

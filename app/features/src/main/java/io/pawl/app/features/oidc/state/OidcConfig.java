@@ -55,7 +55,7 @@ public record OidcConfig(JwtConfig jwt, String clientId) implements LoginConfig 
     if (!idToken.string("nonce").equals(Optional.of(nonce))) {
       return Optional.of("The ID token's nonce belongs to another login. Sign in again.");
     }
-    return idToken.string("sub").isEmpty()
+    return idToken.string("sub").orElse("").isEmpty()
         ? Optional.of("The ID token has no subject (sub).")
         : Optional.empty();
   }

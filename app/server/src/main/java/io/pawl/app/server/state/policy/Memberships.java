@@ -8,6 +8,7 @@ import com.google.common.collect.ImmutableSortedSet;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
+import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -34,6 +35,10 @@ public record Memberships(long mountId, SortedSet<String> aliases) {
 
   public Memberships {
     aliases = ImmutableSortedSet.copyOf(aliases);
+    // Two malformed names could have one encoding, which no member would decode.
+    checkArgument(
+        aliases.stream().allMatch(StandardCharsets.UTF_8.newEncoder()::canEncode),
+        "The name of a group must be well-formed Unicode.");
     checkArgument(
         aliases.size() <= MAX_GROUPS,
         "A user can be in at most %s groups that have an alias. Ask an operator to merge some.",
