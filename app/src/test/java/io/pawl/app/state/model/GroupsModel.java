@@ -88,13 +88,13 @@ final class GroupsModel {
   void verify(OrderedBytes rows) {
     State state = Features.CATALOG.state(rows);
     for (Group group : groups.values()) {
-      assertThat(GroupTable.get(state, GroupTable.Key.ID, group.id())).contains(group);
-      assertThat(GroupTable.get(state, GroupTable.Key.NAME, group.name())).contains(group);
+      assertThat(GroupTable.get(state, GroupTable.Selector.ID, group.id())).contains(group);
+      assertThat(GroupTable.get(state, GroupTable.Selector.NAME, group.name())).contains(group);
       group
           .alias()
           .ifPresent(
               alias -> {
-                assertThat(GroupTable.get(state, GroupTable.Key.ALIAS_ID, alias.id()))
+                assertThat(GroupTable.get(state, GroupTable.Selector.ALIAS_ID, alias.id()))
                     .contains(group);
                 assertThat(new GroupSlice().grantOf(state, alias.mountId(), alias.name()))
                     .contains(new Memberships.Grant(group.name(), group.policies()));

@@ -5,7 +5,7 @@ import io.pawl.app.features.groups.service.AliasService;
 import io.pawl.app.features.groups.service.GroupRef;
 import io.pawl.app.features.groups.service.GroupService;
 import io.pawl.app.features.groups.state.Group;
-import io.pawl.app.features.groups.state.GroupTable.Key;
+import io.pawl.app.features.groups.state.GroupTable.Selector;
 import io.pawl.app.server.http.Call;
 import io.pawl.app.server.http.Response;
 import io.pawl.app.server.http.Routes;
@@ -40,39 +40,43 @@ public record GroupRoutes(GroupService groups, AliasService aliases) {
 
   public void addTo(Routes routes) {
     routes.post("/v1/" + GroupRef.GROUPS, call -> Fields.read(call, this::putGroup));
-    for (Key key : List.of(Key.ID, Key.NAME)) {
-      String directory = "/v1/" + GroupRef.directoryOf(key);
-      routes.add("LIST", directory, call -> groups.list(key).map(VaultResponse::keys));
-      routes.get(directory + "/+", call -> groups.get(ref(key, call)).map(GroupRoutes::group));
-      routes.post(directory + "/+", call -> putGroup(ref(key, call), call));
+    for (Selector selector : List.of(Selector.ID, Selector.NAME)) {
+      String directory = "/v1/" + GroupRef.directoryOf(selector);
+      routes.add("LIST", directory, call -> groups.list(selector).map(VaultResponse::keys));
+      routes.get(directory + "/+", call -> groups.get(ref(selector, call)).map(GroupRoutes::group));
+      routes.post(directory + "/+", call -> putGroup(ref(selector, call), call));
       routes.delete(
-          directory + "/+", call -> VaultResponse.noContent(groups.delete(ref(key, call))));
+          directory + "/+", call -> VaultResponse.noContent(groups.delete(ref(selector, call))));
     }
     addAliasesTo(routes);
   }
 
   private void addAliasesTo(Routes routes) {
-    String directory = "/v1/" + GroupRef.directoryOf(Key.ALIAS_ID);
+    String directory = "/v1/" + GroupRef.directoryOf(Selector.ALIAS_ID);
     routes.post("/v1/" + GroupRef.ALIASES, call -> Fields.read(call, this::createAlias));
-    routes.add("LIST", directory, call -> groups.list(Key.ALIAS_ID).map(VaultResponse::keys));
+    routes.add("LIST", directory, call -> groups.list(Selector.ALIAS_ID).map(VaultResponse::keys));
     routes.get(
         directory + "/+",
         call ->
-            groups.get(ref(Key.ALIAS_ID, call)).map(GroupRoutes::alias).map(VaultResponse::data));
+            groups
+                .get(ref(Selector.ALIAS_ID, call))
+                .map(GroupRoutes::alias)
+                .map(VaultResponse::data));
     routes.post(directory + "/+", this::updateAlias);
     routes.delete(
-        directory + "/+", call -> VaultResponse.noContent(aliases.delete(ref(Key.ALIAS_ID, call))));
+        directory + "/+",
+        call -> VaultResponse.noContent(aliases.delete(ref(Selector.ALIAS_ID, call))));
   }
 
-  private static GroupRef ref(Key key, Call call) {
-    return new GroupRef(key, call.wildcard());
+  private static GroupRef ref(Selector selector, Call call) {
+    return new GroupRef(selector, call.wildcard());
   }
 
   private Operation<Response> putGroup(Fields fields) {
     GroupRef ref =
         nonEmpty(fields, "id")
-            .map(id -> new GroupRef(Key.ID, id))
-            .orElseGet(() -> new GroupRef(Key.NAME, fields.required("name")));
+            .map(id -> new GroupRef(Selector.ID, id))
+            .orElseGet(() -> new GroupRef(Selector.NAME, fields.required("name")));
     return groups.put(GroupRef.GROUPS, ref, edit(ref, fields)).map(GroupRoutes::groupStored);
   }
 
@@ -85,7 +89,7 @@ public record GroupRoutes(GroupService groups, AliasService aliases) {
   private static GroupService.Edit edit(GroupRef ref, Fields fields) {
     fields.require("type", "external");
     // The permission for one name must not create a group with another.
-    if (ref.key() == Key.NAME) {
+    if (ref.selector() == Selector.NAME) {
       fields.require("name", ref.value());
     }
     return new GroupService.Edit(
@@ -113,7 +117,7 @@ public record GroupRoutes(GroupService groups, AliasService aliases) {
                     nonEmpty(fields, "name"),
                     nonEmpty(fields, "mount_accessor"),
                     nonEmpty(fields, "canonical_id")));
-    return aliases.update(ref(Key.ALIAS_ID, call), edit).map(GroupRoutes::aliasStored);
+    return aliases.update(ref(Selector.ALIAS_ID, call), edit).map(GroupRoutes::aliasStored);
   }
 
   private static Optional<String> nonEmpty(Fields fields, String name) {

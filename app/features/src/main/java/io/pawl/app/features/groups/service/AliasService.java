@@ -27,7 +27,7 @@ public record AliasService(GroupService groups) {
   /** Gives a group an alias, in place of any that it has. The result is the group. */
   public Operation<Group> create(String name, String mountAccessor, String groupId) {
     String id = groups.generateId();
-    GroupRef owner = new GroupRef(GroupTable.Key.ID, groupId);
+    GroupRef owner = new GroupRef(GroupTable.Selector.ID, groupId);
     return Operation.readThenWrite(
             "group.alias.put",
             Permission.on(GroupRef.ALIASES, Capability.UPDATE),
@@ -54,7 +54,8 @@ public record AliasService(GroupService groups) {
   private static CompletableFuture<Group> update(GroupRef ref, Edit edit, Context context) {
     Group from = ref.existing(context.state());
     Group to =
-        new GroupRef(GroupTable.Key.ID, edit.groupId().orElse(from.id())).existing(context.state());
+        new GroupRef(GroupTable.Selector.ID, edit.groupId().orElse(from.id()))
+            .existing(context.state());
     Group.Alias old = from.alias().orElseThrow();
     String accessor =
         edit.mountAccessor().or(() -> old.mount(context.state()).map(Mount::accessor)).orElse("");

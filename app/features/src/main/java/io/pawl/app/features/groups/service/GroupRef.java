@@ -9,12 +9,12 @@ import io.pawl.domain.machine.State;
 import java.util.Optional;
 
 /** A group as a request identifies it. */
-public record GroupRef(GroupTable.Key key, String value) {
+public record GroupRef(GroupTable.Selector selector, String value) {
   public static final String GROUPS = "identity/group";
   public static final String ALIASES = "identity/group-alias";
 
-  public static String directoryOf(GroupTable.Key key) {
-    return switch (key) {
+  public static String directoryOf(GroupTable.Selector selector) {
+    return switch (selector) {
       case ID -> GROUPS + "/id";
       case NAME -> GROUPS + "/name";
       case ALIAS_ID -> ALIASES + "/id";
@@ -23,11 +23,11 @@ public record GroupRef(GroupTable.Key key, String value) {
 
   /** Its path in policies. */
   public String path() {
-    return directoryOf(key) + "/" + value;
+    return directoryOf(selector) + "/" + value;
   }
 
   Optional<Group> find(State state) {
-    return GroupTable.get(state, key, value);
+    return GroupTable.get(state, selector, value);
   }
 
   Group existing(State state) {

@@ -67,11 +67,12 @@ public record GroupService(Entropy entropy) {
         .withResources(ref.path());
   }
 
-  public Operation<List<String>> list(GroupTable.Key key) {
+  public Operation<List<String>> list(GroupTable.Selector selector) {
     return Operation.read(
         "group.list",
-        Permission.on(GroupRef.directoryOf(key) + "/", Capability.LIST),
-        context -> Listings.all(context, after -> GroupTable.list(context.state(), key, after)));
+        Permission.on(GroupRef.directoryOf(selector) + "/", Capability.LIST),
+        context ->
+            Listings.all(context, after -> GroupTable.list(context.state(), selector, after)));
   }
 
   /**
@@ -86,7 +87,7 @@ public record GroupService(Entropy entropy) {
             Permission.on(path, Capability.UPDATE),
             context -> {
               Group current =
-                  ref.key() == GroupTable.Key.NAME
+                  ref.selector() == GroupTable.Selector.NAME
                       ? ref.find(context.state()).orElseGet(() -> create(newId, ref.value(), edit))
                       : ref.existing(context.state());
               Group edited = edit.applyTo(current);

@@ -82,7 +82,7 @@ public sealed interface GroupChange extends Command {
 
     @Override
     public boolean revokesSomethingIn(State state) {
-      return GroupTable.get(state, GroupTable.Key.ID, id).isPresent();
+      return GroupTable.get(state, GroupTable.Selector.ID, id).isPresent();
     }
   }
 

@@ -30,14 +30,14 @@ public final class GroupTable {
   private static final Bytes SIZE = Bytes.utf8("!group-bytes");
 
   /** What a request can identify a group by. */
-  public enum Key {
+  public enum Selector {
     ID("!group|"),
     NAME("!group-name|"),
     ALIAS_ID("!group-alias|");
 
     private final String prefix;
 
-    Key(String prefix) {
+    Selector(String prefix) {
       this.prefix = prefix;
     }
 
@@ -47,21 +47,23 @@ public final class GroupTable {
   }
 
   static final List<Bytes> RULES =
-      List.of(Key.ID.of(""), Key.NAME.of(""), Key.ALIAS_ID.of(""), CLAIMS);
+      List.of(Selector.ID.of(""), Selector.NAME.of(""), Selector.ALIAS_ID.of(""), CLAIMS);
 
   private GroupTable() {}
 
   static List<Table> tables() {
     return List.of(
-        Table.of(Key.ID.of(""), Group::read),
-        Table.index(Key.NAME.of("")),
-        Table.index(Key.ALIAS_ID.of("")),
+        Table.of(Selector.ID.of(""), Group::read),
+        Table.index(Selector.NAME.of("")),
+        Table.index(Selector.ALIAS_ID.of("")),
         Table.index(CLAIMS),
         Table.ofNumbers(SIZE));
   }
 
-  public static Optional<Group> get(State state, Key key, String value) {
-    return key == Key.ID ? state.get(key.of(value), Group::read) : indexedAt(state, key.of(value));
+  public static Optional<Group> get(State state, Selector selector, String value) {
+    return selector == Selector.ID
+        ? state.get(selector.of(value), Group::read)
+        : indexedAt(state, selector.of(value));
   }
 
   static Optional<Group> claimedAs(State state, long mountId, String alias) {
@@ -72,15 +74,15 @@ public final class GroupTable {
   private static Optional<Group> indexedAt(State state, Bytes indexKey) {
     return state
         .get(indexKey)
-        .flatMap(id -> get(state, Key.ID, Rows.string(id)))
+        .flatMap(id -> get(state, Selector.ID, Rows.string(id)))
         .filter(group -> indexKeys(group).contains(indexKey));
   }
 
-  /** Lists the values of a key that follow {@code after}. */
-  public static Page<String> list(State state, Key key, String after) {
+  /** Lists the values of a selector that follow {@code after}. */
+  public static Page<String> list(State state, Selector selector, String after) {
     return state.page(
-        key.of(""),
-        Rows.successor(key.of(after)),
+        selector.of(""),
+        Rows.successor(selector.of(after)),
         Page.MAX_ITEMS,
         (value, row) -> Rows.string(value));
   }
@@ -95,14 +97,14 @@ public final class GroupTable {
   }
 
   static void add(Transaction tx, Group group) {
-    tx.putCounted(Key.ID.of(group.id()), group.writeTo(new ByteWriter()).toBytes(), SIZE);
+    tx.putCounted(Selector.ID.of(group.id()), group.writeTo(new ByteWriter()).toBytes(), SIZE);
     indexKeys(group).forEach(key -> tx.putCounted(key, Bytes.utf8(group.id()), SIZE));
   }
 
   static void remove(Transaction tx, String id) {
-    get(tx, Key.ID, id)
+    get(tx, Selector.ID, id)
         .ifPresent(group -> indexKeys(group).forEach(key -> tx.removeCounted(key, SIZE)));
-    tx.removeCounted(Key.ID.of(id), SIZE);
+    tx.removeCounted(Selector.ID.of(id), SIZE);
   }
 
   /** Removes an alias whose login method has been disabled. The group stays. */
@@ -116,12 +118,15 @@ public final class GroupTable {
   }
 
   private static List<Bytes> indexKeys(Group group) {
-    Bytes name = Key.NAME.of(group.name());
+    Bytes name = Selector.NAME.of(group.name());
     return group
         .alias()
         .map(
             alias ->
-                List.of(name, Key.ALIAS_ID.of(alias.id()), claimKey(alias.mountId(), alias.name())))
+                List.of(
+                    name,
+                    Selector.ALIAS_ID.of(alias.id()),
+                    claimKey(alias.mountId(), alias.name())))
         .orElse(List.of(name));
   }
 
