@@ -224,4 +224,13 @@ final class OnboardingCommandsTest {
 
     assertThat(operator("access ivan")).isEqualTo("ivan  denied");
   }
+
+  @Test
+  void a_group_whose_alias_is_taken_is_reported_as_stored() {
+    operator("auth add jwt --path taken");
+    operator("group put first --alias team --method taken");
+
+    assertThat(user("group put second --alias team --method taken").err())
+        .contains("The group was stored", "Another group");
+  }
 }

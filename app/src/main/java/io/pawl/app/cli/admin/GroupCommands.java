@@ -135,10 +135,15 @@ public final class GroupCommands extends PawlCommand {
         throw new Fault(Sentinel.LOGIN_METHOD_UNKNOWN, "auth/%s does not exist.".formatted(path));
       }
       store(api);
-      String id = group.read(api).string("id");
-      api.write(
-          "identity/group-alias",
-          Map.of("name", name, "mount_accessor", accessor, "canonical_id", id));
+      try {
+        String id = group.read(api).string("id");
+        api.write(
+            "identity/group-alias",
+            Map.of("name", name, "mount_accessor", accessor, "canonical_id", id));
+      } catch (Fault e) {
+        throw new Fault(
+            e.sentinel(), "The group was stored, but setting its alias failed. " + e.detail(), e);
+      }
     }
   }
 

@@ -228,7 +228,7 @@ class OidcLoginTest extends ProviderFixture {
             REDIRECT.replace("8250", "8251"),
             REDIRECT.replace("localhost", "LOCALHOST"),
             REDIRECT.replace("8250", "8250@evil.example"))
-        .forEach(uri -> start(uri).expect(400, "allowed_redirect_uris"));
+        .forEach(uri -> start(uri).expect(400, uri, "allowed_redirect_uris"));
 
     String callback = callbackFor(authUrl());
     operator.post(ROLE, "allowed_redirect_uris", "https://pawl.example/").expect(204);
@@ -347,6 +347,14 @@ class OidcLoginTest extends ProviderFixture {
     openId.metadata.put(field, "http://127.0.0.1/");
 
     configure("sso").expect(503, field);
+  }
+
+  @Test
+  void disabling_the_method_ends_its_flows() {
+    String callback = callbackFor(authUrl());
+    operator.send("DELETE", "sys/auth/sso", "").expect(204);
+
+    anonymous.get(callback).expect(403, "No login method");
   }
 
   @Test

@@ -36,7 +36,7 @@ public final class JwtFields {
     endpoint(fields, "oidc_discovery").map(SigningKeys.Discovery::new).ifPresent(sources::add);
     checkArgument(
         sources.size() == 1,
-        "Exactly one of jwt_validation_pubkeys, jwks_url and oidc_discovery_url must be set.");
+        "Exactly one of jwt_validation_pubkeys, jwks_url and oidc_discovery_url must be set. A write replaces the whole configuration, so send every field.");
     return new JwtConfig(
         sources.get(0),
         fields.string("bound_issuer").orElse(""),

@@ -4,6 +4,7 @@ package io.pawl.app.features.oidc.service;
 import static com.google.common.base.Preconditions.checkArgument;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import com.google.common.base.Ascii;
 import io.pawl.app.features.jwt.service.JwtLogin;
 import io.pawl.app.features.jwt.state.Claims;
 import io.pawl.app.features.login.service.ConfigSecrets;
@@ -117,8 +118,8 @@ public record OidcLogin(
     OidcBinding binding = (OidcBinding) role.binding();
     require(
         binding.redirectUris().contains(redirectUri),
-        "The redirect URI is not among the allowed_redirect_uris of role %s. Ask an operator to add it."
-            .formatted(role.name()));
+        "%s is not among the allowed_redirect_uris of role %s. Ask an operator to add it."
+            .formatted(Ascii.truncate(redirectUri, 200, "..."), role.name()));
     return binding;
   }
 

@@ -16,10 +16,13 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Assembles the routes that Vault's clients use, and renders errors as they expect them. */
 public final class VaultApi {
   private static final String ROOT = "/v1/";
+
+  private static final Pattern LOGIN_PATH = Pattern.compile("auth/(.*/)?(login|auth_url|callback)");
 
   private VaultApi() {}
 
@@ -74,7 +77,7 @@ public final class VaultApi {
   /** This member may not know of a new mount yet. Anonymous callers are denied either way. */
   private static Operation<Response> noRoute(Call call) {
     String path = call.path().substring(Math.min(ROOT.length(), call.path().length()));
-    if (path.startsWith("auth/") && (path.endsWith("/login") || path.endsWith("/auth_url"))) {
+    if (LOGIN_PATH.matcher(path).matches()) {
       return Operation.refusedAfterBarrier(
           Permission.PUBLIC,
           new Fault(Sentinel.LOGIN_METHOD_UNKNOWN, "No login method is enabled at this path."));
