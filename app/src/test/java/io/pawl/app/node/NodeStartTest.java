@@ -61,6 +61,8 @@ final class NodeStartTest {
     assertThat(node.http().notReadyReason())
         .contains("MEMBER_SUSPENDED", damage, "Restore a backup");
     assertThat(node.http().get("/v1/values/a").statusCode()).isEqualTo(503);
+    assertThat(node.http().get("/v1/sys/health").statusCode()).isEqualTo(501);
+    assertThat(node.http().get("/v1/sys/health?uninitcode=299").statusCode()).isEqualTo(299);
   }
 
   @Test
