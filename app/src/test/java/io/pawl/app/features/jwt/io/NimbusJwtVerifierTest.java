@@ -203,6 +203,22 @@ class NimbusJwtVerifierTest extends ProviderFixture {
   }
 
   @Test
+  void forged_jwts_do_not_keep_a_withdrawn_key_alive() {
+    String jwt = EC.sign(CLAIMS);
+    publish(EC.jwk());
+    assertThat(accepts(jwt, jwks)).isTrue();
+    publish();
+
+    Duration step = FETCH_INTERVAL.minusSeconds(1);
+    for (long i = 0; i <= KEY_LIFETIME.dividedBy(step); i++) {
+      advance(step);
+      assertThat(accepts(NEXT.sign(CLAIMS), jwks)).isFalse();
+    }
+
+    assertThat(accepts(jwt, jwks)).isFalse();
+  }
+
+  @Test
   void an_outage_neither_evicts_keys_nor_prolongs_them() {
     String jwt = EC.sign(CLAIMS);
     publish(EC.jwk());

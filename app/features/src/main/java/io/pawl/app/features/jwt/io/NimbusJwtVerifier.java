@@ -9,6 +9,8 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import com.google.common.base.Ticker;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
+import com.google.common.cache.CacheLoader;
+import com.google.common.cache.LoadingCache;
 import com.nimbusds.jose.JWSObject;
 import com.nimbusds.jose.jwk.JWKSet;
 import io.pawl.app.api.json.Json;
@@ -45,7 +47,7 @@ public final class NimbusJwtVerifier implements JwtVerifier {
   private final Cache<SigningKeys, List<VerificationKey>> known;
 
   /** Each source's recent fetch, whether it is in flight, has succeeded or has failed. */
-  private final Cache<SigningKeys, CompletableFuture<List<VerificationKey>>> fetches;
+  private final LoadingCache<SigningKeys, CompletableFuture<List<VerificationKey>>> fetches;
 
   private record DiscoveryDocument(String issuer, String jwksUri) {}
 
@@ -55,16 +57,12 @@ public final class NimbusJwtVerifier implements JwtVerifier {
   public NimbusJwtVerifier(ProviderClient client, Executor executor, Ticker ticker) {
     this.client = client;
     this.executor = executor;
-    this.known = newCache(KEY_LIFETIME, ticker);
-    this.fetches = newCache(FETCH_INTERVAL, ticker);
+    this.known = expiringAfter(KEY_LIFETIME, ticker).build();
+    this.fetches = expiringAfter(FETCH_INTERVAL, ticker).build(CacheLoader.from(this::refresh));
   }
 
-  private static <T> Cache<SigningKeys, T> newCache(Duration lifetime, Ticker ticker) {
-    return CacheBuilder.newBuilder()
-        .maximumSize(256)
-        .expireAfterWrite(lifetime)
-        .ticker(ticker)
-        .build();
+  private static CacheBuilder<Object, Object> expiringAfter(Duration lifetime, Ticker ticker) {
+    return CacheBuilder.newBuilder().maximumSize(256).expireAfterWrite(lifetime).ticker(ticker);
   }
 
   @Override
@@ -89,10 +87,8 @@ public final class NimbusJwtVerifier implements JwtVerifier {
     if (claims.isPresent() || cached.stream().anyMatch(key -> key.isNamedBy(jws))) {
       return completedFuture(claims);
     }
-    return fetches
-        .asMap()
-        .computeIfAbsent(source, this::refresh)
-        .thenApplyAsync(keys -> claimsIfSigned(jws, keys), executor);
+    // The map view's computeIfAbsent would postpone the expiry on every hit.
+    return fetches.getUnchecked(source).thenApplyAsync(keys -> claimsIfSigned(jws, keys), executor);
   }
 
   /** Refuses unsecured and encrypted JWTs. The parser's exceptions may quote the input. */

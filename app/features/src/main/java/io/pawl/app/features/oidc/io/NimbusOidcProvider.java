@@ -4,8 +4,9 @@ package io.pawl.app.features.oidc.io;
 import static io.pawl.app.features.login.io.ProviderClient.unavailable;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
+import com.google.common.cache.CacheLoader;
+import com.google.common.cache.LoadingCache;
 import com.nimbusds.oauth2.sdk.AuthorizationCode;
 import com.nimbusds.oauth2.sdk.AuthorizationCodeGrant;
 import com.nimbusds.oauth2.sdk.AuthorizationGrant;
@@ -68,8 +69,11 @@ public final class NimbusOidcProvider implements OidcProvider {
   private final ProviderClient http;
 
   /** Each issuer's recent fetch, whether it is in flight, has succeeded or has failed. */
-  private final Cache<Endpoint, CompletableFuture<Metadata>> fetches =
-      CacheBuilder.newBuilder().maximumSize(256).expireAfterWrite(FETCH_INTERVAL).build();
+  private final LoadingCache<Endpoint, CompletableFuture<Metadata>> fetches =
+      CacheBuilder.newBuilder()
+          .maximumSize(256)
+          .expireAfterWrite(FETCH_INTERVAL)
+          .build(CacheLoader.from(this::discover));
 
   private record Metadata(
       Endpoint authorization, Endpoint token, Optional<Endpoint> userInfo, boolean acceptsBasic) {}
@@ -85,7 +89,7 @@ public final class NimbusOidcProvider implements OidcProvider {
   }
 
   private CompletableFuture<Metadata> metadata(OidcConfig config) {
-    return fetches.asMap().computeIfAbsent(config.issuer(), this::discover);
+    return fetches.getUnchecked(config.issuer());
   }
 
   private CompletableFuture<Metadata> discover(Endpoint issuer) {
