@@ -38,7 +38,7 @@ final class AccessCommands {
   private AccessCommands() {}
 
   /** A command that changes the rules of a single principal. */
-  abstract static class PrincipalCommand extends MountCommand {
+  abstract static class PrincipalCommand extends KvCommand {
     @Parameters(
         paramLabel = "PRINCIPAL",
         description = "Name of the principal, as it appears in a client certificate or token.")

@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
           + " write a value run code."
     },
     footer = "pawl exec --env PGPASSWORD=billing/db#password -- psql")
-final class ExecCommand extends MountCommand {
+final class ExecCommand extends KvCommand {
   /** The exit code that shells use for "command not found". */
   private static final int COMMAND_NOT_FOUND = 127;
 

@@ -30,7 +30,7 @@ final class ValueCommands {
   private ValueCommands() {}
 
   /** A command that operates on a single value. */
-  abstract static class SingleValueCommand extends MountCommand {
+  abstract static class SingleValueCommand extends KvCommand {
     @Parameters(paramLabel = "NAME", description = "Name of the value, such as app/db/password.")
     String name = "";
 
@@ -43,7 +43,7 @@ final class ValueCommands {
   }
 
   /** A command that operates on all values under a prefix. */
-  abstract static class PrefixCommand extends MountCommand {
+  abstract static class PrefixCommand extends KvCommand {
     @Parameters(
         arity = "0..1",
         paramLabel = "PREFIX",
@@ -251,7 +251,7 @@ final class ValueCommands {
             + " \"app/db/old\"}]}"
       },
       footer = "pawl apply changes.json")
-  static final class Apply extends MountCommand {
+  static final class Apply extends KvCommand {
     private static final int MAX_INPUT_LENGTH = 2 << 20;
 
     @Parameters(

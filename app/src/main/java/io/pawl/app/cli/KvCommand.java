@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Base class for commands that concern the values of one KV mount. */
-abstract class MountCommand extends ClusterCommand {
+abstract class KvCommand extends ClusterCommand {
   private static final ImmutableSet<Sentinel> CAUSED_BY_A_WRONG_NAME =
       Sets.immutableEnumSet(
           Sentinel.VALUE_UNKNOWN, Sentinel.VERSION_UNKNOWN, Sentinel.NOT_PERMITTED);
