@@ -8,13 +8,20 @@ import java.util.Map;
 public final class OptionHints {
   private static final Map<Sentinel, String> HINTS =
       Map.of(
+          Sentinel.NOT_AUTHENTICATED,
+          "If you are not logged in, run `pawl login`.",
+          Sentinel.TOKEN_UNKNOWN,
+          "To log in, run `pawl login`, and unset PAWL_TOKEN if it is set.",
           Sentinel.TLS_REQUIRED,
-              "Check --tls-ca, --tls-cert and --tls-key, or PAWL_TLS_*. On a trusted network, pass --insecure.",
-          Sentinel.RECOVERY_UNSAFE, "To force it, add --force.",
-          Sentinel.CONDITION_REQUIRED, "On the command line, pass --if-version.",
+          "Check --tls-ca, --tls-cert and --tls-key, or PAWL_TLS_*. On a trusted network, pass --insecure.",
+          Sentinel.RECOVERY_UNSAFE,
+          "To force it, add --force.",
+          Sentinel.CONDITION_REQUIRED,
+          "On the command line, pass --if-version.",
           Sentinel.DISK_SPACE_LOW,
-              "See `pawl delete --history`, and `pawl serve --reserve` for the threshold.",
-          Sentinel.CHANGES_FORGOTTEN, "To do so, omit --from.");
+          "See `pawl delete --history`, and `pawl serve --reserve` for the threshold.",
+          Sentinel.CHANGES_FORGOTTEN,
+          "To do so, omit --from.");
 
   private OptionHints() {}
 

@@ -5,8 +5,6 @@ import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.client.VaultApiClient.Data;
-import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Kind;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -59,16 +57,10 @@ public final class StatusCommand extends ClusterCommand {
 
   @Override
   protected Stream<Status> run(PawlClient pawl, Console console) {
-    try {
-      return Stream.of(
-          Status.of(
-              pawl.vaultApi()
-                  .read("auth/token/lookup-self")
-                  .orElseThrow(() -> usageError("This is not a Pawl cluster. Check --addr."))));
-    } catch (Fault e) {
-      throw e.sentinel().kind() == Kind.UNAUTHENTICATED
-          ? new Fault(e.sentinel(), "You are not logged in: run `pawl login`. " + e.detail(), e)
-          : e;
-    }
+    return Stream.of(
+        Status.of(
+            pawl.vaultApi()
+                .read("auth/token/lookup-self")
+                .orElseThrow(() -> usageError("This is not a Pawl cluster. Check --addr."))));
   }
 }
