@@ -13,6 +13,7 @@ import io.pawl.app.client.AccessControl;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.PolicyName;
+import io.pawl.app.server.state.token.Token;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import java.time.Duration;
@@ -149,7 +150,8 @@ final class AccessCommands {
         access.deny(principal);
       } catch (Fault e) {
         throw e.sentinel() == Sentinel.RULE_UNKNOWN
-            ? new Fault(e.sentinel(), e.detail() + " To do so, add --force.", e)
+            ? new Fault(
+                e.sentinel(), e.detail() + " For the name in a client certificate, add --force.", e)
             : e;
       }
     }
@@ -266,7 +268,14 @@ final class AccessCommands {
 
     @Override
     protected Stream<Explained> run(PawlClient pawl, Console console) {
-      return Stream.of(new Explained(path, pawl.access().explain(principal, path)));
+      AccessApi.Explanation access = pawl.access().explain(principal, path);
+      boolean isToken = Token.isAccessor(principal.replaceFirst("^auth/token/", ""));
+      if (!isToken && !access.denied()) {
+        console.warn(
+            "This explains the principal %s, not a token, which may have other policies and groups. To explain a token, pass its ID from `pawl token list %s`."
+                .formatted(principal, principal));
+      }
+      return Stream.of(new Explained(path, access));
     }
   }
 

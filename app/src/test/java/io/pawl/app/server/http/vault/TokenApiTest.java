@@ -323,7 +323,8 @@ final class TokenApiTest {
 
     operator
         .send("DELETE", "access/dana", "")
-        .expect(404, "`pawl token revoke %1$s`, or `pawl deny auth/token/%1$s`".formatted(id));
+        .expect(
+            404, "(ID %1$s, principal auth/token/%1$s), run `pawl token revoke ID`".formatted(id));
     assertValid(api.withToken(issued));
 
     operator.send("DELETE", "access/auth/token/" + id, "").expect(200);

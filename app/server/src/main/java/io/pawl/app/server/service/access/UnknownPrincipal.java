@@ -28,19 +28,22 @@ record UnknownPrincipal(String name) {
     List<String> sentences = new ArrayList<>();
     sentences.add(
         "Nothing was denied, because no rule, token or role has the principal %s.".formatted(name));
-    tokens.stream()
-        .filter(this::hasSimilarDisplayName)
-        .limit(MAX_SUGGESTIONS)
-        .map(UnknownPrincipal::howToRevoke)
-        .forEach(sentences::add);
-    Stream.concat(someOwners(state), tokens.stream().map(token -> token.identity().name()))
-        .filter(this::resembles)
-        .distinct()
-        .limit(MAX_SUGGESTIONS)
-        .map("Did you mean %s?"::formatted)
-        .forEach(sentences::add);
+    String similarTokens =
+        suggest(
+            tokens.stream().filter(this::hasSimilarDisplayName).map(UnknownPrincipal::describe));
+    if (!similarTokens.isEmpty()) {
+      sentences.add(
+          "If you meant the token %s, run `pawl token revoke ID`, or deny its principal to suspend every token that shares it."
+              .formatted(similarTokens));
+    }
+    String similarNames =
+        suggest(
+            Stream.concat(someOwners(state), tokens.stream().map(token -> token.identity().name()))
+                .filter(this::resembles));
+    if (!similarNames.isEmpty()) {
+      sentences.add("Did you mean %s?".formatted(similarNames));
+    }
     sentences.add("Search all tokens with `pawl token list %s`.".formatted(name));
-    sentences.add("If it is the name in a client certificate, force the denial.");
     return new Fault(Sentinel.RULE_UNKNOWN, String.join(" ", sentences));
   }
 
@@ -74,8 +77,12 @@ record UnknownPrincipal(String name) {
     return other.contains(given) || shared >= Math.max(given.length(), other.length()) - 1;
   }
 
-  private static String howToRevoke(Token token) {
-    return "%s is a token's display name: run `pawl token revoke %s`, or `pawl deny %s` to suspend every token of its principal."
+  private static String suggest(Stream<String> candidates) {
+    return String.join(" or ", candidates.distinct().limit(MAX_SUGGESTIONS).toList());
+  }
+
+  private static String describe(Token token) {
+    return "%s (ID %s, principal %s)"
         .formatted(token.spec().displayName(), token.accessor(), token.identity().name());
   }
 }
