@@ -4,6 +4,7 @@ package io.pawl.app.cli;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import io.pawl.app.cli.command.ClusterCommand;
+import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.MountPaths;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.client.VaultApiClient.Data;
@@ -42,18 +43,31 @@ abstract class KvCommand extends ClusterCommand {
         throw e;
       }
       String path = leadingMount(pawl, name).orElseThrow(() -> e);
-      throw new Fault(
-          e.sentinel(),
-          "%s A name does not include its mount: try %s with --mount %s."
-              .formatted(e.detail(), name.substring(path.length()), MountPaths.mount(path)),
-          e);
+      throw new Fault(e.sentinel(), e.detail() + " " + hint(name, path), e);
     }
   }
 
+  /** Such a name is valid, but has usually been copied from a full path. */
+  final void warnIfNameRepeatsMount(String name, Console console) {
+    String path = selectedMount();
+    if (name.startsWith(path)) {
+      console.warn("Warning: the full path is %s%s. %s".formatted(path, name, hint(name, path)));
+    }
+  }
+
+  private String hint(String name, String path) {
+    String option = path.equals(selectedMount()) ? "" : " with --mount " + MountPaths.mount(path);
+    return "A name does not include its mount: try %s%s."
+        .formatted(name.substring(path.length()), option);
+  }
+
+  private String selectedMount() {
+    return mount == null ? "secret/" : MountPaths.mount(mount) + "/";
+  }
+
   private Optional<String> leadingMount(PawlClient pawl, String name) {
-    String selected = mount == null ? "secret/" : MountPaths.mount(mount) + "/";
-    if (name.startsWith(selected)) {
-      return Optional.of(selected);
+    if (name.startsWith(selectedMount())) {
+      return Optional.of(selectedMount());
     }
     try {
       Data visible =

@@ -121,7 +121,9 @@ final class ValueCommands {
     @Override
     WriteResult change(PawlClient pawl, Condition condition, Console console) {
       byte[] bytes = input.read(console, ValueApi.MAX_VALUE_LENGTH);
-      return pawl.put(name, bytes, type, condition);
+      WriteResult result = pawl.put(name, bytes, type, condition).orThrow();
+      warnIfNameRepeatsMount(name, console);
+      return result;
     }
   }
 

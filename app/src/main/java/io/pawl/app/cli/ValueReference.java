@@ -32,7 +32,7 @@ record ValueReference(String name, String field) {
 
   private Fault noSuchField() {
     return new Fault(
-        Sentinel.VALUE_UNKNOWN,
+        Sentinel.FIELD_UNKNOWN,
         "%s#%s does not exist: the value is not a JSON object with that field."
             .formatted(name, field));
   }

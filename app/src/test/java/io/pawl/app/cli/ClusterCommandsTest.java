@@ -104,7 +104,8 @@ final class ClusterCommandsTest {
     put("fields/c#", "sharp");
 
     assertThat(pawl("get", "fields/db#user")).isEqualTo(new Output(0, "sa", ""));
-    assertThat(pawl("get", "fields/db#usr").err()).contains("fields/db#usr does not exist");
+    assertThat(pawl("get", "fields/db#usr").err())
+        .startsWith("FIELD_UNKNOWN: fields/db#usr does not exist");
     assertThat(pawl("get", "fields/c##").out()).isEqualTo("sharp");
   }
 
@@ -112,7 +113,7 @@ final class ClusterCommandsTest {
   void the_error_says_if_a_name_starts_with_its_mount() {
     pawl("mount", "add", "kv-v2", "--path", "shop/eu");
 
-    assertThat(pawl("get", "secret/db#user").err()).contains("try db#user with --mount secret.");
+    assertThat(pawl("get", "secret/db#user").err()).contains("try db#user.");
     assertThat(pawl("history", "shop/eu/db").err()).contains("try db with --mount shop/eu.");
     assertThat(pawl("get", "shop/db").err()).startsWith("VALUE_UNKNOWN: ").doesNotContain("mount");
   }

@@ -458,6 +458,10 @@ public enum Sentinel {
 
   VALUE_UNKNOWN(
       Kind.NOT_FOUND, "There is no value with this name.", "List the names with `pawl list`."),
+  FIELD_UNKNOWN(
+      Kind.NOT_FOUND,
+      "The value has no such field.",
+      "Print the whole value with `pawl get NAME`."),
   CONDITION_REQUIRED(
       Kind.PRECONDITION_REQUIRED,
       "The value only accepts conditional writes.",
