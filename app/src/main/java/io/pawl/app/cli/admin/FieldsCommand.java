@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.admin;
 
-import com.google.common.collect.Maps;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.ValueInput;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Parameters;
 
@@ -17,10 +18,21 @@ abstract class FieldsCommand extends ClusterCommand {
       paramLabel = "FIELD=VALUE",
       description =
           "A field of the request. Separate the items of a list with commas. FIELD=@FILE reads the value from a file, which keeps a secret off the command line.")
-  private Map<String, String> arguments = new LinkedHashMap<>();
+  private List<String> arguments = new ArrayList<>();
 
   final Map<String, Object> fields(Console console) {
-    return new LinkedHashMap<>(Maps.transformValues(arguments, value -> resolve(value, console)));
+    Map<String, Object> fields = new LinkedHashMap<>();
+    for (String argument : arguments) {
+      int separator = argument.indexOf('=');
+      if (separator < 1) {
+        throw usageError("Specify each field as FIELD=VALUE.");
+      }
+      String name = argument.substring(0, separator);
+      if (fields.put(name, resolve(argument.substring(separator + 1), console)) != null) {
+        throw usageError(name + " is repeated. Separate the items of a list with commas.");
+      }
+    }
+    return fields;
   }
 
   private static String resolve(String value, Console console) {
