@@ -24,14 +24,15 @@ public final class ApiCommand extends ClusterCommand {
   private enum Verb {
     GET,
     LIST,
-    POST
+    POST,
+    DELETE
   }
 
-  @Parameters(index = "0", paramLabel = "get|list|post", description = "Kind of request.")
+  @Parameters(index = "0", paramLabel = "get|list|post|delete", description = "Kind of request.")
   private Verb verb = Verb.GET;
 
-  @Parameters(index = "1", paramLabel = "PATH", description = "Path below /v1/, as in a policy.")
-  private String path = "";
+  @Parameters(index = "1", paramLabel = "PATH", description = "Path, with or without /v1/.")
+  private String target = "";
 
   @Mixin private final ValueInput input = new ValueInput();
 
@@ -45,12 +46,17 @@ public final class ApiCommand extends ClusterCommand {
   @Override
   protected Stream<Reply> run(PawlClient pawl, Console console) {
     VaultApiClient api = pawl.vaultApi();
+    String path = target.replaceFirst("^/(v1/)?", "");
     Map<?, ?> data =
         switch (verb) {
           case GET ->
               api.read(path).orElseThrow(() -> usageError(path + " does not exist.")).fields();
           case LIST -> Map.of("keys", api.list(path));
           case POST -> api.write(path, body(console)).fields();
+          case DELETE -> {
+            api.delete(path);
+            yield Map.of();
+          }
         };
     return Stream.of(new Reply(data));
   }
