@@ -5,6 +5,7 @@ import io.pawl.app.api.json.Json;
 import io.pawl.app.cli.command.TextTable;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /** What the commands print. */
 final class Results {
@@ -26,9 +27,12 @@ final class Results {
 
   /** A single string, which is printed on its own for scripts. */
   record Text(String value) {
+    /** Control characters other than tabs and line breaks, which could hide text on a terminal. */
+    private static final Pattern UNSAFE = Pattern.compile("(?!\\t|\\r?\\n)\\p{Cc}");
+
     @Override
     public String toString() {
-      return value.stripTrailing();
+      return UNSAFE.matcher(value.stripTrailing()).replaceAll(" ");
     }
   }
 
