@@ -65,7 +65,7 @@ public final class RoleCommands extends PawlCommand {
     @Override
     protected Stream<Names> run(PawlClient pawl, Console console) {
       String roles = "auth/%s/role".formatted(MountPaths.loginMethod(method));
-      return Stream.of(new Names(pawl.vaultApi().list(roles)));
+      return Stream.of(new Names(MissingMounts.checkedList(pawl.vaultApi(), roles)));
     }
   }
 
@@ -119,7 +119,8 @@ public final class RoleCommands extends PawlCommand {
 
     @Override
     protected Stream<Text> run(PawlClient pawl, Console console) {
-      Data created = pawl.vaultApi().write(role.path() + "/secret-id", fields(console));
+      Data created =
+          MissingMounts.checkedWrite(pawl.vaultApi(), role.path() + "/secret-id", fields(console));
       return Stream.of(new Text(created.string("secret_id")));
     }
   }

@@ -97,7 +97,8 @@ public final class TransitCommands extends PawlCommand {
 
     @Override
     protected Stream<Names> run(PawlClient pawl, Console console) {
-      return Stream.of(new Names(pawl.vaultApi().list(mount.resolve("keys"))));
+      return Stream.of(
+          new Names(MissingMounts.checkedList(pawl.vaultApi(), mount.resolve("keys"))));
     }
   }
 

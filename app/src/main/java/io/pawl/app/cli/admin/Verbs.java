@@ -44,7 +44,7 @@ final class Verbs {
 
     @Override
     protected final Stream<Changed> run(PawlClient pawl, Console console) {
-      pawl.vaultApi().write(resource.path() + suffix, fields(console));
+      MissingMounts.checkedWrite(pawl.vaultApi(), resource.path() + suffix, fields(console));
       return Stream.of(new Changed(outcome, resource.path()));
     }
   }
@@ -70,7 +70,7 @@ final class Verbs {
       if (changes.isEmpty()) {
         return Stream.of(new Description(resource.read(pawl.vaultApi(), path).fields()));
       }
-      pawl.vaultApi().write(path, changes);
+      MissingMounts.checkedWrite(pawl.vaultApi(), path, changes);
       return Stream.of(new Changed("stored", path));
     }
   }

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.cli.admin;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.app.client.VaultApiClient;
+import io.pawl.app.client.VaultApiClient.Data;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import java.util.List;
+import java.util.Map;
+
+/** Detects a missing mount, which Vault's API reports as an empty listing or an unknown route. */
+final class MissingMounts {
+  private MissingMounts() {}
+
+  static List<String> checkedList(VaultApiClient api, String path) {
+    List<String> names = api.list(path);
+    if (names.isEmpty()) {
+      requireMount(api, path);
+    }
+    return names;
+  }
+
+  @CanIgnoreReturnValue
+  static Data checkedWrite(VaultApiClient api, String path, Map<String, ?> fields) {
+    try {
+      return api.write(path, fields);
+    } catch (Fault e) {
+      if (e.sentinel() == Sentinel.REQUEST_MALFORMED) {
+        requireMount(api, path);
+      }
+      throw e;
+    }
+  }
+
+  /** The caller has access to the path, so the lookup is denied only if nothing is mounted. */
+  private static void requireMount(VaultApiClient api, String path) {
+    try {
+      var unused = api.read("sys/internal/ui/mounts/" + path);
+    } catch (Fault e) {
+      throw e.sentinel() == Sentinel.NOT_PERMITTED
+          ? new Fault(
+              Sentinel.MOUNT_UNKNOWN, "No mount or login method serves %s.".formatted(path), e)
+          : e;
+    }
+  }
+}
