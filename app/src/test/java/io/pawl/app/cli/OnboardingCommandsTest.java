@@ -160,6 +160,7 @@ final class OnboardingCommandsTest {
     logInAs("grace");
     operator("token revoke " + tokenId("grace"));
     assertThat(user("status").err()).contains("`pawl login`");
+    assertThat(user("get a").err()).contains("`pawl login`");
     assertThat(user("logout").out()).contains("no longer valid");
 
     logInAs("heidi");
@@ -190,7 +191,8 @@ final class OnboardingCommandsTest {
     assertThat(operator("auth tune ci/jobs")).contains("Builds", "3600");
     assertThat(operator("role list ci/jobs")).isEqualTo("web");
     assertThat(operator("role get ci/jobs/web")).contains("[\"a\",\"b\"]");
-    operator("auth remove ci/jobs");
+    assertThat(user("auth remove ci/jobs").err()).contains("--yes");
+    operator("auth remove ci/jobs --yes");
     assertThat(user("status").err()).startsWith("TOKEN_UNKNOWN: ");
   }
 
@@ -205,21 +207,76 @@ final class OnboardingCommandsTest {
   @ParameterizedTest
   @CsvSource({
     "policy delete typo, POLICY_UNKNOWN",
-    "mount remove typo, MOUNT_UNKNOWN",
-    "auth remove typo, LOGIN_METHOD_UNKNOWN",
+    "mount remove typo --yes, MOUNT_UNKNOWN",
+    "auth remove typo --yes, LOGIN_METHOD_UNKNOWN",
     "role delete approle/typo, ROLE_UNKNOWN",
     "group delete typo, GROUP_UNKNOWN",
     "group put a --alias b --method typo, LOGIN_METHOD_UNKNOWN",
     "transit delete typo, TRANSIT_KEY_UNKNOWN",
     "login --path typo, LOGIN_METHOD_UNKNOWN",
     "deny typo, RULE_UNKNOWN",
+    "role put typo/web, MOUNT_UNKNOWN",
+    "role list typo, MOUNT_UNKNOWN",
+    "transit create a --mount typo, MOUNT_UNKNOWN",
+    "transit list --mount typo, MOUNT_UNKNOWN",
   })
   void a_misspelled_name_is_an_error(String command, String sentinel) {
     assertThat(user(command).err()).startsWith(sentinel);
   }
 
   @Test
+  void removing_a_mount_requires_confirmation() {
+    operator("mount add transit --path doomed");
+
+    assertThat(user("mount remove doomed").code()).isEqualTo(2);
+    assertThat(operator("transit list --mount doomed")).isEmpty();
+
+    operator("mount remove doomed --yes");
+    assertThat(operator("mount list")).doesNotContain("doomed");
+  }
+
+  @Test
+  void explaining_a_name_says_how_to_explain_a_token() {
+    operator("token create judy --policy billing");
+
+    assertThat(user("access explain judy a").err()).contains("`pawl token list judy`");
+    assertThat(user("access explain %s a".formatted(tokenId("judy"))).err()).isEmpty();
+  }
+
+  @Test
+  void storing_a_name_that_repeats_its_mount_prints_a_warning() {
+    assertThat(user("put secret/x", "a").err()).contains("secret/secret/x", "try x.");
+    assertThat(user("put secrets/x", "a").err()).isEmpty();
+  }
+
+  @Test
+  void a_repeated_or_malformed_field_is_rejected() {
+    assertThat(user("role put a/b ttl=1 ttl=2").err()).startsWith("ttl is repeated.");
+    assertThat(user("role put a/b s3cret").err()).contains("FIELD=VALUE").doesNotContain("s3cret");
+  }
+
+  @Test
+  void a_policy_cannot_control_the_terminal() {
+    operator("policy put sly", "#\033[8m\ra\r\n#\tb\n");
+
+    assertThat(operator("policy get sly")).isEqualTo("# [8m a\r\n#\tb");
+  }
+
+  @Test
+  void the_api_command_upgrades_and_removes_a_mount() {
+    operator("mount add kv-v1 --path raw");
+
+    operator("api post sys/mounts/raw/tune", "{\"options\": {\"version\": 2}}");
+    assertThat(operator("mount list")).containsPattern("raw/ +kv-v2");
+
+    operator("api delete /v1/sys/mounts/raw");
+    assertThat(operator("mount list")).doesNotContain("raw/");
+  }
+
+  @Test
   void a_certificate_name_can_be_denied_by_force() {
+    assertThat(user("deny ivan").err()).containsOnlyOnce("force");
+
     operator("deny ivan --force");
 
     assertThat(operator("access ivan")).isEqualTo("ivan  denied");

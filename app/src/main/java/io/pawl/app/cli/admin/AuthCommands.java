@@ -79,8 +79,8 @@ public final class AuthCommands extends PawlCommand {
   @Command(
       name = "remove",
       description = "Remove a login method with its roles, and revoke its tokens.",
-      footer = "pawl auth remove approle")
-  static final class Remove extends Verbs.Delete {
+      footer = "pawl auth remove approle --yes")
+  static final class Remove extends MountVerbs.Remove {
     Remove() {
       super(new NamedMethod("sys/auth/"));
     }

@@ -88,8 +88,8 @@ public final class MountCommands extends PawlCommand {
   @Command(
       name = "remove",
       description = "Remove a mount, and permanently delete its values or keys.",
-      footer = "pawl mount remove billing")
-  static final class Remove extends Verbs.Delete {
+      footer = "pawl mount remove billing --yes")
+  static final class Remove extends MountVerbs.Remove {
     Remove() {
       super(new NamedMount("sys/mounts/"));
     }

@@ -77,4 +77,21 @@ final class MountVerbs {
       return Stream.of(new Changed("added", target));
     }
   }
+
+  abstract static class Remove extends Verbs.Delete {
+    @Option(names = "--yes", description = "Confirm the removal, which cannot be undone.")
+    private boolean yes;
+
+    Remove(Resource resource) {
+      super(resource);
+    }
+
+    @Override
+    protected final void checkUsage() {
+      if (!yes) {
+        throw usageError(
+            "Nothing was removed. To delete it permanently with all its data, run again with --yes.");
+      }
+    }
+  }
 }
