@@ -57,11 +57,11 @@ final class AutoUnsealTest {
             """
             set -e
             (vault secrets enable -path=unseal transit && vault write -f unseal/keys/vault) > /dev/null
-            vault policy write unseal - > /dev/null <<'END'
+            vault policy write principal:unseal - > /dev/null <<'END'
             path "unseal/encrypt/vault" { capabilities = ["update"] }
             path "unseal/decrypt/vault" { capabilities = ["update"] }
             END
-            vault token create -policy=unseal -orphan -period=24h -field=token
+            printf %s "$(pawl token create unseal)"
             """);
     Files.writeString(
         home.resolve("vault.hcl"), CONFIG.formatted(address, server.url(), server.ca(), token));
