@@ -158,6 +158,7 @@ final class RatisLogTest {
       List.of("n1", "n2").forEach(cluster::stop);
       List.of("n1", "n2").forEach(cluster::start);
       cluster.append(3);
+      cluster.awaitSameState();
       for (String name : List.of("n1", "n2")) {
         cluster.log(name).takeSnapshot().join();
         await(

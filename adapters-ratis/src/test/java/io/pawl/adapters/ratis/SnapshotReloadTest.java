@@ -77,6 +77,7 @@ final class SnapshotReloadTest {
     others.forEach(cluster::stop);
     others.forEach(cluster::start);
     cluster.append(2);
+    cluster.awaitSameState();
     for (String other : others) {
       cluster.log(other).takeSnapshot().join();
       Deadline.await(
