@@ -9,6 +9,7 @@ import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.ports.Applier;
 import io.pawl.ports.LogCipher;
 import io.pawl.ports.Member;
 import java.io.IOException;
@@ -22,7 +23,6 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
@@ -52,7 +52,7 @@ final class LocalLeader implements Leader {
   private final Function<Proposal, Optional<Result>> admission;
   private final MembershipChanges changes;
   private final LogCipher cipher;
-  private final Supplier<ClusterVersion> appliedVersion;
+  private final Applier applier;
   private final ClientId clientId = ClientId.randomId();
 
   // Ratis logs messages, so keep the content out of toString().
@@ -80,14 +80,15 @@ final class LocalLeader implements Leader {
       ReadConfirmation confirmation,
       LogCipher cipher,
       Function<Proposal, Optional<Result>> admission,
-      Supplier<ClusterVersion> appliedVersion) {
+      Applier applier) {
     this.cipher = cipher;
-    this.appliedVersion = appliedVersion;
+    this.applier = applier;
     this.division = division;
     this.confirmation = confirmation;
     this.admission = admission;
     this.changes =
-        new MembershipChanges(division.getRaftServer(), division, confirmation, appliedVersion);
+        new MembershipChanges(
+            division.getRaftServer(), division, confirmation, applier::clusterVersion);
   }
 
   /**
@@ -132,7 +133,7 @@ final class LocalLeader implements Leader {
     responsive.forEach(id -> relayedAtNanos.putIfAbsent(id, now));
     // A member of version 1 relays only what its clients send.
     if (confirmation.millisAsLeader() < timeout.toMillis()
-        || ClusterVersion.V2.isAfter(appliedVersion.get())) {
+        || ClusterVersion.V2.isAfter(applier.clusterVersion())) {
       return Set.of();
     }
     return responsive.stream()
@@ -150,8 +151,19 @@ final class LocalLeader implements Leader {
     return new Fault(Sentinel.NO_LEADER, "%s is not the leader.".formatted(division.getId()));
   }
 
+  /**
+   * Refuses a proposal that does not decode, because committing it would halt every member for
+   * good. A relayed proposal has been decoded already.
+   */
   @Override
   public CompletableFuture<Result> propose(Proposal proposal) {
+    try {
+      var unused = applier.catalog().decodeEntry(Proposal.encode(List.of(proposal))).orElseThrow();
+    } catch (Fault bug) {
+      return CompletableFuture.completedFuture(
+          new Result.Refused(
+              Sentinel.INPUT_MALFORMED, "The change cannot be stored. " + bug.detail()));
+    }
     return proposeAll(List.of(proposal)).get(0);
   }
 

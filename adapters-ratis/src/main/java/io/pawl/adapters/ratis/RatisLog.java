@@ -131,9 +131,7 @@ public final class RatisLog implements ReplicatedLog {
                     log.getLastEntryTermIndex(),
                     division.getRaftConf().equals(fallback) ? null : division.getRaftConf(),
                     applier.applied().term()));
-    local =
-        new LocalLeader(
-            division, confirmation, cipher, settings.admission(), applier::clusterVersion);
+    local = new LocalLeader(division, confirmation, cipher, settings.admission(), applier);
     remote =
         new RemoteLeader(
             settings, this::leader, division.getInfo()::getCurrentTerm, applier::clusterVersion);

@@ -12,8 +12,12 @@ import io.pawl.domain.key.DekId;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.log.Result;
+import io.pawl.domain.log.StoredResult;
+import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.registry.Register;
+import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.writer.Incarnation;
 import io.pawl.domain.writer.LocalEpoch;
 import io.pawl.domain.writer.NodeId;
@@ -172,6 +176,30 @@ final class RatisLogTest {
 
       assertThat(cluster.applier("n3").proposals()).containsExactly(1L, 2L, 3L, 4L);
       assertThat(cluster.applier("n3").snapshotsRead()).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void a_proposal_that_no_member_could_decode_is_refused() {
+    Command undecodable =
+        new Command() {
+          @Override
+          public StoredResult decide(Transaction tx) {
+            return tx.done();
+          }
+
+          @Override
+          public void writeTo(ByteWriter out) {
+            out.u8(0xff);
+          }
+        };
+    try (TestCluster cluster = TestCluster.started(directory, 1)) {
+      Result result =
+          cluster.log("n1").propose(new Proposal(new RequestId(0, 0, 1), undecodable)).join();
+
+      assertThat(result).isInstanceOf(Result.Refused.class);
+      cluster.append(2);
+      assertThat(cluster.halts()).isEmpty();
     }
   }
 
