@@ -87,6 +87,7 @@ public final class SignOnFixtures {
         commands,
         put(group("1", "ops").with(alias("x", "/équipe", mountId)), group("2", "dev")),
         new GroupChange.Delete("2"),
+        new GroupChange.DeleteAlias("y"),
         new TokenChange.Create(token(1, Optional.empty())),
         complete(flow(20), 2, mountId),
         new FlowChange.Sweep(List.of(flow(1), flow(2))));

@@ -39,6 +39,12 @@ final class GroupsModel {
             GroupRefusal.NAME_IN_USE);
       }
       groups = next;
+    } else if (change instanceof GroupChange.DeleteAlias delete) {
+      groups.replaceAll(
+          (id, group) ->
+              group.alias().map(Group.Alias::id).equals(Optional.of(delete.aliasId()))
+                  ? group.withoutAlias()
+                  : group);
     } else {
       groups.remove(((GroupChange.Delete) change).id());
     }

@@ -32,6 +32,7 @@ final class SignOnCommands {
     Arbitrary<Command> constants =
         frequencyOf(
             Tuple.of(1, ids().<Command>map(GroupChange.Delete::new)),
+            Tuple.of(1, ids().<Command>map(GroupChange.DeleteAlias::new)),
             Tuple.of(2, flows.list().ofMaxSize(2).<Command>map(FlowChange.Sweep::new)),
             Tuple.of(
                 1,

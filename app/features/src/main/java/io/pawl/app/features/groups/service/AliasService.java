@@ -95,8 +95,9 @@ public record AliasService(GroupService groups) {
             "group.alias.delete",
             Permission.on(ref.path(), Capability.DELETE),
             context ->
-                ref.find(context.state())
-                    .map(group -> new GroupChange.Put(List.of(group.withoutAlias())))
+                ref.find(context.unguardedState())
+                    .flatMap(Group::alias)
+                    .map(alias -> new GroupChange.DeleteAlias(alias.id()))
                     .map(change -> GroupService.propose(change, context))
                     .orElse(completedFuture(null)))
         .withResources(ref.path())

@@ -14,6 +14,7 @@ import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A change to the groups. It applies to existing tokens, and to their requests in flight.
@@ -22,6 +23,7 @@ import java.util.List;
  * command   opcode u8 = 18 | version u8 = 2 | change
  * change    put 1     count u8 | groups
  *           delete 2  id_len u16 | id
+ *           unalias 3 alias_id_len u16 | alias_id
  * </pre>
  */
 public sealed interface GroupChange extends Command {
@@ -86,12 +88,47 @@ public sealed interface GroupChange extends Command {
     }
   }
 
+  /** Removes an alias from its group, if it exists. */
+  record DeleteAlias(String aliasId) implements GroupChange {
+    @Override
+    public StoredResult decide(Transaction tx) {
+      ownerIn(tx)
+          .ifPresent(
+              group -> {
+                GroupTable.remove(tx, group.id());
+                GroupTable.add(tx, group.withoutAlias());
+              });
+      Rules.changed(tx);
+      return tx.done();
+    }
+
+    @Override
+    public void writeTo(ByteWriter out) {
+      CommandHeader.write(out, OPCODE).u8(3).string(aliasId);
+    }
+
+    @Override
+    public Priority priority() {
+      return Priority.REVOCATION;
+    }
+
+    @Override
+    public boolean revokesSomethingIn(State state) {
+      return ownerIn(state).isPresent();
+    }
+
+    private Optional<Group> ownerIn(State state) {
+      return GroupTable.get(state, GroupTable.Selector.ALIAS_ID, aliasId);
+    }
+  }
+
   static GroupChange read(ByteReader in) {
     CommandHeader.requireVersion2(in);
     int kind = in.u8("kind");
     return switch (kind) {
       case 1 -> new Put(in.list(in.u8("count"), Group::read));
       case 2 -> new Delete(in.string("id"));
+      case 3 -> new DeleteAlias(in.string("alias_id"));
       default -> throw in.malformed(Sentinel.ENTRY_MALFORMED, "Unknown group change %s.", kind);
     };
   }
