@@ -290,4 +290,17 @@ final class OnboardingCommandsTest {
     assertThat(user("group put second --alias team --method taken").err())
         .contains("The group was stored", "Another group");
   }
+
+  @Test
+  void a_failed_change_of_alias_does_not_give_the_new_policies_to_the_old_members() {
+    operator("auth add jwt --path moved");
+    operator("group put holder --alias admins --method moved");
+    assertThat(user("group put mover --policy typo --alias interns --method moved").err())
+        .contains("Policy typo does not exist");
+
+    assertThat(user("group put mover --policy admin --alias admins --method moved").err())
+        .contains("may have no members");
+
+    assertThat(operator("group list")).doesNotContain("interns");
+  }
 }

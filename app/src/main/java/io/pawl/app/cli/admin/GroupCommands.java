@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.admin;
 
+import com.google.common.base.Ascii;
 import io.pawl.app.cli.admin.Results.Changed;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
@@ -119,6 +120,9 @@ public final class GroupCommands extends PawlCommand {
       } else {
         storeWithAlias(api, alias);
       }
+      if (policies != null) {
+        warnAboutMissing(policies, api, console);
+      }
       return Stream.of(new Changed("stored", group.path()));
     }
 
@@ -127,12 +131,22 @@ public final class GroupCommands extends PawlCommand {
           group.path(), Map.of("type", "external", "policies", Optional.ofNullable(policies)));
     }
 
-    /** Looks up the method first, so that a wrong one changes nothing. */
+    /**
+     * Looks up the method first, so that a wrong one changes nothing. Another alias is deleted
+     * next, so that its members never receive the new policies, wherever the command is
+     * interrupted.
+     */
     private void storeWithAlias(VaultApiClient api, String name) {
       String path = MountPaths.loginMethod(method) + "/";
       String accessor = api.read("sys/auth").orElse(Data.EMPTY).object(path).string("accessor");
       if (accessor.isEmpty()) {
         throw new Fault(Sentinel.LOGIN_METHOD_UNKNOWN, "auth/%s does not exist.".formatted(path));
+      }
+      Data old = api.read(group.path()).orElse(Data.EMPTY).object("alias");
+      boolean isUnchanged =
+          old.string("name").equals(name) && old.string("mount_accessor").equals(accessor);
+      if (policies != null && !old.string("id").isEmpty() && !isUnchanged) {
+        api.delete("identity/group-alias/id/" + old.string("id"));
       }
       store(api);
       try {
@@ -142,7 +156,23 @@ public final class GroupCommands extends PawlCommand {
             Map.of("name", name, "mount_accessor", accessor, "canonical_id", id));
       } catch (Fault e) {
         throw new Fault(
-            e.sentinel(), "The group was stored, but setting its alias failed. " + e.detail(), e);
+            e.sentinel(),
+            "The group was stored, but setting its alias failed, so it may have no members. "
+                + e.detail(),
+            e);
+      }
+    }
+
+    private static void warnAboutMissing(
+        List<String> policies, VaultApiClient api, Console console) {
+      try {
+        List<String> existing = api.list("sys/policies/acl/");
+        policies.stream()
+            .filter(policy -> !policy.isEmpty() && !existing.contains(Ascii.toLowerCase(policy)))
+            .map("Policy %s does not exist. Create it with `pawl policy put`."::formatted)
+            .forEach(console::warn);
+      } catch (Fault cannotList) {
+        // The group is stored, and managing groups does not require access to policies.
       }
     }
   }

@@ -37,13 +37,17 @@ class Groups extends Collection {
   }
 
   async update(name, { policies, alias, method }) {
+    const old = await this.read(name).catch(onStatus(404, {}));
+    const isNewAlias = alias !== undefined && (alias !== old.alias || method !== old.method);
+    // In this order, the old alias's members never receive the new policies, whichever step fails.
+    if (isNewAlias && old.aliasId) {
+      await this.api.send("DELETE", url`/v1/identity/group-alias/id/${old.aliasId}`);
+    }
     await super.update(name, { type: "external", policies });
-    const stored = await this.read(name);
-    if (alias && (alias !== stored.alias || method !== stored.method)) {
-      const fields = { name: alias, mount_accessor: method, canonical_id: stored.id };
+    if (isNewAlias && alias) {
+      const { id } = await this.read(name);
+      const fields = { name: alias, mount_accessor: method, canonical_id: id };
       await this.api.post("/v1/identity/group-alias", fields);
-    } else if (alias === "" && stored.aliasId) {
-      await this.api.send("DELETE", url`/v1/identity/group-alias/id/${stored.aliasId}`);
     }
   }
 }
