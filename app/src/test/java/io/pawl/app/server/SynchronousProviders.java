@@ -32,7 +32,7 @@ public final class SynchronousProviders implements JwtVerifier, TokenReviewer, O
       new NimbusJwtVerifier(client, Runnable::run, Ticker.systemTicker());
   private final TokenReviewer reviewer =
       new HttpTokenReviewer(client, Runnable::run, LocalPod.of(Map.of()));
-  private final OidcProvider oidc = new NimbusOidcProvider(client);
+  private final OidcProvider oidc = new NimbusOidcProvider(client, Ticker.systemTicker());
   private final Queue<Runnable> interruptions = new ArrayDeque<>();
 
   /** Runs an action once, after the next call has its result and before it returns. */

@@ -141,7 +141,7 @@ public enum Sentinel {
   LOGIN_FAILED(
       Kind.INVALID,
       "The login method did not accept the credential.",
-      "Check the role and the credential, which may have expired."),
+      "If this persists, ask an operator to check the role and the login method."),
   LOGIN_DENIED(
       Kind.FORBIDDEN,
       "Kubernetes or the role did not accept the service account token.",
@@ -174,7 +174,7 @@ public enum Sentinel {
   PROVIDER_UNAVAILABLE(
       Kind.DEPENDENCY_FAILED,
       "The identity provider of a login method could not be consulted.",
-      "Retry. If this persists, check that every member can reach the provider, and the URL, CA and reviewer token in the method's configuration."),
+      "Retry. If this persists, check that every member can reach the provider, and the method's settings in `pawl auth config`."),
   MOUNT_CHANGED(
       Kind.STALE,
       "A mount changed while the request was in flight. It had no effect.",

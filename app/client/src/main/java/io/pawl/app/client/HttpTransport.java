@@ -185,6 +185,8 @@ final class HttpTransport implements AutoCloseable {
     long deadline = System.nanoTime() + settings.timeout().toNanos();
     boolean mayHaveCommitted = false;
     int permanentFailures = 0;
+    // The deadline cuts the last attempt short, so an earlier response often says more.
+    Optional<Fault> reported = Optional.empty();
     for (int attempt = 0; ; attempt++) {
       URI member = endpoints.current();
       long attemptTimeout = INITIAL_ATTEMPT_TIMEOUT_NANOS << Math.min(attempt, MAX_DOUBLINGS);
@@ -207,6 +209,7 @@ final class HttpTransport implements AutoCloseable {
                 ? Problems.fromResponse(response)
                 : new Fault(
                     Sentinel.NO_LEADER, "%s now belongs to a different cluster.".formatted(member));
+        reported = Optional.of(failure);
       } catch (IOException e) {
         failure =
             observed == null && Failures.serverRequiresTls(member, e)
@@ -220,7 +223,7 @@ final class HttpTransport implements AutoCloseable {
       permanentFailures = Failures.isPermanent(failure) ? permanentFailures + 1 : 0;
       if (permanentFailures == endpoints.count() || !backOff(attempt, deadline)) {
         throw mayHaveCommitted
-            ? new Fault(Sentinel.OUTCOME_UNKNOWN, failure.detail(), failure)
+            ? new Fault(Sentinel.OUTCOME_UNKNOWN, reported.orElse(failure).detail(), failure)
             : failure;
       }
       endpoints.failOver(member);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.features.oidc;
 
+import com.google.common.base.Ticker;
 import io.pawl.app.features.jwt.service.JwtLogin;
 import io.pawl.app.features.login.io.ProviderClient;
 import io.pawl.app.features.login.service.ConfigSecrets;
@@ -26,7 +27,10 @@ public final class OidcFeature implements Feature {
   public void install(Host host) {
     OidcProvider provider =
         host.find(OidcProvider.class)
-            .orElseGet(() -> new NimbusOidcProvider(host.require(ProviderClient.class)));
+            .orElseGet(
+                () ->
+                    new NimbusOidcProvider(
+                        host.require(ProviderClient.class), Ticker.systemTicker()));
     OidcLogin login =
         new OidcLogin(
             host.require(JwtLogin.class),

@@ -148,9 +148,7 @@ public final class NimbusJwtVerifier implements JwtVerifier {
         .thenApply(
             reply -> {
               DiscoveryDocument document = reply.json(DiscoveryDocument.class);
-              if (!document.issuer().equals(issuer.url())) {
-                throw unavailable(reply.from(), "names an issuer other than " + issuer.url());
-              }
+              reply.requireIssuer(document.issuer(), issuer);
               if (!Endpoint.isValid(document.jwksUri())) {
                 throw unavailable(reply.from(), "has a jwks_uri that is not an HTTPS URL");
               }

@@ -65,7 +65,8 @@ public record JwtConfig(
       return Optional.of("The JWT has no expiration time (exp).");
     }
     if (expiry.doubleValue() + CLOCK_SKEW_SECONDS <= seconds) {
-      return Optional.of("The JWT has expired (exp).");
+      return Optional.of(
+          "The JWT has expired (exp). If it is new, compare the clocks of Pawl and the issuer.");
     }
     return Stream.of("nbf", "iat")
         .filter(
@@ -73,7 +74,10 @@ public record JwtConfig(
                 !(claims.get(claim).orElse(0) instanceof Number start
                     && start.doubleValue() - CLOCK_SKEW_SECONDS <= seconds))
         .findFirst()
-        .map(claim -> "The JWT is not valid yet (%s).".formatted(claim));
+        .map(
+            claim ->
+                "The JWT is not valid yet (%s). Compare the clocks of Pawl and the issuer."
+                    .formatted(claim));
   }
 
   public static JwtConfig read(ByteReader in) {

@@ -28,6 +28,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import javax.net.ssl.SSLHandshakeException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Sends HTTPS requests to identity providers. Anyone who can attempt a login can cause a request,
@@ -35,6 +37,8 @@ import javax.net.ssl.SSLHandshakeException;
  * followed. Errors never quote a response, which could echo a token. Thread-safe.
  */
 public final class ProviderClient {
+  private static final Logger LOG = LoggerFactory.getLogger(ProviderClient.class);
+
   /** Discovery takes two requests in a row, and both must fit into the pipeline's deadline. */
   public static final Duration TIMEOUT = Duration.ofSeconds(4);
 
@@ -69,6 +73,16 @@ public final class ProviderClient {
         throw unavailable(from, "sent an unexpected response");
       }
     }
+
+    /** Checks the issuer that this discovery document names. */
+    public void requireIssuer(String named, Endpoint expected) {
+      if (!named.equals(expected.url())) {
+        throw unavailable(
+            from,
+            "names an issuer other than %s. They must match exactly, including any trailing slash"
+                .formatted(expected.url()));
+      }
+    }
   }
 
   /**
@@ -94,8 +108,9 @@ public final class ProviderClient {
   public CompletableFuture<Reply> send(Endpoint to, UnaryOperator<HttpRequest.Builder> request) {
     return pool(to)
         .thenCompose(
-            pool -> inTurn(to, pool, request.apply(HttpRequest.newBuilder(pool.uri())).build()))
-        .exceptionallyCompose(thrown -> failedFuture(explain(to, thrown)));
+            pool ->
+                inTurn(to, pool, request.apply(HttpRequest.newBuilder(pool.uri())).build())
+                    .exceptionallyCompose(thrown -> failedFuture(explain(to, thrown))));
   }
 
   private CompletableFuture<Pool> pool(Endpoint endpoint) {
@@ -166,14 +181,19 @@ public final class ProviderClient {
       return unavailable(to, "did not respond within %s ms".formatted(timeout.toMillis()));
     }
     if (cause instanceof SSLHandshakeException) {
-      return unavailable(to, "failed the TLS handshake (%s)".formatted(cause.getMessage()));
+      return unavailable(
+          to,
+          "failed the TLS handshake (%s). If it has a private CA, set oidc_discovery_ca_pem, jwks_ca_pem or kubernetes_ca_cert"
+              .formatted(cause.getMessage()));
     }
     return cause instanceof Fault || cause == null
         ? thrown
         : unavailable(to, "could not be reached (%s)".formatted(cause.getClass().getSimpleName()));
   }
 
+  /** Also logs the problem, which otherwise only the client would see. */
   public static Fault unavailable(Endpoint endpoint, String problem) {
+    LOG.warn("The identity provider at {} {}.", endpoint.url(), problem);
     return new Fault(Sentinel.PROVIDER_UNAVAILABLE, "%s %s.".formatted(endpoint.url(), problem));
   }
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.features.oidc.http;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import io.pawl.app.features.jwt.http.JwtFields;
 import io.pawl.app.features.login.http.RoleRoutes;
 import io.pawl.app.features.login.service.RoleService;
@@ -17,6 +19,7 @@ import io.pawl.app.server.pipeline.Operation;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The routes below every mount of the OIDC login method. */
 public record OidcRoutes(RoleService roles, OidcLogin oidc)
@@ -53,6 +56,10 @@ public record OidcRoutes(RoleService roles, OidcLogin oidc)
   }
 
   private Operation<Response> configure(Call call, Fields fields) {
+    checkArgument(
+        Stream.of("oidc_discovery_url", "oidc_client_id", "oidc_client_secret")
+            .noneMatch(name -> fields.string(name).orElse("").isEmpty()),
+        "Set oidc_discovery_url, oidc_client_id and oidc_client_secret. A write replaces the whole configuration.");
     OidcConfig config = new OidcConfig(JwtFields.config(fields), fields.required("oidc_client_id"));
     return VaultResponse.noContent(
         oidc.configure(call.mount(), config, fields.required("oidc_client_secret")));

@@ -4,6 +4,7 @@ package io.pawl.app.features.oidc.io;
 import static io.pawl.app.features.login.io.ProviderClient.unavailable;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import com.google.common.base.Ticker;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.cache.CacheLoader;
 import com.google.common.cache.LoadingCache;
@@ -53,6 +54,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Builds and parses the protocol's messages with the Nimbus OIDC SDK, and sends them through {@link
@@ -60,6 +63,8 @@ import org.jspecify.annotations.Nullable;
  * is kept as a cause.
  */
 public final class NimbusOidcProvider implements OidcProvider {
+  private static final Logger LOG = LoggerFactory.getLogger(NimbusOidcProvider.class);
+
   /** Anonymous clients cannot cause more than one fetch of the metadata per interval. */
   private static final Duration FETCH_INTERVAL = Duration.ofSeconds(10);
 
@@ -69,17 +74,19 @@ public final class NimbusOidcProvider implements OidcProvider {
   private final ProviderClient http;
 
   /** Each issuer's recent fetch, whether it is in flight, has succeeded or has failed. */
-  private final LoadingCache<Endpoint, CompletableFuture<Metadata>> fetches =
-      CacheBuilder.newBuilder()
-          .maximumSize(256)
-          .expireAfterWrite(FETCH_INTERVAL)
-          .build(CacheLoader.from(this::discover));
+  private final LoadingCache<Endpoint, CompletableFuture<Metadata>> fetches;
 
   private record Metadata(
       Endpoint authorization, Endpoint token, Optional<Endpoint> userInfo, boolean acceptsBasic) {}
 
-  public NimbusOidcProvider(ProviderClient http) {
+  public NimbusOidcProvider(ProviderClient http, Ticker ticker) {
     this.http = http;
+    this.fetches =
+        CacheBuilder.newBuilder()
+            .maximumSize(256)
+            .expireAfterWrite(FETCH_INTERVAL)
+            .ticker(ticker)
+            .build(CacheLoader.from(this::discover));
   }
 
   @Override
@@ -102,9 +109,7 @@ public final class NimbusOidcProvider implements OidcProvider {
   private static Metadata parseMetadata(Endpoint issuer, Reply reply) {
     OIDCProviderMetadata document =
         parse(reply, "OpenID provider metadata", OIDCProviderMetadata::parse);
-    if (!document.getIssuer().getValue().equals(issuer.url())) {
-      throw unavailable(reply.from(), "names an issuer other than " + issuer.url());
-    }
+    reply.requireIssuer(document.getIssuer().getValue(), issuer);
     List<ClientAuthenticationMethod> methods = document.getTokenEndpointAuthMethods();
     return new Metadata(
         endpoint(reply, "authorization_endpoint", document.getAuthorizationEndpointURI()),
@@ -172,10 +177,18 @@ public final class NimbusOidcProvider implements OidcProvider {
 
   private static Tokens parseTokens(Reply reply) {
     if (reply.status() / 100 == 4) {
+      String code = errorCode(reply);
+      // Anyone can present an invalid code. Every other refusal concerns the operator.
+      if (!code.equals("invalid_grant")) {
+        LOG.warn(
+            "The identity provider at {} refused Pawl's request ({}).", reply.from().url(), code);
+      }
+      String remedy =
+          reply.status() == 429
+              ? "It is limiting requests, so sign in again later."
+              : "Sign in again. If that fails too, check oidc_client_id and oidc_client_secret.";
       throw new Fault(
-          Sentinel.LOGIN_FAILED,
-          "The provider refused the code (%s). Sign in again. If that fails too, check oidc_client_id and oidc_client_secret."
-              .formatted(errorCode(reply)));
+          Sentinel.LOGIN_FAILED, "The provider refused the code (%s). %s".formatted(code, remedy));
     }
     OIDCTokens tokens =
         parse(reply, "tokens", json -> OIDCTokenResponse.parse(JSONObjectUtils.parse(json)))

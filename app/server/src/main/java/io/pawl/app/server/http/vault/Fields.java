@@ -87,7 +87,7 @@ public final class Fields {
     // Anything that does not look like a field's name may be a secret in the wrong place.
     checkArgument(
         value == null || known.contains(name) || UNSET.contains(value),
-        "Pawl does not support %s. Remove it from the request.",
+        "Pawl does not support %s. Check its spelling, or remove it.",
         name.toString().matches("[a-z_]{1,64}") ? name : "one of the fields");
   }
 
