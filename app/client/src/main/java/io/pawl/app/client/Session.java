@@ -140,7 +140,7 @@ final class Session implements AutoCloseable {
       if (!timer.isShutdown()) {
         LOG.log(Level.WARNING, "Failed to renew or replace the Pawl token.", e);
       }
-      if (e instanceof Fault fault && isTransient(fault)) {
+      if (!(e instanceof Fault fault) || isTransient(fault)) {
         scheduleRefresh(lease, lease.ttl().dividedBy(10));
       }
     } finally {

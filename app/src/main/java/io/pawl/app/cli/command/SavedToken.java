@@ -31,6 +31,10 @@ public final class SavedToken {
         .filter(token -> members.stream().map(tokens::getProperty).allMatch(token::equals));
   }
 
+  public void checkWritable() throws IOException {
+    store(load());
+  }
+
   public void save(String token) throws IOException {
     Properties tokens = load();
     members.forEach(member -> tokens.setProperty(member, token));
@@ -55,9 +59,13 @@ public final class SavedToken {
   }
 
   private void store(Properties tokens) throws IOException {
-    ValueOutput.writeAtomically(
-        file,
-        out -> tokens.store(out, "Written by pawl login. Keep it secret."),
-        StandardCopyOption.ATOMIC_MOVE);
+    try {
+      ValueOutput.writeAtomically(
+          file,
+          out -> tokens.store(out, "Written by pawl login. Keep it secret."),
+          StandardCopyOption.ATOMIC_MOVE);
+    } catch (IOException e) {
+      throw new IOException("Cannot write %s: %s".formatted(file, e.getMessage()), e);
+    }
   }
 }

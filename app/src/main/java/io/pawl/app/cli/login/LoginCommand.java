@@ -4,10 +4,13 @@ package io.pawl.app.cli.login;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.MountPaths;
+import io.pawl.app.cli.command.SavedToken;
 import io.pawl.app.cli.command.ValueInput;
 import io.pawl.app.client.Login;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.client.VaultApiClient;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -64,7 +67,7 @@ public final class LoginCommand extends ClusterCommand {
 
   @Mixin private final ValueInput input = new ValueInput();
 
-  private record LoggedIn(boolean saved, Optional<String> token) {
+  private record LoggedIn(Optional<String> token) {
     @Override
     public String toString() {
       return token.orElse("Logged in. Run `pawl status` for details.");
@@ -79,20 +82,23 @@ public final class LoginCommand extends ClusterCommand {
   @Override
   protected Stream<LoggedIn> run(PawlClient pawl, Console console) throws IOException {
     if (print) {
-      return Stream.of(new LoggedIn(false, Optional.of(obtainToken(pawl.vaultApi(), console))));
+      return Stream.of(new LoggedIn(Optional.of(obtainToken(pawl.vaultApi(), console))));
     }
-    savedToken(console).save(obtainToken(pawl.vaultApi(), console));
+    SavedToken saved = savedToken(console);
+    // A login can use up its credential, so fail before it if the token could not be saved.
+    saved.checkWritable();
+    saved.save(obtainToken(pawl.vaultApi(), console));
     if (hasExplicitCredential()) {
       console.warn("To use the saved token, unset PAWL_TOKEN, PAWL_TLS_CERT and PAWL_TLS_KEY.");
     }
-    return Stream.of(new LoggedIn(true, Optional.empty()));
+    return Stream.of(new LoggedIn(Optional.empty()));
   }
 
   private String obtainToken(VaultApiClient api, Console console) {
     return switch (method) {
       case "oidc" -> signIn(api, console);
       case "token" -> verify(input.readSecret(console, "Token"));
-      case "approle" -> logIn(api, Login.appRole(role, input.readSecret(console, "Secret ID")));
+      case "approle" -> logIn(api, Login.appRole(roleId(), input.readSecret(console, "Secret ID")));
       case "jwt", "kubernetes" ->
           logIn(api, Login.jwt(role, () -> input.readSecret(console, "JWT")));
       // The argument is not quoted, because Vault's CLI takes a token in its place.
@@ -102,6 +108,13 @@ public final class LoginCommand extends ClusterCommand {
 
   private String methodPath() {
     return path == null ? method : MountPaths.loginMethod(path);
+  }
+
+  private String roleId() {
+    if (role.isEmpty()) {
+      throw usageError("AppRole needs --role with the role ID, which `pawl role id` prints.");
+    }
+    return role;
   }
 
   private String verify(String token) {
@@ -127,8 +140,18 @@ public final class LoginCommand extends ClusterCommand {
       }
       Map<String, String> parameters = new HashMap<>(listener.await(BROWSER_TIMEOUT));
       parameters.put("client_nonce", nonce);
+      return finishFlow(api, parameters);
+    }
+  }
+
+  private String finishFlow(VaultApiClient api, Map<String, String> parameters) {
+    try {
       return api.oidcCallback("auth/" + methodPath() + "/oidc/callback", parameters)
           .string("client_token");
+    } catch (Fault e) {
+      throw e.sentinel() == Sentinel.OUTCOME_UNKNOWN
+          ? new Fault(Sentinel.LOGIN_FAILED, "The response was lost. Run `pawl login` again.", e)
+          : e;
     }
   }
 

@@ -43,23 +43,27 @@ public final class LogoutCommand extends ClusterCommand {
                 () ->
                     usageError(
                         "No token is saved for this address. Use the same --addr as for `pawl login`."));
+    Optional<Sentinel> refusal = revoke(token);
+    saved.delete(token);
+    if (refusal.equals(Optional.of(Sentinel.NOT_PERMITTED))) {
+      throw new Fault(
+          Sentinel.NOT_PERMITTED,
+          "The token was deleted here, but may not revoke itself. Ask an operator to revoke it.");
+    }
+    return Stream.of(new LoggedOut(refusal.isEmpty()));
+  }
+
+  /** Returns a refusal that no retry would change, and throws any other. */
+  private Optional<Sentinel> revoke(String token) {
     try (PawlClient pawl = connect(Optional.of(token))) {
       pawl.vaultApi().write("auth/token/revoke-self", Map.of());
+      return Optional.empty();
     } catch (Fault e) {
-      if (e.sentinel() == Sentinel.NOT_PERMITTED) {
-        saved.delete(token);
-        throw new Fault(
-            e.sentinel(),
-            "The token was deleted here, but may not revoke itself. Ask an operator to revoke it.",
-            e);
+      if (e.sentinel() == Sentinel.NOT_PERMITTED || e.sentinel() == Sentinel.TOKEN_UNKNOWN) {
+        return Optional.of(e.sentinel());
       }
-      if (e.sentinel() != Sentinel.TOKEN_UNKNOWN) {
-        throw e; // The token stays, so that the user can retry.
-      }
-      saved.delete(token);
-      return Stream.of(new LoggedOut(false));
+      throw new Fault(
+          e.sentinel(), "The token is still saved, and may still be valid. " + e.detail(), e);
     }
-    saved.delete(token);
-    return Stream.of(new LoggedOut(true));
   }
 }

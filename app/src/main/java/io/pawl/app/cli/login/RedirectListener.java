@@ -3,6 +3,8 @@ package io.pawl.app.cli.login;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.base.CharMatcher;
+import com.google.common.base.Joiner;
 import com.google.common.collect.Maps;
 import com.google.common.net.InetAddresses;
 import com.sun.net.httpserver.HttpExchange;
@@ -74,9 +76,14 @@ final class RedirectListener implements AutoCloseable {
           Sentinel.LOGIN_FAILED, "Timed out waiting for the browser. Run `pawl login` again.");
     }
     if (received.containsKey("error")) {
+      String reason =
+          Joiner.on(": ")
+              .skipNulls()
+              .join(received.get("error"), received.get("error_description"));
       throw new Fault(
           Sentinel.LOGIN_FAILED,
-          "The provider refused the login: %s.".formatted(received.get("error")));
+          "The provider refused the login: %s."
+              .formatted(CharMatcher.javaIsoControl().replaceFrom(reason, '?')));
     }
     return Maps.filterKeys(received, Set.of("state", "code", "iss")::contains);
   }

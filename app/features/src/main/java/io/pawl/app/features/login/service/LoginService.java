@@ -29,9 +29,13 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Exchanges a credential for a token. Each login method supplies only the verification. */
 public final class LoginService {
+  private static final Logger LOG = LoggerFactory.getLogger(LoginService.class);
+
   private final TokenService tokens;
   private final LoginLimiter limiter;
 
@@ -147,6 +151,12 @@ public final class LoginService {
       Bytes digest, Mount mount, Verified verified, Context context) {
     Optional<Memberships> memberships =
         Memberships.among(verified.groups(), mount.id(), context.unguardedState());
+    if (memberships.isEmpty() && !verified.groups().isEmpty()) {
+      LOG.info(
+          "None of the {} groups that a login at {} claimed has an alias. If one should, compare the claim with `pawl group list`.",
+          verified.groups().size(),
+          mount.path());
+    }
     TokenSpec spec =
         verified
             .role()

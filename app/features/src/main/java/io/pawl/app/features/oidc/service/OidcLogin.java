@@ -64,7 +64,7 @@ public record OidcLogin(
         clientSecret.length() <= MAX_CLIENT_SECRET_LENGTH,
         "oidc_client_secret must not exceed %s characters.",
         MAX_CLIENT_SECRET_LENGTH);
-    Bytes secret = RelyingParty.generateSecret(clientSecret, entropy);
+    Bytes secret = RelyingParty.withNewFlowKey(clientSecret, entropy);
     return jwt.roles()
         .configure(
             mount,
@@ -78,25 +78,30 @@ public record OidcLogin(
 
   /** Starts a flow, and returns the provider's URL for it. Anyone may, so it leaves no trace. */
   public Operation<String> start(Mount mount, String role, String redirectUri, String clientNonce) {
-    Attempt attempt = new Attempt(mount, role, clientNonce);
+    Attempt attempt = new Attempt(mount, role, /* credential= */ "");
     return Operation.read(
             "login.start",
             Permission.PUBLIC,
             context ->
                 relyingParty(attempt, context)
-                    .thenCompose(client -> start(attempt, client, redirectUri, context)))
+                    .thenCompose(
+                        client -> start(attempt, client, redirectUri, clientNonce, context)))
         .certificateOnly()
         .auditOnlyIfDenied();
   }
 
   private CompletableFuture<String> start(
-      Attempt attempt, RelyingParty client, String redirectUri, Context context) {
+      Attempt attempt,
+      RelyingParty client,
+      String redirectUri,
+      String clientNonce,
+      Context context) {
     Role role = JwtLogin.roleOf(attempt, client.config().jwt(), context);
     OidcBinding binding = requireAllowed(redirectUri, role);
     Bytes random = Bytes.wrap(entropy.nextBytes(FlowId.RANDOM_LENGTH).array());
     Flow flow =
         new Flow(new FlowId(context.now() + FLOW_TTL.toMillis(), random), role.name(), redirectUri);
-    String state = client.stateOf(flow, attempt.credential());
+    String state = client.stateOf(flow, clientNonce);
     return context.resume(provider.authorizationUrl(client, flow, state, binding.scopes()));
   }
 

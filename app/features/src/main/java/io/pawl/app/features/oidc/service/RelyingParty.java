@@ -27,7 +27,7 @@ public final class RelyingParty {
   private final String clientSecret;
 
   /**
-   * @param secret as {@link #generateSecret} returned it
+   * @param secret as {@link #withNewFlowKey} returned it
    */
   RelyingParty(OidcConfig config, Bytes secret) {
     this.config = config;
@@ -36,7 +36,7 @@ public final class RelyingParty {
   }
 
   /** What a configuration stores encrypted. Its new flow key ends all flows that are under way. */
-  static Bytes generateSecret(String clientSecret, Entropy entropy) {
+  static Bytes withNewFlowKey(String clientSecret, Entropy entropy) {
     return Bytes.wrap(entropy.nextBytes(KEY_LENGTH).array()).concat(Bytes.utf8(clientSecret));
   }
 
