@@ -4,12 +4,14 @@ package io.pawl.app.serve;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.pawl.app.api.json.Json;
 import io.pawl.app.node.NodeSettings.Limits;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -66,6 +68,7 @@ final class DiskSpaceTest {
       String issued = http.send("POST", role + "/secret-id", "").body();
       String secretId = issued.replaceAll("(?s).*(\"secret_id\":\"[^\"]*\").*", "{$1}");
       succeed(http, "PUT", "/v1/sys/policies/acl/app", "{\"policy\":\"# No rules.\"}");
+      String alias = createAlias(http);
       node.stop();
       node.limits = belowReserve();
       node.start();
@@ -75,11 +78,27 @@ final class DiskSpaceTest {
       long before = revision(http);
       succeed(http, "POST", "/v1/auth/token/revoke-self", "", "X-Vault-Token", token);
       succeed(http, "POST", role + "/secret-id/destroy", secretId);
+      succeed(http, "DELETE", "/v1/identity/group-alias/id/" + alias, "");
       succeed(http, "DELETE", role, "");
       succeed(http, "DELETE", "/v1/sys/policies/acl/app", "");
       succeed(http, "DELETE", "/v1/sys/mounts/transit", "");
-      assertThat(revision(http)).isGreaterThanOrEqualTo(before + 5);
+      assertThat(revision(http)).isGreaterThanOrEqualTo(before + 6);
     }
+  }
+
+  private static String createAlias(TestHttpClient http) {
+    String group =
+        field(
+            http.send("POST", "/v1/identity/group/name/a", Json.write(Map.of("type", "external"))),
+            "id");
+    String method = field(http.get("/v1/sys/auth/approle"), "accessor");
+    Map<String, String> alias =
+        Map.of("name", "a", "mount_accessor", method, "canonical_id", group);
+    return field(http.send("POST", "/v1/identity/group-alias", Json.write(alias)), "id");
+  }
+
+  private static String field(HttpResponse<String> response, String name) {
+    return response.body().replaceAll("(?s).*\"%s\":\"([^\"]*)\".*".formatted(name), "$1");
   }
 
   private static void succeed(
