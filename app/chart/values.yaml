@@ -25,6 +25,10 @@ replicas: 3
 # Keep shutdown-delay at 15s or less, because a pod is killed 30 seconds after SIGTERM.
 config: {}
 
+# Adds port 8100, which requires a token but no TLS. Enable it only if a service mesh encrypts the
+# traffic to that port.
+plainHttp: false
+
 # Mounts the pods' service account token and lets it review tokens, for the Kubernetes login.
 kubernetesLogin: false
 

@@ -33,6 +33,9 @@ app.kubernetes.io/managed-by: {{ .Release.Service }}
   "tls-ca" "/etc/pawl/tls/ca.pem"
   "operators" $operators
   "shutdown-delay" "5s" }}
+{{- if .Values.plainHttp }}
+  {{- $_ := set $defaults "plain-http" "0.0.0.0:8100" }}
+{{- end }}
 {{- /* JSON has the same escapes as a properties file, and prints large numbers without an exponent. */}}
 {{- range $option, $value := mergeOverwrite $defaults .Values.config }}
 {{ $option }} = {{ toJson $value | trimPrefix "\"" | trimSuffix "\"" }}

@@ -10,6 +10,11 @@ spec:
     - name: https
       port: 8200
       targetPort: https
+    {{- if .Values.plainHttp }}
+    - name: http
+      port: 8100
+      targetPort: http
+    {{- end }}
 ---
 # Gives each pod its DNS name. A pod can only become ready once the others have reached it.
 apiVersion: v1

@@ -72,6 +72,10 @@ spec:
               containerPort: 8200
             - name: raft
               containerPort: 7200
+            {{- if .Values.plainHttp }}
+            - name: http
+              containerPort: 8100
+            {{- end }}
           # Allows ten minutes, because a member opens its store before it listens.
           startupProbe:
             httpGet: {scheme: HTTPS, port: https, path: /healthz}

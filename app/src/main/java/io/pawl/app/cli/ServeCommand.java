@@ -78,6 +78,14 @@ final class ServeCommand extends PawlCommand {
   private HostAndPort http = address("0");
 
   @Option(
+      names = "--plain-http",
+      paramLabel = "[HOST:]PORT",
+      description =
+          "Additional address for the client API without TLS, for a proxy that terminates TLS."
+              + " Clients need a token. HOST defaults to 127.0.0.1.")
+  private @Nullable HostAndPort plainHttp;
+
+  @Option(
       names = "--advertise-listen",
       paramLabel = "HOST:PORT",
       description = "Address at which other members reach --listen. Default: --listen.")
@@ -203,7 +211,12 @@ final class ServeCommand extends PawlCommand {
         advertiseHttp == null ? members.sibling(http) : new Address(http, advertiseHttp),
         join,
         kek.source(),
-        new Security(files, membersCa, operators, insecure),
+        new Security(
+            files,
+            membersCa,
+            operators,
+            insecure,
+            plainHttp == null ? null : Address.resolve(plainHttp)),
         new Limits(snapshotEvery, reserve),
         auditLog);
   }

@@ -47,7 +47,8 @@ public record Address(HostAndPort bind, HostAndPort advertised) {
     return socket().getAddress().isLoopbackAddress();
   }
 
-  private static InetSocketAddress resolve(HostAndPort address) {
+  /** Resolves an address to listen on, or throws {@link IllegalArgumentException}. */
+  public static InetSocketAddress resolve(HostAndPort address) {
     InetSocketAddress resolved = new InetSocketAddress(address.getHost(), address.getPort());
     checkArgument(
         !resolved.isUnresolved(),

@@ -21,6 +21,7 @@ import io.pawl.domain.row.OrderedBytes;
 import io.pawl.ports.WriterRegistryStore.Engine;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.support.SystemEntropy;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -123,9 +124,20 @@ public final class Node implements AutoCloseable {
     }
     HttpServer server =
         closeables.add(HttpServer.start(settings.http().socket(), tls, membership::router));
+    listenForProxy(server, membership);
     membership.start();
     closeables.add(new NodeObserver(membership::observe)).start();
     closeables.add(() -> withdraw(server, membership));
+  }
+
+  private void listenForProxy(HttpServer server, Membership membership) {
+    InetSocketAddress address = settings.security().plainHttp();
+    if (address != null) {
+      server.listen(address, /* tls= */ null, () -> membership.router().withoutDiscovery());
+      LOG.info(
+          "Listening on port {} without TLS. Only a proxy should be able to reach it.",
+          address.getPort());
+    }
   }
 
   /**

@@ -9,6 +9,7 @@ import io.pawl.app.kek.KekSource;
 import io.pawl.app.server.http.OriginCheck;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.Member;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -47,9 +48,15 @@ public record NodeSettings(
    * @param membersCa the CA for member certificates; null without TLS
    * @param operators the principals that may administer the cluster
    * @param insecure whether the node may listen on a non-loopback address without TLS
+   * @param plainHttp a further address for the client API, for a proxy that terminates TLS (ADR
+   *     0084); null for none
    */
   public record Security(
-      @Nullable TlsFiles tls, @Nullable Path membersCa, Set<String> operators, boolean insecure) {
+      @Nullable TlsFiles tls,
+      @Nullable Path membersCa,
+      Set<String> operators,
+      boolean insecure,
+      @Nullable InetSocketAddress plainHttp) {
     /** No TLS, and loopback addresses only. */
     public static final Security LOCAL = new Security(null, null, Set.of(), false);
 
@@ -58,7 +65,17 @@ public record NodeSettings(
           (tls == null) == (membersCa == null),
           "TLS requires both --members-ca and a certificate issued by that CA. To run without"
               + " TLS, unset PAWL_TLS_*.");
+      checkArgument(
+          tls != null || plainHttp == null,
+          "--plain-http requires TLS between the members. Add --tls-cert, --tls-key, --tls-ca and"
+              + " --members-ca.");
       operators = Set.copyOf(operators);
+    }
+
+    /** Without a port for a proxy. */
+    public Security(
+        @Nullable TlsFiles tls, @Nullable Path membersCa, Set<String> operators, boolean insecure) {
+      this(tls, membersCa, operators, insecure, null);
     }
   }
 
@@ -108,7 +125,8 @@ public record NodeSettings(
 
   /**
    * Only plain HTTP on loopback needs the defense against DNS rebinding. With TLS, the certificate
-   * already binds the node to its hostnames.
+   * already binds the node to its hostnames, and the port for a proxy grants nothing without a
+   * token.
    */
   OriginCheck originCheck() {
     boolean isPlainLoopback = security.tls() == null && http.bindsLoopback();

@@ -156,7 +156,7 @@ final class RunningMember implements AutoCloseable {
         response ->
             response
                 .with("Pawl-Revision", replica.applier().revision())
-                .with("Pawl-Cluster", addresses.get()));
+                .with(Router.CLUSTER_HEADER, addresses.get()));
   }
 
   private BackupSpool openSpool() {

@@ -30,8 +30,11 @@ import io.pawl.app.server.http.HttpConnection.Transport;
 import io.pawl.app.server.pipeline.Account;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.support.ResourceStack;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -51,6 +54,9 @@ public final class HttpServer implements AutoCloseable {
    */
   private static final int READS_PER_TURN = 1;
 
+  /** The other half of the cores is for the log, the store and the garbage collector. */
+  private static final int LOOPS = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+
   private static final int BACKLOG = 1024;
   private static final int MAX_READ_BYTES = 32 << 10;
 
@@ -66,13 +72,21 @@ public final class HttpServer implements AutoCloseable {
   private static final Duration DRAIN_POLL_INTERVAL = Duration.ofMillis(10);
 
   private final EventLoopGroup threads;
-  private final Channel listener;
-  private final ConnectionLimiter connections;
+  private final ServerBootstrap bootstrap;
+  private final Executor largeRequests;
+  private final ConnectionLimiter connections = ConnectionLimiter.forThisProcess();
+  private final List<Channel> listeners = new ArrayList<>();
 
-  private HttpServer(EventLoopGroup threads, Channel listener, ConnectionLimiter connections) {
-    this.threads = threads;
-    this.listener = listener;
-    this.connections = connections;
+  private HttpServer() {
+    boolean epoll = Epoll.isAvailable();
+    threads = eventLoops(LOOPS, epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
+    bootstrap =
+        socketOptions()
+            .group(threads)
+            .channel(epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class);
+    largeRequests = pool("pawl-large-request", LOOPS, threads);
+    threads.scheduleWithFixedDelay(
+        () -> connections.closeTimedOut(System.nanoTime()), 1, 1, TimeUnit.SECONDS);
   }
 
   /**
@@ -92,48 +106,52 @@ public final class HttpServer implements AutoCloseable {
    */
   public static HttpServer start(
       InetSocketAddress address, @Nullable Tls tls, Supplier<Router> router) {
-    boolean epoll = Epoll.isAvailable();
-    // The other half of the cores is for the log, the store and the garbage collector.
-    int loops = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
-    EventLoopGroup threads =
-        eventLoops(loops, epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
-    TlsHandler.Factory tlsHandlers = tls == null ? null : tlsHandlers(tls, loops, threads);
-    Executor largeRequests = pool("pawl-large-request", loops, threads);
-    ConnectionLimiter connections = ConnectionLimiter.forThisProcess();
-    threads.scheduleWithFixedDelay(
-        () -> connections.closeTimedOut(System.nanoTime()), 1, 1, TimeUnit.SECONDS);
-    ServerBootstrap server =
-        new ServerBootstrap()
-            .group(threads)
-            .channel(epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class)
-            .option(ChannelOption.SO_BACKLOG, BACKLOG)
-            // Empties the backlog in every turn. By default, the epoll transport accepts only one
-            // connection per turn, so that on a busy event loop a new client waits for seconds.
-            .option(
-                ChannelOption.RECVBUF_ALLOCATOR,
-                new ServerChannelRecvByteBufAllocator()
-                    .respectMaybeMoreData(false)
-                    .maxMessagesPerRead(BACKLOG))
-            .childOption(ChannelOption.TCP_NODELAY, true)
-            .childOption(ChannelOption.SO_SNDBUF, SEND_BUFFER_BYTES)
-            .childOption(
-                ChannelOption.WRITE_BUFFER_WATER_MARK, new WriteBufferWaterMark(1 << 15, 1 << 16))
-            .childOption(
-                ChannelOption.RECVBUF_ALLOCATOR,
-                new AdaptiveRecvByteBufAllocator(64, 2048, MAX_READ_BYTES)
-                    .maxMessagesPerRead(READS_PER_TURN))
-            .childHandler(pipeline(tlsHandlers, largeRequests, connections, router));
+    HttpServer server = new HttpServer();
     try {
-      return new HttpServer(
-          threads, server.bind(address).syncUninterruptibly().channel(), connections);
+      server.listen(address, tls, router);
+      return server;
+    } catch (RuntimeException e) {
+      ResourceStack.closeAfter(e, server);
+      throw e;
+    }
+  }
+
+  /**
+   * Like {@link #start}, for a further address. All addresses share the server's threads and its
+   * limits on connections and memory.
+   */
+  public void listen(InetSocketAddress address, @Nullable Tls tls, Supplier<Router> router) {
+    TlsHandler.Factory tlsHandlers = tls == null ? null : tlsHandlers(tls, LOOPS, threads);
+    ServerBootstrap listener = bootstrap.clone().childHandler(pipeline(tlsHandlers, router));
+    try {
+      listeners.add(listener.bind(address).syncUninterruptibly().channel());
     } catch (Exception e) {
       // Netty rethrows the checked exception from bind without declaring it.
-      threads.shutdownGracefully(0, 1, TimeUnit.SECONDS);
       throw new Fault(
           Sentinel.ADDRESS_UNAVAILABLE,
           "Cannot serve HTTP on %s: %s.".formatted(address, e.getMessage()),
           e);
     }
+  }
+
+  private static ServerBootstrap socketOptions() {
+    return new ServerBootstrap()
+        .option(ChannelOption.SO_BACKLOG, BACKLOG)
+        // Empties the backlog in every turn. By default, the epoll transport accepts only one
+        // connection per turn, so that on a busy event loop a new client waits for seconds.
+        .option(
+            ChannelOption.RECVBUF_ALLOCATOR,
+            new ServerChannelRecvByteBufAllocator()
+                .respectMaybeMoreData(false)
+                .maxMessagesPerRead(BACKLOG))
+        .childOption(ChannelOption.TCP_NODELAY, true)
+        .childOption(ChannelOption.SO_SNDBUF, SEND_BUFFER_BYTES)
+        .childOption(
+            ChannelOption.WRITE_BUFFER_WATER_MARK, new WriteBufferWaterMark(1 << 15, 1 << 16))
+        .childOption(
+            ChannelOption.RECVBUF_ALLOCATOR,
+            new AdaptiveRecvByteBufAllocator(64, 2048, MAX_READ_BYTES)
+                .maxMessagesPerRead(READS_PER_TURN));
   }
 
   private static TlsHandler.Factory tlsHandlers(Tls tls, int poolSize, EventLoopGroup loops) {
@@ -165,11 +183,7 @@ public final class HttpServer implements AutoCloseable {
     };
   }
 
-  private static ChannelHandler pipeline(
-      TlsHandler.@Nullable Factory tls,
-      Executor largeRequests,
-      ConnectionLimiter connections,
-      Supplier<Router> router) {
+  private ChannelHandler pipeline(TlsHandler.@Nullable Factory tls, Supplier<Router> router) {
     return new ChannelInitializer<SocketChannel>() {
       @Override
       protected void initChannel(SocketChannel channel) {
@@ -199,7 +213,7 @@ public final class HttpServer implements AutoCloseable {
   @Override
   public void close() {
     disableKeepAlive();
-    listener.close().syncUninterruptibly();
+    listeners.forEach(listener -> listener.close().syncUninterruptibly());
     long deadline = System.nanoTime() + DRAIN_TIMEOUT.toNanos();
     while (!connections.drain(System.nanoTime()) && System.nanoTime() - deadline < 0) {
       Uninterruptibles.sleepUninterruptibly(DRAIN_POLL_INTERVAL);

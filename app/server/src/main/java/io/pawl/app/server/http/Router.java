@@ -24,7 +24,22 @@ import java.util.function.Consumer;
  */
 public record Router(
     Pipeline pipeline, List<Routes> apis, OriginCheck origins, Consumer<Response> commonHeaders) {
+  /** The header with the cluster's ID, followed by a space and the URLs of its members. */
+  public static final String CLUSTER_HEADER = "Pawl-Cluster";
+
   private static final String IDEMPOTENCY_KEY = "Idempotency-Key";
+
+  /** The same routes for the clients of a proxy, which must not fail over to the members' URLs. */
+  public Router withoutDiscovery() {
+    return new Router(pipeline, apis, origins, commonHeaders.andThen(Router::removeMemberUrls));
+  }
+
+  private static void removeMemberUrls(Response response) {
+    String cluster = response.headers().get(CLUSTER_HEADER);
+    if (cluster != null) {
+      response.with(CLUSTER_HEADER, cluster.substring(0, cluster.indexOf(' ')));
+    }
+  }
 
   /** Serves a request. The future never fails. */
   CompletableFuture<Response> serve(Call call, Caller caller, Executor steps) {

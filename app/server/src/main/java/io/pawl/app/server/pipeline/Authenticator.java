@@ -14,14 +14,15 @@ import java.util.Set;
 /**
  * Verifies credentials.
  *
- * @param hasTls without TLS, a caller without a token is {@linkplain Principal#UNRESTRICTED
- *     unrestricted}
+ * @param hasTls whether the node has TLS, even if a request arrives on its plain port. Without TLS,
+ *     a caller without a token is {@linkplain Principal#UNRESTRICTED unrestricted}
  * @param operators the certificate names that are operators
  */
 public record Authenticator(boolean hasTls, Set<String> operators) {
   /** A client withholds a certificate whose key type the server does not offer (ADR 0077). */
   private static final String NO_CERTIFICATE =
-      "No client certificate. If one is configured, check that its key is RSA, P-256 or P-384.";
+      "No client certificate or token. If a certificate is configured, check that its key is RSA,"
+          + " P-256 or P-384, and that no proxy terminates TLS.";
 
   /** Whom to charge for a request, judging by this state alone. It grants no permissions. */
   Account accountOf(Caller caller, State state, long now) {
