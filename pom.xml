@@ -4,7 +4,7 @@
 
   <groupId>io.pawl</groupId>
   <artifactId>pawl</artifactId>
-  <version>1.0.0</version>
+  <version>1.1.0</version>
   <packaging>pom</packaging>
 
   <name>Pawl</name>
