@@ -2,14 +2,23 @@
 package io.pawl.app.infra;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.groupingBy;
 
+import io.pawl.app.api.json.Json;
+import io.pawl.app.api.tls.Credentials;
 import io.pawl.app.server.ports.Metrics;
+import io.pawl.ports.Kek;
+import io.prometheus.metrics.core.metrics.Counter;
+import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.instrumentation.jvm.JvmMetrics;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.prometheus.metrics.model.snapshots.CounterSnapshot;
+import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
+import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.prometheus.metrics.model.snapshots.Unit;
 import java.io.ByteArrayOutputStream;
@@ -17,7 +26,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 
-/** Request latencies and JVM metrics, kept by the Prometheus client. */
+/** The metrics of a node and its JVM, kept by the Prometheus client. */
 public final class PrometheusMetrics implements Metrics {
   private final PrometheusRegistry registry = new PrometheusRegistry();
 
@@ -31,8 +40,48 @@ public final class PrometheusMetrics implements Metrics {
           .withoutExemplars()
           .register(registry);
 
+  private final Histogram kekCalls =
+      Histogram.builder()
+          .name("pawl_kek_seconds")
+          .help("How long calls to the KEK took.")
+          .labelNames("operation", "outcome")
+          .classicOnly()
+          .classicUpperBounds(0.001, 0.01, 0.05, 0.25, 1, 5)
+          .withoutExemplars()
+          .register(registry);
+
+  private final Counter decryptionFailures =
+      Counter.builder()
+          .name("pawl_decryption_failures_total")
+          .help("Ciphertexts that failed authentication.")
+          .labelNames("source")
+          .withoutExemplars()
+          .register(registry);
+
   public PrometheusMetrics() {
     JvmMetrics.builder().register(registry);
+    for (CiphertextSource source : CiphertextSource.values()) {
+      decryptionFailures.initLabelValues(Json.name(source));
+    }
+  }
+
+  /** Returns a view of a KEK whose calls are measured. */
+  public Kek meter(Kek kek) {
+    return new MeteredKek(kek, kekCalls);
+  }
+
+  /** Exports when the CAs of members and of clients expire. Call this at most once. */
+  public void watchAuthorities(Credentials members, Credentials clients) {
+    GaugeWithCallback.builder()
+        .name("pawl_ca_expiry_timestamp_seconds")
+        .help("When the first of the trusted CAs expires.")
+        .labelNames("ca")
+        .callback(
+            gauge -> {
+              gauge.call((double) members.caExpiry().getEpochSecond(), "members");
+              gauge.call((double) clients.caExpiry().getEpochSecond(), "clients");
+            })
+        .register(registry);
   }
 
   @Override
@@ -41,16 +90,16 @@ public final class PrometheusMetrics implements Metrics {
   }
 
   @Override
-  public String export(List<Gauge> gauges) {
+  public void recordDecryptionFailure(CiphertextSource source) {
+    decryptionFailures.labelValues(Json.name(source)).inc();
+  }
+
+  @Override
+  public String export(List<Sample> samples) {
     MetricSnapshots.Builder all = MetricSnapshots.builder();
     registry.scrape().forEach(all::metricSnapshot);
-    for (Gauge gauge : gauges) {
-      all.metricSnapshot(
-          GaugeSnapshot.builder()
-              .name(gauge.name())
-              .help(gauge.help())
-              .dataPoint(GaugeDataPointSnapshot.builder().value(gauge.value()).build())
-              .build());
+    for (List<Sample> family : samples.stream().collect(groupingBy(Sample::name)).values()) {
+      all.metricSnapshot(family.get(0) instanceof Total ? counter(family) : gauge(family));
     }
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     try {
@@ -59,5 +108,31 @@ public final class PrometheusMetrics implements Metrics {
       throw new UncheckedIOException(e);
     }
     return text.toString(UTF_8);
+  }
+
+  private static GaugeSnapshot gauge(List<Sample> family) {
+    GaugeSnapshot.Builder snapshot =
+        GaugeSnapshot.builder().name(family.get(0).name()).help(family.get(0).help());
+    for (Sample sample : family) {
+      snapshot.dataPoint(
+          GaugeDataPointSnapshot.builder().labels(labels(sample)).value(sample.value()).build());
+    }
+    return snapshot.build();
+  }
+
+  private static CounterSnapshot counter(List<Sample> family) {
+    CounterSnapshot.Builder snapshot =
+        CounterSnapshot.builder().name(family.get(0).name()).help(family.get(0).help());
+    for (Sample sample : family) {
+      snapshot.dataPoint(
+          CounterDataPointSnapshot.builder().labels(labels(sample)).value(sample.value()).build());
+    }
+    return snapshot.build();
+  }
+
+  private static Labels labels(Sample sample) {
+    Labels.Builder labels = Labels.builder();
+    sample.labels().forEach(labels::label);
+    return labels.build();
   }
 }

@@ -90,7 +90,8 @@ public final class Node implements AutoCloseable {
           Sentinel.KEK_REQUIRED,
           "No KEK is configured. For a new cluster, generate one with `pawl kek generate FILE`.");
     }
-    var kek = closeables.add(settings.kek().open());
+    PrometheusMetrics metrics = new PrometheusMetrics();
+    var kek = metrics.meter(closeables.add(settings.kek().open()));
     DataDirectory directory = closeables.add(DataDirectory.open(settings));
     SystemScheduler scheduler = closeables.add(new SystemScheduler(wallClock));
     Environment environment =
@@ -99,7 +100,7 @@ public final class Node implements AutoCloseable {
             Features.CATALOG.state(OrderedBytes.EMPTY),
             new Authenticator(memberCredentials != null, settings.security().operators()),
             openAuditLog(scheduler),
-            new PrometheusMetrics(),
+            metrics,
             scheduler,
             new TrustedClock(scheduler),
             new SystemEntropy());
@@ -121,6 +122,7 @@ public final class Node implements AutoCloseable {
     if (files != null && ca != null && memberCredentials != null) {
       TlsFiles serverFiles = files.withAuthorities(files.authorities().get(0), ca);
       tls = new HttpServer.Tls(Credentials.of(serverFiles), memberCredentials);
+      metrics.watchAuthorities(memberCredentials, Credentials.of(files));
     }
     HttpServer server =
         closeables.add(HttpServer.start(settings.http().socket(), tls, membership::router));

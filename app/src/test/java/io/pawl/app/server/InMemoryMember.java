@@ -28,7 +28,6 @@ import io.pawl.app.server.pipeline.Request;
 import io.pawl.app.server.pipeline.TrustedClock;
 import io.pawl.app.server.ports.AuditRecord;
 import io.pawl.app.server.ports.Metrics;
-import io.pawl.app.server.ports.Metrics.Gauge;
 import io.pawl.app.server.ports.Peers;
 import io.pawl.app.server.service.access.AccessService;
 import io.pawl.app.server.service.access.TokenService;
@@ -268,7 +267,10 @@ public final class InMemoryMember {
     public void record(String operation, String outcome, long nanos) {}
 
     @Override
-    public String export(List<Gauge> gauges) {
+    public void recordDecryptionFailure(CiphertextSource source) {}
+
+    @Override
+    public String export(List<Sample> samples) {
       return "";
     }
   }

@@ -56,6 +56,11 @@ public final class NonceSequence {
     return new Nonce(registration.node().slot(), registration.epoch(), count);
   }
 
+  /** How many nonces its counter has issued, as an unsigned number. */
+  long issued() {
+    return next.get() - FIRST;
+  }
+
   @Override
   public String toString() {
     return "nonces of " + registration;

@@ -60,6 +60,11 @@ public final class Sealer {
     return nonces.dek();
   }
 
+  /** How many nonces the counter behind this sealer has issued, as an unsigned number. */
+  public long noncesIssued() {
+    return nonces.issued();
+  }
+
   /**
    * Generates a key, adds it to the keystore, and returns the only sealer that it will ever have.
    * Its nonces need no registration, because no other writer can hold a sequence for this key.

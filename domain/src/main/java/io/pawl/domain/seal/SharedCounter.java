@@ -48,4 +48,9 @@ public final class SharedCounter {
     Registration granted = new Registration(key, row.owner(), row.lastEpoch(), incarnation);
     return Optional.of(new NonceSequence(cluster, granted, next));
   }
+
+  /** How many nonces it has issued under all keys together, as an unsigned number. */
+  public long noncesIssued() {
+    return next.get() - NonceSequence.FIRST;
+  }
 }

@@ -139,6 +139,20 @@ public final class WriterSessions {
     return counter.incarnation();
   }
 
+  /** How many messages this process has encrypted under a key of the ring. Opens no session. */
+  public long encryptionsUnder(DekId key) {
+    CompletableFuture<Sealer> session = sealers.get(key);
+    return session == null
+        ? 0
+        : session.thenApply(Sealer::noncesIssued).exceptionally(failure -> 0L).getNow(0L);
+  }
+
+  /** How many messages this process has encrypted with {@link #sharedNonces}. */
+  public long sharedEncryptions() {
+    SharedCounter counter = sharedCounter;
+    return counter == null ? 0 : counter.noncesIssued();
+  }
+
   /** Drops the session of a retired key, with the last key that it derived. */
   public void forget(DekId key) {
     var unused = sealers.remove(key);

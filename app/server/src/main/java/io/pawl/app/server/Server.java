@@ -41,6 +41,7 @@ import io.pawl.app.server.service.cluster.PeriodicSurvey;
 import io.pawl.app.server.service.cluster.SingleFlight;
 import io.pawl.app.server.service.cluster.StatusService;
 import io.pawl.app.server.service.cluster.UpgradeService;
+import io.pawl.app.server.service.keys.KeyMetrics;
 import io.pawl.app.server.service.keys.KeyService;
 import io.pawl.app.server.service.keys.RetirementService;
 import io.pawl.app.server.service.keys.StorageCipher;
@@ -114,7 +115,7 @@ public final class Server implements Host, AutoCloseable {
   public Server(List<Feature> features, Replica replica, Environment node, Platform platform) {
     this.replica = replica;
     this.environment = node.with(replica.log(), replica.state());
-    this.cipher = new StorageCipher(replica.keys(), replica.sessions());
+    this.cipher = new StorageCipher(replica.keys(), replica.sessions(), environment.metrics());
     this.pipeline = new Pipeline(environment);
     ClusterView cluster =
         provide(
@@ -144,6 +145,7 @@ public final class Server implements Host, AutoCloseable {
             replica.raftCipher()::canSeal,
             platform.certificateProblem(),
             environment.auditLog(),
+            new KeyMetrics(replica.storedState(), replica.sessions())::samples,
             environment.metrics());
     provide(StatusService.class, status);
     new SysRoutes(status, platform.peers()::url).addTo(vaultRoutes);

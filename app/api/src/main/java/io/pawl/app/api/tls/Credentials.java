@@ -61,6 +61,11 @@ public final class Credentials {
     return current().expiry();
   }
 
+  /** Returns when the first of the trusted CAs expires. */
+  public Instant caExpiry() {
+    return current().caExpiry();
+  }
+
   /** Returns why a member's certificate or its CA has expired or is not valid yet at a time. */
   public Optional<String> problemAt(Instant now) {
     return current().problemAt(now);

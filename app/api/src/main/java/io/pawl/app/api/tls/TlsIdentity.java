@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.api.tls;
 
+import com.google.common.collect.Comparators;
 import com.google.common.collect.Iterables;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hasher;
@@ -26,8 +27,11 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -199,6 +203,15 @@ public record TlsIdentity(
     return Stream.concat(chain.stream().map(TlsIdentity::notAfter), ca.stream())
         .min(Comparator.naturalOrder())
         .orElseThrow();
+  }
+
+  /** Returns when the first CA expires. A renewed CA lasts as long as its latest certificate. */
+  Instant caExpiry() {
+    Map<X500Principal, Instant> expiries = new HashMap<>();
+    for (X509Certificate ca : authorities) {
+      expiries.merge(ca.getSubjectX500Principal(), notAfter(ca), Comparators::max);
+    }
+    return Collections.min(expiries.values());
   }
 
   /** Returns why the chain or the CA that issued it is not valid at a time, if it is not. */

@@ -245,4 +245,20 @@ class CredentialsTest {
       http.stop(0);
     }
   }
+
+  @Test
+  void the_first_ca_to_expire_counts_unless_it_has_been_renewed(@TempDir Path home)
+      throws IOException {
+    TestCa renewed = new TestCa(home, "renewed");
+    renewed.reissue(Duration.ofDays(1));
+    Path superseded = Files.copy(renewed.file(), home.resolve("superseded.pem"));
+    renewed.reissue(Duration.ofDays(100));
+    TestCa other = new TestCa(home, "other");
+    other.reissue(Duration.ofDays(10));
+
+    TlsFiles files = renewed.issue("n1").withAuthorities(renewed.file(), superseded, other.file());
+
+    assertThat(Credentials.of(files).caExpiry())
+        .isEqualTo(TlsIdentity.certificates(other.file()).get(0).getNotAfter().toInstant());
+  }
 }

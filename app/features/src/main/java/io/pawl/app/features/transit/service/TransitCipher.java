@@ -6,10 +6,14 @@ import io.pawl.app.features.transit.state.TransitName;
 import io.pawl.app.features.transit.state.TransitVersion;
 import io.pawl.app.replica.KeyGenerator;
 import io.pawl.app.server.pipeline.Context;
+import io.pawl.app.server.ports.Metrics.CiphertextSource;
 import io.pawl.app.server.service.keys.StorageCipher;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.seal.Keystore;
+import io.pawl.domain.seal.Opener;
 import io.pawl.domain.seal.Sealer;
 import io.pawl.domain.seal.SecretAccess;
 import io.pawl.domain.seal.SecretBytes;
@@ -61,13 +65,13 @@ public final class TransitCipher {
   CompletableFuture<Unlocked> unlock(TransitVersion version, Context context) {
     return storage
         .load(version.material().storageKey(), context)
-        .thenApply(loaded -> unlock(version, storage.keys().keystore()));
+        .thenApply(loaded -> unlock(version));
   }
 
-  private static Unlocked unlock(TransitVersion version, Keystore storageKeys) {
-    byte[] material = version.envelope().open(storageKeys);
+  private Unlocked unlock(TransitVersion version) {
+    byte[] material = storage.open(version.envelope());
     try (SecretBytes secret = SecretBytes.copyOf(material, SecretAccess.granted())) {
-      Keystore keystore = new Keystore(storageKeys.cluster());
+      Keystore keystore = new Keystore(storage.keys().keystore().cluster());
       keystore.add(version.binding(), secret);
       return new Unlocked(version, keystore);
     } finally {
@@ -80,5 +84,19 @@ public final class TransitCipher {
     return context
         .resume(storage.sessions().sharedNonces(unlocked.version().id()))
         .thenApply(nonces -> new Sealer(unlocked.keystore(), nonces, entropy));
+  }
+
+  /**
+   * Decrypts a client's envelope. The keystore holds one version, so the id in the envelope cannot
+   * select another key.
+   */
+  Bytes open(Unlocked unlocked, Bytes envelope, Bytes associatedData) {
+    try {
+      return Bytes.wrap(
+          new Opener(unlocked.keystore()).open(envelope.toArray(), associatedData.toArray()));
+    } catch (Fault notAuthentic) {
+      storage.metrics().recordDecryptionFailure(CiphertextSource.CLIENT);
+      throw new Fault(Sentinel.INTEGRITY, "cipher: message authentication failed.");
+    }
   }
 }

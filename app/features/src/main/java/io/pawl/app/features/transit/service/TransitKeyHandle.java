@@ -10,10 +10,6 @@ import io.pawl.app.features.transit.state.TransitKey;
 import io.pawl.app.features.transit.state.TransitTable;
 import io.pawl.app.features.transit.state.TransitVersion;
 import io.pawl.app.server.pipeline.Context;
-import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.seal.Keystore;
-import io.pawl.domain.seal.Opener;
 import io.pawl.domain.seal.Sealer;
 import io.pawl.domain.wire.Bytes;
 import java.util.HashMap;
@@ -76,23 +72,14 @@ final class TransitKeyHandle {
         number >= key.minDecryptionVersion(),
         "ciphertext or signature version is disallowed by policy (too old). min_decryption_version is %s.",
         key.minDecryptionVersion());
-    return unlock(number).thenApply(material -> open(item, material.keystore()));
+    return unlock(number)
+        .thenApply(
+            material -> cipher.open(material, item.content().envelope(), item.associatedData()));
   }
 
   /** Encrypts a ciphertext again, with the same associated data. */
   CompletableFuture<Ciphertext> rewrap(Item<Ciphertext> item) {
     return decrypt(item).thenApply(item::with).thenCompose(this::encrypt);
-  }
-
-  /** The keystore holds one version, so the id in the envelope cannot select another key. */
-  private static Bytes open(Item<Ciphertext> item, Keystore keystore) {
-    try {
-      return Bytes.wrap(
-          new Opener(keystore)
-              .open(item.content().envelope().toArray(), item.associatedData().toArray()));
-    } catch (Fault notAuthentic) {
-      throw new Fault(Sentinel.INTEGRITY, "cipher: message authentication failed.");
-    }
   }
 
   private CompletableFuture<Unlocked> unlock(long number) {

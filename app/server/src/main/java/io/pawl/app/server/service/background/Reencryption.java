@@ -96,7 +96,7 @@ public final class Reencryption implements Job {
     private Optional<Bytes> reseal(BoundEnvelope old, Sealer sealer) {
       byte[] plaintext = {};
       try {
-        plaintext = old.open(cipher.keys().keystore());
+        plaintext = cipher.open(old);
         reencrypted++;
         return Optional.of(Bytes.wrap(sealer.seal(plaintext, old.context().toArray())));
       } catch (Fault fault) {

@@ -9,6 +9,7 @@ import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.ports.AuditLog;
 import io.pawl.app.server.ports.Metrics;
 import io.pawl.app.server.ports.Metrics.Gauge;
+import io.pawl.app.server.ports.Metrics.Sample;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.app.server.state.policy.Principal;
 import io.pawl.domain.machine.State;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Reports on this member and the cluster. Everything but {@link #revision} needs no quorum. */
 public record StatusService(
@@ -31,6 +33,7 @@ public record StatusService(
     BooleanSupplier canEncryptLog,
     Supplier<Optional<String>> certificateProblem,
     AuditLog auditLog,
+    Supplier<List<Sample>> keyMetrics,
     Metrics metrics) {
 
   /** A follower always learns of commits a little later than the leader. */
@@ -106,7 +109,7 @@ public record StatusService(
             context
                 .resume(problems())
                 .thenApply(List::isEmpty)
-                .thenCompose(isReady -> context.blocking(() -> metrics.export(gauges(isReady)))));
+                .thenCompose(isReady -> context.blocking(() -> metrics.export(samples(isReady)))));
   }
 
   /** The newest revision of the cluster. */
@@ -157,6 +160,10 @@ public record StatusService(
     return canEncryptLog.getAsBoolean()
         ? Optional.empty()
         : Optional.of("This member cannot encrypt log entries yet.");
+  }
+
+  private List<Sample> samples(boolean isReady) {
+    return Stream.concat(gauges(isReady).stream(), keyMetrics.get().stream()).toList();
   }
 
   private List<Gauge> gauges(boolean isReady) {

@@ -6,6 +6,8 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import io.pawl.app.replica.UnwrappedKeys;
 import io.pawl.app.replica.WriterSessions;
 import io.pawl.app.server.pipeline.Context;
+import io.pawl.app.server.ports.Metrics;
+import io.pawl.app.server.ports.Metrics.CiphertextSource;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
@@ -19,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /** Encrypts what slices store, under this member's own registered epoch, and decrypts it. */
-public record StorageCipher(UnwrappedKeys keys, WriterSessions sessions) {
+public record StorageCipher(UnwrappedKeys keys, WriterSessions sessions, Metrics metrics) {
   /** A longer envelope is decrypted in the background, so that it does not delay other requests. */
   private static final int MAX_INLINE_BYTES = 96 << 10;
 
@@ -45,10 +47,25 @@ public record StorageCipher(UnwrappedKeys keys, WriterSessions sessions) {
 
   public CompletableFuture<Bytes> decrypt(BoundEnvelope stored, Context context) {
     DekId key = stored.key();
-    Supplier<Bytes> plaintext = () -> Bytes.wrap(stored.open(keys.keystore()));
+    Supplier<Bytes> plaintext = () -> Bytes.wrap(open(stored));
     return stored.envelope().length() > MAX_INLINE_BYTES
         ? load(key, context).thenCompose(loaded -> context.blocking(plaintext))
         : load(key, context).thenApply(loaded -> plaintext.get());
+  }
+
+  /**
+   * Decrypts a stored envelope whose key is loaded. A failure alerts the operator, so the envelope
+   * must not come from a client.
+   */
+  public byte[] open(BoundEnvelope stored) {
+    try {
+      return stored.open(keys.keystore());
+    } catch (Fault fault) {
+      if (fault.sentinel() == Sentinel.INTEGRITY) {
+        metrics.recordDecryptionFailure(CiphertextSource.STORE);
+      }
+      throw fault;
+    }
   }
 
   /** Unwraps a key that was added since the last refresh. */
