@@ -39,6 +39,10 @@ storage:
   data: 10Gi
   audit: 10Gi
 
+# The oldest audit records are deleted beyond this size, which must be less than storage.audit. To
+# send the records to a log collector instead, set config.audit-log to "-".
+auditLogSize: 1g
+
 # The heap is half of the memory limit, and must be at least 512 MB.
 resources:
   requests:

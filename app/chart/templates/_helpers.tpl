@@ -33,6 +33,9 @@ app.kubernetes.io/managed-by: {{ .Release.Service }}
   "tls-ca" "/etc/pawl/tls/ca.pem"
   "operators" $operators
   "shutdown-delay" "5s" }}
+{{- if and .Values.auditLogSize (ne (get .Values.config "audit-log") "-") }}
+  {{- $_ := set $defaults "audit-log-size" .Values.auditLogSize }}
+{{- end }}
 {{- if .Values.plainHttp }}
   {{- $_ := set $defaults "plain-http" "0.0.0.0:8100" }}
 {{- end }}

@@ -13,6 +13,7 @@ import io.pawl.app.cli.command.KekOptions;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.cli.command.TimeArguments;
 import io.pawl.app.cli.command.TlsOptions;
+import io.pawl.app.infra.AuditDestination;
 import io.pawl.app.node.Address;
 import io.pawl.app.node.Node;
 import io.pawl.app.node.NodeSettings;
@@ -24,6 +25,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -139,8 +141,19 @@ final class ServeCommand extends PawlCommand {
   @Option(
       names = "--audit-log",
       paramLabel = "FILE",
-      description = "Audit log to append to. It records the requests that this member serves.")
+      description =
+          "Audit log to append to, or - for standard output. It records the requests that this"
+              + " member serves.")
   private @Nullable Path auditLog;
+
+  @Option(
+      names = "--audit-log-size",
+      converter = Size.class,
+      paramLabel = "SIZE",
+      description =
+          "Rotate and compress the audit log, and delete its oldest files to keep the total below"
+              + " SIZE, such as 1g. Default: no rotation.")
+  private @Nullable Long auditLogSize;
 
   @Option(
       names = "--insecure",
@@ -184,13 +197,18 @@ final class ServeCommand extends PawlCommand {
   @Override
   protected Stream<Listening> run(Console console) {
     NodeSettings settings = parseArgument(this::settings);
+    AuditDestination audit = settings.auditLog();
+    Console messages =
+        audit != null && audit.isStandardOutput()
+            ? new Console(console.in(), /* out= */ console.err(), console.err())
+            : console;
     NodeCommands.openLog(isJson());
     Node running = Node.start(settings, NodeCommands::halt);
     NodeCommands.runUntilStopped(
         () -> running.stop(shutdownDelay),
         () ->
             print(
-                console,
+                messages,
                 new Listening(node, settings.listen().toString(), settings.http().toString())));
     return Stream.empty();
   }
@@ -202,6 +220,8 @@ final class ServeCommand extends PawlCommand {
         "--operators requires TLS. Add --tls-cert, --tls-key and --tls-ca.");
     checkArgument(
         files == null || !insecure, "--insecure cannot be combined with TLS. Remove --insecure.");
+    checkArgument(
+        auditLog != null || auditLogSize == null, "--audit-log-size requires --audit-log.");
     Address members = new Address(listen, requireNonNullElse(advertiseListen, listen));
     return new NodeSettings(
         new NodeName(node),
@@ -218,7 +238,9 @@ final class ServeCommand extends PawlCommand {
             insecure,
             plainHttp == null ? null : Address.resolve(plainHttp)),
         new Limits(snapshotEvery, reserve),
-        auditLog);
+        auditLog == null
+            ? null
+            : new AuditDestination(auditLog, Optional.ofNullable(auditLogSize)));
   }
 
   /** Parses a number of bytes with an optional binary unit, such as {@code 2g}. */

@@ -4,7 +4,6 @@ package io.pawl.app.infra;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -25,9 +24,9 @@ import org.jspecify.annotations.Nullable;
  * The file of an audit log. Another program may rotate it by moving it: a new one is created within
  * moments. Not thread-safe.
  */
-final class AuditFile implements Closeable {
+final class AuditFile implements AuditSink {
   private static final long ROTATION_CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-  private static final FileAttribute<?> OWNER_ONLY =
+  static final FileAttribute<?> OWNER_ONLY =
       PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
 
   private final Path file;
@@ -44,8 +43,12 @@ final class AuditFile implements Closeable {
     var unused = channel();
   }
 
-  /** Appends complete lines, without syncing them. */
-  void append(String lines) throws IOException {
+  long size() throws IOException {
+    return channel().size();
+  }
+
+  @Override
+  public void append(String lines) throws IOException {
     try {
       FileChannel open = channel();
       writeFully(open, isTorn ? "\n" + lines : lines);

@@ -15,7 +15,6 @@ import io.pawl.app.server.ports.AuditRecord;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -31,21 +30,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * An audit log with one JSON object per line.
+ * An audit log with one JSON object per line, in a file or on standard output.
  *
- * <p>Only a dedicated thread touches the file, and it holds no lock meanwhile. A hung disk
- * therefore blocks neither probes nor revocations. The records that arrive during a write share the
- * next one.
+ * <p>Only a dedicated thread touches the file, and it holds no lock meanwhile. A hung disk or
+ * collector therefore blocks neither probes nor revocations. The records that arrive during a write
+ * share the next one.
  */
 public final class FileAuditLog implements AuditLog, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(FileAuditLog.class);
   private static final Duration SUMMARY_INTERVAL = Duration.ofMinutes(1);
 
-  /** A write only has to reach the page cache, so one that takes this long is stuck. */
+  /** A write only has to reach the page cache or a pipe, so one that takes this long is stuck. */
   private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(4);
 
-  private final Path path;
-  private final AuditFile file;
+  private final AuditDestination destination;
+  private final AuditSink sink;
   private final ExecutorService writer =
       Executors.newSingleThreadExecutor(
           new ThreadFactoryBuilder().setNameFormat("pawl-audit").setDaemon(true).build());
@@ -81,12 +80,13 @@ public final class FileAuditLog implements AuditLog, AutoCloseable {
   /**
    * Opens the file, creating it if necessary.
    *
+   * @param onDeletion called for each rotated file that is deleted to stay within the size limit
    * @throws Fault {@code AUDIT_FAILED}
    */
-  public FileAuditLog(Path path) {
-    this.path = path;
+  public FileAuditLog(AuditDestination destination, Runnable onDeletion) {
+    this.destination = destination;
     try {
-      this.file = new AuditFile(path);
+      this.sink = destination.open(onDeletion);
     } catch (IOException e) {
       throw failure(e);
     }
@@ -155,7 +155,7 @@ public final class FileAuditLog implements AuditLog, AutoCloseable {
       return;
     }
     try {
-      file.append(batch.lines().toString());
+      sink.append(batch.lines().toString());
       endWrite(Optional.empty());
       batch.written().complete(null);
     } catch (IOException e) {
@@ -233,14 +233,15 @@ public final class FileAuditLog implements AuditLog, AutoCloseable {
   }
 
   private Fault failure(IOException cause) {
-    return new Fault(Sentinel.AUDIT_FAILED, "%s: %s.".formatted(path, cause), cause);
+    return new Fault(
+        Sentinel.AUDIT_FAILED, "Cannot write to %s: %s.".formatted(destination, cause), cause);
   }
 
   private Fault stall() {
     return new Fault(
         Sentinel.AUDIT_FAILED,
         "A write to %s has not completed within %s seconds."
-            .formatted(path, WRITE_TIMEOUT.toSeconds()));
+            .formatted(destination, WRITE_TIMEOUT.toSeconds()));
   }
 
   /** Writes the remaining records and summaries, unless the disk hangs. */
@@ -254,14 +255,17 @@ public final class FileAuditLog implements AuditLog, AutoCloseable {
     Future<?> closed =
         writer.submit(
             () -> {
-              file.close();
+              sink.close();
               return null;
             });
     writer.shutdown();
     try {
       var unused = Futures.getChecked(closed, IOException.class, WRITE_TIMEOUT);
     } catch (IOException e) {
-      LOG.warn("Cannot close {}, so its last records may be lost. Check its disk.", path, e);
+      LOG.warn(
+          "Cannot close {}, so its last records may be lost. Check its disk or collector.",
+          destination,
+          e);
     }
   }
 }

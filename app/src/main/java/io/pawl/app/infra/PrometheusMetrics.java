@@ -40,6 +40,13 @@ public final class PrometheusMetrics implements Metrics {
           .withoutExemplars()
           .register(registry);
 
+  private final Counter deletedAuditFiles =
+      Counter.builder()
+          .name("pawl_audit_files_deleted_total")
+          .help("Rotated audit log files that were deleted to stay within the size limit.")
+          .withoutExemplars()
+          .register(registry);
+
   private final Histogram kekCalls =
       Histogram.builder()
           .name("pawl_kek_seconds")
@@ -82,6 +89,10 @@ public final class PrometheusMetrics implements Metrics {
               gauge.call((double) clients.caExpiry().getEpochSecond(), "clients");
             })
         .register(registry);
+  }
+
+  public void recordAuditFileDeletion() {
+    deletedAuditFiles.inc();
   }
 
   @Override

@@ -5,6 +5,7 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.app.Features;
 import io.pawl.app.api.tls.Credentials;
 import io.pawl.app.api.tls.TlsFiles;
+import io.pawl.app.infra.AuditDestination;
 import io.pawl.app.infra.FileAuditLog;
 import io.pawl.app.infra.HttpPeers;
 import io.pawl.app.infra.PrometheusMetrics;
@@ -99,7 +100,7 @@ public final class Node implements AutoCloseable {
             Optional.empty(),
             Features.CATALOG.state(OrderedBytes.EMPTY),
             new Authenticator(memberCredentials != null, settings.security().operators()),
-            openAuditLog(scheduler),
+            openAuditLog(scheduler, metrics),
             metrics,
             scheduler,
             new TrustedClock(scheduler),
@@ -153,12 +154,13 @@ public final class Node implements AutoCloseable {
     Uninterruptibles.sleepUninterruptibly(shutdownDelay);
   }
 
-  private AuditLog openAuditLog(SystemScheduler scheduler) {
-    Path file = settings.auditLog();
-    if (file == null) {
+  private AuditLog openAuditLog(SystemScheduler scheduler, PrometheusMetrics metrics) {
+    AuditDestination destination = settings.auditLog();
+    if (destination == null) {
       return AuditLog.DISABLED;
     }
-    FileAuditLog auditLog = closeables.add(new FileAuditLog(file));
+    FileAuditLog auditLog =
+        closeables.add(new FileAuditLog(destination, metrics::recordAuditFileDeletion));
     closeables.add(
         scheduler.repeat(() -> auditLog.maintain(scheduler.nanos()), AUDIT_CHECK_INTERVAL));
     return auditLog;

@@ -5,6 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.net.HostAndPort;
 import io.pawl.app.api.tls.TlsFiles;
+import io.pawl.app.infra.AuditDestination;
 import io.pawl.app.kek.KekSource;
 import io.pawl.app.server.http.OriginCheck;
 import io.pawl.domain.writer.NodeName;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param listen the address for Raft traffic from other members
  * @param http the address of the client API
  * @param join the client API addresses of the members to join. May include this node's own
- * @param auditLog the audit log file; null to disable auditing
+ * @param auditLog where to write the audit log; null to disable auditing
  */
 public record NodeSettings(
     NodeName name,
@@ -38,7 +39,7 @@ public record NodeSettings(
     KekSource kek,
     Security security,
     Limits limits,
-    @Nullable Path auditLog) {
+    @Nullable AuditDestination auditLog) {
 
   /**
    * TLS and authentication settings.

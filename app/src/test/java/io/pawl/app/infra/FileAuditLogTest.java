@@ -41,6 +41,10 @@ final class FileAuditLogTest {
         Optional.empty());
   }
 
+  private static FileAuditLog open(Path file) {
+    return new FileAuditLog(new AuditDestination(file, Optional.empty()), () -> {});
+  }
+
   private static void reject(FileAuditLog log, String principal, String address) {
     log.appendRejection(request(principal, address, "GET /" + "é".repeat(500))).join();
   }
@@ -61,7 +65,7 @@ final class FileAuditLogTest {
   void unauthenticated_requests_from_any_number_of_addresses_have_a_bounded_summary()
       throws IOException {
     Path file = directory.resolve("audit.log");
-    try (FileAuditLog log = new FileAuditLog(file)) {
+    try (FileAuditLog log = open(file)) {
       for (int i = 0; i < REQUESTS; i++) {
         reject(log, "", "2001:db8::" + i);
       }
@@ -76,7 +80,7 @@ final class FileAuditLogTest {
   @Test
   void a_principal_exhausts_only_its_own_allowance_and_only_for_one_interval() throws IOException {
     Path file = directory.resolve("audit.log");
-    try (FileAuditLog log = new FileAuditLog(file)) {
+    try (FileAuditLog log = open(file)) {
       for (int i = 0; i < REQUESTS; i++) {
         reject(log, "eve", "10.0.0.1");
       }
@@ -98,7 +102,7 @@ final class FileAuditLogTest {
   void counts_survive_a_full_disk_and_the_log_recovers_without_a_request() throws IOException {
     Path file = directory.resolve("audit.log");
     Files.createSymbolicLink(file, Path.of("/dev/full"));
-    try (FileAuditLog log = new FileAuditLog(file)) {
+    try (FileAuditLog log = open(file)) {
       reject(log, "", "10.0.0.1");
       endInterval(log, 1);
       Deadline.await(() -> log.problem().isPresent());
@@ -119,7 +123,7 @@ final class FileAuditLogTest {
   @Test
   void a_torn_line_is_ended_by_the_next_record_so_that_opening_needs_no_space() throws IOException {
     Path file = Files.writeString(directory.resolve("audit.log"), "torn");
-    try (FileAuditLog log = new FileAuditLog(file)) {
+    try (FileAuditLog log = open(file)) {
       assertThat(Files.readString(file)).isEqualTo("torn");
 
       log.append(request("eve", "10.0.0.1", "GET /")).join();
@@ -132,7 +136,7 @@ final class FileAuditLogTest {
   void the_records_of_one_turn_of_an_event_loop_share_a_write() throws IOException {
     Path file = directory.resolve("audit.log");
     Queue<Runnable> eventLoop = new ArrayDeque<>();
-    try (FileAuditLog log = new FileAuditLog(file)) {
+    try (FileAuditLog log = open(file)) {
       CompletableFuture<Void> first =
           log.appendBatched(request("ann", "", "GET /"), eventLoop::add);
       CompletableFuture<Void> second =
@@ -151,7 +155,7 @@ final class FileAuditLogTest {
     Path file = directory.resolve("audit.log");
     ExecutorService stopped = MoreExecutors.newDirectExecutorService();
     stopped.shutdown();
-    FileAuditLog log = new FileAuditLog(file);
+    FileAuditLog log = open(file);
 
     log.appendBatched(request("ann", "", "GET /"), stopped).join();
     CompletableFuture<Void> abandoned = log.appendBatched(request("bob", "", "GET /"), task -> {});

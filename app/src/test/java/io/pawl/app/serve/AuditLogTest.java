@@ -14,6 +14,7 @@ import io.pawl.app.client.PawlClient;
 import io.pawl.app.server.ports.AuditMarkers;
 import io.pawl.app.server.ports.AuditRecord;
 import io.pawl.ports.testkit.Deadline;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
@@ -88,6 +89,29 @@ final class AuditLogTest {
               "GET /v1/changes [secret/] INPUT_MALFORMED");
       assertThat(records()).allSatisfy(line -> assertThat(line.address()).isEqualTo("127.0.0.1"));
       assertThat(Files.readString(directory.resolve("audit.log"))).doesNotContain(SECRET);
+    }
+  }
+
+  @Test
+  void standard_output_carries_only_records_and_no_value_is_served_once_it_is_closed()
+      throws IOException {
+    try (TestNode node = newNode()) {
+      node.auditLog = Path.of("-");
+      node.jvmOptions = List.of();
+      node.pipesStandardOutput = true;
+      node.start().http().put("app/a", SECRET);
+      try (BufferedReader collector = node.standardOutput()) {
+        assertThat(
+                collector
+                    .lines()
+                    .map(line -> Json.read(line, AuditRecord.class))
+                    .filter(record -> record.operation().equals("value.put"))
+                    .findFirst())
+            .isPresent();
+      }
+
+      assertThat(node.http().get("/v1/values/app/a").body())
+          .contains("AUDIT_FAILED", "standard output");
     }
   }
 

@@ -52,6 +52,7 @@ final class SystemdUnitTest {
     unit = readRelocated("pawl.service");
     etc = Files.createDirectories(root.resolve("etc/pawl"));
     Files.createDirectories(root.resolve("var/cache/pawl"));
+    Files.createDirectories(root.resolve("var/log/pawl"));
     Files.writeString(
         etc.resolve("pawl.conf"),
         readRelocated("pawl.conf")

@@ -9,6 +9,7 @@ import com.google.common.collect.Streams;
 import com.google.common.net.HostAndPort;
 import io.pawl.app.api.tls.TlsFiles;
 import io.pawl.app.cli.Pawl;
+import io.pawl.app.infra.AuditDestination;
 import io.pawl.app.kek.KekSource;
 import io.pawl.app.node.Address;
 import io.pawl.app.node.Node;
@@ -25,15 +26,18 @@ import io.pawl.ports.WriterRegistryStore.Engine;
 import io.pawl.ports.support.SystemEntropy;
 import io.pawl.ports.testkit.Deadline;
 import io.pawl.ports.testkit.HangReport;
+import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.ServiceLoader;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -85,6 +89,9 @@ public final class TestNode implements AutoCloseable {
 
   /** More arguments for {@code pawl serve} in a child process. */
   List<String> arguments = List.of();
+
+  /** Whether the test reads the child process's {@link #standardOutput} itself. */
+  boolean pipesStandardOutput;
 
   private final Path directory;
   private final Path output;
@@ -172,9 +179,13 @@ public final class TestNode implements AutoCloseable {
                 kekSource == null ? kekFiles() : kekSource,
                 security,
                 limits,
-                auditLog),
+                auditLog == null ? null : new AuditDestination(auditLog, Optional.empty())),
             halts::add,
             () -> Instant.now().plus(clockError));
+  }
+
+  BufferedReader standardOutput() {
+    return requireNonNull(process).inputReader(StandardCharsets.UTF_8);
   }
 
   long pid() {
@@ -232,9 +243,10 @@ public final class TestNode implements AutoCloseable {
       command.addAll(List.of("--members-ca", String.valueOf(security.membersCa())));
     }
     try {
+      ProcessBuilder.Redirect log = ProcessBuilder.Redirect.appendTo(output.toFile());
       return new ProcessBuilder(command)
-          .redirectErrorStream(true)
-          .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()))
+          .redirectError(log)
+          .redirectOutput(pipesStandardOutput ? ProcessBuilder.Redirect.PIPE : log)
           .start();
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -1,0 +1,11 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.infra;
+
+import java.io.Closeable;
+import java.io.IOException;
+
+/** Where the lines of an audit log are written. It may block, and only one thread uses it. */
+interface AuditSink extends Closeable {
+  /** Appends complete lines, without syncing them. It may be called again after a failure. */
+  void append(String lines) throws IOException;
+}
