@@ -8,25 +8,32 @@ import io.pawl.app.api.json.Json;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.cli.command.TimeArguments;
+import io.pawl.app.infra.AuditArchive;
 import io.pawl.app.server.ports.AuditRecord;
 import io.pawl.domain.fault.Fault;
 import java.io.BufferedReader;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
+import java.io.PushbackInputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 @Command(
@@ -34,9 +41,14 @@ import picocli.CommandLine.Parameters;
       "Search the audit logs written by `pawl serve --audit-log`.",
       "Each member logs only the requests that it served, so pass the logs of all members."
     },
-    footer = "pawl audit audit-*.log --name app/db --since yesterday")
+    footer = "pawl audit audit-*.log* --name app/db --since yesterday")
 final class AuditCommand extends PawlCommand {
-  @Parameters(arity = "1..*", paramLabel = "FILE", description = "Audit log files to search.")
+  private static final byte[] GZIP_MAGIC = {0x1f, (byte) 0x8b};
+
+  @Parameters(
+      arity = "1..*",
+      paramLabel = "FILE",
+      description = "Audit log files to search, plain or compressed with gzip.")
   private List<Path> files = List.of();
 
   @Option(
@@ -76,12 +88,10 @@ final class AuditCommand extends PawlCommand {
                         () -> TimeArguments.parseTime(text, Instant.now(), ZoneId.systemDefault())))
             .orElse(Instant.MIN);
     List<AuditRecord> entries = new ArrayList<>();
-    for (Path file : files) {
-      requireAuditLog(file);
-      // Unlike Files.lines, this reader tolerates a truncated UTF-8 sequence.
-      try (BufferedReader lines =
-          new BufferedReader(
-              new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8))) {
+    for (Path file : files.stream().map(AuditArchive::locate).distinct().toList()) {
+      try (InputStream in = open(file);
+          BufferedReader lines = decode(in)) {
+        requireAuditLog(file, lines);
         lines
             .lines()
             .flatMap(line -> parse(file, line, console).stream())
@@ -89,24 +99,48 @@ final class AuditCommand extends PawlCommand {
             .filter(entry -> caller == null || isFrom(caller, entry))
             .filter(entry -> name.isEmpty() || matchesName(entry))
             .forEach(entries::add);
+      } catch (UncheckedIOException e) {
+        throw unreadable(file, e.getCause());
+      } catch (EOFException | ZipException e) {
+        throw unreadable(file, e);
       }
     }
     return entries.stream().sorted(Comparator.comparing(AuditRecord::time));
   }
 
-  /** Finding no records in the wrong file must not look like finding no access. */
-  private void requireAuditLog(Path file) throws IOException {
+  private InputStream open(Path file) throws IOException {
     if (Files.isDirectory(file)) {
       throw usageError("%s is a directory. Specify the audit log files in it.".formatted(file));
     }
-    try (InputStream in = Files.newInputStream(file)) {
-      int first = in.read();
-      if (first >= 0 && first != '{' && first != '\n') {
-        throw usageError(
-            "%s is not an audit log. To scan for nonce reuse, use `pawl check-nonces`."
-                .formatted(file));
-      }
+    // A rotated file may have been compressed since the search began.
+    return Files.newInputStream(AuditArchive.locate(file));
+  }
+
+  /** Unlike {@link Files#lines}, the reader tolerates a truncated UTF-8 sequence. */
+  private static BufferedReader decode(InputStream file) throws IOException {
+    PushbackInputStream in = new PushbackInputStream(file, GZIP_MAGIC.length);
+    byte[] magic = in.readNBytes(GZIP_MAGIC.length);
+    in.unread(magic);
+    return new BufferedReader(
+        new InputStreamReader(
+            Arrays.equals(magic, GZIP_MAGIC) ? new GZIPInputStream(in) : in, UTF_8));
+  }
+
+  /** Finding no records in the wrong file must not look like finding no access. */
+  private void requireAuditLog(Path file, BufferedReader lines) throws IOException {
+    lines.mark(1);
+    int first = lines.read();
+    lines.reset();
+    if (first >= 0 && first != '{' && first != '\n') {
+      throw usageError(
+          "%s is not an audit log. To scan for nonce reuse, use `pawl check-nonces`."
+              .formatted(file));
     }
+  }
+
+  private ParameterException unreadable(Path file, @Nullable IOException cause) {
+    return usageError(
+        "Cannot read all of %s: %s. Copy it again, or leave it out.".formatted(file, cause));
   }
 
   private static boolean isFrom(String caller, AuditRecord entry) {

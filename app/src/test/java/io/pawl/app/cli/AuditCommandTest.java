@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.cli.command.TimeArguments;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.Arrays;
 import java.util.List;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -127,6 +130,46 @@ final class AuditCommandTest {
     assertThat(TimeArguments.parseDuration("30d")).isEqualTo(Duration.ofDays(30));
     assertThat(Output.of("audit", "file", "--since", "soon").err()).contains("Examples: yesterday");
     assertThat(Output.of("audit", "file", "--since", "2026-13-01").err()).contains("yesterday");
+  }
+
+  private static Path gzip(Path file) throws IOException {
+    Path compressed = Path.of(file + ".gz");
+    try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(compressed))) {
+      Files.copy(file, out);
+    }
+    return compressed;
+  }
+
+  private static String requestBy(String principal, long second) {
+    return line(Instant.ofEpochSecond(second), principal, "a", ",\"outcome\":\"ok\"");
+  }
+
+  @Test
+  void rotated_and_compressed_files_are_read_once_and_in_order() throws IOException {
+    Path manual = gzip(auditLog("log", requestBy("ann", 1)));
+    Path rotated = auditLog("log.0000000001-20261224T080000Z", requestBy("bob", 2));
+    Path current = auditLog("log", requestBy("eve", 3));
+
+    Output output =
+        Output.of(
+            "audit",
+            current.toString(),
+            rotated.toString(),
+            gzip(rotated).toString(),
+            manual.toString());
+
+    assertThat(output.out()).hasLineCount(3).containsSubsequence("ann", "bob", "eve");
+  }
+
+  @Test
+  void a_truncated_compressed_file_is_an_error() throws IOException {
+    Path file = gzip(auditLog("log", requestBy("ann", 1)));
+    byte[] whole = Files.readAllBytes(file);
+    for (int length : List.of(5, whole.length - 1)) {
+      Files.write(file, Arrays.copyOf(whole, length));
+
+      assertThat(Output.of("audit", file.toString()).err()).contains("Cannot read all of " + file);
+    }
   }
 
   @Test
