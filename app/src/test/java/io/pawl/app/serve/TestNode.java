@@ -302,7 +302,7 @@ public final class TestNode implements AutoCloseable {
 
   /** Opens the stopped node's store with its KEK, so that changes get valid tags. */
   public WriterRegistryStore openStore(ClusterId cluster) throws IOException {
-    try (Kek opened = new KekSource.InFile(kek).open()) {
+    try (Kek opened = (kekSource == null ? kekFiles() : kekSource).open()) {
       return new AuthenticatedEngine(storageEngine(), cluster, opened, new SystemEntropy())
           .open(memberDirectory().resolve("store-" + engine));
     }

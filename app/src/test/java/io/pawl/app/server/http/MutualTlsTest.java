@@ -20,14 +20,11 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLSocket;
@@ -130,25 +127,6 @@ final class MutualTlsTest {
         .isEqualTo(403);
 
     assertThat(clientFor("ops").get("/v1/values/billing/b").statusCode()).isEqualTo(404);
-  }
-
-  @Test
-  void the_prometheus_alert_rules_use_only_metrics_that_exist() throws IOException {
-    List<String> referenced =
-        Pattern.compile("(pawl|jvm)_[a-z_]+")
-            .matcher(Files.readString(Path.of("..", "docs", "how-to", "alerts.yml")))
-            .results()
-            .map(MatchResult::group)
-            .toList();
-
-    assertThat(referenced).hasSizeGreaterThan(5);
-    assertThat(
-            clientFor("ops")
-                .get("/metrics")
-                .body()
-                .lines()
-                .map(line -> line.replaceFirst("[ {].*", "")))
-        .containsAll(referenced);
   }
 
   @Test

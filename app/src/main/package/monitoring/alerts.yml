@@ -37,6 +37,33 @@ groups:
         for: 5m
         labels: {severity: critical}
         annotations: {summary: "Requests are failing. Check the nodes' logs and `pawl members`."}
+      - alert: PawlDecryptionFailed
+        expr: increase(pawl_decryption_failures_total{source="store"}[15m]) > 0
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.instance }} cannot decrypt stored data. Look for INTEGRITY in the audit log, and recover the value from a backup."}
+      - alert: PawlKekFailing
+        expr: increase(pawl_kek_seconds_count{outcome="error"}[5m]) > 0
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} failed to {{ $labels.operation }} a key. Check its access to the KEK before you restart any member."}
+      - alert: PawlKeyRotationOverdue
+        expr: time() - max by (purpose) (pawl_key_creation_timestamp_seconds) > scalar(max(pawl_key_rotation_period_seconds > 0))
+        for: 1h
+        labels: {severity: warning}
+        annotations: {summary: "The {{ $labels.purpose }} key is older than the rotation period. Check the leader's log."}
+      - alert: PawlKeyEpochsLow
+        expr: min by (purpose) (pawl_key_epochs_left) < 256
+        for: 5m
+        labels: {severity: critical}
+        annotations: {summary: "The {{ $labels.purpose }} key is running out of epochs, and was not rotated. Check the leader's log."}
+      - alert: PawlReencryptionStalled
+        expr: max(pawl_reencryption_pending > 0 and delta(pawl_reencryption_pending[10m]) >= 0)
+        for: 30m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $value }} ciphertexts remain under old keys. Check the leader's log for damaged values."}
+      - alert: PawlCaExpiringSoon
+        expr: min by (ca) (pawl_ca_expiry_timestamp_seconds) - time() < 30 * 86400
+        labels: {severity: warning}
+        annotations: {summary: "A CA for {{ $labels.ca }} expires within 30 days. Renew it, or remove it if it is no longer used."}
       - alert: PawlClockUntrusted
         expr: pawl_clock_trusted == 0
         for: 1m
