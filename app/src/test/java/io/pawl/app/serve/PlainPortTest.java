@@ -10,6 +10,7 @@ import io.pawl.app.client.PawlClient;
 import io.pawl.app.node.NodeSettings.Security;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -45,7 +46,7 @@ final class PlainPortTest {
             members.file(),
             Set.of("ops"),
             false,
-            new InetSocketAddress("127.0.0.1", plain.port()));
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), plain.port()));
     node.launch();
     assertThat(plain.send("POST", "/v1/cluster?from=new", "").statusCode()).isEqualTo(401);
     node.initializeIfNeeded();
