@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
 /** A Pawl node that serves as the key service of other nodes. */
-public final class PawlKeyService implements AutoCloseable {
+public final class PawlKeyService implements TestKeyService {
   private final Path directory;
   private final TestNode node;
   private final String token;
@@ -36,18 +36,20 @@ public final class PawlKeyService implements AutoCloseable {
   }
 
   /** Returns a key for a client with a token file of its own, which {@link #admit} writes. */
+  @Override
   public KekSource key(String name, String client) {
     return KekSource.parse(
         "%s/v1/transit/keys/%s?token-file=%s"
             .formatted(node.http().url(), name, directory.resolve(client)));
   }
 
+  @Override
   public void admit(String client) throws IOException {
     writeToken(directory.resolve(client), token);
   }
 
-  /** Makes the service refuse one client's requests. */
-  void lockOut(String client) throws IOException {
+  @Override
+  public void lockOut(String client) throws IOException {
     writeToken(directory.resolve(client), token + "x");
   }
 
