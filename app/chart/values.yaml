@@ -10,8 +10,12 @@ image:
 # Required. The principals whose client certificates grant full administrative access.
 operators: []
 
-# Required. An existing Secret with the key "kek". It is mounted at /etc/pawl/kek.
+# An existing Secret with the key "kek". It is mounted at /etc/pawl/kek. Required, unless config.kek
+# is the ARN of a key in AWS KMS.
 kekSecret: ""
+
+# On EKS, "eks.amazonaws.com/role-arn" names the IAM role with which the members use AWS KMS.
+serviceAccountAnnotations: {}
 
 # Required. An existing Secret with the keys "members-ca.pem" and "ca.pem", and with "POD.pem" and
 # "POD.key" for each pod. It is mounted at /etc/pawl/tls.

@@ -3,6 +3,7 @@ kind: ServiceAccount
 metadata:
   name: {{ .Release.Name }}
   labels: {{- include "pawl.labels" . | nindent 4 }}
+  annotations: {{- toYaml .Values.serviceAccountAnnotations | nindent 4 }}
 {{- if .Values.kubernetesLogin }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1

@@ -1,5 +1,7 @@
 {{- $image := .Values.image.repository | required "Set image.repository to an image built from app/Containerfile." }}
-{{- $kekSecret := .Values.kekSecret | required "Set kekSecret to the name of the Secret that holds the KEK." }}
+{{- if not (or .Values.kekSecret .Values.config.kek) }}
+  {{- fail "Set kekSecret to the name of the Secret that holds the KEK, or config.kek to the ARN of a KMS key." }}
+{{- end }}
 {{- $tlsSecret := .Values.tlsSecret | required "Set tlsSecret to the name of the Secret that holds the certificates." -}}
 apiVersion: apps/v1
 kind: StatefulSet
@@ -103,7 +105,9 @@ spec:
           terminationMessagePolicy: FallbackToLogsOnError
           volumeMounts:
             - {name: config, mountPath: /etc/pawl/config, readOnly: true}
+            {{- if .Values.kekSecret }}
             - {name: kek, mountPath: /etc/pawl/kek, readOnly: true}
+            {{- end }}
             - {name: tls, mountPath: /etc/pawl/tls, readOnly: true}
             - {name: data, mountPath: /var/lib/pawl}
             - {name: audit, mountPath: /var/log/pawl}
@@ -113,10 +117,12 @@ spec:
           configMap:
             name: {{ .Release.Name }}
         # Pawl refuses a KEK with the default mode, 0644. 288 is 0440, which YAML versions disagree on.
+        {{- with .Values.kekSecret }}
         - name: kek
           secret:
-            secretName: {{ $kekSecret }}
+            secretName: {{ . }}
             defaultMode: 288
+        {{- end }}
         - name: tls
           secret:
             secretName: {{ $tlsSecret }}

@@ -102,6 +102,16 @@ final class HelmChartTest {
   }
 
   @Test
+  void a_kek_in_aws_kms_needs_no_secret() {
+    String arn = "arn:aws:kms:eu-west-1:111122223333:key/1";
+    String values = "--set kekSecret=,serviceAccountAnnotations.role-arn=pawl,config.kek=" + arn;
+
+    assertThat(shell.run(RENDER + values))
+        .contains("kek = " + arn, "role-arn: pawl")
+        .doesNotContain("name: kek");
+  }
+
+  @Test
   void the_chart_and_the_image_have_the_version_of_this_build() {
     String version = shell.run("grep -m1 -oP '(?<=<version>)[^<]+' app/pom.xml");
 
