@@ -6,6 +6,8 @@
   <logger name="io.pawl" level="${PAWL_LOG:-${pawl.log.level:-INFO}}"/>
   <!-- Ratis logs routine events as warnings and errors. Pawl reports those that matter itself. -->
   <logger name="org.apache.ratis" level="${PAWL_LOG:-OFF}"/>
+  <!-- The AWS SDK's debug output includes session tokens. -->
+  <logger name="software.amazon.awssdk" level="WARN"/>
 
   <root level="${PAWL_LOG:-WARN}">
     <appender-ref ref="server"/>

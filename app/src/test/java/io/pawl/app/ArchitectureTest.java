@@ -268,6 +268,16 @@ class ArchitectureTest {
           .dependOnClassesThat()
           .resideInAPackage("com.google.crypto.tink..");
 
+  /** The SDK is large, and is loaded only when a KEK in AWS KMS is opened. */
+  @ArchTest
+  static final ArchRule only_the_kms_client_uses_the_aws_sdk =
+      noClasses()
+          .that()
+          .haveNameNotMatching(".*[.]AwsKmsClient([$].*)?")
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage("software.amazon..");
+
   /** Use cases see verified claims, and cannot parse a JWT without verifying it. */
   @ArchTest
   static final ArchRule only_the_infrastructure_uses_nimbus =

@@ -28,6 +28,16 @@ final class KekCommandTest {
   }
 
   @Test
+  void the_aws_sdk_is_not_loaded_for_another_kind_of_kek() {
+    TestNode.newKek(directory.resolve("kek"));
+
+    String output =
+        new Shell(directory).run("JDK_JAVA_OPTIONS=-Xlog:class+load pawl kek check --kek kek");
+
+    assertThat(output).contains(" io.pawl.app.kek.FileKek ").doesNotContain(" software.amazon.");
+  }
+
+  @Test
   void after_a_replacement_no_file_needs_the_old_kek() throws IOException {
     try (TestNode node = new TestNode(directory)) {
       node.engine = "mvstore";

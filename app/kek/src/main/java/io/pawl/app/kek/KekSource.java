@@ -18,8 +18,8 @@ import java.util.Optional;
 public sealed interface KekSource {
 
   /**
-   * Parses the path of a file, a {@code pkcs11:} URI or the URL of a transit key, as described in
-   * {@code docs/how-to/kek.md}.
+   * Parses the path of a file, a {@code pkcs11:} URI, the URL of a transit key or the ARN of a KMS
+   * key, as described in {@code docs/how-to/kek.md}.
    *
    * @throws IllegalArgumentException if a URI is malformed or incomplete
    */
@@ -141,6 +141,36 @@ public sealed interface KekSource {
     @Override
     public String toString() {
       return key;
+    }
+  }
+
+  /**
+   * A symmetric key in AWS KMS, used with the SDK's default credential chain.
+   *
+   * @param arn the key's ARN. An alias is refused, because it can be pointed at another key
+   * @param endpoint replaces the public endpoint of the key's region
+   */
+  record InAwsKms(String arn, Optional<URI> endpoint) implements KekSource {
+    public InAwsKms {
+      checkArgument(
+          arn.matches("arn:aws[a-z-]*:kms:[a-z0-9-]+:\\d{12}:key/[a-z0-9-]+"),
+          "The ARN of a KMS key must have the form arn:aws:kms:REGION:ACCOUNT:key/ID."
+              + " For an alias, look it up with `aws kms describe-key`.");
+    }
+
+    @Override
+    public Kek open() {
+      return open(AwsKmsKek.DEFAULT_TIMEOUT);
+    }
+
+    /** Like {@link #open()}, with another timeout for each call to KMS. */
+    public Kek open(Duration timeout) {
+      return new AwsKmsKek(arn, new AwsKmsClient(arn, endpoint, timeout));
+    }
+
+    @Override
+    public String toString() {
+      return arn;
     }
   }
 

@@ -5,6 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.base.Splitter;
+import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -31,7 +32,22 @@ record Locator(Map<String, String> attributes) {
       return new KekSource.InService(
           locator.substring(0, locator.indexOf('?')), tokenFile, uri.file("ca-file"));
     }
+    if (locator.startsWith("arn:")) {
+      return parseArn(locator);
+    }
     return new KekSource.InFile(Path.of(locator));
+  }
+
+  private static KekSource parseArn(String locator) {
+    int query = locator.indexOf('?');
+    if (query < 0) {
+      return new KekSource.InAwsKms(locator, Optional.empty());
+    }
+    String endpoint = of(locator, '?', List.of("endpoint")).required("endpoint");
+    checkArgument(
+        endpoint.matches("https?://[^@?#]+") && URI.create(endpoint).getHost() != null,
+        "The KMS endpoint must have the form https://HOST:PORT.");
+    return new KekSource.InAwsKms(locator.substring(0, query), Optional.of(URI.create(endpoint)));
   }
 
   private static Locator of(String locator, char start, List<String> names) {

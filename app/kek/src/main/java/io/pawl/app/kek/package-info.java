@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Opens a key encryption key (KEK) in a file, a PKCS#11 token or a key service, and rejects one
- * that other users could read. Start with {@link io.pawl.app.kek.KekSource}.
+ * Opens a key encryption key (KEK) in a file, a PKCS#11 token, a key service or AWS KMS, and
+ * rejects one that other users could read. Start with {@link io.pawl.app.kek.KekSource}.
  */
 @NullMarked
 package io.pawl.app.kek;

@@ -53,6 +53,10 @@ final class LocatorTest {
         "https://vault/v1/transit/keys/k?token-file=t&token-file=u",
         "https://vault/v1/transit/encrypt/k?token-file=t",
         "pkcs11:slot-id=0;object=k?module-path=/l.so&pin-value=s3cret",
+        "arn:aws:kms:eu-west-1:111122223333:alias/pawl",
+        "arn:aws:kms:eu-west-1:111122223333:key/1?secret-key=s3cret",
+        "arn:aws:kms:eu-west-1:111122223333:key/1?endpoint=kms",
+        "arn:aws:kms:eu-west-1:111122223333:key/1?endpoint=https://a:s3cret@kms",
         "pkcs11:slot-id=first;object=k?module-path=/l.so&pin-source=pin",
         "pkcs11:object=k?module-path=/l.so&pin-source=pin",
       })

@@ -14,6 +14,7 @@ public final class KekOptions {
       paramLabel = "KEK",
       description = {
         "Key encryption key (KEK): a file from `pawl kek generate`, or one of these URIs:",
+        "arn:aws:kms:REGION:ACCOUNT:key/ID",
         "https://HOST/v1/MOUNT/keys/NAME?token-file=FILE&ca-file=FILE",
         "pkcs11:slot-id=N;object=LABEL?module-path=FILE&pin-source=FILE"
       })

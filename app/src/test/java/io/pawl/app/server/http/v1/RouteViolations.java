@@ -9,7 +9,10 @@ import io.pawl.domain.machine.State;
 import java.util.List;
 import java.util.Optional;
 
-/** Violates five rules: it reads the state, and uses the other API, Ratis, Tink and Nimbus. */
+/**
+ * Violates six rules: it reads the state, and uses the other API, Ratis, Tink, Nimbus and the AWS
+ * SDK.
+ */
 public final class RouteViolations {
   private RouteViolations() {}
 
@@ -20,6 +23,7 @@ public final class RouteViolations {
             new StandbyService(() -> new Fault(Sentinel.NOT_INITIALIZED, ""), Optional::empty)),
         appender.getCallId(),
         com.google.crypto.tink.Version.class,
-        com.nimbusds.jwt.SignedJWT.class);
+        com.nimbusds.jwt.SignedJWT.class,
+        software.amazon.awssdk.regions.Region.class);
   }
 }
