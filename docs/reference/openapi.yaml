@@ -671,6 +671,75 @@ paths:
               schema: {$ref: '#/components/schemas/Upgraded'}
         '409': {$ref: '#/components/responses/Refused'}
         default: {$ref: '#/components/responses/Error'}
+  /v1/cluster/restore:
+    put:
+      tags: [cluster]
+      operationId: uploadRestore
+      summary: Upload a chunk of a backup to a running member
+      description: With TLS, this requires an operator's certificate.
+      security: [{}]
+      parameters:
+        - $ref: '#/components/parameters/Offset'
+      requestBody:
+        required: true
+        content:
+          application/octet-stream:
+            schema: {type: string, format: binary}
+      responses:
+        '200':
+          description: The chunk has been stored. The revision is always 0.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/WriteResponse'}
+        default: {$ref: '#/components/responses/Error'}
+    post:
+      tags: [cluster]
+      operationId: prepareRestore
+      summary: Build a new cluster from the uploaded backup, without affecting the running one
+      description: With TLS, this requires an operator's certificate.
+      security: [{}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/RestoreRequest'}
+      responses:
+        '200':
+          description: The restore can be committed on this member for an hour.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/InitResponse'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/cluster/restore/{id}:
+    post:
+      tags: [cluster]
+      operationId: commitRestore
+      summary: Replace the running cluster with a prepared one
+      description: With TLS, this requires an operator's certificate.
+      security: [{}]
+      parameters:
+        - {name: id, in: path, required: true, description: The prepared cluster's ID., schema: {type: string}}
+      responses:
+        '200':
+          description: The old cluster has stopped serving, and its members move to the new one.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/WriteResponse'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/cluster/predecessors:
+    get:
+      tags: [cluster]
+      operationId: listPredecessors
+      summary: List the clusters that this one has replaced in restores
+      description: For members only.
+      security: [{}]
+      responses:
+        '200':
+          description: Their IDs, oldest first.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ClusterList'}
+        default: {$ref: '#/components/responses/Error'}
   /v1/cluster/backup:
     put:
       tags: [cluster]
@@ -1247,6 +1316,18 @@ components:
       properties:
         id: {type: string}
         length: {type: integer, format: int64, description: The size in bytes.}
+    RestoreRequest:
+      type: object
+      required: [sha256, length, keep_tokens]
+      properties:
+        sha256: {type: string, description: The backup's hash in hex.}
+        length: {type: integer, format: int64, description: The backup's length in bytes.}
+        keep_tokens: {type: boolean}
+    ClusterList:
+      type: object
+      required: [clusters]
+      properties:
+        clusters: {type: array, items: {type: string}}
     InitResponse:
       type: object
       required: [cluster]

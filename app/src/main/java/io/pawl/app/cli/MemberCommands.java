@@ -59,6 +59,7 @@ final class MemberCommands {
         String address,
         String listen,
         boolean up,
+        @Nullable String cluster,
         @Nullable String role,
         @Nullable String leader,
         @Nullable Long term,
@@ -81,6 +82,7 @@ final class MemberCommands {
             member.address(),
             member.listen(),
             member.state().equals("up"),
+            member.cluster().orElse(null),
             member.role().orElse(null),
             member.leader().filter(name -> !name.isEmpty()).orElse(null),
             member.term().orElse(null),
@@ -293,11 +295,7 @@ final class MemberCommands {
         return Stream.of(Initialized.of(pawl.cluster().init(), pawl));
       }
       ClusterApi.InitResponse restored = pawl.cluster().init(backup, keepTokens);
-      console.warn(
-          "Permissions are as of the backup. Repeat any later `pawl deny` and rule changes. "
-              + (keepTokens
-                  ? "Tokens that were revoked after the backup are valid again."
-                  : "The backup's tokens were dropped, so issue new ones."));
+      console.warn(RestoreCommand.accessWarning(keepTokens));
       return Stream.of(Initialized.of(restored, pawl));
     }
   }

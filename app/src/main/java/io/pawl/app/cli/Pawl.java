@@ -100,6 +100,7 @@ public final class Pawl extends PawlCommand {
           .put(CLUSTER, "members", MemberCommands.Members.class)
           .put(CLUSTER, "upgrade", UpgradeCommand.class)
           .put(CLUSTER, "backup", BackupCommand.class)
+          .put(CLUSTER, "restore", RestoreCommand.class)
           .put(CLUSTER, "import", ImportCommand.class)
           .put(CLUSTER, "snapshot", MemberCommands.Snapshot.class)
           .put(CLUSTER, "recover", MemberCommands.Recover.class)

@@ -1,15 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.node;
 
-import static com.google.common.base.Preconditions.checkArgument;
-
 import io.pawl.adapters.ratis.RatisLog;
 import io.pawl.app.Features;
 import io.pawl.app.api.ClusterApi;
-import io.pawl.app.api.DiskSpace;
 import io.pawl.app.api.MemberStatus;
 import io.pawl.app.api.MemberStatus.Origin;
-import io.pawl.app.infra.DiskFaults;
 import io.pawl.app.replica.RaftCipher;
 import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.replica.UnwrappedKeys;
@@ -18,17 +14,9 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;
-import java.io.IOException;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
-import java.nio.file.LinkOption;
-import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -40,14 +28,15 @@ import org.slf4j.LoggerFactory;
  * one recovered from this node's own data (ADR 0055). Each operation holds the supervisor's lock,
  * so that it cannot interleave with a join or a repair.
  */
-record ClusterSetup(NodeResources node, Supervisor supervisor) implements InitService.Initializer {
+record ClusterSetup(NodeResources node, Supervisor supervisor, RestoreStage stage)
+    implements InitService.Initializer {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterSetup.class);
 
   @Override
   public ClusterId initialize() {
     synchronized (supervisor) {
       requireNoCluster();
-      MemberIdentity first = allocateFirstMember();
+      MemberIdentity first = stage.allocateFirstMember();
       supervisor.bootstrap(first);
       return first.clusterId();
     }
@@ -57,7 +46,7 @@ record ClusterSetup(NodeResources node, Supervisor supervisor) implements InitSe
   public ClusterId restore(boolean keepTokens) {
     synchronized (supervisor) {
       requireNoCluster();
-      return startFromBackup(allocateFirstMember(), keepTokens);
+      return startFromBackup(stage.allocateFirstMember(), keepTokens);
     }
   }
 
@@ -79,7 +68,8 @@ record ClusterSetup(NodeResources node, Supervisor supervisor) implements InitSe
       try {
         supervisor.stop();
         writeBackup(previous, force, authorization);
-        return startFromBackup(allocateFirstMember().withOrigin(origin), /* keepTokens= */ true);
+        return startFromBackup(
+            stage.allocateFirstMember().withOrigin(origin), /* keepTokens= */ true);
       } catch (RuntimeException e) {
         if (wasRunning) {
           supervisor.open();
@@ -118,14 +108,8 @@ record ClusterSetup(NodeResources node, Supervisor supervisor) implements InitSe
     return survey;
   }
 
-  private MemberIdentity allocateFirstMember() {
-    long random = node.environment().entropy().nextBytes(Long.BYTES).getLong();
-    return node.directory()
-        .allocateMember(ClusterId.initializedBy(node.settings().name().value(), random), true);
-  }
-
   private ClusterId startFromBackup(MemberIdentity first, boolean keepTokens) {
-    restoreBackup(first, keepTokens);
+    stage.restoreBackup(first, keepTokens, /* seenRevision= */ 0);
     supervisor.bootstrap(first);
     return first.clusterId();
   }
@@ -151,39 +135,12 @@ record ClusterSetup(NodeResources node, Supervisor supervisor) implements InitSe
     }
   }
 
-  /**
-   * Writes a chunk of the backup that {@link #restoreBackup} reads. Offset 0 starts a new upload.
-   */
+  /** Writes a chunk of the backup that {@link #restore} reads. Offset 0 starts a new upload. */
   @Override
   public void receiveBackup(long offset, Bytes chunk) {
     synchronized (supervisor) {
       requireEmpty();
-      writeChunk(offset, chunk);
-    }
-  }
-
-  private void writeChunk(long offset, Bytes chunk) {
-    Path file = node.directory().backup();
-    try (FileChannel backup =
-        FileChannel.open(
-            file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
-      checkArgument(
-          offset >= 0 && offset <= backup.size(),
-          "Invalid offset %s. The next chunk starts at %s.",
-          offset,
-          backup.size());
-      backup.truncate(offset);
-      DiskSpace space = node.diskSpace();
-      if (space.isBelowReserve()) {
-        backup.truncate(0);
-        throw new Fault(
-            Sentinel.DISK_SPACE_LOW,
-            "The backup does not fit: this node has %s bytes of free disk space and reserves %s."
-                .formatted(space.free(), space.reserve()));
-      }
-      Channels.newOutputStream(backup.position(offset)).write(chunk.toArray());
-    } catch (IOException e) {
-      throw DiskFaults.unavailable(file, e);
+      stage.writeChunk(offset, chunk);
     }
   }
 
@@ -204,9 +161,9 @@ record ClusterSetup(NodeResources node, Supervisor supervisor) implements InitSe
       StoreApplier replay =
           new StoreApplier(Features.CATALOG, member.clusterId(), replayed, node.kek()::unwrap);
       if (exportStore(member)) {
-        replay.readSnapshot(directory.backup());
+        replay.readSnapshot(directory.source());
       }
-      Files.deleteIfExists(directory.backup());
+      directory.deleteSource();
       RaftCipher cipher = RaftCipher.of(Features.CATALOG, keys, Features.CATALOG.state(replayed));
       try {
         RatisLog.replay(directory.log(member), member.clusterId(), replay, cipher);
@@ -217,9 +174,7 @@ record ClusterSetup(NodeResources node, Supervisor supervisor) implements InitSe
         LOG.warn("Recovering only up to entry {}. {}", replay.applied().index(), fault.detail());
       }
       authorization.accept(Features.CATALOG.state(replayed));
-      var unused = replay.writeSnapshot(directory.backup());
-    } catch (IOException e) {
-      throw DiskFaults.unavailable(directory.backup(), e);
+      var unused = replay.writeSnapshot(directory.source());
     } finally {
       directory.discard(scratch);
     }
@@ -233,30 +188,13 @@ record ClusterSetup(NodeResources node, Supervisor supervisor) implements InitSe
     try (WriterRegistryStore store = node.openStore(member)) {
       var unused =
           new StoreApplier(Features.CATALOG, member.clusterId(), store, node.kek()::unwrap)
-              .writeSnapshot(node.directory().backup());
+              .writeSnapshot(node.directory().source());
       return true;
     } catch (Fault fault) {
       if (fault.sentinel() == Sentinel.SNAPSHOT_EMPTY || Supervisor.isDamage(fault)) {
         return false;
       }
       throw fault;
-    }
-  }
-
-  /** Restores the uploaded or locally written backup into the new member's store. */
-  private void restoreBackup(MemberIdentity firstMember, boolean keepTokens) {
-    DataDirectory directory = node.directory();
-    try (WriterRegistryStore store = node.openStore(firstMember);
-        UnwrappedKeys keys = new UnwrappedKeys(node.kek(), new Keystore(firstMember.clusterId()))) {
-      new StoreApplier(Features.CATALOG, firstMember.clusterId(), store, keys::find)
-          .restore(
-              directory.backup(),
-              keepTokens,
-              () -> node.keyGenerator(keys).bootstrap(Features.CATALOG.state(store)));
-      keys.load(KeyTable.ring(Features.CATALOG.state(store)).orElseThrow());
-      Files.delete(directory.backup());
-    } catch (IOException e) {
-      throw DiskFaults.unavailable(directory.backup(), e);
     }
   }
 }

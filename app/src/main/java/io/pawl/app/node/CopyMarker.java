@@ -44,7 +44,7 @@ record CopyMarker(Path file) {
     }
   }
 
-  private String fingerprint() throws IOException {
+  String fingerprint() throws IOException {
     return "%s at %s"
         .formatted(Files.getAttribute(file, "unix:ino"), Files.getLastModifiedTime(file));
   }

@@ -7,6 +7,7 @@ import com.google.common.io.RecursiveDeleteOption;
 import io.pawl.adapters.ratis.LogSummary;
 import io.pawl.app.api.json.Json;
 import io.pawl.app.infra.DiskFaults;
+import io.pawl.app.server.state.succession.Successor;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
@@ -42,7 +43,8 @@ import org.slf4j.LoggerFactory;
  * pawl.internal/version       the cluster version, see {@link VersionMarker}
  * pawl.internal/created/ID    a {@link CopyMarker} for each member directory that Pawl created
  * pawl.internal/scratch/      temporary files, while a marker is being created
- * pawl.internal/backup        a backup that is being uploaded or downloaded
+ * pawl.internal/backup        a backup that is being downloaded
+ * pawl.internal/source        a backup that a new cluster is being built from
  * pawl.internal/lock          excludes other processes
  * </pre>
  *
@@ -66,6 +68,7 @@ final class DataDirectory implements AutoCloseable {
   private static final String SCRATCH = INTERNAL + "/scratch";
   private static final String VERSION = INTERNAL + "/version";
   private static final String BACKUP = INTERNAL + "/backup";
+  private static final String SOURCE = INTERNAL + "/source";
 
   private final NodeSettings settings;
   private final Path root;
@@ -104,6 +107,7 @@ final class DataDirectory implements AutoCloseable {
       try {
         opened.readIdentity();
         Files.deleteIfExists(opened.backup()); // No transfer survives a restart.
+        Files.deleteIfExists(opened.source());
       } catch (Fault | IOException e) {
         opened.close();
         throw e;
@@ -182,6 +186,24 @@ final class DataDirectory implements AutoCloseable {
     } catch (IOException e) {
       throw DiskFaults.unavailable(root, e);
     }
+    return newIdentity(id, cluster, isFirstMember, fingerprint);
+  }
+
+  /** Returns the first member of a successor, if it was allocated in this directory. */
+  Optional<MemberIdentity> firstMemberOf(Successor successor) {
+    CopyMarker marker = marker(successor.firstMember());
+    try {
+      return Files.exists(marker.file())
+          ? Optional.of(
+              newIdentity(successor.firstMember(), successor.cluster(), true, marker.fingerprint()))
+          : Optional.empty();
+    } catch (IOException e) {
+      throw DiskFaults.unavailable(root, e);
+    }
+  }
+
+  private MemberIdentity newIdentity(
+      String id, ClusterId cluster, boolean isFirstMember, String fingerprint) {
     return new MemberIdentity(
         id,
         cluster.toString(),
@@ -222,7 +244,15 @@ final class DataDirectory implements AutoCloseable {
     }
   }
 
-  private void deleteOtherMembers(MemberIdentity kept) {
+  boolean hasOtherMembers() {
+    try {
+      return MoreFiles.listFiles(root.resolve(CREATED)).size() > 1;
+    } catch (IOException e) {
+      throw DiskFaults.unavailable(root, e);
+    }
+  }
+
+  void deleteOtherMembers(MemberIdentity kept) {
     try {
       for (Path entry : MoreFiles.listFiles(root.resolve(CREATED))) {
         String id = String.valueOf(entry.getFileName());
@@ -256,7 +286,7 @@ final class DataDirectory implements AutoCloseable {
         LOG.info("Keeping {}: it contains files that Pawl did not create.", root.resolve(id));
       }
     }
-    Files.delete(root.resolve(CREATED).resolve(id));
+    Files.deleteIfExists(root.resolve(CREATED).resolve(id));
   }
 
   /** Returns the directories that Pawl may have created for a member. */
@@ -290,6 +320,18 @@ final class DataDirectory implements AutoCloseable {
 
   VersionMarker version() {
     return version;
+  }
+
+  Path source() {
+    return root.resolve(SOURCE);
+  }
+
+  void deleteSource() {
+    try {
+      Files.deleteIfExists(source());
+    } catch (IOException e) {
+      throw DiskFaults.unavailable(source(), e);
+    }
   }
 
   Path backup() {

@@ -8,6 +8,7 @@ import io.pawl.app.replica.UnwrappedKeys;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Kind.Retry;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.ports.Member;
@@ -67,7 +68,7 @@ record JoinClient(NodeResources node) {
    * one without may be lost for good.
    *
    * @param suspended restricts the choice to clusters that have everything it acknowledged: its
-   *     own, or one that was recovered from a log at least as recent
+   *     own, or one that was recovered from a log at least as recent. A restore also qualifies
    * @throws Fault if this release is too old for that cluster, or this node cannot unwrap its keys,
    *     and would be a useless member
    */
@@ -81,15 +82,44 @@ record JoinClient(NodeResources node) {
         .findFirst();
   }
 
-  private static boolean canReplace(MemberStatus peer, MemberStatus suspended) {
-    return peer.cluster().equals(suspended.cluster()) || Survey.supersedes(peer, suspended);
+  private boolean canReplace(MemberStatus peer, MemberStatus suspended) {
+    return peer.cluster().equals(suspended.cluster())
+        || Survey.supersedes(peer, suspended)
+        || hasReplaced(peer, suspended.cluster());
+  }
+
+  /** Returns the status of the known nodes that are in another cluster, which has a leader. */
+  List<MemberStatus> findOtherClusters(RunningMember replica, Optional<SuspendedMember> suspended) {
+    List<Member> known = new ArrayList<>(replica.log().members());
+    known.addAll(formerPeers(suspended));
+    ClusterId own = replica.status().cluster();
+    return node.peers().statuses(node.addressesOf(known)).join().stream()
+        .filter(peer -> !peer.cluster().equals(own) && peer.leader().isPresent())
+        .toList();
+  }
+
+  /** Whether a peer confirms, from its authenticated state, that a restore has ended a cluster. */
+  boolean hasReplaced(MemberStatus peer, ClusterId cluster) {
+    return node.peers()
+        .predecessors(peer.member().clientAddress())
+        .thenApply(replaced -> replaced.clusters().contains(cluster.toString()))
+        .exceptionally(unconfirmed -> false)
+        .join();
+  }
+
+  /** Whether a peer's cluster has a quorum, and has not handed over to a restored one. */
+  boolean isServing(MemberStatus peer) {
+    return node.peers()
+        .keyRing(peer.member().clientAddress())
+        .handle((ring, failure) -> failure == null)
+        .join();
   }
 
   private static List<Member> formerPeers(Optional<SuspendedMember> suspended) {
     return suspended.map(member -> member.log().members()).orElse(List.of());
   }
 
-  /** Returns false if the peer does not respond. */
+  /** Returns false if the peer is not serving. */
   private boolean verify(MemberStatus peer) {
     peer.versions().cluster().requireSupported("The cluster at " + peer.member().clientAddress());
     try (UnwrappedKeys keys = new UnwrappedKeys(node.kek(), new Keystore(peer.cluster()))) {

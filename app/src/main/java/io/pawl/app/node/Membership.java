@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 
 import io.pawl.app.api.MemberStatus;
 import io.pawl.app.server.http.Router;
+import io.pawl.app.server.state.succession.Successor;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import java.time.Duration;
@@ -139,6 +140,12 @@ final class Membership implements AutoCloseable {
    */
   private boolean confirmMembership(RunningMember replica) {
     MemberIdentity self = node.directory().identity().orElseThrow();
+    Optional<Successor> successor = replica.successor();
+    if (successor.isPresent()) {
+      supervisor.startSuccessor(replica, successor.get());
+      leaveIfReplaced(replica, self);
+      return false;
+    }
     long acknowledged;
     try {
       acknowledged = client.requestJoin(replica, self, supervisor.suspended());
@@ -154,6 +161,7 @@ final class Membership implements AutoCloseable {
       return false;
     }
     supervisor.onAccepted(replica);
+
     replica.checkDivergence().ifPresent(replica.failure()::complete);
     return true;
   }
@@ -171,13 +179,21 @@ final class Membership implements AutoCloseable {
           throw refusal;
         }
       }
-      case STATE_MISMATCH -> {
-        if (!self.accepted() && !self.bootstrapper()) {
-          // The cluster was lost before this node had joined, and was recovered under a new id.
-          supervisor.abandonJoin(replica);
-        }
-      }
+      case STATE_MISMATCH -> leaveIfReplaced(replica, self);
       default -> {}
+    }
+  }
+
+  /** Leaves a cluster only for another one that is serving, because its own may still need it. */
+  private void leaveIfReplaced(RunningMember replica, MemberIdentity self) {
+    List<MemberStatus> others = client.findOtherClusters(replica, supervisor.suspended());
+    if (others.stream().anyMatch(peer -> client.hasReplaced(peer, self.clusterId()))) {
+      supervisor.retire(replica);
+    } else if (!self.accepted()
+        && !self.bootstrapper()
+        && others.stream().anyMatch(client::isServing)) {
+      // The cluster was lost before this node had joined, and was recovered under a new id.
+      supervisor.abandonJoin(replica);
     }
   }
 

@@ -20,8 +20,12 @@ import io.pawl.app.server.service.cluster.ClusterView;
 import io.pawl.app.server.service.cluster.DiskReserve;
 import io.pawl.app.server.service.cluster.InitService;
 import io.pawl.app.server.service.cluster.PeriodicSurvey;
+import io.pawl.app.server.service.cluster.RestoreService;
 import io.pawl.app.server.service.cluster.StatusService;
+import io.pawl.app.server.state.succession.SuccessionSlice;
+import io.pawl.app.server.state.succession.Successor;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.machine.State;
 import io.pawl.domain.registry.KeyTable;
 import io.pawl.ports.Member;
 import io.pawl.ports.MemberRole;
@@ -66,10 +70,11 @@ final class RunningMember implements AutoCloseable {
       MemberIdentity identity,
       NodeResources node,
       InitService init,
+      RestoreService.Stage restores,
       Supplier<String> joinProgress) {
     ResourceStack closeables = new ResourceStack();
     try {
-      return new RunningMember(identity, node, init, joinProgress, closeables);
+      return new RunningMember(identity, node, init, restores, joinProgress, closeables);
     } catch (RuntimeException | Error e) {
       closeables.closeAfter(e);
       throw e;
@@ -80,6 +85,7 @@ final class RunningMember implements AutoCloseable {
       MemberIdentity identity,
       NodeResources node,
       InitService init,
+      RestoreService.Stage restores,
       Supplier<String> joinProgress,
       ResourceStack closeables) {
     this.identity = identity;
@@ -100,7 +106,14 @@ final class RunningMember implements AutoCloseable {
 
     Server.Platform platform =
         new Server.Platform(
-            self, node.peers(), this::status, disk, node::certificateProblem, openSpool(), init);
+            self,
+            node.peers(),
+            this::status,
+            disk,
+            node::certificateProblem,
+            openSpool(),
+            init,
+            restores);
     server = closeables.add(new Server(Features.ALL, replica, node.environment(), platform));
     closeables.add(node.scheduler().repeat(replica::maintainKeys, Replica.KEY_CHECK_INTERVAL));
     for (Server.Task task : Iterables.concat(server.monitors(), server.jobs())) {
@@ -167,8 +180,11 @@ final class RunningMember implements AutoCloseable {
     return spool;
   }
 
+  /**
+   * Clients refuse to talk to another cluster, so a restore must not change the id that they see.
+   */
   private String addresses() {
-    return identity.clusterId()
+    return SuccessionSlice.predecessors(state()).original().orElse(identity.clusterId())
         + log.members().stream().map(node.peers()::url).collect(joining(",", " ", ""));
   }
 
@@ -217,6 +233,15 @@ final class RunningMember implements AutoCloseable {
 
   ReplicatedLog log() {
     return log;
+  }
+
+  /** Rows may be missing while a snapshot is being installed. */
+  State state() {
+    return replica.storedState();
+  }
+
+  Optional<Successor> successor() {
+    return SuccessionSlice.successor(state());
   }
 
   /** Blocks until another member has taken over as the leader, or none can. */

@@ -10,6 +10,7 @@ import io.pawl.app.server.http.vault.VaultApi;
 import io.pawl.app.server.pipeline.Pipeline;
 import io.pawl.app.server.service.cluster.InitService;
 import io.pawl.app.server.service.cluster.StandbyService;
+import io.pawl.app.server.state.succession.Successor;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import java.util.List;
@@ -27,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * <pre>
  * state      replica  suspended  left by
  * empty      no       no         a join, `pawl init`
- * running    yes      no         damage that the member's own files cannot repair
+ * running    yes      no         damage that the member's own files cannot repair, `pawl restore`
  * waiting    no       either     the KEK becoming available
  * suspended  no       yes        a join, `pawl recover`
  * rejoining  yes      yes        the cluster accepting the replica, `pawl recover`
@@ -57,6 +58,7 @@ final class Supervisor implements AutoCloseable {
   private final DataDirectory directory;
   private final Consumer<RuntimeException> onFatal;
   private final InitService init;
+  private final RestoreStage restores;
   private final Router standbyRouter;
   private final RepairLimits repairs;
 
@@ -75,7 +77,8 @@ final class Supervisor implements AutoCloseable {
     this.directory = node.directory();
     this.onFatal = onFatal;
     this.repairs = new RepairLimits(node.settings().limits().probation(), node.scheduler()::nanos);
-    this.init = new InitService(new ClusterSetup(node, this));
+    this.restores = new RestoreStage(node, this);
+    this.init = new InitService(new ClusterSetup(node, this, restores));
     StandbyService standby =
         new StandbyService(this::refusal, () -> Optional.ofNullable(suspended));
     this.standbyRouter =
@@ -134,7 +137,7 @@ final class Supervisor implements AutoCloseable {
     }
     SuspendedMember member = suspended;
     if (member == null) {
-      return directory.identity().filter(MemberIdentity::accepted).isPresent()
+      return directory.identity().filter(it -> it.accepted() || it.bootstrapper()).isPresent()
           ? new Fault(Sentinel.MEMBER_SUSPENDED, "This member is restarting.")
           : new Fault(Sentinel.NOT_INITIALIZED, joinProgress);
     }
@@ -173,6 +176,43 @@ final class Supervisor implements AutoCloseable {
     adopt(first);
     suspended = null;
     start(first);
+  }
+
+  /** Replaces a member that has handed over, if its successor was prepared on this node. */
+  synchronized void startSuccessor(RunningMember old, Successor successor) {
+    Optional<MemberIdentity> first = directory.firstMemberOf(successor);
+    if (first.isEmpty() || !old.equals(replica)) {
+      return;
+    }
+    try {
+      restores.takeOver(first.get(), old);
+    } catch (Fault e) {
+      LOG.error("Cannot start the restored cluster. The node will retry. {}", e.getMessage());
+      return;
+    }
+    LOG.info("The restore is committed. Starting cluster {}.", successor.cluster());
+    try {
+      stop();
+      bootstrap(first.get());
+    } catch (RuntimeException e) {
+      onFatal.accept(e);
+    }
+  }
+
+  /**
+   * Suspends a member whose cluster a restore has replaced, so that this node joins the new one.
+   */
+  synchronized void retire(RunningMember replaced) {
+    if (!replaced.equals(replica)) {
+      return;
+    }
+    LOG.info("A restore has replaced this member's cluster. Joining the new one.");
+    try {
+      stop();
+      suspended = SuspendedMember.rejoining(node, directory.identity().orElseThrow().original());
+    } catch (RuntimeException e) {
+      onFatal.accept(e);
+    }
   }
 
   /**
@@ -229,6 +269,7 @@ final class Supervisor implements AutoCloseable {
     if (directory.hasQuarantinedStore(self) && accepted.log().readBarrier().join()) {
       directory.deleteQuarantinedStore(self);
     }
+    restores.discardIfAbandoned(accepted);
   }
 
   /** The log comes first, so that a member without one has always lost it. */
@@ -244,7 +285,7 @@ final class Supervisor implements AutoCloseable {
         throw new Fault(
             Sentinel.LOG_DAMAGED, "%s is missing or empty.".formatted(directory.log(self)));
       }
-      started = RunningMember.open(self, node, init, () -> joinProgress);
+      started = RunningMember.open(self, node, init, restores, () -> joinProgress);
     } catch (Fault fault) {
       if (fault.sentinel() == Sentinel.KEK_UNAVAILABLE) {
         awaitKek(fault);

@@ -67,14 +67,14 @@ record SuspendedMember(
         damage.description() + (hasNoPeers ? alone : REJOINS));
   }
 
-  /** Suspends a member whose successor had not been accepted yet when the node was stopped. */
+  /** Suspends a member whose replacement has not been accepted yet. */
   static SuspendedMember rejoining(NodeResources node, MemberIdentity identity) {
     return new SuspendedMember(
         node,
         identity,
         node.directory().summarizeLog(identity),
         MemberRole.REJOINING,
-        "This member's data was copied or damaged." + REJOINS);
+        "This member's data was copied, damaged, or replaced by a restore." + REJOINS);
   }
 
   SuspendedMember withReason(String newReason) {

@@ -67,7 +67,7 @@ final class SymlinkTest {
   @Test
   void an_uploaded_backup_is_not_written_through_a_link() throws IOException {
     node.launch();
-    Files.createSymbolicLink(node.data.resolve("pawl.internal/backup"), victim);
+    Files.createSymbolicLink(node.data.resolve("pawl.internal/source"), victim);
 
     String response = node.http().send("PUT", "/v1/cluster/backup?from=0", "upload").body();
 

@@ -121,7 +121,8 @@ class SnapshotTamperingProperties {
     List<ThrowingCallable> readers =
         List.of(
             () -> applier.readSnapshot(file),
-            () -> applier.restore(file, true, Optional.<KeyChange.Bootstrap>empty()::orElseThrow),
+            () ->
+                applier.restore(file, true, 0, Optional.<KeyChange.Bootstrap>empty()::orElseThrow),
             () -> BackupCheck.of(file, KEK));
 
     for (ThrowingCallable reader : readers) {

@@ -34,6 +34,7 @@ import io.pawl.app.server.service.access.TokenService;
 import io.pawl.app.server.service.cluster.BackupService;
 import io.pawl.app.server.service.cluster.DiskReserve;
 import io.pawl.app.server.service.cluster.InitService;
+import io.pawl.app.server.service.cluster.RestoreService;
 import io.pawl.app.server.service.keys.KeyService;
 import io.pawl.app.server.spi.Feature;
 import io.pawl.app.server.spi.Host;
@@ -144,7 +145,8 @@ public final class InMemoryMember {
             new DiskReserve(self.node(), () -> new DiskSpace(Long.MAX_VALUE, 0)),
             Optional::empty,
             unavailable(BackupService.Spool.class),
-            new InitService(unavailable(InitService.Initializer.class)));
+            new InitService(unavailable(InitService.Initializer.class)),
+            unavailable(RestoreService.Stage.class));
     server =
         new Server(
             Stream.concat(Stream.of(providers), Features.ALL.stream()).toList(),

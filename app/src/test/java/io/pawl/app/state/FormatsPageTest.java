@@ -13,8 +13,12 @@ import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.mount.MountChange;
 import io.pawl.app.server.state.policy.Policy;
 import io.pawl.app.server.state.policy.PolicyChange;
+import io.pawl.app.server.state.succession.Predecessors;
+import io.pawl.app.server.state.succession.Succession;
+import io.pawl.app.server.state.succession.Successor;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.domain.arbitrary.UnencryptedEnvelope;
+import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.log.ClusterVersion;
@@ -89,6 +93,8 @@ class FormatsPageTest {
     SignOnFixtures.commands(
             state.view().revision() + 1, UnencryptedEnvelope.of(TestState.STORAGE, Bytes.EMPTY))
         .forEach(command -> state.execute(command).orThrow());
+    state.execute(new Succession.TakeOver(new Predecessors(List.of())));
+    state.execute(new Succession.HandOver(new Successor(new ClusterId(1, 2), "n1")));
     state.putCounter("!transit-restored", 1);
     // Triggers a cleanup, which writes its cursor.
     state.skipTo(StateMachine.RESULT_RETENTION + 999);

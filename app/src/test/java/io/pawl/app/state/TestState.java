@@ -113,7 +113,7 @@ public final class TestState implements OrderedBytes {
 
   public void restore(Bootstrap keys, ClusterId origin, boolean keepTokens) {
     StateMachine machine = new StateMachine(view());
-    machine.restore(tx -> keys.activateInBackup(tx, origin), keepTokens);
+    machine.restore(tx -> keys.activateInBackup(tx, origin), keepTokens, 0);
     commit(machine.pendingWrites());
   }
 

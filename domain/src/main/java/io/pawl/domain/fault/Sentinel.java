@@ -346,6 +346,15 @@ public enum Sentinel {
       ExitClass.NO_QUORUM,
       "This member has stopped serving, because its data is damaged or is a copy.",
       "Send requests to another member. `pawl members` shows the state of each."),
+  RESTORE_IN_PROGRESS(
+      Kind.NOT_SERVING,
+      ExitClass.NO_QUORUM,
+      "A restore is replacing the cluster's state.",
+      "Retry. If this persists, check the log of the member that runs the restore."),
+  RESTORE_INTERRUPTED(
+      Kind.CONFLICT,
+      "The restore was interrupted before it changed anything.",
+      "Run `pawl restore` again, against one member rather than a load balancer."),
   RELEASE_TOO_OLD(
       Kind.CONFLICT,
       "This release of Pawl is too old for the cluster version.",

@@ -5,6 +5,8 @@ import static com.google.common.base.Preconditions.checkArgument;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.hash.Hashing;
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.ByteWriter;
 import java.util.HexFormat;
 
 /**
@@ -31,6 +33,14 @@ public record ClusterId(long high, long low) {
     return new ClusterId(
         HexFormat.fromHexDigitsToLong(hex, 0, HALF),
         HexFormat.fromHexDigitsToLong(hex, HALF, 2 * HALF));
+  }
+
+  public static ClusterId read(ByteReader in) {
+    return new ClusterId(in.u64("cluster_id"), in.u64("cluster_id"));
+  }
+
+  public ByteWriter writeTo(ByteWriter out) {
+    return out.u64(high).u64(low);
   }
 
   @Override

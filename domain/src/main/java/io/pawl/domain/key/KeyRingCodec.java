@@ -87,9 +87,7 @@ public final class KeyRingCodec {
             : CreatedAt.UNRECORDED;
     long revision = in.u64("revision");
     Optional<ClusterId> origin =
-        in.flag("has_origin")
-            ? Optional.of(new ClusterId(in.u64("cluster_id"), in.u64("cluster_id")))
-            : Optional.empty();
+        in.flag("has_origin") ? Optional.of(ClusterId.read(in)) : Optional.empty();
     WrappedDek wrapped = new WrappedDek(in.bytes(in.u32("wrapped_len"), "wrapped"));
     return new RingKey(id, purpose, wrapped, createdAt, revision, origin);
   }

@@ -82,10 +82,12 @@ public final class StateMachine {
    * later revisions and epochs than the backup contains, so the revision jumps ahead and new keys
    * become active.
    *
+   * @param seenRevision the latest revision that clients are known to have seen, or 0
    * @see Slice#restore
    */
-  public void restore(Consumer<Transaction> activateNewKeys, boolean keepCredentials) {
-    long revision = state.revision() + REVISIONS_SKIPPED_BY_RESTORE;
+  public void restore(
+      Consumer<Transaction> activateNewKeys, boolean keepCredentials, long seenRevision) {
+    long revision = Math.max(state.revision(), seenRevision) + REVISIONS_SKIPPED_BY_RESTORE;
     Transaction tx = new Transaction(pending, state.slices(), revision);
     activateNewKeys.accept(tx);
     slices().forEach(slice -> slice.restore(tx, keepCredentials));

@@ -188,6 +188,11 @@ public final class ClusterApi {
   /** The id of a newly initialized cluster. */
   public record InitResponse(String cluster) {}
 
+  /** Describes the backup that was uploaded. Its hash, in hex, detects another client's upload. */
+  public record RestoreRequest(String sha256, long length, boolean keepTokens) {}
+
+  public record ClusterList(List<String> clusters) {}
+
   /**
    * A backup that is ready to be downloaded, in chunks, from the member that wrote it.
    *

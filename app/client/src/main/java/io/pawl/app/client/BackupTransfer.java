@@ -20,13 +20,13 @@ import java.util.Map;
 record BackupTransfer(HttpTransport transport) {
   private static final int CHUNK_SIZE = 1 << 20;
 
-  void upload(Path backup) throws IOException {
+  void upload(Path backup, String path) throws IOException {
     try (InputStream in = Files.newInputStream(backup)) {
       long offset = 0;
       for (byte[] chunk = in.readNBytes(CHUNK_SIZE);
           chunk.length > 0;
           chunk = in.readNBytes(CHUNK_SIZE)) {
-        String target = "/v1/cluster/backup?from=" + offset;
+        String target = path + "?from=" + offset;
         Call call = new Call("PUT", target, Bytes.wrap(chunk), Map.of());
         var unused =
             HttpTransport.parse(Api.WriteResponse.class, transport.sendWithoutFailover(call));

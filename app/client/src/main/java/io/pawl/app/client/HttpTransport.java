@@ -154,7 +154,16 @@ final class HttpTransport implements AutoCloseable {
    * @throws Fault {@code OUTCOME_UNKNOWN} with this detail, if the condition still does not hold
    */
   void await(BooleanSupplier condition, String detail) {
-    long deadline = System.nanoTime() + settings.timeout().toNanos();
+    poll(settings.timeout(), condition, detail);
+  }
+
+  /** Like {@link #await}, for work that copies the whole state. */
+  void awaitBulk(BooleanSupplier condition, String detail) {
+    poll(settings.bulkTimeout(), condition, detail);
+  }
+
+  private void poll(Duration timeout, BooleanSupplier condition, String detail) {
+    long deadline = System.nanoTime() + timeout.toNanos();
     for (int attempt = 0; !condition.getAsBoolean(); attempt++) {
       if (!backOff(attempt, deadline)) {
         throw new Fault(Sentinel.OUTCOME_UNKNOWN, detail);

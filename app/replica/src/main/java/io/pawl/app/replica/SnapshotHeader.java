@@ -63,7 +63,7 @@ record SnapshotHeader(ClusterId cluster, DekId key, WrappedDek wrapped) {
         version);
     SnapshotHeader header =
         new SnapshotHeader(
-            new ClusterId(in.u64("cluster_id"), in.u64("cluster_id")),
+            ClusterId.read(in),
             new DekId(in.u32("dek_id")),
             new WrappedDek(in.bytes(in.u32("wrapped_len"), "wrapped")));
     in.bytes(in.remaining(), "ciphertext");

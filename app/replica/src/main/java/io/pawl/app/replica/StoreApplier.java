@@ -10,6 +10,7 @@ import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Catalog;
+import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
@@ -201,13 +202,26 @@ public final class StoreApplier implements Applier {
    * @param keys generates the new active keys, whose ids must differ from those in the backup
    * @see StateMachine#restore
    */
-  public void restore(Path backup, boolean keepCredentials, Supplier<KeyChange.Bootstrap> keys) {
+  public void restore(
+      Path backup, boolean keepCredentials, long seenRevision, Supplier<KeyChange.Bootstrap> keys) {
     SnapshotFile snapshot = SnapshotFile.verify(backup, snapshotKeys);
     install(snapshot);
     KeyChange.Bootstrap newKeys = keys.get();
     StateMachine machine = new StateMachine(stored);
-    machine.restore(tx -> newKeys.activateInBackup(tx, snapshot.cluster()), keepCredentials);
+    machine.restore(
+        tx -> newKeys.activateInBackup(tx, snapshot.cluster()), keepCredentials, seenRevision);
     store.commit(machine.pendingWrites());
+    store.sync();
+  }
+
+  /**
+   * Makes commands part of a {@linkplain #restore restored} state, before its cluster has a log.
+   */
+  public void amendRestored(List<Command> commands) {
+    if (stored.applied().index() != 1) {
+      throw new Fault(Sentinel.STORE_CORRUPTED, "The store does not hold a restored backup.");
+    }
+    commands.forEach(command -> store.commit(StateMachine.dryRun(stored, command).writes()));
     store.sync();
   }
 

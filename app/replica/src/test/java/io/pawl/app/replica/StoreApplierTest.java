@@ -137,6 +137,7 @@ final class StoreApplierTest {
             applier.restore(
                 snapshot,
                 true,
+                0,
                 () -> {
                   throw new AssertionError("No keys are needed.");
                 }));

@@ -13,6 +13,7 @@ import io.pawl.app.server.http.v1.ClusterRoutes;
 import io.pawl.app.server.http.v1.InitRoutes;
 import io.pawl.app.server.http.v1.KeyRoutes;
 import io.pawl.app.server.http.v1.NativeApi;
+import io.pawl.app.server.http.v1.RestoreRoutes;
 import io.pawl.app.server.http.vault.MountRoutes;
 import io.pawl.app.server.http.vault.PolicyRoutes;
 import io.pawl.app.server.http.vault.SysRoutes;
@@ -38,6 +39,7 @@ import io.pawl.app.server.service.cluster.DiskReserve;
 import io.pawl.app.server.service.cluster.InitService;
 import io.pawl.app.server.service.cluster.MembershipService;
 import io.pawl.app.server.service.cluster.PeriodicSurvey;
+import io.pawl.app.server.service.cluster.RestoreService;
 import io.pawl.app.server.service.cluster.SingleFlight;
 import io.pawl.app.server.service.cluster.StatusService;
 import io.pawl.app.server.service.cluster.UpgradeService;
@@ -50,6 +52,7 @@ import io.pawl.app.server.spi.Feature;
 import io.pawl.app.server.spi.Host;
 import io.pawl.app.server.state.access.AccessSlice;
 import io.pawl.app.server.state.mount.Mountable;
+import io.pawl.app.server.state.succession.SuccessionSlice;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.registry.RegistrySlice;
@@ -94,14 +97,16 @@ public final class Server implements Host, AutoCloseable {
       DiskReserve disk,
       Supplier<Optional<String>> certificateProblem,
       BackupService.Spool backups,
-      InitService init) {}
+      InitService init,
+      RestoreService.Stage restores) {}
 
   /** Work that the caller must run periodically. */
   public record Task(Duration interval, Runnable action) {}
 
   /** The state machine of a server with these features. */
   public static Catalog catalogOf(List<Feature> features) {
-    List<Slice> slices = new ArrayList<>(List.of(new RegistrySlice(), new AccessSlice()));
+    List<Slice> slices =
+        new ArrayList<>(List.of(new RegistrySlice(), new AccessSlice(), new SuccessionSlice()));
     features.forEach(feature -> slices.add(feature.slice()));
     return new Catalog(slices);
   }
@@ -157,6 +162,7 @@ public final class Server implements Host, AutoCloseable {
             new BackupService(replica.log(), platform.backups()))
         .addTo(nativeRoutes);
     new InitRoutes(platform.init()).addTo(nativeRoutes);
+    new RestoreRoutes(new RestoreService(platform.restores(), cluster)).addTo(nativeRoutes);
   }
 
   private void installMonitors(ClusterView cluster, Platform platform) {

@@ -290,7 +290,7 @@ public final class InMemoryApi {
     for (Node node : nodes) {
       StateMachine machine = new StateMachine(node.applier().readableState());
       machine.restore(
-          tx -> keys.activateInBackup(tx, InMemoryMember.CLUSTER), /* keepCredentials= */ true);
+          tx -> keys.activateInBackup(tx, InMemoryMember.CLUSTER), /* keepCredentials= */ true, 0);
       node.store()
           .commit(Maps.filterKeys(machine.pendingWrites(), key -> !key.equals(State.APPLIED)));
     }

@@ -38,6 +38,9 @@ final class OpenApiResponsesTest {
           "POST /v1/backup",
           "GET /v1/backup",
           "POST /v1/cluster",
+          "PUT /v1/cluster/restore",
+          "POST /v1/cluster/restore",
+          "POST /v1/cluster/restore/{id}",
           "PUT /v1/cluster/backup");
 
   private final OpenApi description = new OpenApi();

@@ -12,6 +12,8 @@ import io.pawl.app.server.state.mount.MountTable;
 import io.pawl.app.server.state.policy.Identity;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.app.server.state.policy.Principal;
+import io.pawl.app.server.state.succession.SuccessionSlice;
+import io.pawl.app.server.state.succession.Successor;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
@@ -257,7 +259,7 @@ public final class Context {
 
   /** Authorizes the request against a state that this node does not serve. */
   public void authorize(State state) {
-    requireTrustedClock();
+    requireServing(state);
     requireRouted(state);
     authorization.check(operation, state, now());
     // The state keeps advancing, and the guard must not be newer than the mounts that it protects.
@@ -266,9 +268,13 @@ public final class Context {
   }
 
   /** Monitoring must keep working, and a node without a log has nothing that expires. */
-  private void requireTrustedClock() {
+  private void requireServing(State state) {
     if (!operation.is(Trait.LOCAL) && environment.log().isPresent()) {
-      Optional<Fault> problem = environment.clock().problem();
+      Optional<Fault> problem =
+          environment
+              .clock()
+              .problem()
+              .or(() -> SuccessionSlice.successor(state).map(Successor::refusal));
       if (problem.isPresent()) {
         throw problem.get();
       }

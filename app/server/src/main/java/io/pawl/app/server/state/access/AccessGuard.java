@@ -2,6 +2,7 @@
 package io.pawl.app.server.state.access;
 
 import io.pawl.app.server.state.Rules;
+import io.pawl.app.server.state.succession.SuccessionSlice;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.app.server.state.token.TokenCodec;
 import io.pawl.app.server.state.token.TokenTable;
@@ -90,7 +91,8 @@ public sealed interface AccessGuard extends Guard {
 
     @Override
     public boolean holdsIn(State state) {
-      return bearer.stream().allMatch(token -> token.isValidIn(state))
+      return SuccessionSlice.successor(state).isEmpty()
+          && bearer.stream().allMatch(token -> token.isValidIn(state))
           && (Rules.version(state) == rulesVersion
               || premises.stream().allMatch(premise -> premise.holdsIn(state)));
     }

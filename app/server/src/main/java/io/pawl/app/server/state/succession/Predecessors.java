@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server.state.succession;
+
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.ByteWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The clusters that a cluster has replaced, oldest first. It remembers the original one, by which
+ * clients know it, and the latest ones, whose members may still be on their way.
+ */
+public record Predecessors(List<ClusterId> clusters) {
+  static final Predecessors NONE = new Predecessors(List.of());
+  static final int MAX_CLUSTERS = 64;
+
+  public Predecessors {
+    clusters = List.copyOf(clusters);
+  }
+
+  public Optional<ClusterId> original() {
+    return clusters.stream().findFirst();
+  }
+
+  public Predecessors followedBy(ClusterId latest) {
+    List<ClusterId> all = new ArrayList<>(clusters);
+    all.add(latest);
+    if (all.size() > MAX_CLUSTERS) {
+      all.remove(1);
+    }
+    return new Predecessors(all);
+  }
+
+  ByteWriter writeTo(ByteWriter out) {
+    out.u8(clusters.size());
+    clusters.forEach(cluster -> cluster.writeTo(out));
+    return out;
+  }
+
+  static Predecessors read(ByteReader in) {
+    return new Predecessors(in.list(in.u8("count"), ClusterId::read));
+  }
+}

@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server.state.succession;
+
+import io.pawl.domain.fault.RefusalCode;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Slice;
+import io.pawl.domain.machine.Slices;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.machine.Transaction;
+import io.pawl.domain.row.Table;
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.Bytes;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Which clusters this one has replaced, and which one replaces it.
+ *
+ * <pre>
+ * "!predecessors"  count u8 | each: cluster_id 16
+ * "!successor"     cluster_id 16 | member_len u16 | first_member
+ * </pre>
+ */
+public final class SuccessionSlice implements Slice {
+  static final Bytes PREDECESSORS = Bytes.utf8("!predecessors");
+  static final Bytes SUCCESSOR = Bytes.utf8("!successor");
+
+  /** Present once the cluster has handed over, and serves no client. */
+  public static Optional<Successor> successor(State state) {
+    return state.get(SUCCESSOR, Successor::read);
+  }
+
+  public static Predecessors predecessors(State state) {
+    return state.get(PREDECESSORS, Predecessors::read).orElse(Predecessors.NONE);
+  }
+
+  @Override
+  public Map<Integer, Function<ByteReader, Command>> commands(Slices all) {
+    return Map.of(Succession.OPCODE, Succession::read);
+  }
+
+  @Override
+  public List<Table> tables(Slices all) {
+    return List.of(
+        Table.of(PREDECESSORS, Predecessors::read), Table.of(SUCCESSOR, Successor::read));
+  }
+
+  @Override
+  public List<RefusalCode> refusals() {
+    return List.of();
+  }
+
+  /** A copy of a cluster must not attract the members of the original. */
+  @Override
+  public void restore(Transaction tx, boolean keepCredentials) {
+    tx.removeCommitted(PREDECESSORS);
+    tx.removeCommitted(SUCCESSOR);
+  }
+}

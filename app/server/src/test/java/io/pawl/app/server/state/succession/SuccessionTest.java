@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server.state.succession;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.app.server.state.access.AccessGuard;
+import io.pawl.app.server.state.access.AccessSlice;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.RequestId;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Catalog;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Guard;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.StateMachine;
+import io.pawl.domain.row.OrderedBytes;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.testkit.InMemoryStore;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+final class SuccessionTest {
+  private static final Catalog CATALOG =
+      new Catalog(List.of(new AccessSlice(), new SuccessionSlice()));
+  private static final ClusterId CLUSTER = new ClusterId(1, 2);
+  private static final String CLUSTER_HEX = "00000000000000010000000000000002";
+  private static final Command HAND_OVER = new Succession.HandOver(new Successor(CLUSTER, "n1"));
+  private static final Command TAKE_OVER =
+      new Succession.TakeOver(Predecessors.NONE.followedBy(CLUSTER));
+
+  private final StateMachine machine = new StateMachine(CATALOG.state(OrderedBytes.EMPTY));
+  private long requests;
+
+  @BeforeEach
+  void upgrade() {
+    apply(new Command.Upgrade(ClusterVersion.V2, List.of()), Guard.NONE).orThrow();
+  }
+
+  /** Part of cluster version 2. The golden histories cannot contain a command that ends them. */
+  @Test
+  void the_commands_and_rows_keep_their_bytes() {
+    assertFormat(HAND_OVER, "1a0201", "!successor", CLUSTER_HEX + "00026e31");
+    assertFormat(TAKE_OVER, "1a0202", "!predecessors", "01" + CLUSTER_HEX);
+  }
+
+  private void assertFormat(Command command, String header, String key, String row) {
+    assertThat(command.encode().toHex()).isEqualTo(header + row);
+    assertThat(CATALOG.decodeCommand(command.encode()).orElseThrow()).isEqualTo(command);
+    apply(command, Guard.NONE).orThrow();
+    assertThat(machine.state().get(Bytes.utf8(key))).contains(Bytes.ofHex(row));
+  }
+
+  @Test
+  void a_request_that_was_authorized_before_the_handover_is_refused_after_it() {
+    List<Guard> guards =
+        List.of(
+            new AccessGuard.ByRules(0), new AccessGuard.ByPremises(0, List.of(), Optional.empty()));
+    guards.forEach(guard -> apply(new Command.Noop(), guard).orThrow());
+
+    apply(HAND_OVER, Guard.NONE).orThrow();
+
+    assertThat(guards)
+        .allMatch(guard -> apply(new Command.Noop(), guard) instanceof Result.Refused);
+  }
+
+  @Test
+  void a_copy_neither_waits_for_a_successor_nor_replaces_another_cluster() {
+    apply(TAKE_OVER, Guard.NONE).orThrow();
+    apply(HAND_OVER, Guard.NONE).orThrow();
+    InMemoryStore backup = new InMemoryStore();
+    backup.commit(machine.pendingWrites());
+    StateMachine copy = new StateMachine(CATALOG.state(backup));
+
+    copy.restore(tx -> {}, true, 0);
+
+    assertThat(SuccessionSlice.successor(copy.state())).isEmpty();
+    assertThat(SuccessionSlice.predecessors(copy.state()).clusters()).isEmpty();
+  }
+
+  @Test
+  void the_original_cluster_is_remembered_after_any_number_of_restores() {
+    Predecessors predecessors = Predecessors.NONE.followedBy(CLUSTER);
+    for (int i = 1; i <= 300; i++) {
+      predecessors = predecessors.followedBy(new ClusterId(0, i));
+    }
+
+    assertThat(predecessors.clusters())
+        .hasSize(Predecessors.MAX_CLUSTERS)
+        .startsWith(CLUSTER)
+        .endsWith(new ClusterId(0, 300));
+  }
+
+  private Result apply(Command command, Guard guard) {
+    return machine.apply(new Proposal(new RequestId(0, 0, ++requests), command, guard));
+  }
+}

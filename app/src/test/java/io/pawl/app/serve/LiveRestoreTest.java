@@ -1,0 +1,186 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.serve;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.common.collect.Iterables;
+import com.google.common.collect.ObjectArrays;
+import com.google.common.collect.Sets;
+import io.pawl.app.cli.Output;
+import io.pawl.app.client.PawlClient;
+import io.pawl.app.replica.TestDirectories;
+import io.pawl.app.serve.TestCluster.Kind;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.ports.testkit.Deadline;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** Restores a backup on a running cluster. The fault campaign interrupts it at random moments. */
+@Execution(ExecutionMode.CONCURRENT)
+final class LiveRestoreTest {
+  private static final String VALUE = "/v1/values/db";
+
+  @TempDir Path directory;
+
+  @Test
+  void a_restore_needs_confirmation_and_an_intact_backup_and_can_be_undone() throws IOException {
+    try (TestCluster cluster = new TestCluster(directory, Kind.IN_PROCESS, "mvstore");
+        PawlClient pawl = cluster.client(0)) {
+      TestHttpClient http = cluster.member(0);
+      String token = http.createToken("app").token();
+      Path backup = backUpAndChange(pawl);
+      Path modified = Files.copy(backup, directory.resolve("modified"));
+      TestDirectories.corrupt(modified);
+
+      assertThat(restore(http, backup, "undo").err()).contains("Nothing was restored", "--yes");
+      assertThat(restore(http, modified, "undo", "--yes").err())
+          .contains("SNAPSHOT_MALFORMED", "Nothing was restored");
+      assertThat(http.get(VALUE).body()).isEqualTo("later");
+      assertThat(members(cluster.node(0))).hasSize(1);
+
+      Output restored = restore(http, backup, "undo", "--yes");
+      assertThat(restored.out()).as(restored.err()).contains("Operator token");
+      assertThat(http.get(VALUE).body()).isEqualTo("backed up");
+      assertThat(http.send("GET", "/v1/revision", "", "X-Vault-Token", token).statusCode())
+          .isEqualTo(401);
+      assertThat(pawl.keys().keys())
+          .as("the active keys are new")
+          .filteredOn(key -> key.state().equals("active"))
+          .hasSize(2)
+          .allMatch(key -> key.origin().isEmpty());
+      long revision = http.status().toStatus().revision();
+
+      Output undone = restore(http, directory.resolve("undo"), "redo", "--yes", "--keep-tokens");
+      assertThat(http.get(VALUE).body()).as(undone.err()).isEqualTo("later");
+      assertThat(http.send("GET", "/v1/revision", "", "X-Vault-Token", token).statusCode())
+          .isEqualTo(200);
+      assertThat(http.status().toStatus().revision()).isGreaterThan(revision + (1L << 32));
+    }
+  }
+
+  @Test
+  @Tag("faults")
+  void a_member_that_misses_two_restores_follows_when_it_returns() throws IOException {
+    try (TestCluster cluster =
+            new TestCluster(directory, Kind.AUDITED, "mvstore", "rocksdb", "mvstore");
+        PawlClient pawl = cluster.client(1)) {
+      Path backup = backUpAndChange(pawl);
+      try (PawlClient withToken =
+          cluster.client(1, pawl.access().createToken("root", true, Optional.empty()).token())) {
+        assertThatThrownBy(() -> withToken.cluster().prepareRestore(backup, false))
+            .hasMessageContaining("NOT_AUTHENTICATED");
+      }
+      cluster.node(2).awaitAccepted();
+      cluster.stop(2);
+
+      for (int i = 0; i < 2; i++) {
+        String restored = pawl.cluster().prepareRestore(backup, false);
+        pawl.cluster().commitRestore(restored);
+        pawl.cluster().awaitMembers(restored, Set.of("n1", "n2"));
+      }
+      cluster.start(2);
+
+      assertAllServe(cluster, "backed up");
+    }
+  }
+
+  @Test
+  @Tag("faults")
+  void a_restart_discards_a_prepared_restore_but_completes_a_committed_one() throws IOException {
+    try (TestCluster cluster =
+            new TestCluster(directory, Kind.IN_PROCESS, "mvstore", "mvstore", "mvstore");
+        PawlClient pawl = cluster.client(0)) {
+      Path backup = backUpAndChange(pawl);
+      String abandoned = pawl.cluster().prepareRestore(backup, false);
+      cluster.stop(0);
+      cluster.start(0);
+      assertAllServe(cluster, "later");
+      assertThatThrownBy(() -> pawl.cluster().commitRestore(abandoned))
+          .hasMessageContaining("RESTORE_INTERRUPTED");
+
+      Set<String> old = members(cluster.node(0));
+      String prepared = pawl.cluster().prepareRestore(backup, false);
+      // Without its store, the first member cannot start, which holds the restore after the commit.
+      Path first =
+          cluster
+              .node(0)
+              .data
+              .resolve(Iterables.getOnlyElement(Sets.difference(members(cluster.node(0)), old)));
+      Path hidden = Files.move(first, directory.resolve("hidden"));
+      assertThat(cluster.member(0).send("POST", "/v1/cluster/restore/" + prepared, "").statusCode())
+          .isEqualTo(200);
+      for (int i = 0; i < 3; i++) {
+        assertThat(cluster.member(i).send("PUT", VALUE, "lost").body())
+            .contains("RESTORE_IN_PROGRESS");
+        assertThat(cluster.member(i).get(VALUE).body()).contains("RESTORE_IN_PROGRESS");
+        assertThat(cluster.member(i).notReadyReason()).contains("Waiting for member n1");
+      }
+
+      cluster.stopAll();
+      TestDirectories.delete(Files.createDirectories(first));
+      Files.move(hidden, first);
+      IntStream.range(0, 3).forEach(cluster::start);
+      assertAllServe(cluster, "backed up");
+    }
+  }
+
+  @Test
+  @Tag("faults")
+  void a_backup_of_release_1_0_does_not_lower_the_cluster_version() throws IOException {
+    GoldenFiles golden = GoldenFiles.of(1);
+    try (TestNode node = new TestNode(directory)) {
+      Files.write(node.kek, Files.readAllBytes(golden.kek()));
+
+      Output restored = restore(node.start().http(), golden.backup(), "undo", "--yes");
+
+      assertThat(node.http().get("/v1/values/" + GoldenFiles.VALUE).body())
+          .as(restored.err())
+          .isEqualTo("newer");
+      assertThat(node.http().status().clusterVersion()).contains(ClusterVersion.SUPPORTED.value());
+    }
+  }
+
+  private Path backUpAndChange(PawlClient pawl) throws IOException {
+    Path backup = directory.resolve("backup");
+    pawl.put("db", "backed up");
+    var unused = pawl.cluster().backup(backup);
+    pawl.put("db", "later");
+    return backup;
+  }
+
+  private Output restore(TestHttpClient member, Path backup, String save, String... options) {
+    String[] command = {
+      "restore",
+      backup.toString(),
+      "--save=" + directory.resolve(save),
+      "--addr=" + member.url(),
+      Output.UNTIL_DEADLINE
+    };
+    return Output.of(ObjectArrays.concat(command, options, String.class));
+  }
+
+  private static void assertAllServe(TestCluster cluster, String content) {
+    cluster.awaitMembers(0, 1, 2);
+    for (int i = 0; i < 3; i++) {
+      TestNode node = cluster.node(i);
+      assertThat(node.http().get(VALUE).body()).isEqualTo(content);
+      Deadline.await(
+          () -> node.name + " has deleted its other members", () -> members(node).size() == 1);
+    }
+  }
+
+  private static Set<String> members(TestNode node) {
+    return Set.of(requireNonNull(node.data.resolve("pawl.internal/created").toFile().list()));
+  }
+}
