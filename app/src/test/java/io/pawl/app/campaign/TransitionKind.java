@@ -3,11 +3,13 @@ package io.pawl.app.campaign;
 
 import io.pawl.app.campaign.cluster.Cluster;
 import io.pawl.app.campaign.cluster.Member;
+import io.pawl.app.campaign.transition.Backup;
 import io.pawl.app.campaign.transition.Election;
 import io.pawl.app.campaign.transition.FirstJoin;
 import io.pawl.app.campaign.transition.KekReplacement;
 import io.pawl.app.campaign.transition.KeyRetirement;
 import io.pawl.app.campaign.transition.KeyRotation;
+import io.pawl.app.campaign.transition.Restore;
 import io.pawl.app.campaign.transition.SnapshotTransfer;
 import io.pawl.app.campaign.transition.SteadyState;
 import io.pawl.app.campaign.transition.Transition;
@@ -23,7 +25,9 @@ enum TransitionKind {
   ROTATION,
   RETIREMENT,
   KEK_REPLACEMENT,
-  UPGRADE;
+  UPGRADE,
+  BACKUP,
+  RESTORE;
 
   boolean needsPeers() {
     return this == FIRST_JOIN || this == ELECTION || this == SNAPSHOT_TRANSFER;
@@ -49,6 +53,8 @@ enum TransitionKind {
       case RETIREMENT -> new KeyRetirement(cluster.operator());
       case KEK_REPLACEMENT -> new KekReplacement(cluster);
       case UPGRADE -> new Upgrade(cluster);
+      case BACKUP -> new Backup(cluster, members.get(0));
+      case RESTORE -> new Restore(cluster, members);
     };
   }
 }

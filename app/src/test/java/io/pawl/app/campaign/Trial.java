@@ -64,7 +64,8 @@ final class Trial {
     Optional<Duration> failover;
     Recovery recovery;
     transition.prepare();
-    try (Load load = new Load(workloads, members.stream().map(Member::endpoint).toList())) {
+    try (Load load =
+        new Load(transition.load(workloads), members.stream().map(Member::endpoint).toList())) {
       load.awaitWarmUp();
       Trigger trigger = new Trigger(round.aim());
       CompletableFuture<Void> performed =
@@ -78,6 +79,9 @@ final class Trial {
       performed.join();
     }
     transition.conclude();
+    if (round.transition() == TransitionKind.RESTORE) {
+      ids.clear();
+    }
     verify();
     figures.add(
         new Figures.Result(

@@ -14,11 +14,13 @@ import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -66,7 +68,16 @@ public final class Cluster implements AutoCloseable {
   private PawlClient startFirstMember() {
     Endpoint first = grow().endpoint();
     first.sendUntilServed("GET", "/healthz", "");
-    return PawlClient.connect(security.clientSettings(first).withTimeout(Deadline.TIMEOUT));
+    return client(first, Deadline.TIMEOUT);
+  }
+
+  public PawlClient client(Endpoint member, Duration timeout) {
+    return PawlClient.connect(security.clientSettings(member).withTimeout(timeout));
+  }
+
+  /** Returns a new path on the operator's machine, which no fault affects. */
+  public Path newFile() {
+    return directory.resolve(UUID.randomUUID().toString());
   }
 
   /** Returns the machine that {@link #grow} starts next. */

@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.campaign.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.app.campaign.cluster.Endpoint;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Once any client has seen the restored state, no member serves the old one. */
+public final class OneSwitch implements Workload {
+  public static final String MARKER = "/v1/values/marker";
+  public static final String RESTORED = "restored";
+
+  private final AtomicLong restoredReads = new AtomicLong();
+
+  @Override
+  public void step(Endpoint member) {
+    boolean hasSwitched = restoredReads.get() > 0;
+    Endpoint.Response read = member.get(MARKER);
+    if (read.body().equals(RESTORED)) {
+      restoredReads.incrementAndGet();
+    } else if (hasSwitched) {
+      assertThat(read.isUnavailable())
+          .as("%s serves the old state after the new one: %s", member, read)
+          .isTrue();
+    }
+  }
+
+  @Override
+  public void verify(List<Endpoint> members) {
+    for (Endpoint member : members) {
+      assertThat(member.sendUntilServed("GET", MARKER, "").body())
+          .as("The state of %s", member)
+          .isEqualTo(RESTORED);
+    }
+  }
+
+  @Override
+  public long operations() {
+    return restoredReads.get();
+  }
+}

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.campaign.transition;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.app.campaign.cluster.Await;
+import io.pawl.app.campaign.cluster.Cluster;
+import io.pawl.app.campaign.cluster.Member;
+import io.pawl.app.cli.offline.BackupCheck;
+import io.pawl.app.client.PawlClient;
+import io.pawl.app.kek.KekSource;
+import io.pawl.domain.fault.Fault;
+import io.pawl.ports.Kek;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+
+/**
+ * An operator downloads backups, while the members write theirs on a schedule. Every file that
+ * appears is complete.
+ */
+public record Backup(Cluster cluster, Member source) implements Transition {
+  @Override
+  public void perform(Trigger trigger) {
+    trigger.fireWithin(Duration.ofSeconds(1));
+    do {
+      var unused = download();
+    } while (!trigger.hasStruck());
+  }
+
+  /** Retries until it has a backup. */
+  Path download() {
+    Path file = cluster.newFile();
+    Await.until(() -> "a backup of %s succeeds".formatted(source), () -> tryDownload(file));
+    try (Kek kek = new KekSource.InFile(cluster.kek()).open()) {
+      assertThat(BackupCheck.of(file, kek).ciphertexts()).isPositive();
+    }
+    return file;
+  }
+
+  private boolean tryDownload(Path file) {
+    try (PawlClient pawl = cluster.client(source.endpoint(), Duration.ofSeconds(20))) {
+      return pawl.cluster().backup(file).length() > 0;
+    } catch (Fault | IOException interrupted) {
+      assertThat(file).doesNotExist();
+      return false;
+    }
+  }
+}

@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.campaign.transition;
+
+import com.google.common.collect.Iterables;
+import io.pawl.app.campaign.check.OneSwitch;
+import io.pawl.app.campaign.check.Workload;
+import io.pawl.app.campaign.cluster.Await;
+import io.pawl.app.campaign.cluster.Cluster;
+import io.pawl.app.campaign.cluster.Member;
+import io.pawl.app.client.PawlClient;
+import io.pawl.domain.fault.Fault;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/** A backup replaces the state. The usual workloads pause, so the backup has all their writes. */
+public final class Restore implements Transition {
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
+
+  private final Cluster cluster;
+  private final Member coordinator;
+  private final OneSwitch readers = new OneSwitch();
+  private Path backup = Path.of("");
+  private String lastFailure = "";
+
+  /**
+   * @param members starting with the leader. A follower runs the restore, if there is one
+   */
+  public Restore(Cluster cluster, List<Member> members) {
+    this.cluster = cluster;
+    this.coordinator = Iterables.get(members, 1, members.get(0));
+  }
+
+  @Override
+  public void prepare() {
+    cluster.operator().run("PUT", OneSwitch.MARKER, OneSwitch.RESTORED);
+    backup = new Backup(cluster, coordinator).download();
+    cluster.operator().run("PUT", OneSwitch.MARKER, "discarded");
+  }
+
+  @Override
+  public List<Workload> load(List<Workload> usual) {
+    return List.of(readers);
+  }
+
+  /**
+   * The operator starts over only while the old state is served. Otherwise, it must finish by
+   * itself.
+   */
+  @Override
+  public void perform(Trigger trigger) {
+    trigger.fireWithin(Duration.ofSeconds(6));
+    Await.until(() -> "the backup is restored: " + lastFailure, () -> isRestored() || tryRestore());
+  }
+
+  private boolean isRestored() {
+    return coordinator
+        .endpoint()
+        .sendUntilServed("GET", OneSwitch.MARKER, "")
+        .body()
+        .equals(OneSwitch.RESTORED);
+  }
+
+  private boolean tryRestore() {
+    try (PawlClient pawl = cluster.client(coordinator.endpoint(), TIMEOUT)) {
+      pawl.cluster().commitRestore(pawl.cluster().prepareRestore(backup, /* keepTokens= */ true));
+      return true;
+    } catch (Fault | IOException interrupted) {
+      lastFailure = interrupted.toString();
+      return false;
+    }
+  }
+
+  @Override
+  public void conclude() {
+    readers.verify(cluster.endpoints());
+    cluster.members().forEach(Member::awaitReady);
+  }
+}
