@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.state.model;
 
+import io.pawl.app.server.state.succession.Succession;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.Features;
@@ -135,6 +136,8 @@ final class Coverage {
             AppRoleRefusal.SECRET_IDS_FULL,
             TransitRefusal.TRANSIT_KEYS_FULL,
             AccessRefusal.POLICIES_FULL));
+// A handover would end the run. SuccessionTest covers it.
+required.remove("opcode %02x".formatted(Succession.OPCODE));
     Stream.of(
             KeyChange.class,
             PolicyChange.class,
