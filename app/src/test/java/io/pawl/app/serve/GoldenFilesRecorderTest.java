@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.serve;
 
+import io.pawl.app.features.login.io.TestProvider;
+import io.pawl.app.features.oidc.TestOpenIdProvider;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -42,7 +44,7 @@ final class GoldenFilesRecorderTest {
       node.start();
       assertThat(pawl.cluster().status().clusterVersion())
           .contains(ClusterVersion.SUPPORTED.value());
-      writeEveryKindOfRow(node.http(), pawl);
+      configureSingleSignOn(pawl.vaultApi()); writeEveryKindOfRow(node.http(), pawl);
       String token = node.http().createToken("app").token();
       String ciphertext = encrypt(node.http(), pawl, golden);
       ClusterId cluster = node.clusterId();
@@ -65,6 +67,16 @@ final class GoldenFilesRecorderTest {
       }
     }
   }
+
+private void configureSingleSignOn(VaultApiClient vault) throws IOException {
+vault.write("sys/auth/oidc", Map.of("type", "oidc", "config", Map.of("listing_visibility", "unauth")));
+try (TestProvider server = new TestProvider(directory)) { vault.write("auth/oidc/config", new TestOpenIdProvider(server).config()); }
+vault.write("auth/oidc/role/people", Map.of("user_claim", "sub", "groups_claim", "groups", "allowed_redirect_uris", "https://pawl.example/"));
+vault.write("identity/group/name/team", Map.of("type", "external", "policies", "reader"));
+String group = vault.read("identity/group/name/team").orElseThrow().string("id");
+String method = vault.read("sys/auth/oidc").orElseThrow().string("accessor");
+vault.write("identity/group-alias", Map.of("name", "team", "mount_accessor", method, "canonical_id", group)); }
+
 
   private static void writeEveryKindOfRow(TestHttpClient http, PawlClient pawl) {
     pawl.put(GoldenFiles.VALUE, GoldenFiles.PLAINTEXT);
