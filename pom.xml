@@ -77,7 +77,7 @@
     <pawl.app.forks>2</pawl.app.forks>
     <pawl.test.timeout>5m</pawl.test.timeout>
     <!-- Tests with these tags are slow, and run only in the profile of the same name. -->
-    <pawl.excluded.tags>campaign,clients,faults,fuzz,golden,models,throughput</pawl.excluded.tags>
+    <pawl.excluded.tags>campaign,clients,faults,fuzz,golden,models,throughput,upgrade</pawl.excluded.tags>
     <pawl.included.tags/>
     <pawl.jit.level>1</pawl.jit.level>
     <pawl.jqwik.tries>100</pawl.jqwik.tries>
@@ -623,6 +623,16 @@
         <pawl.excluded.tags/>
         <pawl.included.tags>campaign</pawl.included.tags>
         <pawl.test.timeout>7d</pawl.test.timeout>
+      </properties>
+    </profile>
+
+    <!-- Runs only the upgrade from the previous release. See docs/design/testing.md for how to build it. -->
+    <profile>
+      <id>upgrade</id>
+      <properties>
+        <pawl.excluded.tags/>
+        <pawl.included.tags>upgrade</pawl.included.tags>
+        <pawl.test.timeout>30m</pawl.test.timeout>
       </properties>
     </profile>
 

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -69,6 +70,17 @@ public final class TestCluster implements AutoCloseable {
   /** Like the other constructor, with more options for the JVMs of child processes. */
   TestCluster(Path directory, Kind kind, List<String> jvmOptions, String... engines)
       throws IOException {
+    this(directory, kind, jvmOptions, node -> {}, engines);
+  }
+
+  /** Like the other constructors, but configures each initial member before it starts. */
+  TestCluster(
+      Path directory,
+      Kind kind,
+      List<String> jvmOptions,
+      Consumer<TestNode> configure,
+      String... engines)
+      throws IOException {
     this.jvmOptions =
         Stream.concat(Stream.of("-Djava.io.tmpdir=" + directory), jvmOptions.stream()).toList();
     this.directory = directory;
@@ -86,6 +98,7 @@ public final class TestCluster implements AutoCloseable {
     for (String engine : engines) {
       add(engine);
     }
+    nodes.forEach(configure);
     this.network = kind == Kind.NETWORK ? Network.between(directory, nodes) : null;
     try {
       for (int i = 0; i < nodes.size(); i++) {

@@ -75,6 +75,9 @@ public final class TestNode implements AutoCloseable {
   /** Classes that take precedence in the child process, which makes it a different build. */
   List<Path> overlay = List.of();
 
+  /** The release that the child process runs; null to run the classes under test. */
+  @Nullable Release release;
+
   public String name = "n1";
   public HostAndPort listen = HostAndPort.fromParts("127.0.0.1", TestHttpClient.freePort());
 
@@ -212,14 +215,8 @@ public final class TestNode implements AutoCloseable {
   }
 
   private Process startProcess(List<String> options) {
-    List<String> command =
-        new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin/java").toString()));
-    command.addAll(
-        List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xlog:disable"));
-    // Starting JVMs is most of what the fault tests spend their time on.
-    command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
-    command.addAll(options);
-    command.addAll(List.of("-cp", classPath(), Pawl.class.getName()));
+    ProcessBuilder builder = release == null ? fromClassPath(options) : release.launcher(options);
+    List<String> command = new ArrayList<>(builder.command());
     command.addAll(List.of("serve", "--node", name, "--listen", bound(listen).toString()));
     command.addAll(List.of("--advertise-listen", listen.toString()));
     command.addAll(List.of("--data", data.toString(), "--store", engine));
@@ -244,13 +241,26 @@ public final class TestNode implements AutoCloseable {
     }
     try {
       ProcessBuilder.Redirect log = ProcessBuilder.Redirect.appendTo(output.toFile());
-      return new ProcessBuilder(command)
+      return builder
+          .command(command)
           .redirectError(log)
           .redirectOutput(pipesStandardOutput ? ProcessBuilder.Redirect.PIPE : log)
           .start();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  private ProcessBuilder fromClassPath(List<String> options) {
+    List<String> command =
+        new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin/java").toString()));
+    command.addAll(
+        List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xlog:disable"));
+    // Starting JVMs is most of what the fault tests spend their time on.
+    command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
+    command.addAll(options);
+    command.addAll(List.of("-cp", classPath(), Pawl.class.getName()));
+    return new ProcessBuilder(command);
   }
 
   private String classPath() {

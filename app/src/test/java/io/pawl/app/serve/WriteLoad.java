@@ -43,7 +43,7 @@ final class WriteLoad implements AutoCloseable {
         client.put(name, TestCluster.SECRET + name);
         slowestNanos.accumulate(System.nanoTime() - start);
         acknowledged.add(name);
-        assertThat(client.get(name).orElseThrow().text()).isEqualTo(TestCluster.SECRET + name);
+        assertContent(client, name);
       }
     }
   }
@@ -67,6 +67,15 @@ final class WriteLoad implements AutoCloseable {
     assertThat(
             client.list(PREFIX).collect(toMap(ValueApi.Version::name, ValueApi.Version::version)))
         .isEqualTo(Maps.toMap(acknowledged, name -> 1L));
+  }
+
+  /** Asserts that every acknowledged write still decrypts to its content. */
+  void assertReadable(PawlClient client) {
+    acknowledged.forEach(name -> assertContent(client, name));
+  }
+
+  private static void assertContent(PawlClient client, String name) {
+    assertThat(client.get(name).orElseThrow().text()).isEqualTo(TestCluster.SECRET + name);
   }
 
   @Override
