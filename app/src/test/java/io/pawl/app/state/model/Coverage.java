@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.state.model;
 
-import io.pawl.app.server.state.succession.Succession;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.Features;
@@ -22,6 +21,7 @@ import io.pawl.app.server.state.access.AccessGuard;
 import io.pawl.app.server.state.access.Premise;
 import io.pawl.app.server.state.mount.MountChange;
 import io.pawl.app.server.state.policy.PolicyChange;
+import io.pawl.app.server.state.succession.Succession;
 import io.pawl.app.server.state.token.TokenChange;
 import io.pawl.domain.fault.CoreRefusal;
 import io.pawl.domain.fault.RefusalCode;
@@ -136,8 +136,8 @@ final class Coverage {
             AppRoleRefusal.SECRET_IDS_FULL,
             TransitRefusal.TRANSIT_KEYS_FULL,
             AccessRefusal.POLICIES_FULL));
-// A handover would end the run. SuccessionTest covers it.
-required.remove("opcode %02x".formatted(Succession.OPCODE));
+    // A handover would end the run. SuccessionTest covers it.
+    required.remove(opcode(Succession.OPCODE));
     Stream.of(
             KeyChange.class,
             PolicyChange.class,
