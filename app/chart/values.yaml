@@ -47,6 +47,14 @@ storage:
 # send the records to a log collector instead, set config.audit-log to "-".
 auditLogSize: 1g
 
+backups:
+  enabled: true
+  interval: 6h
+  keep: 28
+  # An existing ReadWriteMany claim for all members. Without one, each member keeps its backups on
+  # its data volume, and loses them with it.
+  claim: ""
+
 # The heap is half of the memory limit, and must be at least 512 MB.
 resources:
   requests:

@@ -1258,9 +1258,18 @@ components:
         waiting: {type: string, description: 'Why the member is not ready, or empty if it is.'}
         certificate_expiry: {type: string, format: date-time, description: Absent without TLS.}
         clock: {$ref: '#/components/schemas/Clock'}
+        backups: {$ref: '#/components/schemas/Backups'}
         cluster: {type: string, description: The cluster's ID.}
         disk: {$ref: '#/components/schemas/DiskSpace'}
         origin: {$ref: '#/components/schemas/Origin'}
+    Backups:
+      type: object
+      required: [interval_seconds, failures, failing]
+      properties:
+        interval_seconds: {type: integer, format: int64}
+        last_success: {type: string, format: date-time}
+        failures: {type: integer, format: int64, description: Since the node started.}
+        failing: {type: boolean, description: Whether the latest scheduled backup failed.}
     Clock:
       description: A reading of a member's wall clock. Release 1.0 does not report it.
       type: object

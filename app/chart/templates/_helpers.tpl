@@ -36,6 +36,11 @@ app.kubernetes.io/managed-by: {{ .Release.Service }}
 {{- if and .Values.auditLogSize (ne (get .Values.config "audit-log") "-") }}
   {{- $_ := set $defaults "audit-log-size" .Values.auditLogSize }}
 {{- end }}
+{{- if .Values.backups.enabled }}
+  {{- $_ := set $defaults "backup-dir" "/var/lib/pawl/backups" }}
+  {{- $_ := set $defaults "backup-interval" .Values.backups.interval }}
+  {{- $_ := set $defaults "backup-keep" .Values.backups.keep }}
+{{- end }}
 {{- if .Values.plainHttp }}
   {{- $_ := set $defaults "plain-http" "0.0.0.0:8100" }}
 {{- end }}

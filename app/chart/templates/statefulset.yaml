@@ -112,6 +112,9 @@ spec:
             - {name: data, mountPath: /var/lib/pawl}
             - {name: audit, mountPath: /var/log/pawl}
             - {name: tmp, mountPath: /tmp}
+            {{- if .Values.backups.claim }}
+            - {name: backups, mountPath: /var/lib/pawl/backups}
+            {{- end }}
       volumes:
         - name: config
           configMap:
@@ -129,6 +132,11 @@ spec:
             defaultMode: 288
         - name: tmp
           emptyDir: {}
+        {{- with .Values.backups.claim }}
+        - name: backups
+          persistentVolumeClaim:
+            claimName: {{ . }}
+        {{- end }}
   volumeClaimTemplates:
     {{- range $name := list "data" "audit" }}
     - metadata:

@@ -78,3 +78,13 @@ groups:
         expr: pawl_certificate_expiry - time() < 7 * 86400
         labels: {severity: warning}
         annotations: {summary: "The certificate of {{ $labels.instance }}, or that of its CA, expires within a week. Renew it, or the member will not be ready."}
+      - alert: PawlBackupFailing
+        expr: pawl_backup_failing == 1
+        for: 15m
+        labels: {severity: warning}
+        annotations: {summary: "The backups of {{ $labels.instance }} are failing. Its log says why."}
+      - alert: PawlBackupOverdue
+        expr: time() - max(pawl_backup_last_success_timestamp_seconds) > 2 * min(pawl_backup_interval_seconds)
+        for: 15m
+        labels: {severity: critical}
+        annotations: {summary: "No member has written a backup for two intervals. Check their logs, and run `pawl backup`."}

@@ -7,6 +7,7 @@ import static java.util.Objects.requireNonNullElse;
 import com.google.common.base.Ascii;
 import com.google.common.net.HostAndPort;
 import io.pawl.app.api.tls.TlsFiles;
+import io.pawl.app.backup.BackupSchedule;
 import io.pawl.app.cli.command.ConfigFile;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.KekOptions;
@@ -156,6 +157,26 @@ final class ServeCommand extends PawlCommand {
   private @Nullable Long auditLogSize;
 
   @Option(
+      names = "--backup-dir",
+      paramLabel = "DIRECTORY",
+      description = "Directory for scheduled backups. Members can share it. Default: no backups.")
+  private @Nullable Path backupDirectory;
+
+  @Option(
+      names = "--backup-interval",
+      converter = Delay.class,
+      paramLabel = "DURATION",
+      description = "Time between backups. Default: 6h.")
+  private @Nullable Duration backupInterval;
+
+  @Option(
+      names = "--backup-keep",
+      converter = Positive.class,
+      paramLabel = "COUNT",
+      description = "Number of its own backups that this node keeps. Default: 28.")
+  private @Nullable Long backupKeep;
+
+  @Option(
       names = "--insecure",
       fallbackValue = "true", // Otherwise, the flag would negate a true value in the file.
       description =
@@ -238,9 +259,21 @@ final class ServeCommand extends PawlCommand {
             insecure,
             plainHttp == null ? null : Address.resolve(plainHttp)),
         new Limits(snapshotEvery, reserve),
-        auditLog == null
-            ? null
-            : new AuditDestination(auditLog, Optional.ofNullable(auditLogSize)));
+        auditLog == null ? null : new AuditDestination(auditLog, Optional.ofNullable(auditLogSize)),
+        backups());
+  }
+
+  private @Nullable BackupSchedule backups() {
+    if (backupDirectory == null) {
+      checkArgument(
+          backupInterval == null && backupKeep == null,
+          "--backup-interval and --backup-keep require --backup-dir.");
+      return null;
+    }
+    return new BackupSchedule(
+        backupDirectory,
+        requireNonNullElse(backupInterval, Duration.ofHours(6)),
+        requireNonNullElse(backupKeep, 28L));
   }
 
   /** Parses a number of bytes with an optional binary unit, such as {@code 2g}. */

@@ -80,7 +80,8 @@ public final class LocalCluster implements AutoCloseable {
                     new KekSource.InFile(kek()),
                     Security.LOCAL,
                     Limits.DEFAULT,
-                    null)));
+                    null,
+                    /* backups= */ null)));
   }
 
   /** Keeps every socket open until the end, so that the ports are distinct. */
@@ -150,7 +151,8 @@ public final class LocalCluster implements AutoCloseable {
             old.kek(),
             old.security(),
             old.limits(),
-            old.auditLog()));
+            old.auditLog(),
+            /* backups= */ null));
     start(name);
   }
 

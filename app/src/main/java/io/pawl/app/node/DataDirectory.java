@@ -44,6 +44,7 @@ import org.slf4j.LoggerFactory;
  * pawl.internal/created/ID    a {@link CopyMarker} for each member directory that Pawl created
  * pawl.internal/scratch/      temporary files, while a marker is being created
  * pawl.internal/backup        a backup that is being downloaded
+ * pawl.internal/scheduled     a backup that is being copied to the backup directory
  * pawl.internal/source        a backup that a new cluster is being built from
  * pawl.internal/lock          excludes other processes
  * </pre>
@@ -69,6 +70,7 @@ final class DataDirectory implements AutoCloseable {
   private static final String VERSION = INTERNAL + "/version";
   private static final String BACKUP = INTERNAL + "/backup";
   private static final String SOURCE = INTERNAL + "/source";
+  private static final String SCHEDULED = INTERNAL + "/scheduled";
 
   private final NodeSettings settings;
   private final Path root;
@@ -108,6 +110,7 @@ final class DataDirectory implements AutoCloseable {
         opened.readIdentity();
         Files.deleteIfExists(opened.backup()); // No transfer survives a restart.
         Files.deleteIfExists(opened.source());
+        Files.deleteIfExists(opened.scheduledBackup());
       } catch (Fault | IOException e) {
         opened.close();
         throw e;
@@ -336,6 +339,10 @@ final class DataDirectory implements AutoCloseable {
 
   Path backup() {
     return root.resolve(BACKUP);
+  }
+
+  Path scheduledBackup() {
+    return root.resolve(SCHEDULED);
   }
 
   /** Looks up an installed storage engine by name. */

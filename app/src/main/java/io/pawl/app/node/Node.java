@@ -5,6 +5,7 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.app.Features;
 import io.pawl.app.api.tls.Credentials;
 import io.pawl.app.api.tls.TlsFiles;
+import io.pawl.app.backup.ScheduledBackups;
 import io.pawl.app.infra.AuditDestination;
 import io.pawl.app.infra.FileAuditLog;
 import io.pawl.app.infra.HttpPeers;
@@ -116,6 +117,11 @@ public final class Node implements AutoCloseable {
             peers,
             scheduler,
             environment,
+            Optional.ofNullable(settings.backups())
+                .map(
+                    schedule ->
+                        new ScheduledBackups(
+                            schedule, settings.name(), directory.scheduledBackup(), scheduler)),
             () -> shutdownNotice);
     Membership membership = closeables.add(new Membership(resources, halt));
     membership.open();

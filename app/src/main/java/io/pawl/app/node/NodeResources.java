@@ -5,6 +5,7 @@ import io.pawl.app.Release;
 import io.pawl.app.api.DiskSpace;
 import io.pawl.app.api.MemberStatus;
 import io.pawl.app.api.tls.Credentials;
+import io.pawl.app.backup.ScheduledBackups;
 import io.pawl.app.infra.HttpPeers;
 import io.pawl.app.infra.SystemScheduler;
 import io.pawl.app.replica.AuthenticatedEngine;
@@ -45,6 +46,7 @@ record NodeResources(
     HttpPeers peers,
     SystemScheduler scheduler,
     Environment environment,
+    Optional<ScheduledBackups> backups,
     Supplier<Optional<String>> shutdownNotice) {
 
   /** Opens a member's store, whose rows are authenticated. */
@@ -106,6 +108,7 @@ record NodeResources(
             new MemberStatus.Clock(
                 Instant.ofEpochMilli(scheduler.millis()), clockProblem.isEmpty())),
         diskSpace(),
-        member.origin());
+        member.origin(),
+        backups.map(ScheduledBackups::status));
   }
 }

@@ -5,6 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.net.HostAndPort;
 import io.pawl.app.api.tls.TlsFiles;
+import io.pawl.app.backup.BackupSchedule;
 import io.pawl.app.infra.AuditDestination;
 import io.pawl.app.kek.KekSource;
 import io.pawl.app.server.http.OriginCheck;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param http the address of the client API
  * @param join the client API addresses of the members to join. May include this node's own
  * @param auditLog where to write the audit log; null to disable auditing
+ * @param backups null to schedule none
  */
 public record NodeSettings(
     NodeName name,
@@ -39,7 +41,8 @@ public record NodeSettings(
     KekSource kek,
     Security security,
     Limits limits,
-    @Nullable AuditDestination auditLog) {
+    @Nullable AuditDestination auditLog,
+    @Nullable BackupSchedule backups) {
 
   /**
    * TLS and authentication settings.

@@ -9,11 +9,13 @@ import io.pawl.adapters.ratis.RatisLog;
 import io.pawl.adapters.ratis.RatisSettings;
 import io.pawl.app.Features;
 import io.pawl.app.api.MemberStatus;
+import io.pawl.app.backup.ScheduledBackups;
 import io.pawl.app.console.ConsoleFiles;
 import io.pawl.app.infra.BackupSpool;
 import io.pawl.app.replica.CachedStore;
 import io.pawl.app.replica.MonitoredStore;
 import io.pawl.app.replica.Replica;
+import io.pawl.app.replica.SnapshotFile;
 import io.pawl.app.server.Server;
 import io.pawl.app.server.http.Router;
 import io.pawl.app.server.service.cluster.ClusterView;
@@ -25,6 +27,7 @@ import io.pawl.app.server.service.cluster.StatusService;
 import io.pawl.app.server.state.succession.SuccessionSlice;
 import io.pawl.app.server.state.succession.Successor;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.registry.KeyTable;
 import io.pawl.ports.Member;
@@ -32,6 +35,7 @@ import io.pawl.ports.MemberRole;
 import io.pawl.ports.ReplicatedLog;
 import io.pawl.ports.WriterRegistryStore;
 import io.pawl.ports.support.ResourceStack;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -119,6 +123,13 @@ final class RunningMember implements AutoCloseable {
     for (Server.Task task : Iterables.concat(server.monitors(), server.jobs())) {
       closeables.add(node.scheduler().repeat(task.action(), task.interval()));
     }
+    node.backups().ifPresent(this::schedule);
+  }
+
+  private void schedule(ScheduledBackups backups) {
+    closeables.add(
+        node.scheduler()
+            .repeat(() -> backups.tick(new BackupSource()), ScheduledBackups.TICK_INTERVAL));
   }
 
   private Replica.Settings replicaSettings() {
@@ -183,8 +194,12 @@ final class RunningMember implements AutoCloseable {
   /**
    * Clients refuse to talk to another cluster, so a restore must not change the id that they see.
    */
+  private ClusterId originalCluster() {
+    return SuccessionSlice.predecessors(state()).original().orElse(identity.clusterId());
+  }
+
   private String addresses() {
-    return SuccessionSlice.predecessors(state()).original().orElse(identity.clusterId())
+    return originalCluster()
         + log.members().stream().map(node.peers()::url).collect(joining(",", " ", ""));
   }
 
@@ -260,5 +275,29 @@ final class RunningMember implements AutoCloseable {
   @Override
   public void close() {
     closeables.close();
+  }
+
+  private final class BackupSource implements ScheduledBackups.Source {
+    @Override
+    public Optional<ClusterId> catchUp() {
+      boolean isServing =
+          log.readBarrier().join() && KeyTable.ring(state()).isPresent() && successor().isEmpty();
+      return isServing ? Optional.of(originalCluster()) : Optional.empty();
+    }
+
+    @Override
+    public long marginBytes() {
+      return node.diskSpace().margin();
+    }
+
+    @Override
+    public void write(Path file) {
+      replica.applier().writeBackup(file, marginBytes());
+    }
+
+    @Override
+    public void verify(Path file) {
+      var unused = SnapshotFile.verify(file, node.kek()::unwrap);
+    }
   }
 }

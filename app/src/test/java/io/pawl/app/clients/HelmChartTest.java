@@ -88,7 +88,9 @@ final class HelmChartTest {
     String strict = "set -o pipefail; " + RENDER;
     shell.run("kubectl label namespace pawl pod-security.kubernetes.io/warn=restricted");
 
-    assertThat(shell.run(strict + "--set kubernetesLogin=true,replicas=5" + apply))
+    assertThat(
+            shell.run(
+                strict + "--set kubernetesLogin=true,replicas=5,backups.claim=shared" + apply))
         .contains("statefulset", "poddisruptionbudget", "clusterrolebinding")
         .doesNotContain("Warning");
     assertThat(shell.run(strict + "--set podSecurityContext.runAsNonRoot=false" + apply))
@@ -99,6 +101,12 @@ final class HelmChartTest {
   @ValueSource(strings = {"image.repository", "kekSecret", "tlsSecret", "operators"})
   void a_missing_value_is_named(String value) {
     assertThat(shell.run("! " + RENDER + "--set " + value + "=")).contains("Set " + value + " to");
+  }
+
+  @Test
+  void backups_are_on_by_default() {
+    assertThat(shell.run(RENDER)).contains("backup-dir = ", "backup-keep = 28");
+    assertThat(shell.run(RENDER + "--set backups.enabled=false")).doesNotContain("backup-");
   }
 
   @Test

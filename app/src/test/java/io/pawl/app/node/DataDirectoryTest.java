@@ -158,7 +158,8 @@ final class DataDirectoryTest {
         new KekSource.Unconfigured(),
         Security.LOCAL,
         Limits.DEFAULT,
-        null);
+        null,
+        /* backups= */ null);
   }
 
   /** Creates a member with a store and a log, which the cluster has not accepted yet. */

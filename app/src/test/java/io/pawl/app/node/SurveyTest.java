@@ -133,7 +133,8 @@ final class SurveyTest {
             new DiskSpace(0, 0),
             state.equals("recovered")
                 ? Optional.of(new Origin(CLUSTER.toString(), last))
-                : Optional.empty());
+                : Optional.empty(),
+            Optional.empty());
     return state.equals("down") ? Optional.empty() : Optional.of(status);
   }
 }

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pawl.app.api.KeyApi;
 import io.pawl.app.api.json.Json;
 import io.pawl.app.api.tls.Credentials;
+import io.pawl.app.backup.BackupSchedule;
 import io.pawl.app.node.NodeSettings.Limits;
+import io.pawl.app.replica.TestDirectories;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.wire.Bytes;
@@ -71,6 +73,7 @@ final class MonitoringTest {
       TestNode node = cluster.node(cluster.add("mvstore"));
       node.kekSource = keyService.key("pawl", "members");
       node.limits = new Limits(1000, 1 << 20);
+      node.backups = new BackupSchedule(directory.resolve("backups"), Duration.ofHours(1), 1);
       cluster.start(i);
       cluster.node(0).initializeIfNeeded();
       node.awaitReady();
@@ -99,7 +102,11 @@ final class MonitoringTest {
     expect(() -> cluster.memberCa().reissue(Duration.ofDays(5)), "PawlCertificateExpiringSoon");
     expect(this::guessTokens, "PawlHighDenialRate");
     expect(this::stopMajority, "PawlMemberDown", "PawlMemberNotReady", "PawlNoLeader");
-    expect(this::restartWithDamageAndLittleSpace, "PawlDiskSpaceLow");
+    expect(
+        this::restartWithDamageAndLittleSpace,
+        "PawlDiskSpaceLow",
+        "PawlBackupFailing",
+        "PawlBackupOverdue");
     expect(this::rotate, "PawlDecryptionFailed", "PawlReencryptionStalled");
     expect(this::useUpEpochsWithoutKek, "PawlKeyEpochsLow", "PawlKekFailing");
     expect(this::jumpClock, "PawlClockSkew", "PawlClockUntrusted", "PawlHighErrorRate");
@@ -177,6 +184,8 @@ final class MonitoringTest {
   private void restartWithDamageAndLittleSpace() throws IOException {
     ClusterId id = cluster.node(0).clusterId();
     cluster.stop(0);
+    TestDirectories.delete(directory.resolve("backups"));
+    Files.createFile(directory.resolve("backups"));
     cluster.node(0).limits = new Limits(1000, directory.toFile().getUsableSpace() * 2 / 3);
     for (int i = 0; i < cluster.size(); i++) {
       try (WriterRegistryStore store = cluster.node(i).openStore(id)) {

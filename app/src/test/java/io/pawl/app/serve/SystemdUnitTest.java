@@ -80,6 +80,8 @@ final class SystemdUnitTest {
     assertThat(client.send("POST", "/v1/cluster?from=new", "").statusCode()).isEqualTo(200);
     client.awaitReady();
 
+    Deadline.await(() -> "it writes a backup", () -> output().contains("verified the backup"));
+
     PublicKey renewed = issueCertificate();
     Deadline.await(() -> "it serves the new certificate", () -> servedKey().equals(renewed));
 

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.Streams;
 import com.google.common.net.HostAndPort;
 import io.pawl.app.api.tls.TlsFiles;
+import io.pawl.app.backup.BackupSchedule;
 import io.pawl.app.cli.Pawl;
 import io.pawl.app.infra.AuditDestination;
 import io.pawl.app.kek.KekSource;
@@ -65,6 +66,9 @@ public final class TestNode implements AutoCloseable {
   public Security security = Security.LOCAL;
   public Limits limits = Limits.DEFAULT;
   public @Nullable Path auditLog;
+
+  /** Supported only in this JVM. */
+  public @Nullable BackupSchedule backups;
 
   /** The value of {@code --shutdown-delay}. Supported only in this JVM. */
   Duration shutdownDelay = Duration.ZERO;
@@ -182,7 +186,8 @@ public final class TestNode implements AutoCloseable {
                 kekSource == null ? kekFiles() : kekSource,
                 security,
                 limits,
-                auditLog == null ? null : new AuditDestination(auditLog, Optional.empty())),
+                auditLog == null ? null : new AuditDestination(auditLog, Optional.empty()),
+                backups),
             halts::add,
             () -> Instant.now().plus(clockError));
   }

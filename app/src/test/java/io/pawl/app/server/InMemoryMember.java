@@ -205,6 +205,7 @@ public final class InMemoryMember {
         Optional.empty(),
         Optional.empty(),
         new DiskSpace(Long.MAX_VALUE, 0),
+        Optional.empty(),
         Optional.empty());
   }
 

@@ -67,7 +67,8 @@ public final class ClusterApi {
       Optional<MemberStatus.Clock> clock,
       Optional<String> cluster,
       Optional<DiskSpace> disk,
-      Optional<MemberStatus.Origin> origin) {
+      Optional<MemberStatus.Origin> origin,
+      Optional<MemberStatus.Backups> backups) {
 
     public static Member of(MemberStatus status) {
       return new Member(
@@ -94,7 +95,8 @@ public final class ClusterApi {
           status.clock(),
           Optional.of(status.cluster().toString()),
           Optional.of(status.disk()),
-          status.origin());
+          status.origin(),
+          status.backups());
     }
 
     public static Member down(io.pawl.ports.Member member) {
@@ -105,6 +107,7 @@ public final class ClusterApi {
           member.address(),
           "down",
           Optional.of("Unreachable."),
+          Optional.empty(),
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
@@ -149,7 +152,8 @@ public final class ClusterApi {
           certificateExpiry,
           clock,
           disk.orElseThrow(),
-          origin);
+          origin,
+          backups);
     }
 
     /** Returns whether this member is the leader or a follower. */

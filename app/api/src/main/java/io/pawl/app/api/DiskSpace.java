@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.api;
 
+import com.google.common.math.LongMath;
+
 /**
  * The space on a member's data disk, in bytes.
  *
@@ -11,6 +13,11 @@ public record DiskSpace(long free, long reserve) {
   /** The free space that even purges, snapshots and backups must leave. */
   public long floor() {
     return reserve / 2;
+  }
+
+  /** The free space that unattended backups must leave, so that they never stop writes. */
+  public long margin() {
+    return LongMath.saturatedAdd(reserve, floor());
   }
 
   public boolean isBelowReserve() {

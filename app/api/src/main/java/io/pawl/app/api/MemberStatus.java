@@ -21,6 +21,7 @@ import java.util.Optional;
  * @param certificateExpiry empty if TLS is disabled
  * @param clock empty if the member runs release 1.0
  * @param origin present if the cluster was recovered from another one without losing a write
+ * @param backups empty if none are scheduled
  */
 public record MemberStatus(
     Member member,
@@ -36,7 +37,8 @@ public record MemberStatus(
     Optional<Instant> certificateExpiry,
     Optional<Clock> clock,
     DiskSpace disk,
-    Optional<Origin> origin) {
+    Optional<Origin> origin,
+    Optional<Backups> backups) {
 
   /**
    * What a member runs, and what it could run.
@@ -53,6 +55,16 @@ public record MemberStatus(
    * @param trusted whether the member acts on it. If not, the member is not ready
    */
   public record Clock(Instant time, boolean trusted) {}
+
+  /**
+   * A member's scheduled backups. Any client may see this, so the reason for a failure is only
+   * logged.
+   *
+   * @param failures since the node started
+   * @param failing whether the latest attempt failed
+   */
+  public record Backups(
+      long intervalSeconds, Optional<Instant> lastSuccess, long failures, boolean failing) {}
 
   /**
    * The log that a cluster was recovered from.

@@ -170,6 +170,11 @@ public final class StoreApplier implements Applier {
     return position;
   }
 
+  /** Like {@link #writeSnapshot}, but fails rather than leave less than this disk space free. */
+  public void writeBackup(Path file, long freeBytes) {
+    var unused = SnapshotFile.write(file, cluster, readableState, snapshotKeys, freeBytes);
+  }
+
   @Override
   public void readSnapshot(Path file) {
     install(verified(file));

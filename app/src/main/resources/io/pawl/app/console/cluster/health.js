@@ -31,7 +31,7 @@ export function assess(reports) {
     tolerance: leader ? followersOf(leader) - majority : 0,
     warnings: [
       ...clusterWarnings(members, leader),
-      ...members.flatMap((it) => [...memberWarnings(it)]),
+      ...members.flatMap((it) => [...memberWarnings(it), ...backupWarnings(it)]),
     ],
   };
 }
@@ -85,6 +85,13 @@ function* memberWarnings({ name, state, role, waiting, lag, disk, certificate_ex
       `The certificate of ${name} expires within a week`,
       "Renew it. The member loads the new files without a restart.",
     );
+  }
+}
+
+function* backupWarnings({ name, backups }) {
+  if (backups?.failing) {
+    const last = backups.last_success ? new Date(backups.last_success).toLocaleString() : "unknown";
+    yield warning(`The backups of ${name} are failing`, `Its log says why. Last backup: ${last}.`);
   }
 }
 

@@ -254,6 +254,7 @@ final class DiskReserveTest {
                 Optional.empty(),
                 Optional.empty(),
                 disk,
+                Optional.empty(),
                 Optional.empty())));
   }
 

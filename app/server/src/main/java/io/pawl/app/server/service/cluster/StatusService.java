@@ -17,8 +17,10 @@ import io.pawl.domain.machine.State;
 import io.pawl.domain.registry.KeyTable;
 import io.pawl.ports.Member;
 import io.pawl.ports.ReplicatedLog;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -168,35 +170,57 @@ public record StatusService(
     return Stream.concat(gauges(isReady).stream(), keyMetrics.get().stream()).toList();
   }
 
-  private List<Gauge> gauges(boolean isReady) {
+  private List<Metrics.Sample> gauges(boolean isReady) {
     Health health = check();
     ReplicatedLog.Status log = health.status().log();
-    List<Gauge> gauges = new ArrayList<>();
-    gauges.add(gauge("ready", "1 if this member is ready.", isReady ? 1 : 0));
-    gauges.add(gauge("revision", "The last applied revision.", health.status().revision()));
-    gauges.add(gauge("raft_leader", "1 if this member leads.", health.isLeader() ? 1 : 0));
-    gauges.add(gauge("raft_members", "The number of members.", cluster.log().members().size()));
-    gauges.add(gauge("raft_term", "The current term.", log.term()));
-    gauges.add(gauge("raft_last_index", "The last entry in the log.", log.last().index()));
-    gauges.add(gauge("raft_commit_index", "The last committed entry.", log.committed()));
-    gauges.add(gauge("raft_applied_index", "The last applied entry.", log.applied()));
+    List<Metrics.Sample> samples = new ArrayList<>();
+    samples.add(gauge("ready", "1 if this member is ready.", isReady ? 1 : 0));
+    samples.add(gauge("revision", "The last applied revision.", health.status().revision()));
+    samples.add(gauge("raft_leader", "1 if this member leads.", health.isLeader() ? 1 : 0));
+    samples.add(gauge("raft_members", "The number of members.", cluster.log().members().size()));
+    samples.add(gauge("raft_term", "The current term.", log.term()));
+    samples.add(gauge("raft_last_index", "The last entry in the log.", log.last().index()));
+    samples.add(gauge("raft_commit_index", "The last committed entry.", log.committed()));
+    samples.add(gauge("raft_applied_index", "The last applied entry.", log.applied()));
     MemberStatus.Versions versions = health.status().versions();
-    gauges.add(gauge("cluster_version", "The cluster version.", versions.cluster().value()));
-    gauges.add(
+    samples.add(gauge("cluster_version", "The cluster version.", versions.cluster().value()));
+    samples.add(
         gauge(
             "supported_version",
             "The highest cluster version of this release.",
             versions.supported().value()));
     DiskSpace disk = health.status().disk();
-    gauges.add(gauge("disk_free_bytes", "Free space for data.", disk.free()));
-    gauges.add(gauge("disk_reserve_bytes", "Writes stop below this free space.", disk.reserve()));
-    health.status().clock().map(StatusService::clockGauges).ifPresent(gauges::addAll);
+    samples.add(gauge("disk_free_bytes", "Free space for data.", disk.free()));
+    samples.add(gauge("disk_reserve_bytes", "Writes stop below this free space.", disk.reserve()));
+    health.status().clock().map(StatusService::clockGauges).ifPresent(samples::addAll);
     health
         .status()
         .certificateExpiry()
         .map(at -> gauge("certificate_expiry", "In Unix seconds.", at.getEpochSecond()))
-        .ifPresent(gauges::add);
-    return gauges;
+        .ifPresent(samples::add);
+    health.status().backups().map(StatusService::backupSamples).ifPresent(samples::addAll);
+    return samples;
+  }
+
+  private static List<Metrics.Sample> backupSamples(MemberStatus.Backups backups) {
+    return List.of(
+        gauge(
+            "backup_interval_seconds",
+            "The time between scheduled backups.",
+            backups.intervalSeconds()),
+        gauge(
+            "backup_last_success_timestamp_seconds",
+            "0 if there is no backup.",
+            backups.lastSuccess().orElse(Instant.EPOCH).getEpochSecond()),
+        gauge(
+            "backup_failing",
+            "1 if the latest scheduled backup failed.",
+            backups.failing() ? 1 : 0),
+        new Metrics.Total(
+            "pawl_backup_failures",
+            "Scheduled backups that failed.",
+            Map.of(),
+            (double) backups.failures()));
   }
 
   private static List<Gauge> clockGauges(MemberStatus.Clock clock) {

@@ -1,0 +1,179 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.backup;
+
+import com.google.common.base.Throwables;
+import com.google.common.collect.Comparators;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.pawl.app.api.MemberStatus;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.writer.NodeName;
+import io.pawl.ports.Scheduler;
+import io.pawl.ports.support.DurableFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes a node's backups. All file operations run on a daemon thread that nothing waits for, so a
+ * hung backup disk stops neither requests nor a shutdown. Thread-safe.
+ */
+public final class ScheduledBackups {
+  /** How often to call {@link #tick}. */
+  public static final Duration TICK_INTERVAL = Duration.ofSeconds(1);
+
+  private static final Logger LOG = LoggerFactory.getLogger(ScheduledBackups.class);
+  private static final Duration MAX_RETRY_DELAY = Duration.ofMinutes(5);
+  private static final Duration MAX_DURATION = Duration.ofHours(1);
+
+  private final BackupSchedule schedule;
+  private final NodeName node;
+  private final Path staging;
+  private final Scheduler clock;
+
+  @GuardedBy("this")
+  private boolean isRunning;
+
+  /** When to start the next attempt, or to report the running one as stuck. */
+  @GuardedBy("this")
+  private long deadlineNanos;
+
+  @GuardedBy("this")
+  private Optional<Instant> lastSuccess = Optional.empty();
+
+  @GuardedBy("this")
+  private long failures;
+
+  @GuardedBy("this")
+  private boolean isFailing;
+
+  /** The member whose state is backed up. Its methods block. */
+  public interface Source {
+    /**
+     * Waits for every acknowledged write, and returns the cluster's id. Empty if the member is not
+     * serving.
+     */
+    Optional<ClusterId> catchUp();
+
+    /** The space that must stay free on the data disk. */
+    long marginBytes();
+
+    void write(Path file);
+
+    /** Throws unless the file is authentic, and the KEK alone is enough to read it. */
+    void verify(Path file);
+  }
+
+  /**
+   * @param staging on the data disk, because the store cannot close while a backup is written from
+   *     it
+   */
+  public ScheduledBackups(BackupSchedule schedule, NodeName node, Path staging, Scheduler clock) {
+    this.schedule = schedule;
+    this.node = node;
+    this.staging = staging;
+    this.clock = clock;
+    this.deadlineNanos = clock.nanos();
+  }
+
+  public synchronized MemberStatus.Backups status() {
+    return new MemberStatus.Backups(
+        schedule.interval().toSeconds(), lastSuccess, failures, isFailing);
+  }
+
+  /** Starts a backup if one may be due. Does not block. */
+  public synchronized void tick(Source source) {
+    if (clock.nanos() - deadlineNanos < 0) {
+      return;
+    }
+    waitFor(MAX_DURATION);
+    if (isRunning) {
+      fail("It is still running. The disk may be hung, or the interval too short.");
+      return;
+    }
+    isRunning = true;
+    Thread thread = new Thread(() -> attempt(source), "pawl-backup");
+    thread.setDaemon(true);
+    thread.start();
+  }
+
+  private void attempt(Source source) {
+    Duration delay = MAX_RETRY_DELAY;
+    try {
+      Optional<ClusterId> cluster = source.catchUp();
+      delay = cluster.isPresent() ? backUpIfDue(source, cluster.get()) : Duration.ZERO;
+    } catch (IOException | RuntimeException e) {
+      fail(Throwables.getRootCause(e).toString());
+    } finally {
+      finish(delay);
+    }
+  }
+
+  /**
+   * Goes by the newest file, so restarts neither postpone nor multiply backups. Returns when the
+   * next one is due.
+   */
+  private Duration backUpIfDue(Source source, ClusterId cluster) throws IOException {
+    DurableFile.createDirectories(schedule.directory());
+    BackupSeries series = new BackupSeries(schedule.directory(), node, cluster);
+    series.prune(schedule.keep());
+    Instant now = Instant.ofEpochMilli(clock.millis());
+    Optional<Instant> latest = series.latest().filter(time -> !time.isAfter(now));
+    latest.ifPresent(this::observe);
+    Instant due = latest.map(time -> time.plus(schedule.interval())).orElse(now);
+    if (due.isAfter(now)) {
+      succeed(latest.orElseThrow());
+      return Duration.between(now, due);
+    }
+    try {
+      source.write(staging);
+      requireSpace(source);
+      LOG.info("Wrote and verified the backup {}.", series.publish(staging, now, source::verify));
+    } finally {
+      Files.deleteIfExists(staging);
+    }
+    series.prune(schedule.keep());
+    succeed(now);
+    return schedule.interval();
+  }
+
+  private void requireSpace(Source source) throws IOException {
+    boolean isDataDisk =
+        Files.getAttribute(staging, "unix:dev")
+            .equals(Files.getAttribute(schedule.directory(), "unix:dev"));
+    if (isDataDisk
+        && staging.toFile().getUsableSpace() - Files.size(staging) < source.marginBytes()) {
+      throw new IOException(
+          "The data disk is nearly full. Lower --backup-keep, or use another disk.");
+    }
+  }
+
+  private synchronized void observe(Instant backup) {
+    lastSuccess = Optional.of(backup);
+  }
+
+  private synchronized void succeed(Instant backup) {
+    observe(backup);
+    isFailing = false;
+  }
+
+  private synchronized void fail(String reason) {
+    failures++;
+    isFailing = true;
+    LOG.error("The backup to {} failed, and will be retried. {}", schedule.directory(), reason);
+  }
+
+  private synchronized void finish(Duration delay) {
+    isRunning = false;
+    waitFor(delay);
+  }
+
+  @GuardedBy("this")
+  private void waitFor(Duration delay) {
+    deadlineNanos = clock.nanos() + Comparators.min(delay, schedule.interval()).toNanos();
+  }
+}
