@@ -3,11 +3,12 @@ package io.pawl.app.infra;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import io.pawl.app.api.DiskSpace;
+import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.server.service.cluster.BackupService;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.Applier;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.SeekableByteChannel;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /** Keeps a member's latest backup in a file until a client has downloaded it, part by part. */
 public final class BackupSpool implements BackupService.Spool {
@@ -24,21 +26,28 @@ public final class BackupSpool implements BackupService.Spool {
   private static final long MAX_IDLE_NANOS = TimeUnit.MINUTES.toNanos(5);
 
   private final Path file;
-  private final Applier applier;
+  private final StoreApplier applier;
+  private final Supplier<DiskSpace> disk;
   private Optional<String> current = Optional.empty();
+  private boolean isHeldByOperator;
   private long lastUsedNanos;
 
-  public BackupSpool(Path file, Applier applier) {
+  public BackupSpool(Path file, StoreApplier applier, Supplier<DiskSpace> disk) {
     this.file = file;
     this.applier = applier;
+    this.disk = disk;
   }
 
   @Override
-  public synchronized BackupService.Backup write() {
+  public synchronized BackupService.Backup write(boolean isForOperator) {
+    if (current.isPresent() && isHeldByOperator && !isForOperator) {
+      throw new Fault(Sentinel.OVERLOADED, "An operator is downloading a backup from this member.");
+    }
+    isHeldByOperator = isForOperator;
     current = Optional.empty();
     try {
       Files.deleteIfExists(file);
-      var unused = applier.writeSnapshot(file);
+      applier.writeBackup(file, isForOperator ? disk.get().floor() : disk.get().margin());
       BackupService.Backup backup =
           new BackupService.Backup(UUID.randomUUID().toString(), Files.size(file));
       current = Optional.of(backup.id());

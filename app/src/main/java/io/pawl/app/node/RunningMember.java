@@ -184,7 +184,8 @@ final class RunningMember implements AutoCloseable {
   }
 
   private BackupSpool openSpool() {
-    BackupSpool spool = new BackupSpool(node.directory().backup(), replica.applier());
+    BackupSpool spool =
+        new BackupSpool(node.directory().backup(), replica.applier(), node::diskSpace);
     closeables.add(
         node.scheduler()
             .repeat(() -> spool.discardIfAbandoned(System.nanoTime()), SPOOL_CHECK_INTERVAL));

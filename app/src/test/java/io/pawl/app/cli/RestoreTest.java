@@ -2,14 +2,18 @@
 package io.pawl.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.app.api.AccessApi;
+import io.pawl.app.client.ClientSettings;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.replica.TestDirectories;
 import io.pawl.app.serve.TestNode;
+import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -88,5 +92,33 @@ final class RestoreTest {
 
     assertThat(restored.err()).contains("Permissions are as of the backup.", "valid again");
     assertThat(readWith(revoked)).isEqualTo(200);
+  }
+
+  @Test
+  void a_policy_can_grant_backups_and_nothing_else() throws IOException {
+    assertThat(Output.of("init", "--addr", node.http().url(), Output.UNTIL_DEADLINE).err())
+        .isEmpty();
+    try (PawlClient reader = clientWith("reader", "*", "read");
+        PawlClient job = clientWith("job", "sys/backup", "sudo")) {
+      Path file = directory.resolve("taken");
+
+      assertThatThrownBy(() -> reader.cluster().backup(file)).hasMessageContaining("NOT_PERMITTED");
+      assertThat(job.cluster().backup(file).length()).isEqualTo(Files.size(file));
+      assertThatThrownBy(() -> job.get("app/db")).hasMessageContaining("NOT_PERMITTED");
+      assertThatThrownBy(() -> job.cluster().takeSnapshot()).hasMessageContaining("NOT_PERMITTED");
+    }
+  }
+
+  private PawlClient clientWith(String policy, String path, String capability) {
+    String rules = "path \"%s\" { capabilities = [\"%s\"] }".formatted(path, capability);
+    try (PawlClient operator = node.http().pawlClient()) {
+      operator.vaultApi().write("sys/policies/acl/" + policy, Map.of("policy", rules));
+    }
+    String token =
+        Output.of("token", "create", policy, "--policy", policy, "--addr", node.http().url())
+            .out()
+            .strip();
+    return PawlClient.connect(
+        ClientSettings.of(node.http().url()).withToken(token).withTimeout(Deadline.TIMEOUT));
   }
 }

@@ -4,6 +4,7 @@ package io.pawl.app.infra;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.pawl.app.api.DiskSpace;
 import io.pawl.app.server.ScriptedFollower;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,8 +17,9 @@ final class BackupSpoolTest {
   @Test
   void an_abandoned_backup_is_deleted(@TempDir Path directory) {
     Path file = directory.resolve("backup");
-    BackupSpool spool = new BackupSpool(file, new ScriptedFollower().leader);
-    String id = spool.write().id();
+    BackupSpool spool =
+        new BackupSpool(file, new ScriptedFollower().leader, () -> new DiskSpace(0, 0));
+    String id = spool.write(true).id();
 
     spool.discardIfAbandoned(System.nanoTime());
     assertThat(file).exists();
@@ -31,11 +33,25 @@ final class BackupSpoolTest {
   @Test
   void a_backup_is_not_read_through_a_symlink(@TempDir Path directory) throws IOException {
     Path file = directory.resolve("backup");
-    BackupSpool spool = new BackupSpool(file, new ScriptedFollower().leader);
-    String id = spool.write().id();
+    BackupSpool spool =
+        new BackupSpool(file, new ScriptedFollower().leader, () -> new DiskSpace(0, 0));
+    String id = spool.write(true).id();
     Files.delete(file);
     Files.createSymbolicLink(file, Files.writeString(directory.resolve("kek"), "secret"));
 
     assertThatThrownBy(() -> spool.read(id, 0)).hasMessageContaining("NOFOLLOW_LINKS");
+  }
+
+  @Test
+  void a_client_cannot_break_an_operators_download(@TempDir Path directory) {
+    BackupSpool spool =
+        new BackupSpool(
+            directory.resolve("backup"), new ScriptedFollower().leader, () -> new DiskSpace(0, 0));
+    String id = spool.write(true).id();
+
+    assertThatThrownBy(() -> spool.write(false)).hasMessageContaining("An operator is downloading");
+
+    assertThat(spool.read(id, 0).length()).isPositive();
+    assertThat(spool.write(false).length()).isPositive();
   }
 }

@@ -2,6 +2,7 @@
 package io.pawl.app.server.service.cluster;
 
 import io.pawl.app.server.pipeline.Operation;
+import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.wire.Bytes;
@@ -10,13 +11,19 @@ import io.pawl.ports.ReplicatedLog;
 /** Snapshots and backups. After the read barrier, any member has every acknowledged write. */
 public record BackupService(ReplicatedLog log, Spool spool) {
 
+  /** It takes {@code sudo}, so that a policy which may read everything does not include it. */
+  private static final Permission TAKE_BACKUPS = Permission.on("sys/backup", Capability.SUDO);
+
   /** A backup that is ready for download. */
   public record Backup(String id, long length) {}
 
   /** Holds this member's latest backup until it has been downloaded. Its methods block. */
   public interface Spool {
-    /** Writes a backup, which replaces the previous one. */
-    Backup write();
+    /**
+     * Writes a backup, which replaces the previous one. Only an operator's may replace that of an
+     * operator, or use the disk reserve.
+     */
+    Backup write(boolean isForOperator);
 
     /** Reads the part that starts at the offset. The backup is discarded after its last part. */
     Bytes read(String id, long offset);
@@ -30,13 +37,16 @@ public record BackupService(ReplicatedLog log, Spool spool) {
 
   public Operation<Backup> create() {
     return Operation.readThenWrite(
-        "backup.create", Permission.OPERATOR, context -> context.blocking(spool::write));
+        "backup.create",
+        TAKE_BACKUPS,
+        context -> {
+          boolean isOperator = context.permits(Permission.OPERATOR);
+          return context.blocking(() -> spool.write(isOperator));
+        });
   }
 
   public Operation<Bytes> download(String id, long offset) {
     return Operation.read(
-        "backup.download",
-        Permission.OPERATOR,
-        context -> context.blocking(() -> spool.read(id, offset)));
+        "backup.download", TAKE_BACKUPS, context -> context.blocking(() -> spool.read(id, offset)));
   }
 }
