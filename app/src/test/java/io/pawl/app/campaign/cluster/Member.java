@@ -52,6 +52,7 @@ public final class Member {
             .add("--listen=" + raftPort(index), "--advertise-listen=" + raftAddress())
             .add("--http=" + httpPort(index), "--advertise-http=" + httpAddress(index))
             .add("--join=" + httpAddress(0), "--snapshot-every=500", "--reserve=16m")
+            .add("--backup-dir=" + backups(), "--backup-interval=3s", "--backup-keep=2")
             .addAll(security.options(name(index)))
             .build();
   }
@@ -107,6 +108,10 @@ public final class Member {
 
   public Path data() {
     return disk.root().resolve("data");
+  }
+
+  public Path backups() {
+    return disk.root().resolve("backups");
   }
 
   public Endpoint endpoint() {

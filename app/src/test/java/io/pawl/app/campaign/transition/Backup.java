@@ -3,6 +3,7 @@ package io.pawl.app.campaign.transition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.app.campaign.check.DataFiles;
 import io.pawl.app.campaign.cluster.Await;
 import io.pawl.app.campaign.cluster.Cluster;
 import io.pawl.app.campaign.cluster.Member;
@@ -14,12 +15,25 @@ import io.pawl.ports.Kek;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 
 /**
  * An operator downloads backups, while the members write theirs on a schedule. Every file that
  * appears is complete.
  */
 public record Backup(Cluster cluster, Member source) implements Transition {
+  /** Earlier backups may need a KEK that has been replaced. */
+  @Override
+  public void prepare() {
+    for (Member member : cluster.members()) {
+      List<Path> earlier = published(member);
+      Await.until(
+          () -> "these backups are pruned: " + earlier,
+          () -> Collections.disjoint(earlier, published(member)));
+    }
+  }
+
   @Override
   public void perform(Trigger trigger) {
     trigger.fireWithin(Duration.ofSeconds(1));
@@ -28,13 +42,43 @@ public record Backup(Cluster cluster, Member source) implements Transition {
     } while (!trigger.hasStruck());
   }
 
+  /** Every member resumes its schedule, and has published nothing incomplete. */
+  @Override
+  public void conclude() {
+    for (Member member : cluster.members()) {
+      List<Path> before = published(member);
+      before.forEach(this::verifyUnlessPruned);
+      Await.until(
+          () -> "%s writes a backup after %s".formatted(member, before),
+          () -> !before.containsAll(published(member)));
+    }
+  }
+
+  private static List<Path> published(Member member) {
+    return DataFiles.list(member.backups()).stream()
+        .filter(file -> file.toString().endsWith(".backup"))
+        .toList();
+  }
+
+  private void verifyUnlessPruned(Path file) {
+    try {
+      verify(file);
+    } catch (Fault e) {
+      assertThat(file).as(e.getMessage()).doesNotExist();
+    }
+  }
+
+  private void verify(Path file) {
+    try (Kek kek = new KekSource.InFile(cluster.kek()).open()) {
+      assertThat(BackupCheck.of(file, kek).keys()).isPositive();
+    }
+  }
+
   /** Retries until it has a backup. */
   Path download() {
     Path file = cluster.newFile();
     Await.until(() -> "a backup of %s succeeds".formatted(source), () -> tryDownload(file));
-    try (Kek kek = new KekSource.InFile(cluster.kek()).open()) {
-      assertThat(BackupCheck.of(file, kek).ciphertexts()).isPositive();
-    }
+    verify(file);
     return file;
   }
 
