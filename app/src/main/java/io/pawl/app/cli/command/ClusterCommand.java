@@ -116,12 +116,4 @@ public abstract class ClusterCommand extends PawlCommand {
     }
     return insecure ? ClientSettings.insecure(members) : ClientSettings.of(members);
   }
-
-  /** Fails with a usage error if JSON and a value's raw bytes would share standard output. */
-  protected final void requireOutFileForJson(ValueOutput output) {
-    if (isJson() && !output.isFile()) {
-      throw usageError(
-          "--json requires --out, because the value would also go to standard output.");
-    }
-  }
 }

@@ -60,6 +60,14 @@ public abstract class PawlCommand {
     return new ParameterException(spec.commandLine(), message);
   }
 
+  /** Fails with a usage error if JSON and a value's raw bytes would share standard output. */
+  protected final void requireOutFileForJson(ValueOutput output) {
+    if (isJson() && !output.isFile()) {
+      throw usageError(
+          "--json requires --out, because the value would also go to standard output.");
+    }
+  }
+
   /** Runs a parser, converting an {@link IllegalArgumentException} into a usage error. */
   protected final <T> T parseArgument(Supplier<T> parser) {
     try {
