@@ -4,29 +4,44 @@ package io.pawl.app.cli;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.KekOptions;
+import io.pawl.app.cli.command.MountPaths;
 import io.pawl.app.cli.command.PawlCommand;
+import io.pawl.app.cli.command.ValueOutput;
 import io.pawl.app.cli.offline.BackupCheck;
+import io.pawl.app.cli.offline.BackupValues;
 import io.pawl.app.client.PawlClient;
+import io.pawl.app.server.state.mount.ValueOwner.StoredVersion;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Kek;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.NavigableMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Writes and checks backups. {@code pawl init --from} restores them. */
+/** Writes backups, and reads them offline. */
 @Command(
     name = "backup",
     description = {
-      "Back up a running cluster to a file. Restore it with `pawl init --from`.",
+      "Back up a running cluster to a file. Restore it with `pawl restore`.",
       "The backup contains all retained versions of every value. The whole file is encrypted, so"
           + " restoring also requires the key encryption key (KEK)."
     },
     footer = "pawl backup pawl.backup",
-    subcommands = BackupCommand.Check.class)
+    subcommands = {
+      BackupCommand.Check.class,
+      BackupCommand.ListVersions.class,
+      BackupCommand.Get.class
+    })
 final class BackupCommand extends ClusterCommand {
   @Parameters(
       arity = "0..1",
@@ -53,24 +68,170 @@ final class BackupCommand extends ClusterCommand {
     return Stream.of(new Written(file.toString(), pawl.cluster().backup(file).length()));
   }
 
-  @Command(
-      name = "check",
-      description = "Verify offline that a backup is authentic and that every ciphertext decrypts.",
-      footer = "pawl backup check pawl.backup --kek kek")
-  static final class Check extends PawlCommand {
-    @Parameters(paramLabel = "FILE", description = "Backup file to verify.")
+  /** A command that reads a backup with the KEK, and needs no cluster. */
+  abstract static class OfflineCommand extends PawlCommand {
+    @Parameters(index = "0", paramLabel = "FILE", description = "Backup file to read.")
     private Path file = Path.of("");
 
     @Mixin private final KekOptions options = new KekOptions();
 
+    abstract Stream<? extends Record> read(Path backup, Kek kek, Console console);
+
     @Override
-    protected Stream<BackupCheck> run(Console console) {
-      if (!Files.isReadable(file)) {
-        throw usageError("%s does not exist or is not readable.".formatted(file));
+    protected final Stream<? extends Record> run(Console console) {
+      if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
+        throw usageError("%s does not exist or is not a readable file.".formatted(file));
       }
       try (Kek kek = parseArgument(options::source).open()) {
-        return Stream.of(BackupCheck.of(file, kek));
+        return read(file, kek, console);
       }
+    }
+  }
+
+  @Command(
+      name = "check",
+      description = "Verify offline that a backup is authentic and that every ciphertext decrypts.",
+      footer = "pawl backup check pawl.backup --kek kek")
+  static final class Check extends OfflineCommand {
+    @Override
+    Stream<BackupCheck> read(Path backup, Kek kek, Console console) {
+      return Stream.of(BackupCheck.of(backup, kek));
+    }
+  }
+
+  /** A command that reads the values of one KV mount from a backup. */
+  abstract static class OfflineKvCommand extends OfflineCommand {
+    @Option(
+        names = "--mount",
+        paramLabel = "PATH",
+        description = "KV mount of the values. Default: secret/.")
+    private String mount = "secret";
+
+    final BackupValues open(Path backup, Kek kek) {
+      return new BackupValues(backup, kek, MountPaths.mount(mount) + "/");
+    }
+  }
+
+  @Command(
+      name = "list",
+      description = {
+        "List the values in a backup offline, including earlier and deleted versions.",
+        "Each line shows the version, size in bytes, modification time and name."
+      },
+      footer = "pawl backup list pawl.backup app/ --kek kek")
+  static final class ListVersions extends OfflineKvCommand {
+    @Parameters(
+        index = "1",
+        arity = "0..1",
+        paramLabel = "PREFIX",
+        description = "Include only values whose names start with PREFIX. Default: all values.")
+    private String prefix = "";
+
+    private record Version(
+        String name,
+        long version,
+        int bytes,
+        String type,
+        Instant stored,
+        boolean deleted,
+        boolean destroyed) {
+      static Version of(StoredVersion version) {
+        Instant stored = Instant.ofEpochMilli(version.storedAt()).truncatedTo(ChronoUnit.SECONDS);
+        return new Version(
+            version.name(),
+            version.number(),
+            version.length(),
+            version.type(),
+            stored,
+            version.deleted(),
+            version.destroyed());
+      }
+
+      @Override
+      public String toString() {
+        String deletion = destroyed ? "destroyed" : "deleted";
+        return "%-4s  %9s  %s  %s".formatted(version, deleted ? deletion : bytes, stored, name);
+      }
+    }
+
+    @Override
+    Stream<Version> read(Path backup, Kek kek, Console console) {
+      open(backup, kek)
+          .forEach(name -> name.startsWith(prefix), version -> print(console, Version.of(version)));
+      return Stream.empty();
+    }
+  }
+
+  @Command(
+      name = "get",
+      description = {
+        "Print a value from a backup offline, exactly as it was stored.",
+        "NAME#FIELD prints one field of a JSON object. If NAME itself contains a #, append another."
+      },
+      footer = "pawl backup get pawl.backup app/db/password --kek kek --out password")
+  static final class Get extends OfflineKvCommand {
+    @Parameters(
+        index = "1",
+        paramLabel = "NAME",
+        description = "Name of the value, such as app/db/password.")
+    private String name = "";
+
+    @Option(
+        names = "--version",
+        paramLabel = "VERSION",
+        description = "Version to read, even if it is deleted. Default: the current version.")
+    private @Nullable Long version;
+
+    @Mixin private final ValueOutput output = new ValueOutput();
+
+    private record Recovered(String name, long version, int bytes, String type) {
+      @Override
+      public String toString() {
+        return "%s, version %s: %s bytes of %s".formatted(name, version, bytes, type);
+      }
+    }
+
+    @Override
+    Stream<Recovered> read(Path backup, Kek kek, Console console) {
+      requireOutFileForJson(output);
+      ValueReference reference = ValueReference.parse(name);
+      BackupValues values = open(backup, kek);
+      StoredVersion found = select(values.history(reference.name()));
+      if (found.deleted()) {
+        console.warn(
+            "Warning: version %s of %s is deleted or has expired.".formatted(found.number(), name));
+      }
+      Bytes plaintext = values.decrypt(found);
+      Bytes content =
+          reference.select(
+              new PawlClient.Value(plaintext, found.type(), found.number(), found.revision()));
+      output.write(console, content.toArray());
+      String type = reference.field().isEmpty() ? found.type() : "text/plain";
+      return output.isFile()
+          ? Stream.of(new Recovered(name, found.number(), content.length(), type))
+          : Stream.empty();
+    }
+
+    /** A version may have been deleted because it leaked, so it is never selected by default. */
+    private StoredVersion select(NavigableMap<Long, StoredVersion> history) {
+      long number = version == null ? history.lastKey() : version;
+      StoredVersion found = history.get(number);
+      if (found == null) {
+        throw new Fault(
+            Sentinel.NOT_IN_BACKUP, "The backup has no version %s of %s.".formatted(number, name));
+      }
+      if (found.destroyed()) {
+        throw new Fault(
+            Sentinel.NOT_IN_BACKUP,
+            "Version %s of %s was destroyed before the backup.".formatted(number, name));
+      }
+      if (found.deleted() && version == null) {
+        throw new Fault(
+            Sentinel.NOT_IN_BACKUP,
+            "%s is deleted or has expired. To read it anyway, pass --version %s."
+                .formatted(name, number));
+      }
+      return found;
     }
   }
 }

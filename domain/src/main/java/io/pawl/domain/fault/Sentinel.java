@@ -467,6 +467,10 @@ public enum Sentinel {
 
   VALUE_UNKNOWN(
       Kind.NOT_FOUND, "There is no value with this name.", "List the names with `pawl list`."),
+  NOT_IN_BACKUP(
+      Kind.NOT_FOUND,
+      "The backup has no such mount, value or version.",
+      "List the backup's contents with `pawl backup list`, or try another backup."),
   FIELD_UNKNOWN(
       Kind.NOT_FOUND,
       "The value has no such field.",

@@ -6,6 +6,7 @@ import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.mount.MountData;
 import io.pawl.app.server.state.mount.MountType;
 import io.pawl.app.server.state.mount.Mountable;
+import io.pawl.app.server.state.mount.ValueOwner;
 import io.pawl.domain.fault.RefusalCode;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.machine.Command;
@@ -14,6 +15,7 @@ import io.pawl.domain.machine.Slices;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.row.Page;
+import io.pawl.domain.row.Rows;
 import io.pawl.domain.row.Table;
 import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.wire.ByteReader;
@@ -27,7 +29,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Versioned values, and the recent changes that watches read. */
-public final class KvSlice implements Slice, Mountable, MountData.Owner, Reencryptable {
+public final class KvSlice implements Slice, Mountable, MountData.Owner, Reencryptable, ValueOwner {
 
   private static final int NAMES_PER_PAGE = 100;
 
@@ -132,5 +134,41 @@ public final class KvSlice implements Slice, Mountable, MountData.Owner, Reencry
       }
       return changes.isEmpty() ? Optional.empty() : Optional.of(new Write(now, changes));
     };
+  }
+
+  @Override
+  public boolean holdsValues(Mount mount) {
+    return KvMounts.isKv(mount);
+  }
+
+  @Override
+  public List<StoredVersion> versionsIn(Bytes key, Bytes row, long now) {
+    if (!key.startsWith(ValueTable.HISTORIES)) {
+      return List.of();
+    }
+    ValueName name = ValueTable.nameOf(key);
+    return Rows.parse(row, ValueCodec::readHistory).asOf(now).versions().stream()
+        .map(
+            it ->
+                new StoredVersion(
+                    name.mount(),
+                    name.value(),
+                    it.number(),
+                    it.revision(),
+                    it.storedAt(),
+                    it.deleted(),
+                    it.destroyed(),
+                    it.length(),
+                    it.type()))
+        .toList();
+  }
+
+  @Override
+  public Optional<BoundEnvelope> envelopeOf(State state, StoredVersion version) {
+    ValueName name = new ValueName(version.mount(), version.name());
+    return ValueTable.history(state, name)
+        .flatMap(history -> history.version(version.number()))
+        .flatMap(found -> ValueTable.envelope(state, name, found))
+        .map(name::bind);
   }
 }

@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.cli.offline;
+
+import com.google.common.collect.Iterables;
+import io.pawl.app.Features;
+import io.pawl.app.replica.SnapshotFile;
+import io.pawl.app.replica.UnwrappedKeys;
+import io.pawl.app.server.state.mount.Mount;
+import io.pawl.app.server.state.mount.MountTable;
+import io.pawl.app.server.state.mount.ValueOwner;
+import io.pawl.app.server.state.mount.ValueOwner.StoredVersion;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.registry.KeyTable;
+import io.pawl.domain.row.OrderedBytes;
+import io.pawl.domain.seal.BoundEnvelope;
+import io.pawl.domain.seal.Keystore;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.Kek;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * The values of one KV mount in a backup. Each lookup streams the whole file, so memory use does
+ * not depend on its size. Versions that have expired by now count as deleted.
+ */
+public final class BackupValues {
+  private static final ValueOwner VALUES =
+      Iterables.getOnlyElement(Features.CATALOG.slices().implementing(ValueOwner.class));
+
+  private final SnapshotFile backup;
+  private final Kek kek;
+  private final State state;
+  private final Mount mount;
+  private final long openedAt = System.currentTimeMillis();
+
+  /**
+   * Authenticates a backup and finds a mount in it.
+   *
+   * @param mountPath with a trailing slash
+   * @throws Fault if the backup is not authentic, needs another KEK, or has no such KV mount
+   */
+  public BackupValues(Path file, Kek kek, String mountPath) {
+    this.backup = SnapshotFile.verify(file, kek::unwrap);
+    this.kek = kek;
+    this.state = Features.CATALOG.state(new StreamedRows(backup));
+    this.mount = kvMount(state, mountPath);
+  }
+
+  private static Mount kvMount(State state, String path) {
+    List<Mount> mounts = MountTable.all(state).stream().filter(VALUES::holdsValues).toList();
+    for (Mount mount : mounts) {
+      if (mount.path().equals(path)) {
+        return mount;
+      }
+    }
+    throw new Fault(
+        Sentinel.NOT_IN_BACKUP,
+        "The backup has no KV mount at %s. Available for --mount: %s."
+            .formatted(path, mounts.stream().map(Mount::path).toList()));
+  }
+
+  /** Visits every version of the values with matching names, ordered by name and then by number. */
+  public void forEach(Predicate<String> names, Consumer<StoredVersion> visitor) {
+    backup.forEachRow(
+        (key, row) ->
+            VALUES.versionsIn(key, row, openedAt).stream()
+                .filter(version -> version.mount() == mount.id() && names.test(version.name()))
+                .forEachOrdered(visitor));
+  }
+
+  /**
+   * Returns the retained versions of a value, by number.
+   *
+   * @throws Fault if there are none
+   */
+  public NavigableMap<Long, StoredVersion> history(String name) {
+    NavigableMap<Long, StoredVersion> history = new TreeMap<>();
+    forEach(name::equals, version -> history.put(version.number(), version));
+    if (history.isEmpty()) {
+      throw new Fault(
+          Sentinel.NOT_IN_BACKUP,
+          "The backup has no value %s in the mount %s.".formatted(name, mount.path()));
+    }
+    return history;
+  }
+
+  /** Decrypts a version, which must not have been destroyed. */
+  public Bytes decrypt(StoredVersion version) {
+    BoundEnvelope envelope =
+        VALUES
+            .envelopeOf(state, version)
+            .orElseThrow(
+                () ->
+                    new Fault(
+                        Sentinel.STORED_VALUE_MALFORMED,
+                        "The ciphertext of %s is missing.".formatted(version.name())));
+    try (UnwrappedKeys keys = new UnwrappedKeys(kek, new Keystore(backup.cluster()))) {
+      keys.load(KeyTable.ring(state).orElseThrow());
+      return Bytes.wrap(envelope.open(keys.keystore()));
+    }
+  }
+
+  /** Lets the state machine's own tables read a backup as if it were a store. */
+  private record StreamedRows(SnapshotFile file) implements OrderedBytes {
+    @Override
+    public Optional<Bytes> get(Bytes wanted) {
+      AtomicReference<Bytes> found = new AtomicReference<>();
+      file.forEachRow(
+          (key, row) -> {
+            if (key.equals(wanted)) {
+              found.set(row);
+            }
+          });
+      return Optional.ofNullable(found.get());
+    }
+
+    @Override
+    public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
+      AtomicBoolean wantsMore = new AtomicBoolean(true);
+      file.forEachRow(
+          (key, row) -> {
+            if (wantsMore.get() && key.compareTo(from) >= 0) {
+              wantsMore.set(visitor.test(key, row));
+            }
+          });
+    }
+  }
+}

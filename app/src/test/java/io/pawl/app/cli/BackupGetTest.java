@@ -1,0 +1,167 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.ObjectArrays;
+import io.pawl.app.api.Condition;
+import io.pawl.app.client.PawlClient;
+import io.pawl.app.client.VaultApiClient;
+import io.pawl.app.serve.GoldenFiles;
+import io.pawl.app.serve.TestNode;
+import io.pawl.ports.testkit.Deadline;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Recovers single values from a backup. */
+final class BackupGetTest {
+  private static final byte[] BINARY = {0, -1, '\r', '\n'};
+  private static final Map<String, Object> FIELDS =
+      Map.of("user", "zoë", "port", 5432, "tls", Map.of("verify", true));
+
+  @TempDir private static Path home;
+  private static TestNode node;
+  private static PawlClient pawl;
+  private static Path backup;
+
+  @BeforeAll
+  static void takeBackup() throws IOException {
+    node = new TestNode(home).start();
+    pawl = node.http().pawlClient();
+    VaultApiClient vault = pawl.vaultApi();
+    vault.write("secret/metadata/expired", Map.of("delete_version_after", "1s"));
+    pawl.put("expired", "stale");
+    List.of("first", "second", "third").forEach(text -> pawl.put("db", text));
+    vault.write("secret/destroy/db", Map.of("versions", List.of(1)));
+    pawl.delete("db", Condition.NONE).orThrow();
+    vault.write("secret/metadata/unwritten", Map.of("max_versions", 2));
+    vault.write("sys/auth/approle", Map.of("type", "approle"));
+    vault.write("sys/mounts/team", Map.of("type", "kv-v2"));
+    vault.write("team/data/db", Map.of("data", FIELDS));
+    pawl.inMount("team").put("binary", BINARY, "image/png", Condition.NONE).orThrow();
+    backup = home.resolve("backup");
+    assertThat(pawl.cluster().backup(backup).length()).isPositive();
+  }
+
+  @AfterAll
+  static void stopNode() {
+    pawl.close();
+    node.close();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"db, application/json", "binary, image/png"})
+  void a_purged_value_is_written_back_exactly(String name, String type) {
+    PawlClient team = pawl.inMount("team");
+    PawlClient.Value original = team.get(name).orElseThrow();
+    team.deleteWithHistory(name, Condition.NONE).orThrow();
+    Path file = home.resolve(name + ".recovered");
+
+    Output get = run("get", name, "--mount=team", "--out=" + file);
+    Output put =
+        Output.of(
+            "put",
+            name,
+            "--mount=team",
+            "--in=" + file,
+            "--type=" + type,
+            "--addr=" + node.http().url(),
+            Output.UNTIL_DEADLINE);
+
+    assertThat(get.out()).endsWith(" bytes of " + type + "\n");
+    assertThat(put.code()).as(put.err()).isZero();
+    PawlClient.Value recovered = team.get(name).orElseThrow();
+    assertThat(recovered.bytes()).isEqualTo(original.bytes());
+    assertThat(recovered.mediaType()).isEqualTo(original.mediaType());
+  }
+
+  @Test
+  void selects_a_field_or_a_version() {
+    assertThat(run("get", "db#user", "--mount=team/")).isEqualTo(new Output(0, "zoë", ""));
+    assertThat(run("get", "db", "--version=2")).isEqualTo(new Output(0, "second", ""));
+  }
+
+  @Test
+  void a_deleted_version_must_be_requested_by_number() {
+    assertFails(run("get", "db"), "--version 3");
+    assertThat(run("get", "db", "--version=3"))
+        .isEqualTo(new Output(0, "third", "Warning: version 3 of db is deleted or has expired.\n"));
+  }
+
+  @Test
+  void an_expired_version_counts_as_deleted() {
+    Deadline.await(() -> "it expires", () -> run("list", "expired").out().contains("deleted"));
+
+    assertFails(run("get", "expired"), "--version 1");
+    assertThat(run("get", "expired", "--version=1").out()).isEqualTo("stale");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "db --version=1, was destroyed",
+    "db --version=4, no version 4",
+    "binary, no value binary in the mount secret/",
+    "unwritten, no value unwritten",
+    "db#missing --mount=team, FIELD_UNKNOWN",
+    "db --mount=auth/approle, '[secret/, team/]'",
+    "d, no value d",
+  })
+  void explains_why_it_cannot_read_a_value(String arguments, String reason) {
+    assertFails(run("get", arguments.split(" ")), reason);
+  }
+
+  @Test
+  void lists_every_version_under_a_prefix_in_one_mount() {
+    assertThat(run("list", "d").out())
+        .matches("1 +destroyed .* db\n2 +6 .* db\n3 +deleted .* db\n");
+  }
+
+  @Test
+  void prints_nothing_from_a_modified_backup() throws IOException {
+    Path modified = Files.copy(backup, home.resolve("modified"));
+    Files.write(modified, new byte[1], StandardOpenOption.APPEND);
+
+    assertFails(runOn(modified, node.kek, "get", "db", "--version=2"), "SNAPSHOT_MALFORMED");
+    assertFails(runOn(modified, node.kek, "list"), "SNAPSHOT_MALFORMED");
+  }
+
+  @ParameterizedTest
+  @MethodSource("io.pawl.app.state.GoldenHistories#frozenVersions")
+  void reads_the_backups_of_every_release(int version) throws IOException {
+    GoldenFiles golden = GoldenFiles.of(version);
+    // Overwriting a generated KEK keeps the file's permissions private.
+    Path kek =
+        Files.write(
+            TestNode.newKek(home.resolve("kek-v" + version)), Files.readAllBytes(golden.kek()));
+
+    assertThat(runOn(golden.backup(), kek, "get", "app/db").out()).isEqualTo("newer");
+    assertThat(runOn(golden.backup(), kek, "get", "a#key", "--mount=kv").out()).isEqualTo("value");
+    assertThat(runOn(golden.backup(), kek, "list").out()).contains("app/db", "gone");
+  }
+
+  private static void assertFails(Output output, String reason) {
+    assertThat(output.code()).isNotZero();
+    assertThat(output.out()).isEmpty();
+    assertThat(output.err()).contains(reason);
+  }
+
+  private static Output run(String verb, String... arguments) {
+    return runOn(backup, node.kek, verb, arguments);
+  }
+
+  private static Output runOn(Path file, Path kek, String verb, String... arguments) {
+    String[] command = {"backup", verb, file.toString(), "--kek=" + kek};
+    return Output.of(ObjectArrays.concat(command, arguments, String.class));
+  }
+}
