@@ -23,6 +23,7 @@ import io.pawl.domain.log.RequestId;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.State;
 import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.domain.wire.Bytes;
@@ -50,6 +51,9 @@ final class RestoreStage implements RestoreService.Stage {
 
   /** Between two steps, the client downloads the current state. */
   private static final Duration MAX_IDLE = Duration.ofHours(1);
+
+  /** Binds the tags of a scratch store to an id that no cluster has. */
+  private static final ClusterId NO_CLUSTER = new ClusterId(0, 0);
 
   private final NodeResources node;
   private final Object transitions;
@@ -150,8 +154,7 @@ final class RestoreStage implements RestoreService.Stage {
     try (WriterRegistryStore store = node.openStore(first)) {
       // The backup may predate an upgrade that the members' data directories have been through.
       Command upgrade = new Command.Upgrade(old.state().clusterVersion(), List.of());
-      new StoreApplier(Features.CATALOG, first.clusterId(), store, node.kek()::unwrap)
-          .amendRestored(List.of(upgrade, new Succession.TakeOver(predecessors)));
+      applier(first, store).amendRestored(List.of(upgrade, new Succession.TakeOver(predecessors)));
     }
   }
 
@@ -206,19 +209,37 @@ final class RestoreStage implements RestoreService.Stage {
     }
   }
 
-  /** Restores the uploaded or locally written backup into the new member's store. */
-  void restoreBackup(MemberIdentity firstMember, boolean keepTokens, long seenRevision) {
-    DataDirectory directory = node.directory();
-    try (WriterRegistryStore store = node.openStore(firstMember);
-        UnwrappedKeys keys = new UnwrappedKeys(node.kek(), new Keystore(firstMember.clusterId()))) {
-      new StoreApplier(Features.CATALOG, firstMember.clusterId(), store, keys::find)
-          .restore(
-              directory.source(),
-              keepTokens,
-              seenRevision,
-              () -> node.keyGenerator(keys).bootstrap(Features.CATALOG.state(store)));
-      keys.load(KeyTable.ring(Features.CATALOG.state(store)).orElseThrow());
-      directory.deleteSource();
+  /**
+   * Restores the uploaded or locally written backup into the new member's store. The rows that a
+   * restore drops must never get a valid tag there, or someone with access to the disk could put
+   * them back.
+   */
+  void restoreBackup(MemberIdentity first, boolean keepTokens, long seenRevision) {
+    convertBackup(first.clusterId(), keepTokens, seenRevision);
+    try (WriterRegistryStore store = node.openStore(first)) {
+      applier(first, store).readSnapshot(node.directory().source());
     }
+    node.directory().deleteSource();
+  }
+
+  /** Replaces the backup with the first snapshot of a new cluster, by way of a scratch store. */
+  private void convertBackup(ClusterId cluster, boolean keepTokens, long seenRevision) {
+    Path file = node.directory().source();
+    MemberIdentity scratch = node.directory().allocateMember(NO_CLUSTER, false);
+    try (WriterRegistryStore store = node.openStore(scratch);
+        UnwrappedKeys keys = new UnwrappedKeys(node.kek(), new Keystore(cluster))) {
+      State state = Features.CATALOG.state(store);
+      StoreApplier applier = new StoreApplier(Features.CATALOG, cluster, store, keys::find);
+      applier.restore(
+          file, keepTokens, seenRevision, () -> node.keyGenerator(keys).bootstrap(state));
+      keys.load(KeyTable.ring(state).orElseThrow());
+      var unused = applier.writeSnapshot(file);
+    } finally {
+      node.directory().discard(scratch);
+    }
+  }
+
+  private StoreApplier applier(MemberIdentity member, WriterRegistryStore store) {
+    return new StoreApplier(Features.CATALOG, member.clusterId(), store, node.kek()::unwrap);
   }
 }

@@ -81,6 +81,9 @@ final class RestoreTest {
     assertThat(rejected.err()).startsWith("SNAPSHOT_MALFORMED: ");
     assertThat(restored.err()).contains("Permissions are as of the backup.", "tokens were dropped");
     assertThat(readWith(revoked)).isEqualTo(401);
+    assertThat(TestDirectories.filesContaining("fired", node.data))
+        .as("files from which the token's row could be replayed")
+        .isEmpty();
     assertThat(readWith(restored.out().replaceFirst("(?s).*once\\): ", "").strip())).isEqualTo(200);
   }
 
