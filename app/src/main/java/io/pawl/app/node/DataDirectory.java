@@ -196,7 +196,8 @@ final class DataDirectory implements AutoCloseable {
   Optional<MemberIdentity> firstMemberOf(Successor successor) {
     CopyMarker marker = marker(successor.firstMember());
     try {
-      return Files.exists(marker.file())
+      return settings.self(successor.firstMember()).name().equals(settings.name())
+              && Files.exists(marker.file())
           ? Optional.of(
               newIdentity(successor.firstMember(), successor.cluster(), true, marker.fingerprint()))
           : Optional.empty();

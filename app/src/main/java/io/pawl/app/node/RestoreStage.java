@@ -4,6 +4,7 @@ package io.pawl.app.node;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.hash.HashCode;
+import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import com.google.common.io.MoreFiles;
 import io.pawl.app.Features;
@@ -26,6 +27,7 @@ import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.seal.Keystore;
+import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;
 import java.io.IOException;
@@ -64,6 +66,7 @@ final class RestoreStage implements RestoreService.Stage {
   /** The member that a handover may name. Only {@link #discardIfAbandoned} deletes it. */
   private Optional<MemberIdentity> claimed = Optional.empty();
 
+  private HashCode unclaimedRows = HashCode.fromInt(0);
   private long expiresAtNanos;
 
   /**
@@ -95,6 +98,7 @@ final class RestoreStage implements RestoreService.Stage {
       MemberIdentity first = allocateFirstMember();
       try {
         restoreBackup(first, keepTokens, seenRevision);
+        unclaimedRows = hashRows(first);
       } catch (RuntimeException e) {
         node.directory().discard(first);
         node.directory().deleteSource();
@@ -125,6 +129,7 @@ final class RestoreStage implements RestoreService.Stage {
   public Successor claim(ClusterId prepared) {
     synchronized (transitions) {
       if (unclaimed.filter(it -> it.clusterId().equals(prepared)).isPresent()) {
+        requireIntact(unclaimed.orElseThrow());
         claimed = unclaimed;
         unclaimed = Optional.empty();
       }
@@ -135,6 +140,32 @@ final class RestoreStage implements RestoreService.Stage {
           .filter(it -> node.directory().firstMemberOf(it).isPresent())
           .orElseThrow(RestoreStage::interrupted);
     }
+  }
+
+  /** After the handover, there would be no cluster left to fall back on. */
+  private void requireIntact(MemberIdentity prepared) {
+    try {
+      if (hashRows(prepared).equals(unclaimedRows)) {
+        return;
+      }
+    } catch (Fault e) {
+      LOG.warn("Cannot read the prepared store. {}: {}", e.sentinel(), e.detail());
+    }
+    throw new Fault(
+        Sentinel.RESTORE_INTERRUPTED, "The prepared store has changed, or cannot be read.");
+  }
+
+  private HashCode hashRows(MemberIdentity member) {
+    Hasher hasher = Hashing.sha256().newHasher();
+    try (WriterRegistryStore store = node.openStore(member)) {
+      store.scan(
+          Bytes.EMPTY,
+          (key, row) -> {
+            hasher.putBytes(new ByteWriter().blob(key).blob(row).toBytes().toArray());
+            return true;
+          });
+    }
+    return hasher.hash();
   }
 
   private static Fault interrupted() {

@@ -187,7 +187,10 @@ final class Supervisor implements AutoCloseable {
     try {
       restores.takeOver(first.get(), old);
     } catch (Fault e) {
-      LOG.error("Cannot start the restored cluster. The node will retry. {}", e.getMessage());
+      LOG.error(
+          "Cannot start the restored cluster. {}: {} The node will retry. If it never succeeds, start the nodes with empty data directories, and run `pawl init --from`.",
+          e.sentinel(),
+          e.detail());
       return;
     }
     LOG.info("The restore is committed. Starting cluster {}.", successor.cluster());

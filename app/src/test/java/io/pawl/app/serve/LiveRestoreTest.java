@@ -12,6 +12,7 @@ import io.pawl.app.cli.Output;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.replica.TestDirectories;
 import io.pawl.app.serve.TestCluster.Kind;
+import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
@@ -111,25 +112,30 @@ final class LiveRestoreTest {
 
       Set<String> old = members(cluster.node(0));
       String prepared = pawl.cluster().prepareRestore(backup, false);
-      // Without its store, the first member cannot start, which holds the restore after the commit.
       Path first =
           cluster
               .node(0)
               .data
               .resolve(Iterables.getOnlyElement(Sets.difference(members(cluster.node(0)), old)));
       Path hidden = Files.move(first, directory.resolve("hidden"));
-      assertThat(cluster.member(0).send("POST", "/v1/cluster/restore/" + prepared, "").statusCode())
-          .isEqualTo(200);
-      for (int i = 0; i < 3; i++) {
-        assertThat(cluster.member(i).send("PUT", VALUE, "lost").body())
-            .contains("RESTORE_IN_PROGRESS");
-        assertThat(cluster.member(i).get(VALUE).body()).contains("RESTORE_IN_PROGRESS");
-        assertThat(cluster.member(i).notReadyReason()).contains("Waiting for member n1");
+      assertThatThrownBy(() -> pawl.cluster().commitRestore(prepared))
+          .hasMessageContaining("The prepared store has changed");
+      TestDirectories.delete(first);
+      Files.move(hidden, first);
+
+      // A file in place of its log makes the node halt between the two clusters.
+      Path obstacle = Files.createFile(first.resolve("log"));
+      cluster.member(0).send("POST", "/v1/cluster/restore/" + prepared, "");
+      assertThat(cluster.node(0).awaitHalt().sentinel()).isEqualTo(Sentinel.LOG_FAILED);
+      for (int i = 1; i < 3; i++) {
+        TestHttpClient member = cluster.member(i);
+        Deadline.await(() -> member.notReadyReason().contains("Waiting for member n1"));
+        assertThat(member.send("PUT", VALUE, "lost").body()).contains("RESTORE_IN_PROGRESS");
+        assertThat(member.get(VALUE).statusCode()).isEqualTo(503);
       }
 
       cluster.stopAll();
-      TestDirectories.delete(Files.createDirectories(first));
-      Files.move(hidden, first);
+      Files.delete(obstacle);
       IntStream.range(0, 3).forEach(cluster::start);
       assertAllServe(cluster, "backed up");
     }
