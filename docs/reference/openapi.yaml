@@ -735,7 +735,7 @@ paths:
       security: [{}]
       responses:
         '200':
-          description: Their IDs, oldest first.
+          description: Their IDs and last members, oldest first.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ClusterList'}
@@ -1336,7 +1336,13 @@ components:
       type: object
       required: [clusters]
       properties:
-        clusters: {type: array, items: {type: string}}
+        clusters: {type: array, items: {$ref: '#/components/schemas/Predecessor'}}
+    Predecessor:
+      type: object
+      required: [cluster, nodes]
+      properties:
+        cluster: {type: string}
+        nodes: {type: array, items: {type: string}}
     InitResponse:
       type: object
       required: [cluster]

@@ -85,7 +85,7 @@ record JoinClient(NodeResources node) {
   private boolean canReplace(MemberStatus peer, MemberStatus suspended) {
     return peer.cluster().equals(suspended.cluster())
         || Survey.supersedes(peer, suspended)
-        || hasReplaced(peer, suspended.cluster());
+        || replacedBy(peer, suspended.cluster()).isPresent();
   }
 
   /** Returns the status of the known nodes that are in another cluster, which has a leader. */
@@ -98,13 +98,19 @@ record JoinClient(NodeResources node) {
         .toList();
   }
 
-  /** Whether a peer confirms, from its authenticated state, that a restore has ended a cluster. */
-  boolean hasReplaced(MemberStatus peer, ClusterId cluster) {
-    return node.peers()
+  /**
+   * Present if a peer confirms, from its authenticated state, that a restore has ended a cluster.
+   */
+  Optional<ClusterApi.Predecessor> replacedBy(MemberStatus peer, ClusterId cluster) {
+    return node
+        .peers()
         .predecessors(peer.member().clientAddress())
-        .thenApply(replaced -> replaced.clusters().contains(cluster.toString()))
-        .exceptionally(unconfirmed -> false)
-        .join();
+        .thenApply(ClusterApi.ClusterList::clusters)
+        .exceptionally(unconfirmed -> List.of())
+        .join()
+        .stream()
+        .filter(it -> it.cluster().equals(cluster.toString()))
+        .findFirst();
   }
 
   /** Whether a peer's cluster has a quorum, and has not handed over to a restored one. */

@@ -3,6 +3,7 @@ package io.pawl.app.node;
 
 import static java.util.stream.Collectors.joining;
 
+import io.pawl.app.api.ClusterApi;
 import io.pawl.app.api.MemberStatus;
 import io.pawl.app.server.http.Router;
 import io.pawl.app.server.state.succession.Successor;
@@ -187,7 +188,16 @@ final class Membership implements AutoCloseable {
   /** Leaves a cluster only for another one that is serving, because its own may still need it. */
   private void leaveIfReplaced(RunningMember replica, MemberIdentity self) {
     List<MemberStatus> others = client.findOtherClusters(replica, supervisor.suspended());
-    if (others.stream().anyMatch(peer -> client.hasReplaced(peer, self.clusterId()))) {
+    Optional<ClusterApi.Predecessor> replaced =
+        others.stream()
+            .flatMap(peer -> client.replacedBy(peer, self.clusterId()).stream())
+            .findFirst();
+    if (replaced.isPresent()) {
+      if (self.accepted() && !replaced.get().nodes().contains(replica.self().node())) {
+        throw new Fault(
+            Sentinel.MEMBER_REMOVED,
+            "%s was removed before the cluster was restored.".formatted(self.id()));
+      }
       supervisor.retire(replica);
     } else if (!self.accepted()
         && !self.bootstrapper()

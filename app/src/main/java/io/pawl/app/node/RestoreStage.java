@@ -29,6 +29,7 @@ import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.Member;
 import io.pawl.ports.WriterRegistryStore;
 import java.io.IOException;
 import java.nio.channels.Channels;
@@ -181,7 +182,9 @@ final class RestoreStage implements RestoreService.Stage {
   /** Completes the new cluster's initial state. Repeating this after a crash changes nothing. */
   void takeOver(MemberIdentity first, RunningMember old) {
     Predecessors predecessors =
-        SuccessionSlice.predecessors(old.state()).followedBy(old.status().cluster());
+        SuccessionSlice.predecessors(old.state())
+            .followedBy(
+                old.status().cluster(), old.log().members().stream().map(Member::node).toList());
     try (WriterRegistryStore store = node.openStore(first)) {
       // The backup may predate an upgrade that the members' data directories have been through.
       Command upgrade = new Command.Upgrade(old.state().clusterVersion(), List.of());

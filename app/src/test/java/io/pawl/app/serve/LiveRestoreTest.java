@@ -72,7 +72,7 @@ final class LiveRestoreTest {
 
   @Test
   @Tag("faults")
-  void a_member_that_misses_two_restores_follows_when_it_returns() throws IOException {
+  void a_member_that_misses_two_restores_follows_unless_it_was_removed() throws IOException {
     try (TestCluster cluster =
             new TestCluster(directory, Kind.AUDITED, "mvstore", "rocksdb", "mvstore");
         PawlClient pawl = cluster.client(1)) {
@@ -93,6 +93,15 @@ final class LiveRestoreTest {
       cluster.start(2);
 
       assertAllServe(cluster, "backed up");
+
+      cluster.stop(2);
+      pawl.cluster().removeMember("n3");
+      try (PawlClient first = cluster.client(0)) {
+        first.cluster().commitRestore(first.cluster().prepareRestore(backup, false));
+      }
+      cluster.start(2);
+
+      assertThat(cluster.node(2).awaitHalt().sentinel()).isEqualTo(Sentinel.MEMBER_REMOVED);
     }
   }
 

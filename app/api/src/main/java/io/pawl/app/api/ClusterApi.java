@@ -195,7 +195,10 @@ public final class ClusterApi {
   /** Describes the backup that was uploaded. Its hash, in hex, detects another client's upload. */
   public record RestoreRequest(String sha256, long length, boolean keepTokens) {}
 
-  public record ClusterList(List<String> clusters) {}
+  /** A cluster that a restore has replaced, and the names of its last members. */
+  public record Predecessor(String cluster, List<String> nodes) {}
+
+  public record ClusterList(List<Predecessor> clusters) {}
 
   /**
    * A backup that is ready to be downloaded, in chunks, from the member that wrote it.

@@ -9,6 +9,7 @@ import io.pawl.app.server.http.Response;
 import io.pawl.app.server.http.Routes;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.cluster.RestoreService;
+import io.pawl.app.server.state.succession.Predecessors;
 import io.pawl.domain.key.ClusterId;
 
 /** {@code /v1/cluster/restore}: replaces the state of a running cluster. */
@@ -28,12 +29,15 @@ public record RestoreRoutes(RestoreService restores) {
                 .commit(ClusterId.parse(call.wildcard()))
                 .map(done -> Response.json(new Api.WriteResponse(done.revision()))));
     routes.get(
-        "/v1/cluster/predecessors",
-        call ->
-            restores
-                .predecessors()
-                .map(it -> Lists.transform(it.clusters(), ClusterId::toString))
-                .map(ids -> Response.json(new ClusterApi.ClusterList(ids))));
+        "/v1/cluster/predecessors", call -> restores.predecessors().map(RestoreRoutes::describe));
+  }
+
+  private static Response describe(Predecessors predecessors) {
+    return Response.json(
+        new ClusterApi.ClusterList(
+            Lists.transform(
+                predecessors.clusters(),
+                it -> new ClusterApi.Predecessor(it.id().toString(), it.nodes()))));
   }
 
   private Operation<Response> prepare(ClusterApi.RestoreRequest request) {

@@ -12,21 +12,28 @@ import java.util.Optional;
  * The clusters that a cluster has replaced, oldest first. It remembers the original one, by which
  * clients know it, and the latest ones, whose members may still be on their way.
  */
-public record Predecessors(List<ClusterId> clusters) {
+public record Predecessors(List<Cluster> clusters) {
   static final Predecessors NONE = new Predecessors(List.of());
   static final int MAX_CLUSTERS = 64;
+
+  /** A replaced cluster, and the names of the nodes that were its members at the end. */
+  public record Cluster(ClusterId id, List<String> nodes) {
+    public Cluster {
+      nodes = List.copyOf(nodes);
+    }
+  }
 
   public Predecessors {
     clusters = List.copyOf(clusters);
   }
 
   public Optional<ClusterId> original() {
-    return clusters.stream().findFirst();
+    return clusters.stream().findFirst().map(Cluster::id);
   }
 
-  public Predecessors followedBy(ClusterId latest) {
-    List<ClusterId> all = new ArrayList<>(clusters);
-    all.add(latest);
+  public Predecessors followedBy(ClusterId latest, List<String> nodes) {
+    List<Cluster> all = new ArrayList<>(clusters);
+    all.add(new Cluster(latest, nodes));
     if (all.size() > MAX_CLUSTERS) {
       all.remove(1);
     }
@@ -35,11 +42,13 @@ public record Predecessors(List<ClusterId> clusters) {
 
   ByteWriter writeTo(ByteWriter out) {
     out.u8(clusters.size());
-    clusters.forEach(cluster -> cluster.writeTo(out));
+    clusters.forEach(cluster -> cluster.id().writeTo(out).stringList(cluster.nodes()));
     return out;
   }
 
   static Predecessors read(ByteReader in) {
-    return new Predecessors(in.list(in.u8("count"), ClusterId::read));
+    return new Predecessors(
+        in.list(
+            in.u8("count"), each -> new Cluster(ClusterId.read(each), each.stringList("nodes"))));
   }
 }

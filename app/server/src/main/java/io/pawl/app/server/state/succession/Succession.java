@@ -17,7 +17,7 @@ import io.pawl.domain.wire.ByteWriter;
  * <pre>
  * command   opcode u8 = 1a | version u8 = 2 | change
  * change    hand_over 1  cluster_id 16 | member_len u16 | first_member
- *           take_over 2  count u8 | each: cluster_id 16
+ *           take_over 2  count u8 | each: cluster_id 16 | count u16 | nodes
  * </pre>
  */
 public sealed interface Succession extends Command {

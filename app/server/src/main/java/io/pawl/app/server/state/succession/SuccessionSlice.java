@@ -19,7 +19,7 @@ import java.util.function.Function;
  * Which clusters this one has replaced, and which one replaces it.
  *
  * <pre>
- * "!predecessors"  count u8 | each: cluster_id 16
+ * "!predecessors"  count u8 | each: cluster_id 16 | count u16 | nodes
  * "!successor"     cluster_id 16 | member_len u16 | first_member
  * </pre>
  */

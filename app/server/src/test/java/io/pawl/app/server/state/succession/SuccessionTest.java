@@ -29,7 +29,7 @@ final class SuccessionTest {
   private static final String CLUSTER_HEX = "00000000000000010000000000000002";
   private static final Command HAND_OVER = new Succession.HandOver(new Successor(CLUSTER, "n1"));
   private static final Command TAKE_OVER =
-      new Succession.TakeOver(Predecessors.NONE.followedBy(CLUSTER));
+      new Succession.TakeOver(Predecessors.NONE.followedBy(CLUSTER, List.of("n1")));
 
   private final StateMachine machine = new StateMachine(CATALOG.state(OrderedBytes.EMPTY));
   private long requests;
@@ -43,7 +43,7 @@ final class SuccessionTest {
   @Test
   void the_commands_and_rows_keep_their_bytes() {
     assertFormat(HAND_OVER, "1a0201", "!successor", CLUSTER_HEX + "00026e31");
-    assertFormat(TAKE_OVER, "1a0202", "!predecessors", "01" + CLUSTER_HEX);
+    assertFormat(TAKE_OVER, "1a0202", "!predecessors", "01" + CLUSTER_HEX + "000100026e31");
   }
 
   private void assertFormat(Command command, String header, String key, String row) {
@@ -82,13 +82,14 @@ final class SuccessionTest {
 
   @Test
   void the_original_cluster_is_remembered_after_any_number_of_restores() {
-    Predecessors predecessors = Predecessors.NONE.followedBy(CLUSTER);
+    Predecessors predecessors = Predecessors.NONE.followedBy(CLUSTER, List.of("n1"));
     for (int i = 1; i <= 300; i++) {
-      predecessors = predecessors.followedBy(new ClusterId(0, i));
+      predecessors = predecessors.followedBy(new ClusterId(0, i), List.of());
     }
 
     assertThat(predecessors.clusters())
         .hasSize(Predecessors.MAX_CLUSTERS)
+        .map(Predecessors.Cluster::id)
         .startsWith(CLUSTER)
         .endsWith(new ClusterId(0, 300));
   }
