@@ -731,8 +731,6 @@ paths:
       tags: [cluster]
       operationId: listPredecessors
       summary: List the clusters that this one has replaced in restores
-      description: For members only.
-      security: [{}]
       responses:
         '200':
           description: Their IDs and last members, oldest first.

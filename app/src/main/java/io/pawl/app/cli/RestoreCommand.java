@@ -7,8 +7,10 @@ import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.client.ClusterAdmin;
 import io.pawl.app.client.PawlClient;
+import io.pawl.app.replica.SnapshotFile;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.ClusterId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,6 +48,11 @@ final class RestoreCommand extends ClusterCommand {
           "Keep the backup's tokens and secret IDs valid, including any that were revoked since.")
   private boolean keepTokens;
 
+  @Option(
+      names = "--force",
+      description = "Accept a backup of another cluster, or from before `pawl recover`.")
+  private boolean force;
+
   private record Restored(String cluster, Set<String> members, String saved, String token) {
     @Override
     public String toString() {
@@ -78,6 +85,9 @@ final class RestoreCommand extends ClusterCommand {
   protected Stream<Restored> run(PawlClient pawl, Console console) throws IOException {
     ClusterAdmin cluster = pawl.cluster();
     MemberStatus current = cluster.status().toStatus();
+    if (!force) {
+      requireOwnBackup(cluster, current.cluster());
+    }
     if (!yes) {
       throw usageError(
           "Nothing was restored. To replace all data of cluster %s at %s with %s, run again with --yes."
@@ -93,6 +103,18 @@ final class RestoreCommand extends ClusterCommand {
     cluster.awaitMembers(restored, members);
     return Stream.of(
         new Restored(restored, members, save.toString(), MemberCommands.createOperatorToken(pawl)));
+  }
+
+  /** Clusters that share a KEK can read each other's backups. */
+  private void requireOwnBackup(ClusterAdmin cluster, ClusterId current) {
+    ClusterId source = SnapshotFile.claimedCluster(backup);
+    if (!source.equals(current)
+        && cluster.predecessors().stream()
+            .noneMatch(it -> it.cluster().equals(source.toString()))) {
+      throw usageError(
+          "%s is a backup of cluster %s, not of %s. Check --addr, or add --force."
+              .formatted(backup, source, current));
+    }
   }
 
   private static Set<String> runningMembers(ClusterAdmin cluster, Console console) {

@@ -157,7 +157,9 @@ final class LiveRestoreTest {
     try (TestNode node = new TestNode(directory)) {
       Files.write(node.kek, Files.readAllBytes(golden.kek()));
 
-      Output restored = restore(node.start().http(), golden.backup(), "undo", "--yes");
+      assertThat(restore(node.start().http(), golden.backup(), "undo", "--yes").err())
+          .contains("is a backup of cluster", "--force");
+      Output restored = restore(node.http(), golden.backup(), "undo", "--yes", "--force");
 
       assertThat(node.http().get("/v1/values/" + GoldenFiles.VALUE).body())
           .as(restored.err())

@@ -175,6 +175,13 @@ public final class ClusterAdmin {
             .formatted(cluster));
   }
 
+  /** Returns the clusters that this one has replaced in restores. */
+  public List<ClusterApi.Predecessor> predecessors() {
+    return transport
+        .read(ClusterApi.ClusterList.class, Call.get("/v1/cluster/predecessors"))
+        .clusters();
+  }
+
   /** Waits until these nodes have joined a restored cluster. */
   public void awaitMembers(String cluster, Set<String> names) {
     transport.awaitBulk(

@@ -66,12 +66,7 @@ public final class SnapshotFile {
    *     RELEASE_TOO_OLD}, or {@code KEK_MISMATCH} if the key in its header cannot be unwrapped
    */
   public static SnapshotFile verify(Path file, KeyUnwrapper keys) {
-    SnapshotHeader header;
-    try (InputStream in = Files.newInputStream(file)) {
-      header = SnapshotHeader.read(file, in);
-    } catch (IOException e) {
-      throw failure(file, "read", e);
-    }
+    SnapshotHeader header = readHeader(file);
     SnapshotFile snapshot = new SnapshotFile(file, header, header.cipher(file, keys));
     snapshot.forEachRow(
         (key, row) -> {
@@ -81,6 +76,19 @@ public final class SnapshotFile {
         });
     snapshot.clusterVersion.requireSupported(file.toString());
     return snapshot;
+  }
+
+  /** The cluster that a file claims to be from. This needs no key, so it is not authenticated. */
+  public static ClusterId claimedCluster(Path file) {
+    return readHeader(file).cluster();
+  }
+
+  private static SnapshotHeader readHeader(Path file) {
+    try (InputStream in = Files.newInputStream(file)) {
+      return SnapshotHeader.read(file, in);
+    } catch (IOException e) {
+      throw failure(file, "read", e);
+    }
   }
 
   /** The cluster that the snapshot belongs to. */

@@ -97,11 +97,11 @@ public record RestoreService(Stage stage, ClusterView cluster) {
         .withResources(prepared.toString());
   }
 
-  /** Tells a member of another cluster whether this one has replaced it. */
+  /** The clusters that this one has replaced. Their members ask before they follow it. */
   public Operation<Predecessors> predecessors() {
     return Operation.read(
             "cluster.predecessors",
-            Permission.MEMBER,
+            Permission.AUTHENTICATED,
             context -> completedFuture(SuccessionSlice.predecessors(context.state())))
         .auditOnlyIfDenied();
   }
