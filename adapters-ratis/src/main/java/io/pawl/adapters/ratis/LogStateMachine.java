@@ -56,7 +56,6 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
   private final LogCipher cipher;
   private final SealedLog sealedLog;
   private final Consumer<Fault> halt;
-  private final boolean startsNewLog;
   private final StoredLog storedLog;
   private final SnapshotDirectory snapshotDirectory;
   private final Snapshotter snapshotter;
@@ -102,9 +101,7 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
     this.cipher = cipher;
     this.sealedLog = SealedLog.of(this, cipher, SealedLog.Mode.REQUIRING);
     this.halt = halt;
-    this.startsNewLog =
-        settings.bootstrap()
-            && RaftDirectory.of(settings.directory(), settings.cluster()).isLogEmpty();
+
     this.storedLog = new StoredLog(settings.groupDirectory());
     this.snapshotDirectory = new SnapshotDirectory(settings.groupDirectory());
     this.snapshotter = new Snapshotter(settings, applier, snapshotDirectory, followers);
@@ -170,12 +167,7 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
       throws IOException {
     super.initialize(server, group, storage);
     snapshotDirectory.init(storage);
-    if (startsNewLog
-        && snapshotDirectory.getLatestSnapshot() == null
-        && applier.applied().index() > 0) {
-      // The store was restored from a backup. A snapshot makes the new log start after it.
-      var unused = snapshotter.write();
-    }
+
     getLifeCycle().startAndTransition(this::loadLatestSnapshot);
   }
 

@@ -94,17 +94,14 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
    * Checks that the log, the snapshots and the store fit together, authenticates the log, and only
    * then repairs what a crash may have left behind, so that Ratis can start.
    *
-   * @param bootstrap whether this member bootstraps the cluster, in which case its store may exist
-   *     without a log
    * @throws Fault {@code LOG_DAMAGED} if entries are missing from the log, the snapshots and the
    *     store alike, or if the log is corrupted at or before the last applied entry, {@code
    *     LOG_ENTRY_ALTERED} if any entry is not authentic, {@code VOTE_LOST} if only the term and
    *     vote are missing, or {@code LOG_FAILED} if a file cannot be read or written
    */
-  AuthenticatedHistory prepare(
-      LogStateMachine machine, Applier applier, LogCipher cipher, boolean bootstrap) {
+  AuthenticatedHistory prepare(LogStateMachine machine, Applier applier, LogCipher cipher) {
     long applied = applier.applied().index();
-    boolean isLogLost = isLogEmpty() && applied > Math.max(snapshotIndex, 0) && !bootstrap;
+    boolean isLogLost = isLogEmpty() && applied > Math.max(snapshotIndex, 0);
     if (isLogLost || firstIndex > Math.max(snapshotIndex, applied) + 1) {
       // Never start a new log here: having lost its vote, the member could vote twice in a term.
       throw new Fault(Sentinel.LOG_DAMAGED, describe(applied));

@@ -96,7 +96,7 @@ public final class RatisLog implements ReplicatedLog {
     stateMachine = new LogStateMachine(settings, applier, cipher, confirmation, halted::complete);
     history =
         RaftDirectory.of(settings.directory(), settings.cluster())
-            .prepare(stateMachine, applier, cipher, settings.bootstrap() && isInitial(applier));
+            .prepare(stateMachine, applier, cipher);
     // Ratis falls back on this group whenever it has no configuration entry.
     RaftGroup group =
         history.isEmpty() && isInitial(applier)
@@ -246,6 +246,24 @@ public final class RatisLog implements ReplicatedLog {
       RaftDirectory.of(directory, cluster).prepareVote();
     } catch (IOException e) {
       throw new Fault(Sentinel.LOG_FAILED, "Cannot create a log in %s.".formatted(directory), e);
+    }
+  }
+
+  /**
+   * Creates the log of a restored cluster's first member, which starts after a snapshot of its
+   * store. That snapshot is the only source from which the store could be rebuilt.
+   *
+   * @throws Fault {@code LOG_FAILED}
+   */
+  public static void createAfter(Applier restored, Path directory, ClusterId cluster) {
+    create(directory, cluster);
+    Path file = directory.resolve("first-snapshot");
+    try {
+      new SnapshotDirectory(RatisSettings.groupDirectory(directory, cluster))
+          .publish(file, restored.writeSnapshot(file));
+    } catch (IOException e) {
+      throw new Fault(
+          Sentinel.LOG_FAILED, "Cannot write a snapshot in %s.".formatted(directory), e);
     }
   }
 

@@ -109,7 +109,8 @@ record ClusterSetup(NodeResources node, Supervisor supervisor, RestoreStage stag
   }
 
   private ClusterId startFromBackup(MemberIdentity first, boolean keepTokens) {
-    stage.restoreBackup(first, keepTokens, /* seenRevision= */ 0);
+    stage.writeSeed(first, keepTokens, /* seenRevision= */ 0);
+    stage.build(first, List.of());
     supervisor.bootstrap(first);
     return first.clusterId();
   }

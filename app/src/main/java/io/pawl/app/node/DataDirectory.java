@@ -39,6 +39,7 @@ import org.slf4j.LoggerFactory;
  * ID/log/                     the Raft log, votes and snapshots of member ID
  * ID/store-ENGINE/            the storage engine's files
  * ID/corrupt-store/           the previous store, while it is being rebuilt
+ * ID/seed                     the state of a restored cluster, until its first member has started
  * pawl.internal/node          the current member, see {@link MemberIdentity}
  * pawl.internal/version       the cluster version, see {@link VersionMarker}
  * pawl.internal/created/ID    a {@link CopyMarker} for each member directory that Pawl created
@@ -144,7 +145,7 @@ final class DataDirectory implements AutoCloseable {
 
   private void requireNoLinks(MemberIdentity member) throws IOException {
     FileSystemChecks.requireNotLink(root.resolve(member.id()));
-    for (Path directory : directoriesOf(member.id())) {
+    for (Path directory : pathsOf(member.id())) {
       FileSystemChecks.requireNoLinks(directory);
     }
     if (member.predecessor().isPresent()) {
@@ -244,6 +245,7 @@ final class DataDirectory implements AutoCloseable {
   void markAccepted(MemberIdentity member) {
     if (!member.accepted() || !member.listen().equals(settings.listen().advertised().toString())) {
       deleteOtherMembers(member);
+      delete(seed(member));
       adopt(member.acceptedAt(settings.listen().advertised().toString()));
     }
   }
@@ -281,7 +283,7 @@ final class DataDirectory implements AutoCloseable {
   private void deleteMember(String id) throws IOException {
     // Pawl never creates symbolic links, and following one could delete anything.
     if (Files.isDirectory(root.resolve(id), LinkOption.NOFOLLOW_LINKS)) {
-      for (Path directory : directoriesOf(id)) {
+      for (Path directory : pathsOf(id)) {
         deleteTree(directory);
       }
       try {
@@ -293,10 +295,10 @@ final class DataDirectory implements AutoCloseable {
     Files.deleteIfExists(root.resolve(CREATED).resolve(id));
   }
 
-  /** Returns the directories that Pawl may have created for a member. */
-  private List<Path> directoriesOf(String id) {
+  /** Returns the paths that Pawl may have created for a member. */
+  private List<Path> pathsOf(String id) {
     return Stream.concat(
-            Stream.of(log(id), quarantine(id)),
+            Stream.of(log(id), quarantine(id), seed(id)),
             installedEngines().stream().map(engine -> store(id, engine)))
         .toList();
   }
@@ -331,10 +333,43 @@ final class DataDirectory implements AutoCloseable {
   }
 
   void deleteSource() {
+    delete(source());
+  }
+
+  Path seed(MemberIdentity member) {
+    return seed(member.id());
+  }
+
+  private Path seed(String id) {
+    return root.resolve(id).resolve("seed");
+  }
+
+  /** Durably makes the {@link #source} file a member's seed. */
+  void moveSourceToSeed(MemberIdentity member) {
+    Path home = root.resolve(member.id());
     try {
-      Files.deleteIfExists(source());
+      DurableFile.createDirectories(home);
+      Files.move(source(), seed(member), StandardCopyOption.ATOMIC_MOVE);
+      DurableFile.sync(home);
     } catch (IOException e) {
-      throw DiskFaults.unavailable(source(), e);
+      throw DiskFaults.unavailable(home, e);
+    }
+  }
+
+  /**
+   * Deletes what an interrupted attempt has built from the seed of a member that was never adopted.
+   */
+  void resetToSeed(MemberIdentity unadopted, Engine engine) {
+    FileSystemChecks.requireNotLink(root.resolve(unadopted.id()));
+    delete(log(unadopted));
+    delete(store(unadopted.id(), engine));
+  }
+
+  private static void delete(Path tree) {
+    try {
+      deleteTree(tree);
+    } catch (IOException e) {
+      throw DiskFaults.unavailable(tree, e);
     }
   }
 
@@ -401,11 +436,7 @@ final class DataDirectory implements AutoCloseable {
   }
 
   void deleteQuarantinedStore(MemberIdentity member) {
-    try {
-      deleteTree(quarantine(member.id()));
-    } catch (IOException e) {
-      throw DiskFaults.unavailable(root, e);
-    }
+    delete(quarantine(member.id()));
   }
 
   /** Deletes the stores of other engines, which would otherwise retain deleted values forever. */
@@ -432,3 +463,4 @@ final class DataDirectory implements AutoCloseable {
     lock.close();
   }
 }
+

@@ -4,12 +4,13 @@ package io.pawl.app.node;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.hash.HashCode;
-import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import com.google.common.io.MoreFiles;
+import io.pawl.adapters.ratis.RatisLog;
 import io.pawl.app.Features;
 import io.pawl.app.api.DiskSpace;
 import io.pawl.app.infra.DiskFaults;
+import io.pawl.app.replica.SnapshotFile;
 import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.replica.UnwrappedKeys;
 import io.pawl.app.server.service.cluster.RestoreService;
@@ -27,7 +28,6 @@ import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.seal.Keystore;
-import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Member;
 import io.pawl.ports.WriterRegistryStore;
@@ -67,7 +67,6 @@ final class RestoreStage implements RestoreService.Stage {
   /** The member that a handover may name. Only {@link #discardIfAbandoned} deletes it. */
   private Optional<MemberIdentity> claimed = Optional.empty();
 
-  private HashCode unclaimedRows = HashCode.fromInt(0);
   private long expiresAtNanos;
 
   /**
@@ -98,8 +97,7 @@ final class RestoreStage implements RestoreService.Stage {
       node.directory().identity().ifPresent(node.directory()::markAccepted);
       MemberIdentity first = allocateFirstMember();
       try {
-        restoreBackup(first, keepTokens, seenRevision);
-        unclaimedRows = hashRows(first);
+        writeSeed(first, keepTokens, seenRevision);
       } catch (RuntimeException e) {
         node.directory().discard(first);
         node.directory().deleteSource();
@@ -130,7 +128,9 @@ final class RestoreStage implements RestoreService.Stage {
   public Successor claim(ClusterId prepared) {
     synchronized (transitions) {
       if (unclaimed.filter(it -> it.clusterId().equals(prepared)).isPresent()) {
-        requireIntact(unclaimed.orElseThrow());
+        // After the handover, there would be no cluster left to fall back on.
+        var unused =
+            SnapshotFile.verify(node.directory().seed(unclaimed.orElseThrow()), node.kek()::unwrap);
         claimed = unclaimed;
         unclaimed = Optional.empty();
       }
@@ -143,32 +143,6 @@ final class RestoreStage implements RestoreService.Stage {
     }
   }
 
-  /** After the handover, there would be no cluster left to fall back on. */
-  private void requireIntact(MemberIdentity prepared) {
-    try {
-      if (hashRows(prepared).equals(unclaimedRows)) {
-        return;
-      }
-    } catch (Fault e) {
-      LOG.warn("Cannot read the prepared store. {}: {}", e.sentinel(), e.detail());
-    }
-    throw new Fault(
-        Sentinel.RESTORE_INTERRUPTED, "The prepared store has changed, or cannot be read.");
-  }
-
-  private HashCode hashRows(MemberIdentity member) {
-    Hasher hasher = Hashing.sha256().newHasher();
-    try (WriterRegistryStore store = node.openStore(member)) {
-      store.scan(
-          Bytes.EMPTY,
-          (key, row) -> {
-            hasher.putBytes(new ByteWriter().blob(key).blob(row).toBytes().toArray());
-            return true;
-          });
-    }
-    return hasher.hash();
-  }
-
   private static Fault interrupted() {
     return new Fault(
         Sentinel.RESTORE_INTERRUPTED,
@@ -179,17 +153,15 @@ final class RestoreStage implements RestoreService.Stage {
     expiresAtNanos = node.scheduler().nanos() + MAX_IDLE.toNanos();
   }
 
-  /** Completes the new cluster's initial state. Repeating this after a crash changes nothing. */
+  /** Builds the successor of a member that has applied the handover. */
   void takeOver(MemberIdentity first, RunningMember old) {
     Predecessors predecessors =
         SuccessionSlice.predecessors(old.state())
             .followedBy(
                 old.status().cluster(), old.log().members().stream().map(Member::node).toList());
-    try (WriterRegistryStore store = node.openStore(first)) {
-      // The backup may predate an upgrade that the members' data directories have been through.
-      Command upgrade = new Command.Upgrade(old.state().clusterVersion(), List.of());
-      applier(first, store).amendRestored(List.of(upgrade, new Succession.TakeOver(predecessors)));
-    }
+    // The backup may predate an upgrade that the members' data directories have been through.
+    Command upgrade = new Command.Upgrade(old.state().clusterVersion(), List.of());
+    build(first, List.of(upgrade, new Succession.TakeOver(predecessors)));
   }
 
   /** Frees the disk space of a restore that its client has given up, or that a crash has ended. */
@@ -244,20 +216,12 @@ final class RestoreStage implements RestoreService.Stage {
   }
 
   /**
-   * Restores the uploaded or locally written backup into the new member's store. The rows that a
-   * restore drops must never get a valid tag there, or someone with access to the disk could put
-   * them back.
+   * Turns the uploaded or locally written backup into the first snapshot of a new cluster. This
+   * uses a scratch store: if the dropped tokens had ever had valid tags in the member's own,
+   * someone with access to the disk could put them back.
    */
-  void restoreBackup(MemberIdentity first, boolean keepTokens, long seenRevision) {
-    convertBackup(first.clusterId(), keepTokens, seenRevision);
-    try (WriterRegistryStore store = node.openStore(first)) {
-      applier(first, store).readSnapshot(node.directory().source());
-    }
-    node.directory().deleteSource();
-  }
-
-  /** Replaces the backup with the first snapshot of a new cluster, by way of a scratch store. */
-  private void convertBackup(ClusterId cluster, boolean keepTokens, long seenRevision) {
+  void writeSeed(MemberIdentity first, boolean keepTokens, long seenRevision) {
+    ClusterId cluster = first.clusterId();
     Path file = node.directory().source();
     MemberIdentity scratch = node.directory().allocateMember(NO_CLUSTER, false);
     try (WriterRegistryStore store = node.openStore(scratch);
@@ -271,9 +235,22 @@ final class RestoreStage implements RestoreService.Stage {
     } finally {
       node.directory().discard(scratch);
     }
+    node.directory().moveSourceToSeed(first);
   }
 
-  private StoreApplier applier(MemberIdentity member, WriterRegistryStore store) {
-    return new StoreApplier(Features.CATALOG, member.clusterId(), store, node.kek()::unwrap);
+  /**
+   * Builds a member's store and log from its seed, which stays unchanged so that this can be
+   * repeated.
+   */
+  void build(MemberIdentity first, List<Command> amendments) {
+    node.directory().resetToSeed(first, node.engine());
+    try (WriterRegistryStore store = node.openStore(first)) {
+      StoreApplier applier =
+          new StoreApplier(Features.CATALOG, first.clusterId(), store, node.kek()::unwrap);
+      applier.readSnapshot(node.directory().seed(first));
+      applier.amendRestored(amendments);
+      RatisLog.createAfter(applier, node.directory().log(first), first.clusterId());
+    }
   }
 }
+

@@ -124,4 +124,29 @@ final class RestoreTest {
     return PawlClient.connect(
         ClientSettings.of(node.http().url()).withToken(token).withTimeout(Deadline.TIMEOUT));
   }
+
+  /** MVStore discards its file after a crash, and a new cluster has no log to rebuild it from. */
+  @Test
+  void a_crash_before_the_first_log_entry_does_not_empty_the_restored_cluster() throws IOException {
+    // The member cannot record its version, and so stops before it has opened its log.
+    Path obstacle =
+        Files.createDirectories(node.data.resolve("pawl.internal/version.pawl-tmp/obstacle"));
+    assertThat(
+            Output.of(
+                    "init",
+                    "--from",
+                    backup.toString(),
+                    "--keep-tokens",
+                    "--addr",
+                    node.http().url())
+                .err())
+        .contains("STORE_UNAVAILABLE");
+    node.stop();
+    Files.delete(obstacle);
+    Files.delete(node.memberDirectory().resolve("store-mvstore/pawl.closed"));
+
+    node.start();
+
+    assertThat(readWith(revoked)).isEqualTo(200);
+  }
 }

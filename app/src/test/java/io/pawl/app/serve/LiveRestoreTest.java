@@ -126,16 +126,17 @@ final class LiveRestoreTest {
               .node(0)
               .data
               .resolve(Iterables.getOnlyElement(Sets.difference(members(cluster.node(0)), old)));
-      Path hidden = Files.move(first, directory.resolve("hidden"));
+      byte[] seed = Files.readAllBytes(first.resolve("seed"));
+      TestDirectories.corrupt(first.resolve("seed"));
       assertThatThrownBy(() -> pawl.cluster().commitRestore(prepared))
-          .hasMessageContaining("The prepared store has changed");
-      TestDirectories.delete(first);
-      Files.move(hidden, first);
+          .hasMessageContaining("SNAPSHOT_MALFORMED");
+      Files.write(first.resolve("seed"), seed);
 
-      // A file in place of its log makes the node halt between the two clusters.
-      Path obstacle = Files.createFile(first.resolve("log"));
+      // The node cannot record its new identity, and so halts between the two clusters.
+      Path obstacle =
+          Files.createDirectories(first.resolveSibling("pawl.internal/node.pawl-tmp/obstacle"));
       cluster.member(0).send("POST", "/v1/cluster/restore/" + prepared, "");
-      assertThat(cluster.node(0).awaitHalt().sentinel()).isEqualTo(Sentinel.LOG_FAILED);
+      assertThat(cluster.node(0).awaitHalt().sentinel()).isEqualTo(Sentinel.STORE_UNAVAILABLE);
       for (int i = 1; i < 3; i++) {
         TestHttpClient member = cluster.member(i);
         Deadline.await(() -> member.notReadyReason().contains("Waiting for member n1"));
@@ -145,6 +146,7 @@ final class LiveRestoreTest {
 
       cluster.stopAll();
       Files.delete(obstacle);
+      Files.delete(first.resolve("store-mvstore/pawl.closed"));
       IntStream.range(0, 3).forEach(cluster::start);
       assertAllServe(cluster, "backed up");
     }

@@ -223,9 +223,7 @@ public final class StoreApplier implements Applier {
    * Makes commands part of a {@linkplain #restore restored} state, before its cluster has a log.
    */
   public void amendRestored(List<Command> commands) {
-    if (stored.applied().index() != 1) {
-      throw new Fault(Sentinel.STORE_CORRUPTED, "The store does not hold a restored backup.");
-    }
+
     commands.forEach(command -> store.commit(StateMachine.dryRun(stored, command).writes()));
     store.sync();
   }

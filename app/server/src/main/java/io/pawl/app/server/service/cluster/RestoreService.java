@@ -23,7 +23,7 @@ import io.pawl.domain.wire.Bytes;
  * an operator's certificate, because the caller's token would not survive the restore.
  */
 public record RestoreService(Stage stage, ClusterView cluster) {
-  /** A member needs room for the backup or a snapshot of it, and for a store with its overhead. */
+  /** A member needs room for two copies of the backup, and for a store with its overhead. */
   private static final int DISK_SPACE_FACTOR = 4;
 
   /** Where this node builds the new cluster, next to the running one. Its methods block. */
@@ -31,7 +31,7 @@ public record RestoreService(Stage stage, ClusterView cluster) {
     /** Stores a part of the backup. Offset 0 starts a new upload. */
     void receive(long offset, Bytes part);
 
-    /** Builds a store from the upload, provided that it has this SHA-256 hash. */
+    /** Derives the new cluster's state from the upload, provided that it has this SHA-256 hash. */
     Successor prepare(HashCode upload, boolean keepTokens, long seenRevision);
 
     /** Returns the prepared cluster with this id, and keeps it from expiring. */
@@ -121,3 +121,4 @@ public record RestoreService(Stage stage, ClusterView cluster) {
         .certificateOnly();
   }
 }
+
