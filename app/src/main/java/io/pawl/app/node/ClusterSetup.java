@@ -10,6 +10,7 @@ import io.pawl.app.replica.RaftCipher;
 import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.replica.UnwrappedKeys;
 import io.pawl.app.server.service.cluster.InitService;
+import io.pawl.app.server.state.succession.SuccessionSlice;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
@@ -174,7 +175,13 @@ record ClusterSetup(NodeResources node, Supervisor supervisor, RestoreStage stag
         }
         LOG.warn("Recovering only up to entry {}. {}", replay.applied().index(), fault.detail());
       }
-      authorization.accept(Features.CATALOG.state(replayed));
+      State state = Features.CATALOG.state(replayed);
+      authorization.accept(state);
+      if (SuccessionSlice.successor(state).isPresent()) {
+        throw new Fault(
+            Sentinel.ALREADY_RECOVERED,
+            "A restore has replaced this cluster, and its successor may be running. If that is lost, use `pawl init --from` with the backup or the saved state.");
+      }
       var unused = replay.writeSnapshot(directory.source());
     } finally {
       directory.discard(scratch);

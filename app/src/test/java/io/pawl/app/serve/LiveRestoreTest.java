@@ -144,6 +144,10 @@ final class LiveRestoreTest {
         assertThat(member.get(VALUE).statusCode()).isEqualTo(503);
       }
 
+      cluster.stop(2);
+      assertThat(cluster.member(1).send("POST", "/v1/cluster?from=data&force=true", "").body())
+          .contains("A restore has replaced this cluster");
+
       cluster.stopAll();
       Files.delete(obstacle);
       Files.delete(first.resolve("store-mvstore/pawl.closed"));

@@ -350,7 +350,7 @@ public enum Sentinel {
       Kind.NOT_SERVING,
       ExitClass.NO_QUORUM,
       "A restore is replacing the cluster's state.",
-      "Retry. If this persists, check the log of the member that runs the restore."),
+      "Retry. If this persists, see the log of the member that runs the restore. If that member is lost or suspended, empty all data directories and run `pawl init --from`."),
   RESTORE_INTERRUPTED(
       Kind.CONFLICT,
       "The restore was interrupted before it changed anything.",
