@@ -8,6 +8,7 @@ import com.google.common.collect.Lists;
 import io.pawl.ports.support.DurableFile;
 import io.pawl.ports.support.ResourceStack;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -41,6 +42,9 @@ public final class AuditArchive {
   private static final DateTimeFormatter TIMESTAMP =
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
+  /** Leaves room to count on within the ten digits of a name. */
+  private static final long MAX_SEQUENCE = 9_000_000_000L;
+
   private final Path log;
   private final Path directory;
   private final long maxBytes;
@@ -58,6 +62,9 @@ public final class AuditArchive {
       throw new IOException("--audit-log-size requires a writable directory");
     }
     lastSequence = segments().stream().mapToLong(Segment::sequence).max().orElse(0);
+    if (lastSequence > MAX_SEQUENCE) {
+      throw new IOException("remove the rotated file with the implausible number " + lastSequence);
+    }
   }
 
   /**
@@ -128,8 +135,9 @@ public final class AuditArchive {
     try {
       try (OutputStream out =
               Files.newOutputStream(Files.createFile(temp, AuditFile.OWNER_ONLY), NOFOLLOW_LINKS);
-          OutputStream gzip = new GZIPOutputStream(out, BUFFER_BYTES)) {
-        Files.copy(file, gzip);
+          OutputStream gzip = new GZIPOutputStream(out, BUFFER_BYTES);
+          InputStream in = Files.newInputStream(file, NOFOLLOW_LINKS)) {
+        in.transferTo(gzip);
       }
       DurableFile.sync(temp);
       Files.move(temp, Path.of(file + GZIP), StandardCopyOption.ATOMIC_MOVE);
