@@ -88,3 +88,7 @@ groups:
         for: 15m
         labels: {severity: critical}
         annotations: {summary: "No member has written a backup for two intervals. Check their logs, and run `pawl backup`."}
+      - alert: PawlAuditLogOverrun
+        expr: increase(pawl_audit_files_deleted_total[1h]) > 16
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} deletes audit records quickly. Look for a flood, or raise --audit-log-size."}

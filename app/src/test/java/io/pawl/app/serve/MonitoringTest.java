@@ -17,6 +17,7 @@ import io.pawl.ports.WriterRegistryStore;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -73,6 +75,7 @@ final class MonitoringTest {
       TestNode node = cluster.node(cluster.add("mvstore"));
       node.kekSource = keyService.key("pawl", "members");
       node.limits = new Limits(1000, 1 << 20);
+      node.auditLogSize = Optional.of(1L << 20);
       node.backups = new BackupSchedule(directory.resolve("backups"), Duration.ofHours(1), 1);
       cluster.start(i);
       cluster.node(0).initializeIfNeeded();
@@ -101,6 +104,7 @@ final class MonitoringTest {
     expect(() -> cluster.clientCa().reissue(Duration.ofDays(20)), "PawlCaExpiringSoon");
     expect(() -> cluster.memberCa().reissue(Duration.ofDays(5)), "PawlCertificateExpiringSoon");
     expect(this::guessTokens, "PawlHighDenialRate");
+    expect(this::floodAuditLog, "PawlAuditLogOverrun");
     expect(this::stopMajority, "PawlMemberDown", "PawlMemberNotReady", "PawlNoLeader");
     expect(
         this::restartWithDamageAndLittleSpace,
@@ -174,6 +178,17 @@ final class MonitoringTest {
         new TestHttpClient(cluster.node(0).port(), Credentials.trusting(cluster.memberCa().file()));
     repeatUntil(
         "PawlHighDenialRate", () -> stranger.put("a", "", "Authorization", "Bearer pawl_guess"));
+  }
+
+  /** Random names do not compress. */
+  private void floodAuditLog() {
+    Random random = new Random(1);
+    repeatUntil(
+        "PawlAuditLogOverrun",
+        () ->
+            cluster
+                .member(0)
+                .get("/v1/values/" + new BigInteger(2500, random).toString(Character.MAX_RADIX)));
   }
 
   private void stopMajority() {

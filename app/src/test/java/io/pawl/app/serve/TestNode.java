@@ -70,6 +70,9 @@ public final class TestNode implements AutoCloseable {
   /** Supported only in this JVM. */
   public @Nullable BackupSchedule backups;
 
+  /** Supported only in this JVM. */
+  Optional<Long> auditLogSize = Optional.empty();
+
   /** The value of {@code --shutdown-delay}. Supported only in this JVM. */
   Duration shutdownDelay = Duration.ZERO;
 
@@ -186,7 +189,7 @@ public final class TestNode implements AutoCloseable {
                 kekSource == null ? kekFiles() : kekSource,
                 security,
                 limits,
-                auditLog == null ? null : new AuditDestination(auditLog, Optional.empty()),
+                auditLog == null ? null : new AuditDestination(auditLog, auditLogSize),
                 backups),
             halts::add,
             () -> Instant.now().plus(clockError));
