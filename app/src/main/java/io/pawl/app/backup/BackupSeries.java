@@ -29,6 +29,7 @@ import java.util.regex.Pattern;
  * make the newest one look old.
  */
 final class BackupSeries {
+  private static final long MAX_SEQUENCE = 999_999_999;
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
 
@@ -36,23 +37,26 @@ final class BackupSeries {
   private final String prefix;
   private final Pattern names;
 
-  private record Entry(Path file, long sequence, Instant time) {}
+  record Entry(Path file, long sequence, Instant time) {}
 
   BackupSeries(Path directory, NodeName node, ClusterId cluster) {
     this.directory = directory;
     this.prefix = node.value() + "-" + cluster;
-    this.names = Pattern.compile(Pattern.quote(prefix) + "-(\\d{6,18})-(\\w+)\\.backup");
+    this.names = Pattern.compile(Pattern.quote(prefix) + "-(\\d{6,9})-(\\w+)\\.backup");
   }
 
-  Optional<Instant> latest() throws IOException {
-    return newestFirst().stream().findFirst().map(Entry::time);
+  Optional<Entry> latest() throws IOException {
+    return newestFirst().stream().findFirst();
   }
 
   /**
    * Copies a file into the series. It appears under its name only once it is durable and verified.
    */
   Path publish(Path source, Instant time, Consumer<Path> verifier) throws IOException {
-    long sequence = 1 + newestFirst().stream().findFirst().map(Entry::sequence).orElse(0L);
+    long sequence = 1 + latest().map(Entry::sequence).orElse(0L);
+    if (sequence > MAX_SEQUENCE) {
+      throw new IOException("Remove the backup with the implausible number " + MAX_SEQUENCE);
+    }
     Path target =
         directory.resolve(
             String.format(Locale.ROOT, "%s-%06d-%s.backup", prefix, sequence, TIME.format(time)));

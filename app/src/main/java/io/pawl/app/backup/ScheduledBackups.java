@@ -5,6 +5,7 @@ import com.google.common.base.Throwables;
 import com.google.common.collect.Comparators;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.pawl.app.api.MemberStatus;
+import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.Scheduler;
@@ -122,7 +123,11 @@ public final class ScheduledBackups {
     BackupSeries series = new BackupSeries(schedule.directory(), node, cluster);
     series.prune(schedule.keep());
     Instant now = Instant.ofEpochMilli(clock.millis());
-    Optional<Instant> latest = series.latest().filter(time -> !time.isAfter(now));
+    Optional<Instant> latest =
+        series
+            .latest()
+            .filter(it -> !it.time().isAfter(now) && isUsable(it.file(), source))
+            .map(BackupSeries.Entry::time);
     latest.ifPresent(this::observe);
     Instant due = latest.map(time -> time.plus(schedule.interval())).orElse(now);
     if (due.isAfter(now)) {
@@ -139,6 +144,17 @@ public final class ScheduledBackups {
     series.prune(schedule.keep());
     succeed(now);
     return schedule.interval();
+  }
+
+  /** A file that is damaged, or needs a KEK that has been replaced, must not count as a success. */
+  private static boolean isUsable(Path backup, Source source) {
+    try {
+      source.verify(backup);
+      return true;
+    } catch (Fault e) {
+      LOG.warn("The latest backup is unusable, so another one is due. {}", e.detail());
+      return false;
+    }
   }
 
   private void requireSpace(Source source) throws IOException {

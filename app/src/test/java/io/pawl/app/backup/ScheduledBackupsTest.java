@@ -83,12 +83,20 @@ final class ScheduledBackupsTest {
   }
 
   @Test
+  void an_unusable_file_does_not_count_as_the_latest_backup() throws IOException {
+    Files.createFile(directory.resolve("n1-" + CLUSTER + "-000001-20260101T000000Z.backup"));
+
+    attemptAfter(Duration.ZERO);
+
+    assertThat(contents()).contains("backup 1");
+  }
+
+  @Test
   void a_failure_publishes_and_deletes_nothing_and_is_retried_early() throws IOException {
     attemptAfter(INTERVAL);
     attemptAfter(INTERVAL);
 
-    source.verification =
-        CompletableFuture.failedFuture(new Fault(Sentinel.SNAPSHOT_MALFORMED, ""));
+    source.verification = CompletableFuture.completedFuture(false);
     attemptAfter(INTERVAL);
     source.verification = CompletableFuture.completedFuture(true);
     source.margin = Long.MAX_VALUE;
@@ -173,7 +181,9 @@ final class ScheduledBackupsTest {
 
     @Override
     public void verify(Path file) {
-      Deadline.join(verification);
+      if (!Deadline.join(verification) || file.toFile().length() == 0) {
+        throw new Fault(Sentinel.SNAPSHOT_MALFORMED, "");
+      }
     }
   }
 
