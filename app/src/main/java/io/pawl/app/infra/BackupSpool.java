@@ -18,6 +18,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /** Keeps a member's latest backup in a file until a client has downloaded it, part by part. */
@@ -28,7 +30,11 @@ public final class BackupSpool implements BackupService.Spool {
   private final Path file;
   private final StoreApplier applier;
   private final Supplier<DiskSpace> disk;
-  private Optional<String> current = Optional.empty();
+
+  /** Only operators wait for it, because each waiter occupies a thread of the shared pool. */
+  private final Lock lock = new ReentrantLock();
+
+  private volatile Optional<String> current = Optional.empty();
   private boolean isHeldByOperator;
   private long lastUsedNanos;
 
@@ -39,7 +45,20 @@ public final class BackupSpool implements BackupService.Spool {
   }
 
   @Override
-  public synchronized BackupService.Backup write(boolean isForOperator) {
+  public BackupService.Backup write(boolean isForOperator) {
+    if (isForOperator) {
+      lock.lock();
+    } else if (!lock.tryLock()) {
+      throw new Fault(Sentinel.OVERLOADED, "This member is busy with another backup.");
+    }
+    try {
+      return replace(isForOperator);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private BackupService.Backup replace(boolean isForOperator) {
     if (current.isPresent() && isHeldByOperator && !isForOperator) {
       throw new Fault(Sentinel.OVERLOADED, "An operator is downloading a backup from this member.");
     }
@@ -63,15 +82,30 @@ public final class BackupSpool implements BackupService.Spool {
   }
 
   @Override
-  public synchronized Bytes read(String id, long offset) {
-    checkArgument(offset >= 0, "The offset must not be negative.");
+  public Bytes read(String id, long offset) {
+    requireCurrent(id); // There is none during a write, so this request does not wait for that.
+    lock.lock();
+    try {
+      requireCurrent(id);
+      return readPart(offset);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void requireCurrent(String id) {
     if (!current.equals(Optional.of(id))) {
       throw new Fault(
           Sentinel.BACKUP_UNKNOWN,
           "This backup has been downloaded, has expired, or was replaced by a newer one.");
     }
+  }
+
+  private Bytes readPart(long offset) {
     lastUsedNanos = System.nanoTime();
     try (SeekableByteChannel backup = Files.newByteChannel(file, LinkOption.NOFOLLOW_LINKS)) {
+      checkArgument(
+          offset >= 0 && offset <= backup.size(), "The offset must be within the backup.");
       byte[] part = Channels.newInputStream(backup.position(offset)).readNBytes(MAX_PART_BYTES);
       if (offset + part.length == backup.size()) {
         Files.delete(file);
@@ -88,10 +122,17 @@ public final class BackupSpool implements BackupService.Spool {
    *
    * @param nowNanos the time on the {@link System#nanoTime} clock
    */
-  public synchronized void discardIfAbandoned(long nowNanos) {
-    if (current.isPresent() && nowNanos - lastUsedNanos >= MAX_IDLE_NANOS) {
-      current = Optional.empty();
-      var unused = file.toFile().delete();
+  public void discardIfAbandoned(long nowNanos) {
+    if (!lock.tryLock()) {
+      return;
+    }
+    try {
+      if (current.isPresent() && nowNanos - lastUsedNanos >= MAX_IDLE_NANOS) {
+        current = Optional.empty();
+        var unused = file.toFile().delete();
+      }
+    } finally {
+      lock.unlock();
     }
   }
 }
