@@ -243,9 +243,12 @@ final class DataDirectory implements AutoCloseable {
 
   /** Records that the cluster has accepted this member, and deletes its predecessors' data. */
   void markAccepted(MemberIdentity member) {
-    if (!member.accepted() || !member.listen().equals(settings.listen().advertised().toString())) {
+    if (!member.accepted()) {
       deleteOtherMembers(member);
       delete(seed(member));
+    }
+    if (!member.accepted() || !member.listen().equals(settings.listen().advertised().toString())) {
+
       adopt(member.acceptedAt(settings.listen().advertised().toString()));
     }
   }
@@ -463,4 +466,3 @@ final class DataDirectory implements AutoCloseable {
     lock.close();
   }
 }
-

@@ -21,6 +21,7 @@ import io.pawl.app.server.state.succession.Successor;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
@@ -171,15 +172,20 @@ final class RestoreStage implements RestoreService.Stage {
     }
     node.directory().deleteSource();
     if (node.directory().hasOtherMembers() && rulesOutHandover(running)) {
-      LOG.warn("Deleting the files of a restore that was never committed. The state is unchanged.");
+      LOG.warn(
+          "Deleting the files of a restore or recovery that was never committed. The state is unchanged.");
       node.directory().deleteOtherMembers(node.directory().identity().orElseThrow());
     }
   }
 
-  /** A handover that is in the log, but not yet committed, would be applied before this entry. */
+  /** A handover that has been proposed is either applied before this entry, or refused. */
   private boolean rulesOutHandover(RunningMember running) {
+    if (ClusterVersion.V2.isAfter(running.state().clusterVersion())) {
+      return true;
+    }
     RequestId id = node.environment().entropy().requestId(running.state().revision());
-    return running.log().propose(new Proposal(id, new Command.Noop())).join() instanceof Result.Done
+    return running.log().propose(new Proposal(id, new Succession.Abandon())).join()
+            instanceof Result.Done
         && running.log().readBarrier().join()
         && running.successor().isEmpty();
   }
@@ -253,4 +259,3 @@ final class RestoreStage implements RestoreService.Stage {
     }
   }
 }
-

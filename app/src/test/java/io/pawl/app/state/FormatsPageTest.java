@@ -95,6 +95,7 @@ class FormatsPageTest {
         .forEach(command -> state.execute(command).orThrow());
     state.execute(new Succession.TakeOver(new Predecessors(List.of())));
     state.execute(new Succession.HandOver(new Successor(new ClusterId(1, 2), "n1")));
+    state.execute(new Succession.Abandon());
     state.putCounter("!transit-restored", 1);
     // Triggers a cleanup, which writes its cursor.
     state.skipTo(StateMachine.RESULT_RETENTION + 999);

@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.common.hash.HashCode;
 import io.pawl.app.api.MemberStatus;
+import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.app.server.state.succession.Predecessors;
@@ -17,6 +18,7 @@ import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.wire.Bytes;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Restores a backup on a running cluster, in three requests to one member (ADR 0081). They require
@@ -86,15 +88,16 @@ public record RestoreService(Stage stage, ClusterView cluster) {
 
   /** Ends this cluster. Its members then move to the prepared one by themselves. */
   public Operation<Result.Done> commit(ClusterId prepared) {
-    return step(
-            "restore.commit",
-            context ->
-                context
-                    .blocking(() -> stage.claim(prepared))
-                    .thenCompose(
-                        successor -> context.proposeFresh(new Succession.HandOver(successor)))
-                    .thenApply(Result::orThrow))
+    return step("restore.commit", context -> handOver(prepared, context))
         .withResources(prepared.toString());
+  }
+
+  private CompletableFuture<Result.Done> handOver(ClusterId prepared, Context context) {
+    SuccessionSlice.relyOnFence(context.state());
+    return context
+        .blocking(() -> stage.claim(prepared))
+        .thenCompose(successor -> context.proposeFresh(new Succession.HandOver(successor)))
+        .thenApply(Result::orThrow);
   }
 
   /** The clusters that this one has replaced. Their members ask before they follow it. */
@@ -121,4 +124,3 @@ public record RestoreService(Stage stage, ClusterView cluster) {
         .certificateOnly();
   }
 }
-

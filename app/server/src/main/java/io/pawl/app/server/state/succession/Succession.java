@@ -7,17 +7,20 @@ import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
+import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.Transaction;
+import io.pawl.domain.row.Rows;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 
 /**
- * The last change to a cluster that a restore replaces, and the first one to its successor.
+ * A step in replacing a running cluster with a restored one.
  *
  * <pre>
  * command   opcode u8 = 1a | version u8 = 2 | change
  * change    hand_over 1  cluster_id 16 | member_len u16 | first_member
  *           take_over 2  count u8 | each: cluster_id 16 | count u16 | nodes
+ *           abandon 3
  * </pre>
  */
 public sealed interface Succession extends Command {
@@ -60,12 +63,36 @@ public sealed interface Succession extends Command {
     }
   }
 
+  /**
+   * Invalidates the guard of every handover that is still on its way, however long that is delayed.
+   */
+  record Abandon() implements Succession {
+    @Override
+    public StoredResult decide(Transaction tx) {
+      tx.put(SuccessionSlice.FENCE, Rows.u64(tx.newRevision()));
+      Rules.changed(tx);
+      return tx.done();
+    }
+
+    /** It frees disk space. */
+    @Override
+    public Priority priority() {
+      return Priority.ESSENTIAL;
+    }
+
+    @Override
+    public void writeTo(ByteWriter out) {
+      CommandHeader.write(out, OPCODE).u8(3);
+    }
+  }
+
   static Succession read(ByteReader in) {
     CommandHeader.requireVersion2(in);
     int kind = in.u8("kind");
     return switch (kind) {
       case 1 -> new HandOver(Successor.read(in));
       case 2 -> new TakeOver(Predecessors.read(in));
+      case 3 -> new Abandon();
       default -> throw in.malformed(Sentinel.ENTRY_MALFORMED, "Unknown succession %s.", kind);
     };
   }

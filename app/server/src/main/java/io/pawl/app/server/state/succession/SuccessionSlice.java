@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.state.succession;
 
+import io.pawl.app.server.state.Rules;
 import io.pawl.domain.fault.RefusalCode;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Slice;
@@ -19,11 +20,13 @@ import java.util.function.Function;
  * Which clusters this one has replaced, and which one replaces it.
  *
  * <pre>
+ * "!restore-fence" u64, the revision that last abandoned a restore
  * "!predecessors"  count u8 | each: cluster_id 16 | count u16 | nodes
  * "!successor"     cluster_id 16 | member_len u16 | first_member
  * </pre>
  */
-public final class SuccessionSlice implements Slice {
+public final class SuccessionSlice implements Slice, Rules.Owner {
+  static final Bytes FENCE = Bytes.utf8("!restore-fence");
   static final Bytes PREDECESSORS = Bytes.utf8("!predecessors");
   static final Bytes SUCCESSOR = Bytes.utf8("!successor");
 
@@ -36,6 +39,16 @@ public final class SuccessionSlice implements Slice {
     return state.get(PREDECESSORS, Predecessors::read).orElse(Predecessors.NONE);
   }
 
+  /** Makes a request that is guarded by its lookups fail after a {@link Succession.Abandon}. */
+  public static void relyOnFence(State state) {
+    var unused = state.get(FENCE);
+  }
+
+  @Override
+  public List<Bytes> rulePrefixes() {
+    return List.of(FENCE);
+  }
+
   @Override
   public Map<Integer, Function<ByteReader, Command>> commands(Slices all) {
     return Map.of(Succession.OPCODE, Succession::read);
@@ -44,7 +57,9 @@ public final class SuccessionSlice implements Slice {
   @Override
   public List<Table> tables(Slices all) {
     return List.of(
-        Table.of(PREDECESSORS, Predecessors::read), Table.of(SUCCESSOR, Successor::read));
+        Table.ofNumbers(FENCE),
+        Table.of(PREDECESSORS, Predecessors::read),
+        Table.of(SUCCESSOR, Successor::read));
   }
 
   @Override

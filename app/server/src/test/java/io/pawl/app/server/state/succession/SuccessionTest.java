@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.server.state.access.AccessGuard;
 import io.pawl.app.server.state.access.AccessSlice;
+import io.pawl.app.server.state.access.Premise;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.RequestId;
@@ -17,6 +18,7 @@ import io.pawl.domain.machine.StateMachine;
 import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.testkit.InMemoryStore;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -64,6 +66,18 @@ final class SuccessionTest {
 
     assertThat(guards)
         .allMatch(guard -> apply(new Command.Noop(), guard) instanceof Result.Refused);
+  }
+
+  @Test
+  void a_delayed_handover_is_refused_once_its_restore_has_been_abandoned() {
+    List<Premise> premises = new ArrayList<>();
+    SuccessionSlice.relyOnFence(Premise.recording(machine.state(), premises::add));
+
+    apply(CATALOG.decodeCommand(Bytes.ofHex("1a0203")).orElseThrow(), Guard.NONE).orThrow();
+
+    assertThat(apply(HAND_OVER, new AccessGuard.ByPremises(0, premises, Optional.empty())))
+        .isInstanceOf(Result.Refused.class);
+    assertThat(machine.state().counter(Bytes.utf8("!restore-fence"))).isEqualTo(2);
   }
 
   @Test
