@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.serve;
 
-import io.pawl.app.features.login.io.TestProvider;
-import io.pawl.app.features.oidc.TestOpenIdProvider;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,6 +8,8 @@ import io.pawl.app.api.Condition;
 import io.pawl.app.api.json.Json;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.client.VaultApiClient;
+import io.pawl.app.features.login.io.TestProvider;
+import io.pawl.app.features.oidc.TestOpenIdProvider;
 import io.pawl.app.replica.TestDirectories;
 import io.pawl.app.state.GoldenHistories;
 import io.pawl.domain.key.ClusterId;
@@ -44,7 +44,8 @@ final class GoldenFilesRecorderTest {
       node.start();
       assertThat(pawl.cluster().status().clusterVersion())
           .contains(ClusterVersion.SUPPORTED.value());
-      configureSingleSignOn(pawl.vaultApi()); writeEveryKindOfRow(node.http(), pawl);
+      configureSingleSignOn(pawl.vaultApi());
+      writeEveryKindOfRow(node.http(), pawl);
       String token = node.http().createToken("app").token();
       String ciphertext = encrypt(node.http(), pawl, golden);
       ClusterId cluster = node.clusterId();
@@ -68,15 +69,28 @@ final class GoldenFilesRecorderTest {
     }
   }
 
-private void configureSingleSignOn(VaultApiClient vault) throws IOException {
-vault.write("sys/auth/oidc", Map.of("type", "oidc", "config", Map.of("listing_visibility", "unauth")));
-try (TestProvider server = new TestProvider(directory)) { vault.write("auth/oidc/config", new TestOpenIdProvider(server).config()); }
-vault.write("auth/oidc/role/people", Map.of("user_claim", "sub", "groups_claim", "groups", "allowed_redirect_uris", "https://pawl.example/"));
-vault.write("identity/group/name/team", Map.of("type", "external", "policies", "reader"));
-String group = vault.read("identity/group/name/team").orElseThrow().string("id");
-String method = vault.read("sys/auth/oidc").orElseThrow().string("accessor");
-vault.write("identity/group-alias", Map.of("name", "team", "mount_accessor", method, "canonical_id", group)); }
-
+  private void configureSingleSignOn(VaultApiClient vault) throws IOException {
+    vault.write(
+        "sys/auth/oidc", Map.of("type", "oidc", "config", Map.of("listing_visibility", "unauth")));
+    try (TestProvider server = new TestProvider(directory)) {
+      vault.write("auth/oidc/config", new TestOpenIdProvider(server).config());
+    }
+    vault.write(
+        "auth/oidc/role/people",
+        Map.of(
+            "user_claim",
+            "sub",
+            "groups_claim",
+            "groups",
+            "allowed_redirect_uris",
+            "https://pawl.example/"));
+    vault.write("identity/group/name/team", Map.of("type", "external", "policies", "reader"));
+    String group = vault.read("identity/group/name/team").orElseThrow().string("id");
+    String method = vault.read("sys/auth/oidc").orElseThrow().string("accessor");
+    vault.write(
+        "identity/group-alias",
+        Map.of("name", "team", "mount_accessor", method, "canonical_id", group));
+  }
 
   private static void writeEveryKindOfRow(TestHttpClient http, PawlClient pawl) {
     pawl.put(GoldenFiles.VALUE, GoldenFiles.PLAINTEXT);
