@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.offline;
 
-import com.google.common.collect.Iterables;
 import io.pawl.app.Features;
 import io.pawl.app.replica.SnapshotFile;
 import io.pawl.app.replica.UnwrappedKeys;
@@ -35,7 +34,7 @@ import java.util.function.Predicate;
  */
 public final class BackupValues {
   private static final ValueOwner VALUES =
-      Iterables.getOnlyElement(Features.CATALOG.slices().implementing(ValueOwner.class));
+      Features.CATALOG.slices().implementing(ValueOwner.class).get(0);
 
   private final SnapshotFile backup;
   private final Kek kek;
