@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.google.common.collect.Iterables;
 import com.google.common.collect.ObjectArrays;
 import com.google.common.collect.Sets;
 import io.pawl.app.cli.Output;
@@ -125,7 +124,7 @@ final class LiveRestoreTest {
           cluster
               .node(0)
               .data
-              .resolve(Iterables.getOnlyElement(Sets.difference(members(cluster.node(0)), old)));
+              .resolve(Sets.difference(members(cluster.node(0)), old).iterator().next());
       byte[] seed = Files.readAllBytes(first.resolve("seed"));
       TestDirectories.corrupt(first.resolve("seed"));
       assertThatThrownBy(() -> pawl.cluster().commitRestore(prepared))

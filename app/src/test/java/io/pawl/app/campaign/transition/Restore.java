@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.campaign.transition;
 
-import com.google.common.collect.Iterables;
 import io.pawl.app.campaign.check.OneSwitch;
 import io.pawl.app.campaign.check.Workload;
 import io.pawl.app.campaign.cluster.Await;
@@ -29,7 +28,7 @@ public final class Restore implements Transition {
    */
   public Restore(Cluster cluster, List<Member> members) {
     this.cluster = cluster;
-    this.coordinator = Iterables.get(members, 1, members.get(0));
+    this.coordinator = members.get(members.size() > 1 ? 1 : 0);
   }
 
   @Override
