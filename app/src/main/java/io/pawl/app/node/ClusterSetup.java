@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * one recovered from this node's own data (ADR 0055). Each operation holds the supervisor's lock,
  * so that it cannot interleave with a join or a repair.
  */
-record ClusterSetup(NodeResources node, Supervisor supervisor, RestoreStage stage)
+record ClusterSetup(NodeResources node, Supervisor supervisor, FirstMembers firstMembers)
     implements InitService.Initializer {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterSetup.class);
 
@@ -37,7 +37,7 @@ record ClusterSetup(NodeResources node, Supervisor supervisor, RestoreStage stag
   public ClusterId initialize() {
     synchronized (supervisor) {
       requireNoCluster();
-      MemberIdentity first = stage.allocateFirstMember();
+      MemberIdentity first = firstMembers.allocate();
       supervisor.bootstrap(first);
       return first.clusterId();
     }
@@ -47,7 +47,7 @@ record ClusterSetup(NodeResources node, Supervisor supervisor, RestoreStage stag
   public ClusterId restore(boolean keepTokens) {
     synchronized (supervisor) {
       requireNoCluster();
-      return startFromBackup(stage.allocateFirstMember(), keepTokens);
+      return startFromBackup(firstMembers.allocate(), keepTokens);
     }
   }
 
@@ -69,8 +69,7 @@ record ClusterSetup(NodeResources node, Supervisor supervisor, RestoreStage stag
       try {
         supervisor.stop();
         writeBackup(previous, force, authorization);
-        return startFromBackup(
-            stage.allocateFirstMember().withOrigin(origin), /* keepTokens= */ true);
+        return startFromBackup(firstMembers.allocate().withOrigin(origin), /* keepTokens= */ true);
       } catch (RuntimeException e) {
         if (wasRunning) {
           supervisor.open();
@@ -110,8 +109,8 @@ record ClusterSetup(NodeResources node, Supervisor supervisor, RestoreStage stag
   }
 
   private ClusterId startFromBackup(MemberIdentity first, boolean keepTokens) {
-    stage.writeSeed(first, keepTokens, /* seenRevision= */ 0);
-    stage.build(first, List.of());
+    firstMembers.writeSeed(first, keepTokens, /* seenRevision= */ 0);
+    firstMembers.build(first, List.of());
     supervisor.bootstrap(first);
     return first.clusterId();
   }
@@ -142,7 +141,7 @@ record ClusterSetup(NodeResources node, Supervisor supervisor, RestoreStage stag
   public void receiveBackup(long offset, Bytes chunk) {
     synchronized (supervisor) {
       requireEmpty();
-      stage.writeChunk(offset, chunk);
+      firstMembers.writeChunk(offset, chunk);
     }
   }
 

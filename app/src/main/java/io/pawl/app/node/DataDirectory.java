@@ -7,6 +7,7 @@ import com.google.common.io.RecursiveDeleteOption;
 import io.pawl.adapters.ratis.LogSummary;
 import io.pawl.app.api.json.Json;
 import io.pawl.app.infra.DiskFaults;
+import io.pawl.app.infra.FileSystemChecks;
 import io.pawl.app.server.state.succession.Successor;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;

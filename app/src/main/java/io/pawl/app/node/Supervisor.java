@@ -78,7 +78,7 @@ final class Supervisor implements AutoCloseable {
     this.onFatal = onFatal;
     this.repairs = new RepairLimits(node.settings().limits().probation(), node.scheduler()::nanos);
     this.restores = new RestoreStage(node, this);
-    this.init = new InitService(new ClusterSetup(node, this, restores));
+    this.init = new InitService(new ClusterSetup(node, this, new FirstMembers(node)));
     StandbyService standby =
         new StandbyService(this::refusal, () -> Optional.ofNullable(suspended));
     this.standbyRouter =

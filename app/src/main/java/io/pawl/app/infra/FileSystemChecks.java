@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.node;
+package io.pawl.app.infra;
 
 import com.google.common.io.MoreFiles;
 import io.pawl.domain.fault.Fault;
@@ -11,12 +11,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
 
-/** What a node requires of the file system before it uses a {@link DataDirectory}. */
-final class FileSystemChecks {
+/** What a node requires of the file system before it uses a data directory. */
+public final class FileSystemChecks {
   private FileSystemChecks() {}
 
   /** Probes the file system in the directory, or in its nearest existing ancestor. */
-  static void requireDurableRename(Path root) {
+  public static void requireDurableRename(Path root) {
     Path existing = root;
     while (!Files.isDirectory(existing) && existing.getParent() != null) {
       existing = existing.getParent();
@@ -37,7 +37,7 @@ final class FileSystemChecks {
    * Rejects a symbolic link anywhere in a directory tree, which need not exist. Ratis and RocksDB
    * follow links, so a planted one could overwrite or delete any file of the service user.
    */
-  static void requireNoLinks(Path tree) throws IOException {
+  public static void requireNoLinks(Path tree) throws IOException {
     requireNotLink(tree);
     if (Files.isDirectory(tree)) {
       for (Path entry : MoreFiles.listFiles(tree)) {
@@ -46,7 +46,7 @@ final class FileSystemChecks {
     }
   }
 
-  static void requireNotLink(Path path) {
+  public static void requireNotLink(Path path) {
     if (Files.isSymbolicLink(path)) {
       throw new Fault(Sentinel.SYMLINK_FOUND, "%s is a symbolic link.".formatted(path));
     }
