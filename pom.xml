@@ -77,7 +77,7 @@
     <pawl.app.forks>2</pawl.app.forks>
     <pawl.test.timeout>5m</pawl.test.timeout>
     <!-- Tests with these tags are slow, and run only in the profile of the same name. -->
-    <pawl.excluded.tags>campaign,clients,faults,fuzz,golden,models,throughput,upgrade</pawl.excluded.tags>
+    <pawl.excluded.tags>campaign,clients,faults,fuzz,golden,models,soak,throughput,upgrade</pawl.excluded.tags>
     <pawl.included.tags/>
     <pawl.jit.level>1</pawl.jit.level>
     <pawl.jqwik.tries>100</pawl.jqwik.tries>
@@ -633,6 +633,16 @@
         <pawl.excluded.tags/>
         <pawl.included.tags>upgrade</pawl.included.tags>
         <pawl.test.timeout>30m</pawl.test.timeout>
+      </properties>
+    </profile>
+
+    <!-- Runs only the soak test, which needs root. -->
+    <profile>
+      <id>soak</id>
+      <properties>
+        <pawl.excluded.tags/>
+        <pawl.included.tags>soak</pawl.included.tags>
+        <pawl.test.timeout>1d</pawl.test.timeout>
       </properties>
     </profile>
 

@@ -30,7 +30,7 @@ public final class Disk {
   private CompletableFuture<Void> filler = CompletableFuture.completedFuture(null);
 
   /** Formats a disk, and mounts it at {@code root}. */
-  Disk(Path root) throws IOException {
+  public Disk(Path root) throws IOException {
     this.root = Files.createDirectory(root);
     this.image = Path.of(root + ".img");
     Programs.run("truncate", "--size", SIZE, image);
@@ -118,7 +118,7 @@ public final class Disk {
   }
 
   /** Unmounts the disk, which must not be frozen. */
-  void unmount() {
+  public void unmount() {
     stopFilling();
     Programs.run("umount", "--lazy", root);
   }

@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Runs system programs. */
-final class Programs {
+public final class Programs {
   private Programs() {}
 
   /** Runs a command that must succeed. */
-  static void run(Object... command) {
+  public static void run(Object... command) {
     List<String> words = Stream.of(command).map(Object::toString).toList();
     try {
       Process process = new ProcessBuilder(words).redirectErrorStream(true).start();
