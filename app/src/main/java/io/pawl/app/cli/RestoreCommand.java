@@ -50,7 +50,8 @@ final class RestoreCommand extends ClusterCommand {
 
   @Option(
       names = "--force",
-      description = "Accept a backup of another cluster, or from before `pawl recover`.")
+      description =
+          "Accept a backup of another cluster, or from before `pawl recover` or `pawl init`.")
   private boolean force;
 
   private record Restored(String cluster, Set<String> members, String saved, String token) {
@@ -75,6 +76,9 @@ final class RestoreCommand extends ClusterCommand {
   protected void checkUsage() {
     if (!Files.isRegularFile(backup) || backup.toFile().length() == 0) {
       throw usageError("%s does not exist or is empty.".formatted(backup));
+    }
+    if (!Files.isWritable(save.resolveSibling("."))) {
+      throw usageError("Cannot create %s. Pass another file to --save.".formatted(save));
     }
     if (Files.exists(save)) {
       throw usageError("%s already exists. Pass another file to --save.".formatted(save));

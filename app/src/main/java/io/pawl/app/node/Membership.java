@@ -143,7 +143,9 @@ final class Membership implements AutoCloseable {
     MemberIdentity self = node.directory().identity().orElseThrow();
     Optional<Successor> successor = replica.successor();
     if (successor.isPresent()) {
-      supervisor.startSuccessor(replica, successor.get());
+      if (supervisor.startSuccessor(replica, successor.get())) {
+        return true; // Another attempt would load the whole state again.
+      }
       leaveIfReplaced(replica, self);
       return false;
     }

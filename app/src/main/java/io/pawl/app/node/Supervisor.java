@@ -178,12 +178,16 @@ final class Supervisor implements AutoCloseable {
     start(first);
   }
 
-  /** Replaces a member that has handed over, if its successor was prepared on this node. */
-  synchronized void startSuccessor(RunningMember old, Successor successor) {
+  /**
+   * Replaces a member that has handed over, if its successor was prepared on this node. Returns
+   * whether it was, even if the attempt has failed.
+   */
+  synchronized boolean startSuccessor(RunningMember old, Successor successor) {
     Optional<MemberIdentity> first = directory.firstMemberOf(successor);
     if (first.isEmpty() || !old.equals(replica)) {
-      return;
+      return false;
     }
+    LOG.info("The restore is committed. Starting cluster {}.", successor.cluster());
     try {
       restores.takeOver(first.get(), old);
     } catch (Fault e) {
@@ -191,15 +195,15 @@ final class Supervisor implements AutoCloseable {
           "Cannot start the restored cluster. {}: {} The node will retry. If it never succeeds, start the nodes with empty data directories, and run `pawl init --from`.",
           e.sentinel(),
           e.detail());
-      return;
+      return true;
     }
-    LOG.info("The restore is committed. Starting cluster {}.", successor.cluster());
     try {
       stop();
       bootstrap(first.get());
     } catch (RuntimeException e) {
       onFatal.accept(e);
     }
+    return true;
   }
 
   /**
@@ -255,7 +259,10 @@ final class Supervisor implements AutoCloseable {
     }
   }
 
-  /** Records that the cluster counts a replica as a member, and deletes the data it replaces. */
+  /**
+   * Records that the cluster counts a replica as a member, and deletes the data that is no longer
+   * needed. Called periodically, and may wait for the log.
+   */
   synchronized void onAccepted(RunningMember accepted) {
     if (!accepted.equals(replica)) {
       return;

@@ -81,7 +81,7 @@ public record RestoreService(Stage stage, ClusterView cluster) {
     if (member.disk().free() < needed) {
       throw new Fault(
           Sentinel.DISK_SPACE_LOW,
-          "%s needs %s free bytes for the restore, but has %s."
+          "%s needs %s free bytes for the restore, but has %s. If its backups share that disk, move some."
               .formatted(member.member().node(), needed, member.disk().free()));
     }
   }
