@@ -50,7 +50,7 @@ auditLogSize: 1g
 backups:
   enabled: true
   interval: 6h
-  keep: 28
+  keep: 8
   # An existing ReadWriteMany claim for all members. Without one, each member keeps its backups on
   # its data volume, and loses them with it.
   claim: ""

@@ -6,6 +6,7 @@ import com.google.common.collect.Comparators;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.pawl.app.api.MemberStatus;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.Scheduler;
@@ -55,8 +56,8 @@ public final class ScheduledBackups {
   /** The member whose state is backed up. Its methods block. */
   public interface Source {
     /**
-     * Waits for every acknowledged write, and returns the cluster's id. Empty if the member is not
-     * serving.
+     * Waits for every acknowledged write, and returns the id that the cluster had before any
+     * restore. Empty if the member is not serving.
      */
     Optional<ClusterId> catchUp();
 
@@ -65,7 +66,10 @@ public final class ScheduledBackups {
 
     void write(Path file);
 
-    /** Throws unless the file is authentic, and the KEK alone is enough to read it. */
+    /**
+     * Throws unless the file is an authentic backup of the current cluster, and the KEK alone is
+     * enough to read it.
+     */
     void verify(Path file);
   }
 
@@ -86,6 +90,13 @@ public final class ScheduledBackups {
         schedule.interval().toSeconds(), lastSuccess, failures, isFailing);
   }
 
+  /** Makes the next tick look at the latest backup again, because another member has started. */
+  public synchronized void recheck() {
+    if (!isRunning) {
+      waitFor(Duration.ZERO);
+    }
+  }
+
   /** Starts a backup if one may be due. Does not block. */
   public synchronized void tick(Source source) {
     if (clock.nanos() - deadlineNanos < 0) {
@@ -93,7 +104,7 @@ public final class ScheduledBackups {
     }
     waitFor(MAX_DURATION);
     if (isRunning) {
-      fail("It is still running. The disk may be hung, or the interval too short.");
+      fail("is taking too long. The disk may be hung, or the interval too short.");
       return;
     }
     isRunning = true;
@@ -108,7 +119,7 @@ public final class ScheduledBackups {
       Optional<ClusterId> cluster = source.catchUp();
       delay = cluster.isPresent() ? backUpIfDue(source, cluster.get()) : Duration.ZERO;
     } catch (IOException | RuntimeException e) {
-      fail(Throwables.getRootCause(e).toString());
+      fail("failed, and will be retried. " + Throwables.getRootCause(e));
     } finally {
       finish(delay);
     }
@@ -146,13 +157,19 @@ public final class ScheduledBackups {
     return schedule.interval();
   }
 
-  /** A file that is damaged, or needs a KEK that has been replaced, must not count as a success. */
+  /**
+   * A file that is damaged, predates a restore, or needs a KEK that has been replaced, must not
+   * count as a success.
+   */
   private static boolean isUsable(Path backup, Source source) {
     try {
       source.verify(backup);
       return true;
     } catch (Fault e) {
-      LOG.warn("The latest backup is unusable, so another one is due. {}", e.detail());
+      if (e.sentinel() == Sentinel.KEK_UNAVAILABLE) {
+        throw e;
+      }
+      LOG.info("The latest backup does not count, so another one is due. {}", e.detail());
       return false;
     }
   }
@@ -177,10 +194,10 @@ public final class ScheduledBackups {
     isFailing = false;
   }
 
-  private synchronized void fail(String reason) {
+  private synchronized void fail(String problem) {
     failures++;
     isFailing = true;
-    LOG.error("The backup to {} failed, and will be retried. {}", schedule.directory(), reason);
+    LOG.error("The backup to {} {}", schedule.directory(), problem);
   }
 
   private synchronized void finish(Duration delay) {

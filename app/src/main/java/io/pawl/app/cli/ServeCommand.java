@@ -173,7 +173,7 @@ final class ServeCommand extends PawlCommand {
       names = "--backup-keep",
       converter = Positive.class,
       paramLabel = "COUNT",
-      description = "Number of its own backups that this node keeps. Default: 28.")
+      description = "Number of its own backups that this node keeps. Default: 8.")
   private @Nullable Long backupKeep;
 
   @Option(
@@ -273,7 +273,7 @@ final class ServeCommand extends PawlCommand {
     return new BackupSchedule(
         backupDirectory,
         requireNonNullElse(backupInterval, Duration.ofHours(6)),
-        requireNonNullElse(backupKeep, 28L));
+        requireNonNullElse(backupKeep, 8L));
   }
 
   /** Parses a number of bytes with an optional binary unit, such as {@code 2g}. */

@@ -27,6 +27,7 @@ import io.pawl.app.server.service.cluster.StatusService;
 import io.pawl.app.server.state.succession.SuccessionSlice;
 import io.pawl.app.server.state.succession.Successor;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.registry.KeyTable;
@@ -127,6 +128,7 @@ final class RunningMember implements AutoCloseable {
   }
 
   private void schedule(ScheduledBackups backups) {
+    backups.recheck();
     closeables.add(
         node.scheduler()
             .repeat(() -> backups.tick(new BackupSource()), ScheduledBackups.TICK_INTERVAL));
@@ -298,7 +300,10 @@ final class RunningMember implements AutoCloseable {
 
     @Override
     public void verify(Path file) {
-      var unused = SnapshotFile.verify(file, node.kek()::unwrap);
+      if (!SnapshotFile.verify(file, node.kek()::unwrap).cluster().equals(identity.clusterId())) {
+        throw new Fault(
+            Sentinel.SNAPSHOT_FOREIGN, "%s is not of the current cluster.".formatted(file));
+      }
     }
   }
 }

@@ -105,7 +105,7 @@ final class HelmChartTest {
 
   @Test
   void backups_are_on_by_default() {
-    assertThat(shell.run(RENDER)).contains("backup-dir = ", "backup-keep = 28");
+    assertThat(shell.run(RENDER)).contains("backup-dir = ", "backup-keep = 8");
     assertThat(shell.run(RENDER + "--set backups.enabled=false")).doesNotContain("backup-");
   }
 
