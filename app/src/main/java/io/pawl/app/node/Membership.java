@@ -92,8 +92,9 @@ final class Membership implements AutoCloseable {
       } catch (InterruptedException e) {
         return;
       } catch (RuntimeException e) {
-        // A replica that a repair or a recovery has stopped in the meantime can fail in any way.
-        if (replica.equals(supervisor.replica())) {
+        // A replica that has failed or was stopped in the meantime can throw anything.
+        if (replica.equals(supervisor.replica())
+            && replica.filter(it -> it.failure().isDone()).isEmpty()) {
           halt(e);
         }
       }

@@ -63,6 +63,7 @@ final class RunningMember implements AutoCloseable {
   private final Replica replica;
   private final ReplicatedLog log;
   private final Server server;
+  private volatile Optional<ClusterId> originalCluster = Optional.empty();
 
   /**
    * Starts the member stored in the data directory. If that fails, everything opened so far is
@@ -179,10 +180,14 @@ final class RunningMember implements AutoCloseable {
         server.pipeline(),
         List.of(ConsoleFiles.routes(), server.vaultRoutes(), server.nativeRoutes()),
         node.settings().originCheck(),
-        response ->
-            response
-                .with("Pawl-Revision", replica.applier().revision())
-                .with(Router.CLUSTER_HEADER, addresses.get()));
+        response -> {
+          long revision = replica.applier().revision();
+          response.with("Pawl-Revision", revision);
+          // A member without state cannot know whether its cluster has replaced another.
+          if (revision > 0) {
+            response.with(Router.CLUSTER_HEADER, addresses.get());
+          }
+        });
   }
 
   private BackupSpool openSpool() {
@@ -198,7 +203,12 @@ final class RunningMember implements AutoCloseable {
    * Clients refuse to talk to another cluster, so a restore must not change the id that they see.
    */
   private ClusterId originalCluster() {
-    return SuccessionSlice.predecessors(state()).original().orElse(identity.clusterId());
+    try {
+      originalCluster = SuccessionSlice.predecessors(replica.state()).original();
+    } catch (Fault unreadable) {
+      // Responses need the id even while a snapshot is installed, or after the store has closed.
+    }
+    return originalCluster.orElse(identity.clusterId());
   }
 
   private String addresses() {
