@@ -19,20 +19,6 @@ import org.assertj.core.api.SoftAssertions;
 final class Footprint {
   private static final double MIB = 1 << 20;
 
-  /**
-   * What a write adds to the state until the retention limits are reached: its result, which is
-   * kept for a million revisions, and its entry in the change feed, which is kept for 100,000.
-   */
-  private static final double RETAINED_MIB_PER_WRITE = 160 / MIB;
-
-  /** MVStore's page cache is on the heap, and takes longer than the warm-up to fill. */
-  private static final double MVSTORE_CACHE_MIB = 64;
-
-  /** What the load adds to the caches of rows and of changes, until each holds 16 MiB. */
-  private static final double CACHED_MIB_PER_WRITE = 640 / MIB;
-
-  private static final double CACHES_MIB = 32;
-
   private enum Resource {
     THREADS,
     DESCRIPTORS,
@@ -49,7 +35,7 @@ final class Footprint {
 
   private final TestNode node;
   private final Path disk;
-  private final List<Double> revisions = new ArrayList<>();
+
   private final Map<Resource, List<Double>> samples = new EnumMap<>(Resource.class);
 
   Footprint(TestNode node) {
@@ -61,7 +47,7 @@ final class Footprint {
   void sample() {
     Programs.run(Path.of(System.getProperty("java.home"), "bin/jcmd"), node.pid(), "GC.run");
     String metrics = node.http().get("/metrics").body();
-    revisions.add(metric(metrics, "pawl_revision"));
+
     StringBuilder line = new StringBuilder(node.name);
     for (Resource resource : Resource.values()) {
       double value = measure(resource, metrics);
@@ -111,47 +97,31 @@ final class Footprint {
 
   /** Compares the last third of the samples with the middle one. The first is the warm-up. */
   void assertFlat(SoftAssertions softly) {
-    double writes = medianOfThird(revisions, 2) - medianOfThird(revisions, 1);
+
     samples.forEach(
         (resource, values) -> {
           double before = medianOfThird(values, 1);
           double after = medianOfThird(values, 2);
-          double limit = limit(resource, before, writes);
+          double limit = limit(resource, before);
           String figures =
-              "%s (%s) %s: %.1f to %.1f over %.0f writes, limit %.1f"
-                  .formatted(node.name, node.engine, resource, before, after, writes, limit);
+              "%s (%s) %s: %.1f to %.1f, limit %.1f"
+                  .formatted(node.name, node.engine, resource, before, after, limit);
           System.out.println(figures);
           softly.assertThat(after).as(figures).isLessThanOrEqualTo(limit);
         });
   }
 
-  /** The constant terms allow for noise, such as a log segment that fills up and is purged. */
-  private double limit(Resource resource, double before, double writes) {
-    double retained = writes * RETAINED_MIB_PER_WRITE;
+  /** Allows for noise, such as a log segment that fills up and is purged. */
+  private static double limit(Resource resource, double before) {
     return switch (resource) {
       case THREADS -> before + 5;
       case DESCRIPTORS -> before + 8;
-      case RESIDENT_MIB -> before + 16 + cacheGrowth() + 2 * retained;
-      case LIVE_HEAP_MIB -> before + 6 + cacheGrowth();
-      case LOG_MIB -> before + 8;
+      case RESIDENT_MIB -> before + 16;
+      case LIVE_HEAP_MIB -> before + 6;
+      case LOG_MIB, STORE_MIB -> before + 8;
       case AUDIT_MIB -> SoakTest.AUDIT_LOG_MIB;
-      case STORE_MIB -> before + 8 + 2 * retained;
-      case SNAPSHOTS_MIB -> before + 0.5 + 2 * retained;
-      case BACKUPS_MIB -> before + 0.5 + SoakTest.BACKUPS_KEPT * retained;
-      case OTHER_DISK_MIB -> before + 1;
+      case SNAPSHOTS_MIB, BACKUPS_MIB, OTHER_DISK_MIB -> before + 1;
     };
-  }
-
-  /**
-   * With RocksDB, this is zero if the warm-up has filled the caches, which takes about 52,000
-   * writes.
-   */
-  private double cacheGrowth() {
-    return node.engine.equals("mvstore") ? MVSTORE_CACHE_MIB : cachedInThird(2) - cachedInThird(1);
-  }
-
-  private double cachedInThird(int third) {
-    return Math.min(CACHES_MIB, medianOfThird(revisions, third) * CACHED_MIB_PER_WRITE);
   }
 
   private static double medianOfThird(List<Double> values, int third) {

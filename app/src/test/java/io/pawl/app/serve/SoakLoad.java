@@ -9,6 +9,7 @@ import io.pawl.app.client.ClientSettings;
 import io.pawl.app.client.Login;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.client.VaultApiClient;
+import io.pawl.domain.machine.StateMachine;
 import io.pawl.ports.testkit.Deadline;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -19,7 +20,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -31,6 +34,7 @@ final class SoakLoad implements AutoCloseable {
   private static final int VALUES_PER_MEMBER = 20;
   private static final int VALUE_LENGTH = 2048;
   private static final int MISSING_NAME_LENGTH = 400;
+  private static final int FILLING_THREADS = 128;
   private static final String ROLE = "auth/approle/role/soak";
   private static final String POLICY =
       "path \"secret/*\" { capabilities = [\"create\", \"read\", \"update\", \"list\"] }";
@@ -59,6 +63,25 @@ final class SoakLoad implements AutoCloseable {
     return Login.appRole(
         vault.read(ROLE + "/role-id").orElseThrow().string("role_id"),
         vault.write(ROLE + "/secret-id", Map.of()).string("secret_id"));
+  }
+
+  /**
+   * Writes as fast as possible until the retained results and changes are at their limits. Until
+   * then, the state grows by design, which would go on for hours at the normal pace and hide a
+   * leak.
+   */
+  static void fillHistory(PawlClient client) {
+    AtomicLong remaining = new AtomicLong(StateMachine.RESULT_RETENTION);
+    IntStream.range(0, FILLING_THREADS)
+        .mapToObj(i -> Await.inBackground("filler", () -> fill(client, "f/" + i, remaining)))
+        .toList()
+        .forEach(CompletableFuture::join);
+  }
+
+  private static void fill(PawlClient client, String name, AtomicLong remaining) {
+    while (remaining.getAndDecrement() > 0) {
+      client.put(name, "filler");
+    }
   }
 
   private void run(ClientSettings settings, String prefix) {

@@ -28,11 +28,12 @@ import org.junit.jupiter.api.io.TempDir;
 /** Leaves a cluster under load on small disks. docs/design/testing.md describes how to run it. */
 @Tag("soak")
 final class SoakTest {
-  static final int BACKUPS_KEPT = 2;
+
   static final int AUDIT_LOG_MIB = 1;
 
   private static final Duration DURATION = Duration.ofMinutes(Long.getLong("pawl.minutes", 30));
   private static final int SAMPLES = 30;
+  private static final long DISK_BYTES = 1 << 30;
 
   /** As in the systemd unit. The launcher adds the others. */
   private static final List<String> JVM_OPTIONS = List.of("-Xmx1g");
@@ -47,7 +48,7 @@ final class SoakTest {
   }
 
   @Test
-  void only_caches_and_retained_history_grow_and_the_last_backup_restores() throws IOException {
+  void resource_use_is_flat_and_the_last_backup_restores() throws IOException {
     try (TestCluster cluster =
             new TestCluster(
                 directory,
@@ -62,6 +63,7 @@ final class SoakTest {
       List<Footprint> footprints = nodes.stream().map(Footprint::new).toList();
       SoakLoad load = new SoakLoad(cluster, operator);
       try (load) {
+        SoakLoad.fillHistory(operator);
         Stopwatch running = Stopwatch.createStarted();
         for (int i = 1; i <= SAMPLES; i++) {
           var unused = operator.rotateKey(i % 2 == 0 ? Purpose.STORAGE : Purpose.RAFT);
@@ -94,20 +96,21 @@ final class SoakTest {
   private void configure(TestNode node) {
     Path disk = mounts.resolve(node.name);
     try {
-      disks.add(new Disk(disk));
+      disks.add(new Disk(disk, DISK_BYTES));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
     node.release = Release.current();
     node.data = disk.resolve("data");
     node.auditLog = disk.resolve("audit.log");
+    node.snapshotEvery = 5000;
     node.arguments =
         List.of(
             "--reserve=32m",
             "--audit-log-size=" + AUDIT_LOG_MIB + "m",
             "--backup-dir=" + backupDirectory(node),
-            "--backup-interval=20s",
-            "--backup-keep=" + BACKUPS_KEPT);
+            "--backup-interval=45s",
+            "--backup-keep=2");
   }
 
   private void assertLastBackupRestores(TestCluster cluster, SoakLoad load) throws IOException {

@@ -97,6 +97,9 @@ public final class TestNode implements AutoCloseable {
   /** JVM options for the child process; null to run in this JVM. */
   @Nullable List<String> jvmOptions;
 
+  /** The value of {@code --snapshot-every} in a child process. */
+  int snapshotEvery = 500;
+
   /** More arguments for {@code pawl serve} in a child process. */
   List<String> arguments = List.of();
 
@@ -234,7 +237,7 @@ public final class TestNode implements AutoCloseable {
       command.add("--join");
       command.add(join.stream().map(HostAndPort::toString).collect(joining(",")));
     }
-    command.addAll(List.of("--kek", kek.toString(), "--snapshot-every", "500"));
+    command.addAll(List.of("--kek", kek.toString(), "--snapshot-every=" + snapshotEvery));
     command.addAll(arguments);
     if (auditLog != null) {
       command.addAll(List.of("--audit-log", auditLog.toString()));

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** A member's own ext4 file system, on a loop device that is released when it is unmounted. */
 public final class Disk {
-  private static final long SIZE = 256 << 20;
+
   private static final int BLOCK_SIZE = 4096;
 
   /** More than the blocks that ext4 needs to record the allocation of a large file. */
@@ -30,10 +30,10 @@ public final class Disk {
   private CompletableFuture<Void> filler = CompletableFuture.completedFuture(null);
 
   /** Formats a disk, and mounts it at {@code root}. */
-  public Disk(Path root) throws IOException {
+  public Disk(Path root, long bytes) throws IOException {
     this.root = Files.createDirectory(root);
     this.image = Path.of(root + ".img");
-    Programs.run("truncate", "--size", SIZE, image);
+    Programs.run("truncate", "--size", bytes, image);
     Programs.run("mkfs.ext4", "-q", "-m", 0, "-b", BLOCK_SIZE, image);
     mount();
   }

@@ -13,6 +13,8 @@ import java.util.List;
 
 /** A machine that runs {@code pawl serve}, with its own disk and clock. */
 public final class Member {
+  private static final long DISK_BYTES = 256 << 20;
+
   /** Trades peak performance for a fast start and a small footprint. */
   private static final List<String> JVM_OPTIONS =
       List.of(
@@ -45,7 +47,7 @@ public final class Member {
     this.endpoint = security.endpoint(httpPort(index));
     this.clock = new WallClock(directory.resolve("clock"));
     this.service = new Service(this::command, directory.resolve("output"));
-    this.disk = new Disk(directory.resolve("disk"));
+    this.disk = new Disk(directory.resolve("disk"), DISK_BYTES);
     this.options =
         ImmutableList.<String>builder()
             .add("--node=" + name(index), "--data=" + data(), "--store=" + engine)
