@@ -163,7 +163,7 @@ final class ModuleRules {
   static final ArchRule only_storage_engines_are_discovered =
       noClasses()
           .that()
-          .doNotHaveSimpleName("DataDirectory")
+          .doNotHaveSimpleName("Engines")
           .should()
           .dependOnClassesThat()
           .belongToAnyOf(ServiceLoader.class);

@@ -15,6 +15,7 @@ import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.cli.command.TimeArguments;
 import io.pawl.app.cli.command.TlsOptions;
 import io.pawl.app.infra.AuditDestination;
+import io.pawl.app.infra.Engines;
 import io.pawl.app.node.Address;
 import io.pawl.app.node.Node;
 import io.pawl.app.node.NodeSettings;
@@ -294,7 +295,7 @@ final class ServeCommand extends PawlCommand {
     @Override
     public String convert(String name) {
       try {
-        return Node.engine(name).name();
+        return Engines.named(name).name();
       } catch (Fault unknown) {
         throw new TypeConversionException(unknown.detail());
       }
@@ -305,7 +306,7 @@ final class ServeCommand extends PawlCommand {
   static final class EngineNames implements Iterable<String> {
     @Override
     public Iterator<String> iterator() {
-      return Node.engineNames().iterator();
+      return Engines.names().iterator();
     }
   }
 

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.node;
 
-import com.google.common.collect.ImmutableList;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import io.pawl.adapters.ratis.LogSummary;
 import io.pawl.app.api.json.Json;
 import io.pawl.app.infra.DiskFaults;
+import io.pawl.app.infra.Engines;
 import io.pawl.app.infra.FileSystemChecks;
 import io.pawl.app.server.state.succession.Successor;
 import io.pawl.domain.fault.Fault;
@@ -28,7 +28,6 @@ import java.nio.file.StandardCopyOption;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
-import java.util.ServiceLoader;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -303,7 +302,7 @@ final class DataDirectory implements AutoCloseable {
   private List<Path> pathsOf(String id) {
     return Stream.concat(
             Stream.of(log(id), quarantine(id), seed(id)),
-            installedEngines().stream().map(engine -> store(id, engine)))
+            Engines.installed().stream().map(engine -> store(id, engine)))
         .toList();
   }
 
@@ -385,27 +384,6 @@ final class DataDirectory implements AutoCloseable {
     return root.resolve(SCHEDULED);
   }
 
-  /** Looks up an installed storage engine by name. */
-  static Engine engine(String name) {
-    return installedEngines().stream()
-        .filter(engine -> engine.name().equals(name))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new Fault(
-                    Sentinel.STORE_UNSUPPORTED,
-                    "Unknown storage engine '%s'. Available: %s."
-                        .formatted(name, String.join(", ", engineNames()))));
-  }
-
-  static List<String> engineNames() {
-    return installedEngines().stream().map(Engine::name).sorted().toList();
-  }
-
-  private static List<Engine> installedEngines() {
-    return ImmutableList.copyOf(ServiceLoader.load(Engine.class));
-  }
-
   WriterRegistryStore openStore(MemberIdentity member, Engine engine) {
     Path store = store(member.id(), engine);
     try {
@@ -446,7 +424,7 @@ final class DataDirectory implements AutoCloseable {
   /** Deletes the stores of other engines, which would otherwise retain deleted values forever. */
   void deleteOtherStores(MemberIdentity member, Engine engine) {
     try {
-      for (Engine other : installedEngines()) {
+      for (Engine other : Engines.installed()) {
         if (!other.name().equals(engine.name())) {
           deleteTree(store(member.id(), other));
         }

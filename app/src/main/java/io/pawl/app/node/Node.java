@@ -7,6 +7,7 @@ import io.pawl.app.api.tls.Credentials;
 import io.pawl.app.api.tls.TlsFiles;
 import io.pawl.app.backup.ScheduledBackups;
 import io.pawl.app.infra.AuditDestination;
+import io.pawl.app.infra.Engines;
 import io.pawl.app.infra.FileAuditLog;
 import io.pawl.app.infra.HttpPeers;
 import io.pawl.app.infra.PrometheusMetrics;
@@ -20,14 +21,12 @@ import io.pawl.app.server.ports.AuditLog;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.row.OrderedBytes;
-import io.pawl.ports.WriterRegistryStore.Engine;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.support.SystemEntropy;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -75,7 +74,7 @@ public final class Node implements AutoCloseable {
   }
 
   private void open(Consumer<Fault> halt, InstantSource wallClock) {
-    var engine = DataDirectory.engine(settings.engine());
+    var engine = Engines.named(settings.engine());
     TlsFiles files = settings.security().tls();
     Path ca = settings.security().membersCa();
     Credentials memberCredentials = files == null || ca == null ? null : credentials(files, ca);
@@ -188,16 +187,6 @@ public final class Node implements AutoCloseable {
               + " everything. Use a separate CA for members.");
     }
     return credentials;
-  }
-
-  /** Looks up an installed storage engine by name. */
-  public static Engine engine(String name) {
-    return DataDirectory.engine(name);
-  }
-
-  /** Returns the names of the installed storage engines, in alphabetical order. */
-  public static List<String> engineNames() {
-    return DataDirectory.engineNames();
   }
 
   /**

@@ -4,6 +4,7 @@ package io.pawl.app.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.net.HostAndPort;
+import io.pawl.app.infra.Engines;
 import io.pawl.app.kek.KekSource;
 import io.pawl.app.node.NodeSettings.Limits;
 import io.pawl.app.node.NodeSettings.Security;
@@ -23,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Pawl deletes and overwrites only what it created. */
 final class DataDirectoryTest {
   private static final ClusterId CLUSTER = new ClusterId(1, 2);
-  private static final Engine ENGINE = DataDirectory.engine("mvstore");
+  private static final Engine ENGINE = Engines.named("mvstore");
   private static final String CONTENT = "not written by Pawl";
 
   @TempDir Path data;
@@ -80,7 +81,7 @@ final class DataDirectoryTest {
       MemberIdentity previous = createMember(directory);
       Path copy = write(directoryOf(previous).resolve("store-mvstore.bak/rows.mv"));
 
-      directory.deleteOtherStores(previous, DataDirectory.engine("rocksdb"));
+      directory.deleteOtherStores(previous, Engines.named("rocksdb"));
       assertThat(directoryOf(previous).resolve("store-mvstore")).doesNotExist();
       directory.markAccepted(createMember(directory));
 

@@ -4,6 +4,7 @@ package io.pawl.app.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.cli.Shell;
+import io.pawl.app.infra.Engines;
 import io.pawl.domain.key.ClusterId;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -82,7 +83,7 @@ final class VolumeTest {
     try (DataDirectory directory = open(volume)) {
       MemberIdentity member = directory.allocateMember(new ClusterId(1, 2), true);
       directory.adopt(member);
-      directory.openStore(member, DataDirectory.engine("mvstore")).close();
+      directory.openStore(member, Engines.named("mvstore")).close();
       directory.markAccepted(member);
     }
   }

@@ -5,12 +5,12 @@ import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.collect.Streams;
 import com.google.common.net.HostAndPort;
 import io.pawl.app.api.tls.TlsFiles;
 import io.pawl.app.backup.BackupSchedule;
 import io.pawl.app.cli.Pawl;
 import io.pawl.app.infra.AuditDestination;
+import io.pawl.app.infra.Engines;
 import io.pawl.app.kek.KekSource;
 import io.pawl.app.node.Address;
 import io.pawl.app.node.Node;
@@ -23,7 +23,6 @@ import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.Kek;
 import io.pawl.ports.WriterRegistryStore;
-import io.pawl.ports.WriterRegistryStore.Engine;
 import io.pawl.ports.support.SystemEntropy;
 import io.pawl.ports.testkit.Deadline;
 import io.pawl.ports.testkit.HangReport;
@@ -40,7 +39,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.ServiceLoader;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
@@ -318,22 +316,15 @@ public final class TestNode implements AutoCloseable {
 
   /** Opens the stopped node's store without authentication, as someone without the KEK can. */
   public WriterRegistryStore openRawStore() throws IOException {
-    return storageEngine().open(memberDirectory().resolve("store-" + engine));
+    return Engines.named(engine).open(memberDirectory().resolve("store-" + engine));
   }
 
   /** Opens the stopped node's store with its KEK, so that changes get valid tags. */
   public WriterRegistryStore openStore(ClusterId cluster) throws IOException {
     try (Kek opened = (kekSource == null ? kekFiles() : kekSource).open()) {
-      return new AuthenticatedEngine(storageEngine(), cluster, opened, new SystemEntropy())
+      return new AuthenticatedEngine(Engines.named(engine), cluster, opened, new SystemEntropy())
           .open(memberDirectory().resolve("store-" + engine));
     }
-  }
-
-  private Engine storageEngine() {
-    return Streams.stream(ServiceLoader.load(Engine.class))
-        .filter(installed -> installed.name().equals(engine))
-        .findFirst()
-        .orElseThrow();
   }
 
   /** The address of the client API. */

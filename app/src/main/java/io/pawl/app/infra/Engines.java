@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.infra;
+
+import com.google.common.collect.ImmutableList;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.WriterRegistryStore.Engine;
+import java.util.List;
+import java.util.ServiceLoader;
+
+/** The storage engines on the class path. */
+public final class Engines {
+  private Engines() {}
+
+  /** Looks up an installed storage engine by name. */
+  public static Engine named(String name) {
+    return installed().stream()
+        .filter(engine -> engine.name().equals(name))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new Fault(
+                    Sentinel.STORE_UNSUPPORTED,
+                    "Unknown storage engine '%s'. Available: %s."
+                        .formatted(name, String.join(", ", names()))));
+  }
+
+  /** Returns their names in alphabetical order. */
+  public static List<String> names() {
+    return installed().stream().map(Engine::name).sorted().toList();
+  }
+
+  public static List<Engine> installed() {
+    return ImmutableList.copyOf(ServiceLoader.load(Engine.class));
+  }
+}
