@@ -167,7 +167,7 @@ record ClusterSetup(NodeResources node, Supervisor supervisor, FirstMembers firs
       directory.deleteSource();
       RaftCipher cipher = RaftCipher.of(Features.CATALOG, keys, Features.CATALOG.state(replayed));
       try {
-        RatisLog.replay(directory.log(member), member.clusterId(), replay, cipher);
+        RatisLog.replay(directory.filesOf(member).log(), member.clusterId(), replay, cipher);
       } catch (Fault fault) {
         if (!force || !Supervisor.isDamage(fault) || replay.applied().index() == 0) {
           throw fault;

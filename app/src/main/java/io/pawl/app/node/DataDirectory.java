@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.node;
 
+import static io.pawl.app.node.MemberFiles.deleteTree;
+
 import com.google.common.io.MoreFiles;
-import com.google.common.io.RecursiveDeleteOption;
 import io.pawl.adapters.ratis.LogSummary;
 import io.pawl.app.api.json.Json;
+import io.pawl.app.infra.CopyMarker;
 import io.pawl.app.infra.DiskFaults;
-import io.pawl.app.infra.Engines;
 import io.pawl.app.infra.FileSystemChecks;
 import io.pawl.app.server.state.succession.Successor;
 import io.pawl.domain.fault.Fault;
@@ -14,32 +15,20 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Member;
-import io.pawl.ports.WriterRegistryStore;
-import io.pawl.ports.WriterRegistryStore.Engine;
 import io.pawl.ports.support.DirectoryLock;
 import io.pawl.ports.support.DurableFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.SecureRandom;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A node's data directory.
  *
  * <pre>
- * ID/log/                     the Raft log, votes and snapshots of member ID
- * ID/store-ENGINE/            the storage engine's files
- * ID/corrupt-store/           the previous store, while it is being rebuilt
- * ID/seed                     the state of a restored cluster, until its first member has started
+ * ID/                         the {@link MemberFiles} of member ID
  * pawl.internal/node          the current member, see {@link MemberIdentity}
  * pawl.internal/version       the cluster version, see {@link VersionMarker}
  * pawl.internal/created/ID    a {@link CopyMarker} for each member directory that Pawl created
@@ -56,12 +45,8 @@ import org.slf4j.LoggerFactory;
  * <p>Raft is safe only if no member forgets its log or its votes. An empty directory therefore
  * joins as a new member, and so does a copy. A copy keeps its old data until the cluster has
  * accepted the new member.
- *
- * <p>The store can be rebuilt from the latest snapshot and the log. This is how a node replaces a
- * corrupted store, and how it switches storage engines.
  */
 final class DataDirectory implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
 
   // Not hidden: `rm -r *` must not keep a member's identity while it deletes its log and votes.
   private static final String INTERNAL = "pawl.internal";
@@ -144,10 +129,7 @@ final class DataDirectory implements AutoCloseable {
   }
 
   private void requireNoLinks(MemberIdentity member) throws IOException {
-    FileSystemChecks.requireNotLink(root.resolve(member.id()));
-    for (Path directory : pathsOf(member.id())) {
-      FileSystemChecks.requireNoLinks(directory);
-    }
+    filesOf(member).requireNoLinks();
     if (member.predecessor().isPresent()) {
       requireNoLinks(member.predecessor().get());
     }
@@ -245,7 +227,7 @@ final class DataDirectory implements AutoCloseable {
   void markAccepted(MemberIdentity member) {
     if (!member.accepted()) {
       deleteOtherMembers(member);
-      delete(seed(member));
+      filesOf(member).deleteSeed();
     }
     if (!member.accepted() || !member.listen().equals(settings.listen().advertised().toString())) {
 
@@ -284,47 +266,17 @@ final class DataDirectory implements AutoCloseable {
   }
 
   private void deleteMember(String id) throws IOException {
-    // Pawl never creates symbolic links, and following one could delete anything.
-    if (Files.isDirectory(root.resolve(id), LinkOption.NOFOLLOW_LINKS)) {
-      for (Path directory : pathsOf(id)) {
-        deleteTree(directory);
-      }
-      try {
-        Files.delete(root.resolve(id));
-      } catch (DirectoryNotEmptyException e) {
-        LOG.info("Keeping {}: it contains files that Pawl did not create.", root.resolve(id));
-      }
-    }
+    new MemberFiles(root.resolve(id)).delete();
     Files.deleteIfExists(root.resolve(CREATED).resolve(id));
   }
 
-  /** Returns the paths that Pawl may have created for a member. */
-  private List<Path> pathsOf(String id) {
-    return Stream.concat(
-            Stream.of(log(id), quarantine(id), seed(id)),
-            Engines.installed().stream().map(engine -> store(id, engine)))
-        .toList();
-  }
-
-  Path log(MemberIdentity member) {
-    return log(member.id());
-  }
-
-  private Path log(String id) {
-    return root.resolve(id).resolve("log");
+  MemberFiles filesOf(MemberIdentity member) {
+    return new MemberFiles(root.resolve(member.id()));
   }
 
   /** Reads the log of a member that is not running. */
   LogSummary summarizeLog(MemberIdentity member) {
-    return LogSummary.read(log(member), member.clusterId());
-  }
-
-  private Path quarantine(String id) {
-    return root.resolve(id).resolve("corrupt-store");
-  }
-
-  private Path store(String id, Engine engine) {
-    return root.resolve(id).resolve("store-" + engine.name());
+    return LogSummary.read(filesOf(member).log(), member.clusterId());
   }
 
   VersionMarker version() {
@@ -336,44 +288,7 @@ final class DataDirectory implements AutoCloseable {
   }
 
   void deleteSource() {
-    delete(source());
-  }
-
-  Path seed(MemberIdentity member) {
-    return seed(member.id());
-  }
-
-  private Path seed(String id) {
-    return root.resolve(id).resolve("seed");
-  }
-
-  /** Durably makes the {@link #source} file a member's seed. */
-  void moveSourceToSeed(MemberIdentity member) {
-    Path home = root.resolve(member.id());
-    try {
-      DurableFile.createDirectories(home);
-      Files.move(source(), seed(member), StandardCopyOption.ATOMIC_MOVE);
-      DurableFile.sync(home);
-    } catch (IOException e) {
-      throw DiskFaults.unavailable(home, e);
-    }
-  }
-
-  /**
-   * Deletes what an interrupted attempt has built from the seed of a member that was never adopted.
-   */
-  void resetToSeed(MemberIdentity unadopted, Engine engine) {
-    FileSystemChecks.requireNotLink(root.resolve(unadopted.id()));
-    delete(log(unadopted));
-    delete(store(unadopted.id(), engine));
-  }
-
-  private static void delete(Path tree) {
-    try {
-      deleteTree(tree);
-    } catch (IOException e) {
-      throw DiskFaults.unavailable(tree, e);
-    }
+    deleteTree(source());
   }
 
   Path backup() {
@@ -382,62 +297,6 @@ final class DataDirectory implements AutoCloseable {
 
   Path scheduledBackup() {
     return root.resolve(SCHEDULED);
-  }
-
-  WriterRegistryStore openStore(MemberIdentity member, Engine engine) {
-    Path store = store(member.id(), engine);
-    try {
-      DurableFile.createDirectories(store);
-      return engine.open(store);
-    } catch (IOException e) {
-      throw DiskFaults.unavailable(store, e);
-    }
-  }
-
-  /**
-   * Moves a corrupt store aside, so that the next start rebuilds it. It is kept because the
-   * snapshot or the log may turn out to be damaged too. If one is being kept already, the current
-   * store is only an unfinished rebuild.
-   */
-  void quarantineStore(MemberIdentity member, Engine engine) {
-    Path store = store(member.id(), engine);
-    try {
-      if (hasQuarantinedStore(member)) {
-        deleteTree(store);
-      } else {
-        Files.move(store, quarantine(member.id()), StandardCopyOption.ATOMIC_MOVE);
-      }
-      DurableFile.sync(root.resolve(member.id()));
-    } catch (IOException e) {
-      throw DiskFaults.unavailable(store, e);
-    }
-  }
-
-  boolean hasQuarantinedStore(MemberIdentity member) {
-    return Files.exists(quarantine(member.id()));
-  }
-
-  void deleteQuarantinedStore(MemberIdentity member) {
-    delete(quarantine(member.id()));
-  }
-
-  /** Deletes the stores of other engines, which would otherwise retain deleted values forever. */
-  void deleteOtherStores(MemberIdentity member, Engine engine) {
-    try {
-      for (Engine other : Engines.installed()) {
-        if (!other.name().equals(engine.name())) {
-          deleteTree(store(member.id(), other));
-        }
-      }
-    } catch (IOException e) {
-      throw DiskFaults.unavailable(root, e);
-    }
-  }
-
-  private static void deleteTree(Path directory) throws IOException {
-    if (Files.exists(directory)) {
-      MoreFiles.deleteRecursively(directory, RecursiveDeleteOption.ALLOW_INSECURE);
-    }
   }
 
   @Override

@@ -85,7 +85,7 @@ record FirstMembers(NodeResources node) {
     } finally {
       node.directory().discard(scratch);
     }
-    node.directory().moveSourceToSeed(first);
+    node.directory().filesOf(first).moveToSeed(file);
   }
 
   /**
@@ -93,13 +93,14 @@ record FirstMembers(NodeResources node) {
    * repeated.
    */
   void build(MemberIdentity first, List<Command> amendments) {
-    node.directory().resetToSeed(first, node.engine());
+    MemberFiles files = node.directory().filesOf(first);
+    files.resetToSeed(node.engine());
     try (WriterRegistryStore store = node.openStore(first)) {
       StoreApplier applier =
           new StoreApplier(Features.CATALOG, first.clusterId(), store, node.kek()::unwrap);
-      applier.readSnapshot(node.directory().seed(first));
+      applier.readSnapshot(files.seed());
       applier.amendRestored(amendments);
-      RatisLog.createAfter(applier, node.directory().log(first), first.clusterId());
+      RatisLog.createAfter(applier, files.log(), first.clusterId());
     }
   }
 }

@@ -51,8 +51,9 @@ record NodeResources(
 
   /** Opens a member's store, whose rows are authenticated. */
   WriterRegistryStore openStore(MemberIdentity member) {
-    return directory.openStore(
-        member, new AuthenticatedEngine(engine, member.clusterId(), kek, environment.entropy()));
+    return directory
+        .filesOf(member)
+        .openStore(new AuthenticatedEngine(engine, member.clusterId(), kek, environment.entropy()));
   }
 
   /** Measures the data disk. */

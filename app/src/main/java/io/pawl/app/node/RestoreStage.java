@@ -114,7 +114,8 @@ final class RestoreStage implements RestoreService.Stage {
       if (unclaimed.filter(it -> it.clusterId().equals(prepared)).isPresent()) {
         // After the handover, there would be no cluster left to fall back on.
         var unused =
-            SnapshotFile.verify(node.directory().seed(unclaimed.orElseThrow()), node.kek()::unwrap);
+            SnapshotFile.verify(
+                node.directory().filesOf(unclaimed.orElseThrow()).seed(), node.kek()::unwrap);
         claimed = unclaimed;
         unclaimed = Optional.empty();
       }

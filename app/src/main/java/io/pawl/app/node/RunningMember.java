@@ -108,7 +108,7 @@ final class RunningMember implements AutoCloseable {
     WriterRegistryStore store = new CachedStore(monitored);
     replica = closeables.add(Replica.open(settings, store, this::startLog));
     log = replica.log();
-    node.directory().deleteOtherStores(identity, node.engine());
+    node.directory().filesOf(identity).deleteOtherStores(node.engine());
 
     Server.Platform platform =
         new Server.Platform(
@@ -158,7 +158,7 @@ final class RunningMember implements AutoCloseable {
             self,
             node.settings().listen().bind(),
             context.bootstraps(),
-            node.directory().log(identity),
+            node.directory().filesOf(identity).log(),
             identity.clusterId(),
             node.settings().limits().snapshotEvery(),
             () -> node.shutdownNotice().get().or(context.notReadyReason()),

@@ -13,6 +13,7 @@ import io.pawl.app.server.service.cluster.StandbyService;
 import io.pawl.app.server.state.succession.Successor;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -276,24 +277,24 @@ final class Supervisor implements AutoCloseable {
       router = accepted.router();
       suspended = null;
     }
-    if (directory.hasQuarantinedStore(self) && accepted.log().readBarrier().join()) {
-      directory.deleteQuarantinedStore(self);
+    if (directory.filesOf(self).hasQuarantinedStore() && accepted.log().readBarrier().join()) {
+      directory.filesOf(self).deleteQuarantinedStore();
     }
     restores.discardIfAbandoned(accepted);
   }
 
   /** The log comes first, so that a member without one has always lost it. */
   private void adopt(MemberIdentity member) {
-    RatisLog.create(directory.log(member), member.clusterId());
+    RatisLog.create(directory.filesOf(member).log(), member.clusterId());
     directory.adopt(member);
   }
 
   private void start(MemberIdentity self) {
+    Path log = directory.filesOf(self).log();
     RunningMember started;
     try {
-      if (RatisLog.isErased(directory.log(self), self.clusterId())) {
-        throw new Fault(
-            Sentinel.LOG_DAMAGED, "%s is missing or empty.".formatted(directory.log(self)));
+      if (RatisLog.isErased(log, self.clusterId())) {
+        throw new Fault(Sentinel.LOG_DAMAGED, "%s is missing or empty.".formatted(log));
       }
       started = RunningMember.open(self, node, init, restores, () -> joinProgress);
     } catch (Fault fault) {
@@ -369,12 +370,12 @@ final class Supervisor implements AutoCloseable {
   private void repair(MemberIdentity self, Fault damage, boolean mayRestart) {
     boolean isStore = damage.sentinel() == Sentinel.STORE_CORRUPTED;
     if (mayRestart
-        && (!isStore || RatisLog.canRebuildStore(directory.log(self), self.clusterId()))
+        && (!isStore || RatisLog.canRebuildStore(directory.filesOf(self).log(), self.clusterId()))
         && repairs.tryLocalRepair()) {
       LOG.warn(
           "Repairing this member from its own files. {}: {}", damage.sentinel(), damage.detail());
       if (isStore) {
-        directory.quarantineStore(self, node.engine());
+        directory.filesOf(self).quarantineStore(node.engine());
       }
       start(self);
       return;

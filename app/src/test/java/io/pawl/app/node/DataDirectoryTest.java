@@ -66,11 +66,13 @@ final class DataDirectoryTest {
       }
 
       MemberIdentity current = createMember(directory);
-      assertThat(directory.log(previous)).as("until the cluster accepts its successor").exists();
+      assertThat(directory.filesOf(previous).log())
+          .as("until the cluster accepts its successor")
+          .exists();
       directory.markAccepted(current);
 
       assertThat(directoryOf(previous)).doesNotExist();
-      assertThat(directory.log(current)).isNotEmptyDirectory();
+      assertThat(directory.filesOf(current).log()).isNotEmptyDirectory();
       assertThat(copies).allSatisfy(copy -> assertThat(copy.resolve("log")).isNotEmptyDirectory());
     }
   }
@@ -81,11 +83,11 @@ final class DataDirectoryTest {
       MemberIdentity previous = createMember(directory);
       Path copy = write(directoryOf(previous).resolve("store-mvstore.bak/rows.mv"));
 
-      directory.deleteOtherStores(previous, Engines.named("rocksdb"));
+      directory.filesOf(previous).deleteOtherStores(Engines.named("rocksdb"));
       assertThat(directoryOf(previous).resolve("store-mvstore")).doesNotExist();
       directory.markAccepted(createMember(directory));
 
-      assertThat(directory.log(previous)).doesNotExist();
+      assertThat(directory.filesOf(previous).log()).doesNotExist();
       assertThat(copy).hasContent(CONTENT);
     }
   }
@@ -96,16 +98,16 @@ final class DataDirectoryTest {
       MemberIdentity member = createMember(directory);
       Path store = directoryOf(member).resolve("store-mvstore");
       write(store.resolve("level0/corrupt"));
-      directory.quarantineStore(member, ENGINE);
+      directory.filesOf(member).quarantineStore(ENGINE);
       write(store.resolve("level0/partly-rebuilt"));
-      directory.quarantineStore(member, ENGINE);
+      directory.filesOf(member).quarantineStore(ENGINE);
 
       assertThat(store).doesNotExist();
       assertThat(directoryOf(member).resolve("corrupt-store/level0/corrupt")).exists();
 
-      directory.deleteQuarantinedStore(member);
+      directory.filesOf(member).deleteQuarantinedStore();
 
-      assertThat(directory.hasQuarantinedStore(member)).isFalse();
+      assertThat(directory.filesOf(member).hasQuarantinedStore()).isFalse();
     }
   }
 
@@ -131,7 +133,7 @@ final class DataDirectoryTest {
       directory.clearIdentity();
       Files.writeString(directory.backup(), "uploaded");
       failedRestore = directory.allocateMember(CLUSTER, true);
-      directory.openStore(failedRestore, ENGINE).close();
+      directory.filesOf(failedRestore).openStore(ENGINE).close();
       var unused = directory.allocateMember(CLUSTER, true); // Fails before it has a directory.
     }
 
@@ -167,8 +169,8 @@ final class DataDirectoryTest {
   private static MemberIdentity createMember(DataDirectory directory) throws IOException {
     MemberIdentity member = directory.allocateMember(CLUSTER, false);
     directory.adopt(member);
-    directory.openStore(member, ENGINE).close();
-    Files.createFile(Files.createDirectory(directory.log(member)).resolve("segment"));
+    directory.filesOf(member).openStore(ENGINE).close();
+    Files.createFile(Files.createDirectory(directory.filesOf(member).log()).resolve("segment"));
     return member;
   }
 

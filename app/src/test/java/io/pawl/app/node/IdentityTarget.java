@@ -43,7 +43,8 @@ public final class IdentityTarget implements FuzzTarget {
     try (DataDirectory directory = opened.get()) {
       MemberIdentity member = directory.identity().orElseThrow().original();
       assertThat(member.clusterId()).isNotNull();
-      assertThat(directory.log(member).normalize()).startsWithRaw(settings.data().toRealPath());
+      assertThat(directory.filesOf(member).log().normalize())
+          .startsWithRaw(settings.data().toRealPath());
     }
   }
 }

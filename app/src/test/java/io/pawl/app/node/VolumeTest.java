@@ -83,7 +83,7 @@ final class VolumeTest {
     try (DataDirectory directory = open(volume)) {
       MemberIdentity member = directory.allocateMember(new ClusterId(1, 2), true);
       directory.adopt(member);
-      directory.openStore(member, Engines.named("mvstore")).close();
+      directory.filesOf(member).openStore(Engines.named("mvstore")).close();
       directory.markAccepted(member);
     }
   }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.node;
+package io.pawl.app.infra;
 
-import io.pawl.app.infra.DiskFaults;
 import io.pawl.ports.support.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,7 +11,7 @@ import java.nio.file.Path;
  * number and modification time. The device number and the change time are left out, because they
  * also change when a volume is remounted or given to another owner.
  */
-record CopyMarker(Path file) {
+public record CopyMarker(Path file) {
   /**
    * {@code cp -a} preserves the modification time, and file systems hand out the lowest free inode
    * number. A copy on a new volume, or in place of the deleted original, would therefore have the
@@ -25,7 +24,7 @@ record CopyMarker(Path file) {
    *
    * @param scratch an empty directory on the same file system, which the caller deletes afterwards
    */
-  String create(Path scratch) throws IOException {
+  public String create(Path scratch) throws IOException {
     for (int i = 0; i < SKIPPED_INODES; i++) {
       Files.createFile(scratch.resolve(Integer.toString(i)));
     }
@@ -36,7 +35,7 @@ record CopyMarker(Path file) {
   }
 
   /** Returns whether this is the very file that had the given fingerprint. */
-  boolean matches(String fingerprint) {
+  public boolean matches(String fingerprint) {
     try {
       return !Files.notExists(file) && fingerprint().equals(fingerprint);
     } catch (IOException e) {
@@ -44,7 +43,7 @@ record CopyMarker(Path file) {
     }
   }
 
-  String fingerprint() throws IOException {
+  public String fingerprint() throws IOException {
     return "%s at %s"
         .formatted(Files.getAttribute(file, "unix:ino"), Files.getLastModifiedTime(file));
   }

@@ -1,0 +1,163 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.node;
+
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
+import io.pawl.app.infra.DiskFaults;
+import io.pawl.app.infra.Engines;
+import io.pawl.app.infra.FileSystemChecks;
+import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.WriterRegistryStore.Engine;
+import io.pawl.ports.support.DurableFile;
+import java.io.IOException;
+import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One member's part of a {@link DataDirectory}.
+ *
+ * <pre>
+ * log/              the Raft log, votes and snapshots
+ * store-ENGINE/     the storage engine's files
+ * corrupt-store/    the previous store, while it is being rebuilt
+ * seed              the state of a restored cluster, until its first member has started
+ * </pre>
+ *
+ * <p>The store can be rebuilt from the latest snapshot and the log. This is how a node replaces a
+ * corrupted store, and how it switches storage engines.
+ */
+record MemberFiles(Path home) {
+  private static final Logger LOG = LoggerFactory.getLogger(MemberFiles.class);
+
+  Path log() {
+    return home.resolve("log");
+  }
+
+  Path seed() {
+    return home.resolve("seed");
+  }
+
+  private Path quarantine() {
+    return home.resolve("corrupt-store");
+  }
+
+  private Path store(Engine engine) {
+    return home.resolve("store-" + engine.name());
+  }
+
+  /** Returns the paths that Pawl may have created. */
+  private List<Path> ownedPaths() {
+    return Stream.concat(
+            Stream.of(log(), quarantine(), seed()), Engines.installed().stream().map(this::store))
+        .toList();
+  }
+
+  void requireNoLinks() throws IOException {
+    FileSystemChecks.requireNotLink(home);
+    for (Path path : ownedPaths()) {
+      FileSystemChecks.requireNoLinks(path);
+    }
+  }
+
+  /** Durably makes a file the seed. */
+  void moveToSeed(Path file) {
+    try {
+      DurableFile.createDirectories(home);
+      Files.move(file, seed(), StandardCopyOption.ATOMIC_MOVE);
+      DurableFile.sync(home);
+    } catch (IOException e) {
+      throw DiskFaults.unavailable(home, e);
+    }
+  }
+
+  /**
+   * Deletes what an interrupted attempt has built from the seed. The member must never have been
+   * adopted.
+   */
+  void resetToSeed(Engine engine) {
+    FileSystemChecks.requireNotLink(home);
+    deleteTree(log());
+    deleteTree(store(engine));
+  }
+
+  void deleteSeed() {
+    deleteTree(seed());
+  }
+
+  WriterRegistryStore openStore(Engine engine) {
+    Path store = store(engine);
+    try {
+      DurableFile.createDirectories(store);
+      return engine.open(store);
+    } catch (IOException e) {
+      throw DiskFaults.unavailable(store, e);
+    }
+  }
+
+  /**
+   * Moves a corrupt store aside, so that the next start rebuilds it. It is kept because the
+   * snapshot or the log may turn out to be damaged too. If one is being kept already, the current
+   * store is only an unfinished rebuild.
+   */
+  void quarantineStore(Engine engine) {
+    Path store = store(engine);
+    try {
+      if (hasQuarantinedStore()) {
+        deleteTree(store);
+      } else {
+        Files.move(store, quarantine(), StandardCopyOption.ATOMIC_MOVE);
+      }
+      DurableFile.sync(home);
+    } catch (IOException e) {
+      throw DiskFaults.unavailable(store, e);
+    }
+  }
+
+  boolean hasQuarantinedStore() {
+    return Files.exists(quarantine());
+  }
+
+  void deleteQuarantinedStore() {
+    deleteTree(quarantine());
+  }
+
+  /** Deletes the stores of other engines, which would otherwise retain deleted values forever. */
+  void deleteOtherStores(Engine engine) {
+    for (Engine other : Engines.installed()) {
+      if (!other.name().equals(engine.name())) {
+        deleteTree(store(other));
+      }
+    }
+  }
+
+  /** Deletes everything that Pawl created. */
+  void delete() throws IOException {
+    // Pawl never creates symbolic links, and following one could delete anything.
+    if (!Files.isDirectory(home, LinkOption.NOFOLLOW_LINKS)) {
+      return;
+    }
+    ownedPaths().forEach(MemberFiles::deleteTree);
+    try {
+      Files.delete(home);
+    } catch (DirectoryNotEmptyException e) {
+      LOG.info("Keeping {}: it contains files that Pawl did not create.", home);
+    }
+  }
+
+  static void deleteTree(Path tree) {
+    try {
+      if (Files.exists(tree)) {
+        MoreFiles.deleteRecursively(tree, RecursiveDeleteOption.ALLOW_INSECURE);
+      }
+    } catch (IOException e) {
+      throw DiskFaults.unavailable(tree, e);
+    }
+  }
+}
