@@ -3,6 +3,8 @@ package io.pawl.app.node;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import com.google.common.hash.HashCode;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.adapters.ratis.RatisLog;
 import io.pawl.app.Features;
 import io.pawl.app.api.DiskSpace;
@@ -69,23 +71,29 @@ record FirstMembers(NodeResources node) {
    * Turns the uploaded or locally written backup into the first snapshot of a new cluster. This
    * uses a scratch store: if the dropped tokens had ever had valid tags in the member's own,
    * someone with access to the disk could put them back.
+   *
+   * @return the SHA-256 of the backup that the seed was made from
    */
-  void writeSeed(MemberIdentity first, boolean keepTokens, long seenRevision) {
+  @CanIgnoreReturnValue
+  HashCode writeSeed(MemberIdentity first, boolean keepTokens, long seenRevision) {
     ClusterId cluster = first.clusterId();
     Path file = node.directory().source();
     MemberIdentity scratch = node.directory().allocateMember(NO_CLUSTER, false);
+    HashCode backup;
     try (WriterRegistryStore store = node.openStore(scratch);
         UnwrappedKeys keys = new UnwrappedKeys(node.kek(), new Keystore(cluster))) {
       State state = Features.CATALOG.state(store);
       StoreApplier applier = new StoreApplier(Features.CATALOG, cluster, store, keys::find);
-      applier.restore(
-          file, keepTokens, seenRevision, () -> node.keyGenerator(keys).bootstrap(state));
+      backup =
+          applier.restore(
+              file, keepTokens, seenRevision, () -> node.keyGenerator(keys).bootstrap(state));
       keys.load(KeyTable.ring(state).orElseThrow());
       var unused = applier.writeSnapshot(file);
     } finally {
       node.directory().discard(scratch);
     }
     node.directory().filesOf(first).moveToSeed(file);
+    return backup;
   }
 
   /**

@@ -81,7 +81,10 @@ final class RestoreStage implements RestoreService.Stage {
       node.directory().identity().ifPresent(node.directory()::markAccepted);
       MemberIdentity first = firstMembers.allocate();
       try {
-        firstMembers.writeSeed(first, keepTokens, seenRevision);
+        // Someone with access to the disk may have swapped in another authentic backup by now.
+        if (!firstMembers.writeSeed(first, keepTokens, seenRevision).equals(upload)) {
+          throw interrupted();
+        }
       } catch (RuntimeException e) {
         node.directory().discard(first);
         node.directory().deleteSource();

@@ -7,18 +7,30 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.ObjectArrays;
 import com.google.common.collect.Sets;
+import com.google.common.hash.Hashing;
+import io.pawl.app.api.ClusterApi;
+import io.pawl.app.api.json.Json;
+import io.pawl.app.backup.BackupSchedule;
+import io.pawl.app.campaign.check.DataFiles;
+import io.pawl.app.campaign.cluster.Programs;
 import io.pawl.app.cli.Output;
 import io.pawl.app.client.PawlClient;
+import io.pawl.app.replica.SnapshotFile;
 import io.pawl.app.replica.TestDirectories;
 import io.pawl.app.serve.TestCluster.Kind;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -171,6 +183,66 @@ final class LiveRestoreTest {
           .isEqualTo("newer");
       assertThat(node.http().status().clusterVersion()).contains(ClusterVersion.SUPPORTED.value());
     }
+  }
+
+  /**
+   * A named pipe in place of the upload shows when the member has opened it for its first check.
+   */
+  @Test
+  @Tag("faults")
+  void an_upload_that_is_swapped_after_its_first_check_is_refused() throws IOException {
+    try (TestNode node = new TestNode(directory).start();
+        PawlClient pawl = node.http().pawlClient()) {
+      byte[] intended = Files.readAllBytes(backUpAndChange(pawl));
+      Path other = directory.resolve("other");
+      var unused = pawl.cluster().backup(other);
+      // Starts an upload, so that the member does not delete the file as abandoned.
+      var unusedCluster = pawl.cluster().prepareRestore(other, false);
+      Set<String> before = members(node);
+      Path upload = node.data.resolve("pawl.internal/source");
+      Programs.run("mkfifo", upload);
+      String hash = Hashing.sha256().hashBytes(intended).toString();
+      String request = Json.write(new ClusterApi.RestoreRequest(hash, intended.length, false));
+
+      var response =
+          CompletableFuture.supplyAsync(
+              () -> node.http().send("POST", "/v1/cluster/restore", request));
+      try (OutputStream pipe = Files.newOutputStream(upload)) {
+        pipe.write(intended);
+        Files.move(other, upload, StandardCopyOption.ATOMIC_MOVE);
+      }
+
+      assertThat(Deadline.join(response).body()).contains("RESTORE_INTERRUPTED");
+      assertThat(members(node)).isEqualTo(before);
+    }
+  }
+
+  @Test
+  @Tag("faults")
+  void a_scheduled_backup_follows_a_restore_at_once() throws IOException {
+    Path backups = Files.createDirectory(directory.resolve("backups"));
+    try (TestNode node = new TestNode(directory);
+        PawlClient pawl = node.http().pawlClient()) {
+      node.backups = new BackupSchedule(backups, Duration.ofDays(1), 2);
+      node.start();
+      Path first = awaitBackup(backups, "-000001-");
+
+      String restored = pawl.cluster().prepareRestore(first, false);
+      pawl.cluster().commitRestore(restored);
+
+      assertThat(SnapshotFile.claimedCluster(awaitBackup(backups, "-000002-")))
+          .hasToString(restored);
+    }
+  }
+
+  private static Path awaitBackup(Path backups, String sequence) {
+    Supplier<Optional<Path>> find =
+        () ->
+            DataFiles.list(backups).stream()
+                .filter(file -> file.toString().contains(sequence))
+                .findAny();
+    Deadline.await(() -> "there is a backup " + sequence, () -> find.get().isPresent());
+    return find.get().orElseThrow();
   }
 
   private Path backUpAndChange(PawlClient pawl) throws IOException {

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.replica;
 
+import com.google.common.hash.HashCode;
+import com.google.common.hash.Hashing;
+import com.google.common.hash.HashingInputStream;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
@@ -111,11 +114,28 @@ public final class SnapshotFile {
    */
   public void forEachRow(BiConsumer<Bytes, Bytes> visitor) {
     try (InputStream ciphertext = Files.newInputStream(file)) {
-      ciphertext.skipNBytes(header.encode().length());
-      readRows(cipher.decrypt(ciphertext), visitor);
+      decryptRows(ciphertext, visitor);
     } catch (IOException | UncheckedIOException e) {
       throw failure(file, "read", e);
     }
+  }
+
+  /** Like {@link #forEachRow}, and returns the SHA-256 of the very bytes that it has read. */
+  HashCode hashWhileReading(BiConsumer<Bytes, Bytes> visitor) {
+    try (HashingInputStream ciphertext =
+        new HashingInputStream(Hashing.sha256(), Files.newInputStream(file))) {
+      decryptRows(ciphertext, visitor);
+      return ciphertext.hash();
+    } catch (IOException | UncheckedIOException e) {
+      throw failure(file, "read", e);
+    }
+  }
+
+  private void decryptRows(InputStream ciphertext, BiConsumer<Bytes, Bytes> visitor)
+      throws IOException {
+    // Skipping the header would leave it out of a hash.
+    var unused = ciphertext.readNBytes(header.encode().length());
+    readRows(cipher.decrypt(ciphertext), visitor);
   }
 
   private void readRows(InputStream plaintext, BiConsumer<Bytes, Bytes> visitor) {

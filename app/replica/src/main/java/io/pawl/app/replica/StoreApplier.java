@@ -3,6 +3,8 @@ package io.pawl.app.replica;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.hash.HashCode;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
@@ -205,18 +207,21 @@ public final class StoreApplier implements Applier {
    * Installs a backup as the initial state of this cluster.
    *
    * @param keys generates the new active keys, whose ids must differ from those in the backup
+   * @return the SHA-256 of the backup, as it was installed
    * @see StateMachine#restore
    */
-  public void restore(
+  @CanIgnoreReturnValue
+  public HashCode restore(
       Path backup, boolean keepCredentials, long seenRevision, Supplier<KeyChange.Bootstrap> keys) {
     SnapshotFile snapshot = SnapshotFile.verify(backup, snapshotKeys);
-    install(snapshot);
+    HashCode installed = install(snapshot);
     KeyChange.Bootstrap newKeys = keys.get();
     StateMachine machine = new StateMachine(stored);
     machine.restore(
         tx -> newKeys.activateInBackup(tx, snapshot.cluster()), keepCredentials, seenRevision);
     store.commit(machine.pendingWrites());
     store.sync();
+    return installed;
   }
 
   /**
@@ -232,7 +237,8 @@ public final class StoreApplier implements Applier {
    * Replaces every row. The applied position is removed first, because it has the smallest key, and
    * written last. A crash in between therefore leaves a store that counts as empty.
    */
-  private void install(SnapshotFile snapshot) {
+  @CanIgnoreReturnValue
+  private HashCode install(SnapshotFile snapshot) {
     adopt(snapshot.clusterVersion());
     // It is odd already if the previous installation failed.
     installations.updateAndGet(count -> count | 1);
@@ -245,19 +251,21 @@ public final class StoreApplier implements Applier {
         });
     install.commit();
     Map<Bytes, Optional<Bytes>> last = new HashMap<>();
-    snapshot.forEachRow(
-        (key, row) -> {
-          if (key.equals(State.APPLIED)) {
-            last.put(key, Optional.of(row));
-          } else {
-            install.put(key, Optional.of(row));
-          }
-        });
+    HashCode hash =
+        snapshot.hashWhileReading(
+            (key, row) -> {
+              if (key.equals(State.APPLIED)) {
+                last.put(key, Optional.of(row));
+              } else {
+                install.put(key, Optional.of(row));
+              }
+            });
     install.commit();
     store.commit(last);
     store.sync();
     installations.incrementAndGet();
     publish(stored);
+    return hash;
   }
 
   private final class ConsistentView implements OrderedBytes {
