@@ -40,6 +40,9 @@ public final class ScheduledBackups {
   @GuardedBy("this")
   private boolean isRunning;
 
+  @GuardedBy("this")
+  private boolean needsRecheck;
+
   /** When to start the next attempt, or to report the running one as stuck. */
   @GuardedBy("this")
   private long deadlineNanos;
@@ -92,14 +95,13 @@ public final class ScheduledBackups {
 
   /** Makes the next tick look at the latest backup again, because another member has started. */
   public synchronized void recheck() {
-    if (!isRunning) {
-      waitFor(Duration.ZERO);
-    }
+    needsRecheck = true;
   }
 
   /** Starts a backup if one may be due. Does not block. */
   public synchronized void tick(Source source) {
-    if (clock.nanos() - deadlineNanos < 0) {
+    boolean isDue = clock.nanos() - deadlineNanos >= 0 || (needsRecheck && !isRunning);
+    if (!isDue) {
       return;
     }
     waitFor(MAX_DURATION);
@@ -108,6 +110,7 @@ public final class ScheduledBackups {
       return;
     }
     isRunning = true;
+    needsRecheck = false;
     Thread thread = new Thread(() -> attempt(source), "pawl-backup");
     thread.setDaemon(true);
     thread.start();

@@ -126,6 +126,20 @@ final class ScheduledBackupsTest {
   }
 
   @Test
+  void a_recheck_during_a_backup_is_not_lost() {
+    source.verification = new CompletableFuture<>();
+    backups.tick(source);
+    backups.recheck();
+    source.verification.complete(true);
+    awaitAttempt();
+
+    source.verification = CompletableFuture.completedFuture(false);
+    attemptAfter(Duration.ZERO);
+
+    assertThat(source.written).isEqualTo(2);
+  }
+
+  @Test
   void a_member_that_may_be_stale_writes_nothing() {
     source.cluster = Optional.empty();
 
