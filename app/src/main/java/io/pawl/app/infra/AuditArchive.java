@@ -5,6 +5,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.Lists;
+import com.google.common.io.MoreFiles;
 import io.pawl.ports.support.DurableFile;
 import io.pawl.ports.support.ResourceStack;
 import java.io.IOException;
@@ -157,11 +158,22 @@ public final class AuditArchive {
         Matcher name = NAME.matcher(file.toString());
         if (name.matches()
             && log.toString().equals(name.group("log"))
-            && Files.isRegularFile(file, NOFOLLOW_LINKS)) {
+            && Files.isRegularFile(file, NOFOLLOW_LINKS)
+            && !hasOriginal(file)) {
           segments.add(new Segment(file, Long.parseLong(name.group("sequence")), Files.size(file)));
         }
       }
     }
     return segments;
+  }
+
+  /**
+   * Whether a crash has left a compressed copy next to its original, which is then compressed
+   * again.
+   */
+  private static boolean hasOriginal(Path file) {
+    return file.toString().endsWith(GZIP)
+        && Files.isRegularFile(
+            file.resolveSibling(MoreFiles.getNameWithoutExtension(file)), NOFOLLOW_LINKS);
   }
 }

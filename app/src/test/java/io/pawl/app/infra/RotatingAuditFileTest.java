@@ -158,4 +158,34 @@ final class RotatingAuditFileTest {
 
     assertThatThrownBy(this::open).hasMessageContaining("requires a regular file");
   }
+
+  @Test
+  void a_file_and_its_compressed_copy_count_once_after_a_crash() throws IOException {
+    Files.writeString(directory.resolve("audit.log.0000000006-29991224T080000Z"), "older\n");
+    Files.writeString(directory.resolve(ROTATED), "x".repeat(MAX_BYTES / 2));
+    Files.copy(directory.resolve(ROTATED), directory.resolve(ROTATED + ".gz"));
+
+    open().close();
+
+    assertThat(deletions).hasValue(0);
+  }
+
+  @Test
+  void a_link_with_the_name_of_a_rotated_file_is_ignored() throws IOException {
+    Path kek = Files.writeString(directory.resolve("kek"), "secret");
+    Path link = Files.createSymbolicLink(directory.resolve(ROTATED), kek);
+
+    try (AuditSink sink = open()) {
+      append(sink, 30);
+    }
+
+    assertThat(link).isSymbolicLink();
+  }
+
+  @Test
+  void a_sequence_number_that_would_overflow_its_digits_is_refused() throws IOException {
+    Files.createFile(directory.resolve("audit.log.9999999999-20260101T000000Z.gz"));
+
+    assertThatThrownBy(this::open).hasMessageContaining("implausible number");
+  }
 }
