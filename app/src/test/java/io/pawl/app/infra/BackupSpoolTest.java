@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.app.api.DiskSpace;
 import io.pawl.app.server.ScriptedFollower;
+import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -53,5 +55,22 @@ final class BackupSpoolTest {
 
     assertThat(spool.read(id, 0).length()).isPositive();
     assertThat(spool.write(false).length()).isPositive();
+  }
+
+  @Test
+  void neither_a_client_nor_the_cleanup_waits_for_a_slow_backup(@TempDir Path directory) {
+    CompletableFuture<DiskSpace> disk = new CompletableFuture<>();
+    BackupSpool spool =
+        new BackupSpool(
+            directory.resolve("backup"), new ScriptedFollower().leader, () -> Deadline.join(disk));
+    var slow = CompletableFuture.supplyAsync(() -> spool.write(false));
+    Deadline.await(() -> disk.getNumberOfDependents() > 0);
+
+    assertThatThrownBy(() -> spool.write(false)).hasMessageContaining("busy with another backup");
+    assertThatThrownBy(() -> spool.read("guessed", 0)).hasMessageContaining("BACKUP_UNKNOWN");
+    spool.discardIfAbandoned(System.nanoTime());
+
+    disk.complete(new DiskSpace(0, 0));
+    assertThat(Deadline.join(slow).length()).isPositive();
   }
 }
