@@ -344,7 +344,7 @@ public enum Sentinel {
   MEMBER_SUSPENDED(
       Kind.NOT_SERVING,
       ExitClass.NO_QUORUM,
-      "This member has stopped serving, because its data is damaged or is a copy.",
+      "This member has stopped serving, because its data is damaged, is a copy, or was replaced by a restore.",
       "Send requests to another member. `pawl members` shows the state of each."),
   RESTORE_IN_PROGRESS(
       Kind.NOT_SERVING,
