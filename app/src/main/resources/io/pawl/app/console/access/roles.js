@@ -86,7 +86,7 @@ async function methodCard(session, methods, path, type) {
     directory,
     settings: role(path),
     creation: { capability: "create" },
-    consequence: "Nobody can log in with it any more. Its tokens work until they expire.",
+    consequence: "It can no longer be used to log in. Its tokens work until they expire.",
   });
   const roleActions = (name) => [
     type === "approle" &&

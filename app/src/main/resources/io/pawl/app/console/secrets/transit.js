@@ -31,7 +31,7 @@ const KEYS = {
     { name: "deletion_allowed", label: "Allow deletion", kind: FLAG },
   ],
   editSuffix: "/config",
-  consequence: "Nothing that it has encrypted can be decrypted any more.",
+  consequence: "Its ciphertexts can no longer be decrypted.",
   isIrreplaceable: true,
 };
 

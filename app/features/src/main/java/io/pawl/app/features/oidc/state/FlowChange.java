@@ -62,7 +62,7 @@ public sealed interface FlowChange extends Command {
     }
   }
 
-  /** Forgets flows that no member accepts any more. */
+  /** Forgets flows that members no longer accept. */
   record Sweep(List<FlowId> flows) implements FlowChange {
     private static final int MAX_FLOWS = 500;
 
