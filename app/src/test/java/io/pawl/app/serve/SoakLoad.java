@@ -72,10 +72,9 @@ final class SoakLoad implements AutoCloseable {
    */
   static void fillHistory(PawlClient client) {
     AtomicLong remaining = new AtomicLong(StateMachine.RESULT_RETENTION);
-    IntStream.range(0, FILLING_THREADS)
-        .mapToObj(i -> Await.inBackground("filler", () -> fill(client, "f/" + i, remaining)))
-        .toList()
-        .forEach(CompletableFuture::join);
+    Await.inParallel(
+        IntStream.range(0, FILLING_THREADS).mapToObj(i -> "f/" + i).toList(),
+        name -> fill(client, name, remaining));
   }
 
   private static void fill(PawlClient client, String name, AtomicLong remaining) {
