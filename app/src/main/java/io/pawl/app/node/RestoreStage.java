@@ -167,6 +167,10 @@ final class RestoreStage implements RestoreService.Stage {
 
   /** A handover that has been proposed is either applied before this entry, or refused. */
   private boolean rulesOutHandover(RunningMember running) {
+    // A member that is still replaying its log does not know the cluster version yet.
+    if (!running.log().readBarrier().join()) {
+      return false;
+    }
     if (ClusterVersion.V2.isAfter(running.state().clusterVersion())) {
       return true;
     }

@@ -31,7 +31,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -162,7 +161,14 @@ final class LiveRestoreTest {
       cluster.stopAll();
       Files.delete(obstacle);
       Files.delete(first.resolve("store-mvstore/pawl.closed"));
-      IntStream.range(0, 3).forEach(cluster::start);
+      // Until it has replayed its log, the old member knows neither the handover nor the cluster
+      // version.
+      Files.delete(
+          first.resolveSibling(old.iterator().next()).resolve("store-mvstore/pawl.closed"));
+      cluster.start(1);
+      cluster.start(2);
+      Deadline.await(() -> cluster.member(2).status().toStatus().leader().isPresent());
+      cluster.start(0);
       assertAllServe(cluster, "backed up");
     }
   }
