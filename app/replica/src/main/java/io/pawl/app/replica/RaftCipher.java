@@ -112,7 +112,8 @@ public final class RaftCipher implements LogCipher {
 
   @Override
   public byte[] macConfiguration(byte[] context) {
-    Optional<RingKey> key = newestKey();
+    // A member that has just installed a snapshot may not have unwrapped any key of the ring.
+    Optional<RingKey> key = newestKey().or(() -> ring.get().map(it -> it.active(Purpose.RAFT)));
     if (key.isPresent()) {
       return macUnder(load(key.get())).apply(new byte[0], context);
     }

@@ -125,6 +125,19 @@ final class RaftCipherTest {
     assertThat(cipher(keys(kek), rotated.without(raft.id())).open(mac, CONTEXT)).isEmpty();
   }
 
+  /**
+   * The store was empty at startup, and has since been rebuilt from a restored cluster's snapshot.
+   */
+  @Test
+  void the_offered_keys_are_not_used_once_there_is_a_ring() {
+    RaftCipher rebuilt = cipher(keys(kek), ring);
+    rebuilt.offer(new KeyChange.Bootstrap(NOW, storage, newKey(kek, 3, Purpose.RAFT), List.of()));
+
+    byte[] mac = rebuilt.macConfiguration(CONTEXT);
+
+    assertThat(cipher(keys(kek), ring).open(mac, CONTEXT)).isEmpty();
+  }
+
   @Test
   void a_retired_key_is_refused_even_after_the_entry_that_added_it() {
     WrappedKey leaked = newKey(kek, 3, Purpose.RAFT);
