@@ -109,8 +109,13 @@ record ClusterSetup(NodeResources node, Supervisor supervisor, FirstMembers firs
   }
 
   private ClusterId startFromBackup(MemberIdentity first, boolean keepTokens) {
-    firstMembers.writeSeed(first, keepTokens, /* seenRevision= */ 0);
-    firstMembers.build(first, List.of());
+    try {
+      firstMembers.writeSeed(first, keepTokens, /* seenRevision= */ 0);
+      firstMembers.build(first, List.of());
+    } catch (RuntimeException e) {
+      node.directory().discard(first);
+      throw e;
+    }
     supervisor.bootstrap(first);
     return first.clusterId();
   }

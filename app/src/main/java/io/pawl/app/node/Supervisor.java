@@ -176,7 +176,12 @@ final class Supervisor implements AutoCloseable {
   synchronized void bootstrap(MemberIdentity first) {
     adopt(first);
     suspended = null;
-    start(first);
+    try {
+      start(first);
+    } catch (RuntimeException e) {
+      onFatal.accept(e); // Only a restart would try again.
+      throw e;
+    }
   }
 
   /**

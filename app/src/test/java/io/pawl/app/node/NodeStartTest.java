@@ -2,6 +2,7 @@
 package io.pawl.app.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.common.hash.HashCode;
@@ -13,7 +14,10 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -77,6 +81,34 @@ final class NodeStartTest {
     node.start();
 
     assertValue("a");
+  }
+
+  @Test
+  void a_failed_initialization_leaves_no_member_behind() throws IOException {
+    node.launch();
+    Path backup = Files.writeString(directory.resolve("backup"), "not a backup");
+
+    try (PawlClient client = node.http().pawlClient()) {
+      assertThatThrownBy(() -> client.cluster().init(backup, false))
+          .hasMessageContaining("SNAPSHOT_MALFORMED");
+    }
+
+    assertThat(node.data.resolve("pawl.internal/created")).isEmptyDirectory();
+  }
+
+  @Test
+  void a_node_whose_first_member_cannot_start_halts_and_resumes_after_a_restart()
+      throws IOException {
+    node.launch();
+    try (ServerSocket occupant = new ServerSocket()) {
+      occupant.bind(new InetSocketAddress(node.listen.getPort()));
+      node.http().send("POST", "/v1/cluster?from=new", "");
+
+      assertThat(node.awaitHalt().sentinel()).isEqualTo(Sentinel.ADDRESS_UNAVAILABLE);
+    }
+
+    node.launch();
+    Deadline.await(() -> node.http().notReadyReason().isEmpty());
   }
 
   @ParameterizedTest
