@@ -320,7 +320,7 @@ public enum Sentinel {
       Kind.CONFLICT,
       "Recovering from this node could lose acknowledged writes.",
       "Start every node that still has its data, and recover from the one that `pawl"
-          + " recover` names. A forced recovery accepts the loss."),
+          + " recover` names. A forced recovery accepts the loss. Never force one after an interrupted restore."),
   MEMBERS_CHANGING(
       Kind.UNRESOLVED,
       ExitClass.NO_QUORUM,
@@ -350,7 +350,7 @@ public enum Sentinel {
       Kind.NOT_SERVING,
       ExitClass.NO_QUORUM,
       "A restore is replacing the cluster's state.",
-      "Retry. If this persists, see the log of the member that runs the restore. If that member is lost or suspended, empty all data directories and run `pawl init --from`."),
+      "Retry. If this persists, see the log of the member that runs the restore. If it cannot run with its original data and address, empty all data directories and run `pawl init --from`."),
   RESTORE_INTERRUPTED(
       Kind.CONFLICT,
       "The restore was interrupted before it changed anything.",
