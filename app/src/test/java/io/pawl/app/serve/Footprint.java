@@ -3,6 +3,7 @@ package io.pawl.app.serve;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.collect.Lists;
 import com.google.common.math.Quantiles;
 import io.pawl.app.campaign.check.DataFiles;
 import io.pawl.app.campaign.cluster.Programs;
@@ -95,37 +96,40 @@ final class Footprint {
         / MIB;
   }
 
-  /** Compares the last third of the samples with the middle one. The first is the warm-up. */
+  /**
+   * Compares the last third of the samples with the middle one. The first is the warm-up. Most
+   * resources rise and fall with snapshots and compactions, so the later median is compared with
+   * the earlier upper quartile. Steady growth exceeds that, and a cycle does not.
+   */
   void assertFlat(SoftAssertions softly) {
-
     samples.forEach(
         (resource, values) -> {
-          double before = medianOfThird(values, 1);
-          double after = medianOfThird(values, 2);
-          double limit = limit(resource, before);
+          List<List<Double>> thirds = Lists.partition(values, values.size() / 3);
+          List<Double> medians = thirds.stream().map(Quantiles.median()::compute).toList();
+          double limit = limit(resource, Quantiles.quartiles().index(3).compute(thirds.get(1)));
           String figures =
-              "%s (%s) %s: %.1f to %.1f, limit %.1f"
-                  .formatted(node.name, node.engine, resource, before, after, limit);
+              "%s (%s) %s: %.1f, %.1f, %.1f, limit %.1f"
+                  .formatted(
+                      node.name,
+                      node.engine,
+                      resource,
+                      medians.get(0),
+                      medians.get(1),
+                      medians.get(2),
+                      limit);
           System.out.println(figures);
-          softly.assertThat(after).as(figures).isLessThanOrEqualTo(limit);
+          softly.assertThat(medians.get(2)).as(figures).isLessThanOrEqualTo(limit);
         });
   }
 
-  /** Allows for noise, such as a log segment that fills up and is purged. */
+  /** Allows for the steps in which a resource is allocated. */
   private static double limit(Resource resource, double before) {
     return switch (resource) {
-      case THREADS -> before + 5;
-      case DESCRIPTORS -> before + 8;
-      case RESIDENT_MIB -> before + 16;
-      case LIVE_HEAP_MIB -> before + 6;
-      case LOG_MIB, STORE_MIB -> before + 8;
+      case THREADS, DESCRIPTORS -> before + 2;
+      case RESIDENT_MIB -> before + 8;
+      case LIVE_HEAP_MIB, LOG_MIB, STORE_MIB -> before + 4;
       case AUDIT_MIB -> SoakTest.AUDIT_LOG_MIB;
       case SNAPSHOTS_MIB, BACKUPS_MIB, OTHER_DISK_MIB -> before + 1;
     };
-  }
-
-  private static double medianOfThird(List<Double> values, int third) {
-    return Quantiles.median()
-        .compute(values.subList(third * values.size() / 3, (third + 1) * values.size() / 3));
   }
 }

@@ -34,7 +34,7 @@ final class SoakLoad implements AutoCloseable {
   private static final int VALUES_PER_MEMBER = 20;
   private static final int VALUE_LENGTH = 2048;
   private static final int MISSING_NAME_LENGTH = 400;
-  private static final int FILLING_THREADS = 128;
+  private static final int FILLING_THREADS = 64;
   private static final String ROLE = "auth/approle/role/soak";
   private static final String POLICY =
       "path \"secret/*\" { capabilities = [\"create\", \"read\", \"update\", \"list\"] }";
@@ -79,7 +79,7 @@ final class SoakLoad implements AutoCloseable {
 
   private static void fill(PawlClient client, String name, AtomicLong remaining) {
     while (remaining.getAndDecrement() > 0) {
-      client.put(name, "filler");
+      client.put(name, randomText(VALUE_LENGTH));
     }
   }
 

@@ -32,11 +32,12 @@ final class SoakTest {
   static final int AUDIT_LOG_MIB = 1;
 
   private static final Duration DURATION = Duration.ofMinutes(Long.getLong("pawl.minutes", 30));
-  private static final int SAMPLES = 30;
+  private static final int SAMPLES = 90;
+  private static final int SAMPLES_PER_ROTATION = 3;
   private static final long DISK_BYTES = 1 << 30;
 
-  /** As in the systemd unit. The launcher adds the others. */
-  private static final List<String> JVM_OPTIONS = List.of("-Xmx1g");
+  /** The heap of the systemd unit, and full collections that leave no garbage to be measured. */
+  private static final List<String> JVM_OPTIONS = List.of("-Xmx1g", "-XX:MarkSweepDeadRatio=0");
 
   @TempDir Path directory;
   @TempDir Path mounts;
@@ -66,7 +67,9 @@ final class SoakTest {
         SoakLoad.fillHistory(operator);
         Stopwatch running = Stopwatch.createStarted();
         for (int i = 1; i <= SAMPLES; i++) {
-          var unused = operator.rotateKey(i % 2 == 0 ? Purpose.STORAGE : Purpose.RAFT);
+          if (i % SAMPLES_PER_ROTATION == 0) {
+            var unused = operator.rotateKey(i % 2 == 0 ? Purpose.STORAGE : Purpose.RAFT);
+          }
           Uninterruptibles.sleepUninterruptibly(
               DURATION.dividedBy(SAMPLES).multipliedBy(i).minus(running.elapsed()));
           load.assertRunning();
