@@ -11,7 +11,7 @@ import io.pawl.domain.log.Result;
 final class Rejection extends Exception {
   private static final long serialVersionUID = 1;
 
-  private final RefusalCode code;
+  private final transient RefusalCode code;
 
   Rejection(RefusalCode code, Object... arguments) {
     super(code.message(arguments));
