@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.http;
 
+import static io.pawl.app.server.http.ClientHello.TLS_ECDHE_RSA_WITH_AES_128_CBC_SHA;
+import static io.pawl.app.server.http.ClientHello.TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256;
+import static io.pawl.app.server.http.ClientHello.TLS_RSA_WITH_AES_128_GCM_SHA256;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -25,9 +28,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLHandshakeException;
-import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -234,15 +234,13 @@ final class MutualTlsTest {
 
   @Test
   void a_cipher_suite_without_forward_secrecy_is_rejected() throws IOException {
-    SSLContext client = Credentials.trusting(memberCa.file());
-    try (SSLSocket socket =
-        (SSLSocket) client.getSocketFactory().createSocket("127.0.0.1", node.port())) {
-      socket.setEnabledCipherSuites(new String[] {"TLS_RSA_WITH_AES_128_CBC_SHA"});
+    assertThat(TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256.isAcceptedOn(node.port())).isTrue();
+    assertThat(TLS_RSA_WITH_AES_128_GCM_SHA256.isAcceptedOn(node.port())).isFalse();
+  }
 
-      assertThatThrownBy(socket::startHandshake)
-          .isInstanceOf(SSLHandshakeException.class)
-          .hasMessageContaining("handshake_failure");
-    }
+  @Test
+  void a_cipher_suite_without_authenticated_encryption_is_rejected() throws IOException {
+    assertThat(TLS_ECDHE_RSA_WITH_AES_128_CBC_SHA.isAcceptedOn(node.port())).isFalse();
   }
 
   private static HttpClient http2(TlsFiles files) {
