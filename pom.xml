@@ -468,7 +468,6 @@
           <showWarnings>true</showWarnings>
           <compilerArgs>
             <arg>-Xlint:all,-processing,-classfile</arg>
-            <arg>-Werror</arg>
           </compilerArgs>
         </configuration>
       </plugin>
@@ -547,7 +546,10 @@
       </properties>
     </profile>
 
-    <!-- Adds the slower static checks, which CI runs: formatting, Error Prone and NullAway. -->
+    <!--
+      Adds the slower static checks, which CI runs: formatting, Error Prone and NullAway. Warnings are
+      fatal only here, so that a new warning in a later JDK cannot break a user's build.
+    -->
     <profile>
       <id>lint</id>
       <build>
@@ -557,6 +559,7 @@
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
               <compilerArgs combine.children="append">
+                <arg>-Werror</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
