@@ -138,7 +138,7 @@ Revert ==
   /\ UNCHANGED <<memory, rows, sessions, spent, reused>>
 
 (* A memory snapshot of the running machine p is resumed as q. No registry *)
-(* can tell the two apart, and they share a salt.                          *)
+(* can tell the two apart, and they share the salt of identical messages.  *)
 CloneMemory(p, q) ==
   /\ MemoryCopies
   /\ Phase(p) # "off"

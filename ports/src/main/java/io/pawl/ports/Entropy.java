@@ -2,12 +2,12 @@
 package io.pawl.ports;
 
 import io.pawl.domain.log.RequestId;
-import io.pawl.domain.seal.SaltSource;
+import io.pawl.domain.seal.RandomSource;
 import io.pawl.domain.writer.Incarnation;
 import java.nio.ByteBuffer;
 
-/** A source of random bytes for keys, salts and ids. Thread-safe. */
-public interface Entropy extends SaltSource {
+/** A source of random bytes for keys and ids. Thread-safe. */
+public interface Entropy extends RandomSource {
 
   default ByteBuffer nextBytes(int length) {
     byte[] bytes = new byte[length];

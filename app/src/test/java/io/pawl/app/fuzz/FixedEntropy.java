@@ -12,9 +12,4 @@ public final class FixedEntropy implements Entropy {
   public void fill(byte[] bytes) {
     random.nextBytes(bytes);
   }
-
-  @Override
-  public long nanos() {
-    return 0;
-  }
 }

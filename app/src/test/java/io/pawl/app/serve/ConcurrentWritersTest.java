@@ -59,7 +59,7 @@ final class ConcurrentWritersTest {
     }
   }
 
-  /** Random salts would hide a reused epoch from {@link NonceReport}. */
+  /** Salts would hide a reused epoch from {@link NonceReport}. */
   private static void assertNoncesAreUniqueWithoutSalts(TestNode node, ClusterId id)
       throws IOException {
     List<Envelope> envelopes = new ArrayList<>();

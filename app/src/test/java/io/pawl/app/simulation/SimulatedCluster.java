@@ -29,7 +29,7 @@ final class SimulatedCluster {
 
   private long acknowledgedRevision;
 
-  /** Leaves out the random salt, which would hide a failure of the writer registry. */
+  /** Leaves out the salt, which would hide a failure of the writer registry. */
   private record NonceUse(DekId key, Nonce nonce) {}
 
   SimulatedCluster(World world) {

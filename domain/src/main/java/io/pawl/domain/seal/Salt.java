@@ -7,16 +7,16 @@ import io.pawl.domain.wire.Bytes;
 import java.nio.ByteBuffer;
 
 /**
- * The 12 random bytes in an envelope. The encryption key is derived from the DEK and the salt, so a
- * repeated nonce is harmless if the salts differ.
+ * The 12 pseudorandom bytes in an envelope. The encryption key is derived from the DEK and the
+ * salt, so a repeated nonce is harmless if the salts differ.
  */
 public record Salt(long high, int low) {
   public static final int LENGTH = Long.BYTES + Integer.BYTES;
 
-  /** Mixes in the time, in case the random bytes repeat. */
-  static Salt mixed(byte[] random, long nanos) {
-    ByteBuffer bytes = ByteBuffer.wrap(random);
-    return new Salt(bytes.getLong() ^ nanos, bytes.getInt());
+  /** Returns the salt that consists of the first 12 bytes of the array. */
+  static Salt fromPrefix(byte[] bytes) {
+    ByteBuffer buffer = ByteBuffer.wrap(bytes);
+    return new Salt(buffer.getLong(), buffer.getInt());
   }
 
   static Salt read(ByteReader in) {

@@ -3,6 +3,10 @@ package io.pawl.domain.seal;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import com.google.common.annotations.VisibleForTesting;
+import com.google.common.hash.HashFunction;
+import com.google.common.hash.Hashing;
+import com.google.common.primitives.Ints;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.seal.Keystore.Dek;
@@ -13,39 +17,26 @@ import io.pawl.domain.writer.Registration;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
-import java.util.concurrent.TimeUnit;
 import javax.crypto.Cipher;
-import javax.crypto.SecretKey;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Encrypts under one key, with nonces from a {@link NonceSequence}. Callers cannot choose a nonce.
  * Thread-safe.
  *
  * <p>The registry makes nonces unique, unless it has lost data or this process was cloned with its
- * memory. As a second line of defense, each message is encrypted under a key derived from a random
- * salt, which is replaced after one second or 1,024 nonces.
+ * memory. As a second line of defense, each message is encrypted under its own key, derived from
+ * the DEK and a salt. The salt is a MAC of the message, so even clones that share all of their
+ * state use the same key and nonce only for identical messages.
  */
 public final class Sealer {
-  static final long MAX_SALT_AGE_NANOS = TimeUnit.SECONDS.toNanos(1);
-  static final int MAX_NONCES_PER_SALT = 1024;
-
   private final Keystore keys;
   private final NonceSequence nonces;
-  private final SaltSource salts;
-  private volatile @Nullable DerivedKey last;
 
-  /** A derived key with its salt, and the point at which it was first used. */
-  private record DerivedKey(Salt salt, SecretKey key, long firstCount, long createdNanos) {
-    boolean isValidFor(long count, long nanos) {
-      return count - firstCount < MAX_NONCES_PER_SALT
-          && nanos >= createdNanos
-          && nanos - createdNanos < MAX_SALT_AGE_NANOS;
-    }
-  }
+  /** Keyed with a secret of this sealer's own, so that a salt cannot confirm a guessed message. */
+  private final HashFunction saltMac;
 
-  /** Both arguments must belong to the same cluster. */
-  public Sealer(Keystore keys, NonceSequence nonces, SaltSource salts) {
+  /** The keys and the nonces must belong to the same cluster. */
+  public Sealer(Keystore keys, NonceSequence nonces, RandomSource random) {
     checkArgument(
         keys.cluster().equals(nonces.cluster()),
         "The keys belong to cluster %s, but the nonces to cluster %s.",
@@ -53,7 +44,10 @@ public final class Sealer {
         nonces.cluster());
     this.keys = keys;
     this.nonces = nonces;
-    this.salts = salts;
+    byte[] secret = new byte[SecretBytes.LENGTH];
+    random.fill(secret);
+    this.saltMac = Hashing.hmacSha256(secret);
+    Arrays.fill(secret, (byte) 0);
   }
 
   public DekId key() {
@@ -71,7 +65,7 @@ public final class Sealer {
    *
    * @throws Fault {@code KEY_CONFLICT} if the keystore already has a key with this id
    */
-  public static Sealer withNewKey(Keystore keys, KeyBinding binding, SaltSource random) {
+  public static Sealer withNewKey(Keystore keys, KeyBinding binding, RandomSource random) {
     try (SecretBytes key = SecretBytes.filledBy(random::fill)) {
       keys.add(binding, key);
     }
@@ -90,42 +84,44 @@ public final class Sealer {
    */
   public byte[] seal(byte[] plaintext, byte[] context) {
     Dek dek = keys.get(nonces.dek());
-    Nonce nonce = nonces.next();
-    DerivedKey derivedKey = derivedKey(dek, nonce.counter());
-    byte[] nonceBytes = nonce.bytes().toArray();
+    byte[] nonce = nonces.next().bytes().toArray();
+    return encrypt(dek, salt(nonce, plaintext, context), nonce, plaintext, context);
+  }
+
+  /** Includes the context's length, so that no two messages have the same input to the MAC. */
+  private Salt salt(byte[] nonce, byte[] plaintext, byte[] context) {
+    return Salt.fromPrefix(
+        saltMac
+            .newHasher()
+            .putBytes(nonce)
+            .putBytes(Ints.toByteArray(context.length))
+            .putBytes(context)
+            .putBytes(plaintext)
+            .hash()
+            .asBytes());
+  }
+
+  @VisibleForTesting
+  static byte[] encrypt(Dek dek, Salt salt, byte[] nonce, byte[] plaintext, byte[] context) {
     byte[] envelope =
         ByteBuffer.allocate(Envelope.lengthOf(plaintext.length))
-            .put(Envelope.header(nonces.dek()))
-            .put(derivedKey.salt().bytes().toArray())
-            .put(nonceBytes)
+            .put(Envelope.header(dek.binding().id()))
+            .put(salt.bytes().toArray())
+            .put(nonce)
             .array();
+    byte[] secret = dek.secret().toArray(SecretAccess.granted());
     try {
       XaesGcm.gcm(
               Cipher.ENCRYPT_MODE,
-              derivedKey.key(),
-              nonceBytes,
+              XaesGcm.derive(secret, salt),
+              nonce,
               Envelope.associatedData(dek.binding(), context))
           .doFinal(plaintext, 0, plaintext.length, envelope, Envelope.HEADER_LENGTH);
       return envelope;
     } catch (GeneralSecurityException e) {
       throw XaesGcm.bug(e);
+    } finally {
+      Arrays.fill(secret, (byte) 0);
     }
-  }
-
-  /** Returns the current derived key, or a new one if its salt has expired. */
-  private DerivedKey derivedKey(Dek dek, long count) {
-    long now = salts.nanos();
-    DerivedKey current = last;
-    if (current != null && current.isValidFor(count, now)) {
-      return current;
-    }
-    byte[] random = new byte[Salt.LENGTH];
-    salts.fill(random);
-    Salt salt = Salt.mixed(random, now);
-    byte[] secret = dek.secret().toArray(SecretAccess.granted());
-    DerivedKey fresh = new DerivedKey(salt, XaesGcm.derive(secret, salt), count, now);
-    Arrays.fill(secret, (byte) 0);
-    last = fresh;
-    return fresh;
   }
 }

@@ -72,7 +72,7 @@ class KeystoreTest {
   void sealing_and_opening_do_not_block_while_a_key_is_added() {
     byte[] plaintext = {1, 2, 3};
     keys.add(BINDING, secret(1));
-    Sealer sealer = new Sealer(keys, SealFixtures.sequence(), SealFixtures.SALTS);
+    Sealer sealer = new Sealer(keys, SealFixtures.sequence(), SealFixtures.RANDOM);
 
     synchronized (keys) {
       CompletableFuture<byte[]> opened =

@@ -19,20 +19,7 @@ public final class SealFixtures {
   static final Incarnation.Present INCARNATION = new Incarnation.Present(3, 4);
   static final NodeId NODE = new NodeId(0xabcd);
 
-  /** Random salts, as in production. */
-  public static final SaltSource SALTS = new RandomSalts(new SecureRandom());
-
-  private record RandomSalts(SecureRandom random) implements SaltSource {
-    @Override
-    public void fill(byte[] bytes) {
-      System.arraycopy(random.generateSeed(bytes.length), 0, bytes, 0, bytes.length);
-    }
-
-    @Override
-    public long nanos() {
-      return System.nanoTime();
-    }
-  }
+  static final RandomSource RANDOM = new SecureRandom()::nextBytes;
 
   private SealFixtures() {}
 
@@ -46,7 +33,7 @@ public final class SealFixtures {
   }
 
   /** Returns a sequence that starts at an arbitrary nonce, which production code cannot do. */
-  public static NonceSequence sequenceAt(ClusterId cluster, DekId dek, Nonce first) {
+  static NonceSequence sequenceAt(ClusterId cluster, DekId dek, Nonce first) {
     Registration registration =
         new Registration(
             dek, new NodeId(1L << 16 | first.slot().value()), first.epoch(), INCARNATION);
@@ -57,6 +44,13 @@ public final class SealFixtures {
     Keystore keys = new Keystore(cluster);
     keys.add(new KeyBinding(cluster, dek, Purpose.STORAGE), key);
     return keys;
+  }
+
+  /** Encrypts with an arbitrary salt and nonce, which production code cannot do. */
+  public static byte[] sealWith(
+      Keystore keys, DekId dek, Bytes salt, Bytes nonce, byte[] plaintext, byte[] context) {
+    return Sealer.encrypt(
+        keys.get(dek), Salt.fromPrefix(salt.toArray()), nonce.toArray(), plaintext, context);
   }
 
   static SecretBytes secret(int fill) {

@@ -41,7 +41,7 @@ class SealingTest {
   private static final byte[] CONTEXT = {1, 2, 3};
 
   private final Keystore keys = SealFixtures.keystore(CLUSTER, DEK, secret(1));
-  private final Sealer sealer = new Sealer(keys, sequence(), SealFixtures.SALTS);
+  private final Sealer sealer = new Sealer(keys, sequence(), SealFixtures.RANDOM);
   private final Opener opener = new Opener(keys);
   private final ExecutorService executor = Executors.newFixedThreadPool(4);
 
@@ -129,7 +129,7 @@ class SealingTest {
           .isEqualTo(Sentinel.INTEGRITY);
     }
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> new Sealer(otherCluster, sequence(), SealFixtures.SALTS));
+        .isThrownBy(() -> new Sealer(otherCluster, sequence(), SealFixtures.RANDOM));
   }
 
   /** The two clusters have different keys with the same id. */
@@ -137,11 +137,11 @@ class SealingTest {
   void a_sealer_without_a_registration_cannot_use_an_existing_key() {
     KeyBinding binding = new KeyBinding(SealFixtures.CLUSTER, SealFixtures.DEK, Purpose.RAFT);
     try (Keystore keystore = new Keystore(binding.cluster())) {
-      Sealer first = Sealer.withNewKey(keystore, binding, SealFixtures.SALTS);
+      Sealer first = Sealer.withNewKey(keystore, binding, SealFixtures.RANDOM);
 
       assertThat(new Opener(keystore).open(first.seal(new byte[] {1}, new byte[0]), new byte[0]))
           .containsExactly(1);
-      assertThatThrownBy(() -> Sealer.withNewKey(keystore, binding, SealFixtures.SALTS))
+      assertThatThrownBy(() -> Sealer.withNewKey(keystore, binding, SealFixtures.RANDOM))
           .hasMessageStartingWith("KEY_CONFLICT");
     }
   }
@@ -152,7 +152,7 @@ class SealingTest {
     Keystore otherKeys = SealFixtures.keystore(otherCluster, DEK, secret(9));
     Sealer other =
         new Sealer(
-            otherKeys, SealFixtures.sequenceAt(otherCluster, DEK, nonce(5)), SealFixtures.SALTS);
+            otherKeys, SealFixtures.sequenceAt(otherCluster, DEK, nonce(5)), SealFixtures.RANDOM);
 
     for (int round = 0; round < 3; round++) {
       byte[] ours = sealer.seal(PLAINTEXT, CONTEXT);
@@ -183,7 +183,7 @@ class SealingTest {
   @Test
   void sealing_keeps_failing_once_the_nonces_are_exhausted() {
     Sealer last =
-        new Sealer(keys, SealFixtures.sequenceAt(CLUSTER, DEK, nonce(-1)), SealFixtures.SALTS);
+        new Sealer(keys, SealFixtures.sequenceAt(CLUSTER, DEK, nonce(-1)), SealFixtures.RANDOM);
 
     assertThat(decode(last.seal(PLAINTEXT, CONTEXT)).nonce()).isEqualTo(nonce(-1));
     for (int i = 0; i < 3; i++) {

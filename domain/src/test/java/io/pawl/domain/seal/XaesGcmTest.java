@@ -44,7 +44,7 @@ class XaesGcmTest {
     Cipher cipher =
         XaesGcm.gcm(
             Cipher.ENCRYPT_MODE,
-            XaesGcm.derive(dek, Salt.mixed(nonce, 0)),
+            XaesGcm.derive(dek, Salt.fromPrefix(nonce)),
             Arrays.copyOfRange(nonce, Salt.LENGTH, nonce.length),
             associatedData.getBytes(US_ASCII));
 
@@ -56,7 +56,7 @@ class XaesGcmTest {
   @ValueSource(ints = {0, 1, 5000})
   void tink_opens_what_pawl_seals(int length) throws GeneralSecurityException {
     byte[] plaintext = plaintext(length);
-    Sealer sealer = new Sealer(keys, SealFixtures.sequence(), SealFixtures.SALTS);
+    Sealer sealer = new Sealer(keys, SealFixtures.sequence(), SealFixtures.RANDOM);
 
     byte[] envelope = sealer.seal(plaintext, CONTEXT);
 

@@ -8,14 +8,12 @@ import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.seal.Envelope;
-import io.pawl.domain.seal.FakeSaltSource;
 import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.KeyWrap;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.domain.seal.Nonce;
 import io.pawl.domain.seal.Opener;
 import io.pawl.domain.seal.SealFixtures;
-import io.pawl.domain.seal.Sealer;
 import io.pawl.domain.seal.SecretAccess;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
@@ -59,14 +57,10 @@ final class SealVectors {
     DekId dek = vector.dek("dek_id");
     Keystore keys = new Keystore(CLUSTER);
     keys.add(new KeyBinding(CLUSTER, dek, vector.purpose()), secret(vector, "dek"));
-    Nonce nonce = Nonce.decode(vector.bytes("nonce")).orElseThrow();
-    Sealer sealer =
-        new Sealer(
-            keys,
-            SealFixtures.sequenceAt(CLUSTER, dek, nonce),
-            FakeSaltSource.of(vector.bytes("salt")));
 
-    byte[] envelope = sealer.seal(plaintext, context);
+    byte[] envelope =
+        SealFixtures.sealWith(
+            keys, dek, vector.bytes("salt"), vector.bytes("nonce"), plaintext, context);
 
     assertThat(Bytes.copyOf(envelope)).isEqualTo(vector.bytes("envelope"));
     assertThat(new Opener(keys).open(envelope, context)).isEqualTo(plaintext);

@@ -6,7 +6,7 @@ import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 
 /**
- * Reads salts and incarnations directly from the operating system. The state of an in-process
+ * Reads keys and incarnations directly from the operating system. The state of an in-process
  * generator would be cloned along with the process, and the clones would produce the same values.
  */
 public final class SystemEntropy implements Entropy {
@@ -25,10 +25,5 @@ public final class SystemEntropy implements Entropy {
   @Override
   public void fill(byte[] bytes) {
     System.arraycopy(random.generateSeed(bytes.length), 0, bytes, 0, bytes.length);
-  }
-
-  @Override
-  public long nanos() {
-    return System.nanoTime();
   }
 }

@@ -70,11 +70,6 @@ final class TransitEpochsTest {
   private static final class Zeros implements Entropy {
     @Override
     public void fill(byte[] bytes) {}
-
-    @Override
-    public long nanos() {
-      return 0;
-    }
   }
 
   private Mount addMount(String path) {
