@@ -41,7 +41,7 @@ public final class NextFeature implements Feature, Slice {
 
     @Override
     public ClusterVersion since() {
-      return new ClusterVersion(3);
+      return new ClusterVersion(4);
     }
   }
 

@@ -17,11 +17,14 @@ public record ClusterVersion(int value) {
   /** The version of Pawl 1.0, and of its clusters until they are upgraded. */
   public static final ClusterVersion INITIAL = new ClusterVersion(1);
 
-  /** The version of the release after 1.0. */
+  /** The version of Pawl 1.1. */
   public static final ClusterVersion V2 = new ClusterVersion(2);
 
+  /** The version of the release after 1.1. */
+  public static final ClusterVersion V3 = new ClusterVersion(3);
+
   /** The highest version that this release supports. */
-  public static final ClusterVersion SUPPORTED = V2;
+  public static final ClusterVersion SUPPORTED = V3;
 
   public ClusterVersion {
     checkArgument(value >= 1 && value <= 0xffff, "Invalid cluster version %s.", value);
