@@ -10,6 +10,7 @@ import io.pawl.app.server.http.InMemoryApi.Client;
 import io.pawl.app.server.http.InMemoryApi.Reply;
 import io.pawl.app.server.state.policy.Rule;
 import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.machine.Command;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +61,7 @@ final class ConcurrentRuleChangesTest {
     }
 
     /** Commits a change just before the request's proposal, which follows some read barriers. */
-    private Reply after(int barriers, Runnable change, Supplier<Reply> request) {
+    Reply after(int barriers, Runnable change, Supplier<Reply> request) {
       api.advance(Duration.ofSeconds(1));
       AtomicInteger steps = new AtomicInteger();
       Runnable once =
@@ -161,6 +162,20 @@ final class ConcurrentRuleChangesTest {
     AtVersion1() {
       super(ClusterVersion.INITIAL);
     }
+
+    @Test
+    void a_write_with_a_token_survives_the_upgrade_that_retires_its_guard() {
+      after(0, this::upgrade, this::put).expect(204);
+    }
+
+    @Test
+    void a_login_survives_the_upgrade_that_retires_its_guard() {
+      after(0, this::upgrade, login()).expect(200);
+    }
+
+    private void upgrade() {
+      api.commit(List.of(new Command.Upgrade(ClusterVersion.V3, List.of("n1-1", "n2-1", "n3-1"))));
+    }
   }
 
   @Nested
@@ -171,11 +186,18 @@ final class ConcurrentRuleChangesTest {
   }
 
   @Nested
+  final class AtVersion3 extends RelevantChanges {
+    AtVersion3() {
+      super(ClusterVersion.V3);
+    }
+  }
+
+  @Nested
   final class WhileATenantKeepsChangingItsRules extends Fixture {
     private int round;
 
     WhileATenantKeepsChangingItsRules() {
-      super(ClusterVersion.V2);
+      super(ClusterVersion.SUPPORTED);
       changeEveryKindOfRule();
     }
 

@@ -148,14 +148,26 @@ final class Model {
     if (guard instanceof Guard.None) {
       return true;
     } else if (guard instanceof AccessGuard.ByRules rules) {
-      return rules.rulesVersion() == rulesVersion;
+      return trusts(rules.rulesVersion());
     } else if (guard instanceof AccessGuard.ByToken bearer) {
-      return bearer.rulesVersion() == rulesVersion && tokens.isValid(bearer.digest(), bearer.at());
+      return trusts(bearer.rulesVersion()) && tokens.isValid(bearer.digest(), bearer.at());
     } else if (guard instanceof AccessGuard.ByPremises relied) {
       return relied.bearer().stream().allMatch(token -> tokens.isValid(token.digest(), token.at()))
-          && (relied.rulesVersion() == rulesVersion || Premises.allHold(relied.premises(), this));
+          && (trusts(relied.rulesVersion()) || Premises.allHold(relied.premises(), this));
     }
     throw new AssertionError("Add a rule to the model for " + guard.getClass());
+  }
+
+  /** Whether a guard's rules version stands in for the rules that its request relied on. */
+  private boolean trusts(long claimedRulesVersion) {
+    if (claimedRulesVersion != rulesVersion) {
+      return false;
+    }
+    if (clusterVersion >= 3) {
+      Coverage.record(Scenario.CURRENT_RULES_VERSION_IGNORED);
+      return false;
+    }
+    return true;
   }
 
   private boolean isForgotten(RequestId id) {

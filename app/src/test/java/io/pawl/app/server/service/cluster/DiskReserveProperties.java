@@ -4,7 +4,6 @@ package io.pawl.app.server.service.cluster;
 import static io.pawl.app.server.InMemoryMember.path;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.Features;
 import io.pawl.app.api.DiskSpace;
 import io.pawl.app.features.kv.service.Edit;
 import io.pawl.app.features.kv.state.KvMounts;
@@ -14,7 +13,6 @@ import io.pawl.app.features.kv.state.ValueName;
 import io.pawl.app.features.kv.state.Write;
 import io.pawl.app.server.AccessFixtures;
 import io.pawl.app.server.ScriptedFollower;
-import io.pawl.app.server.state.Rules;
 import io.pawl.app.server.state.access.AccessGuard;
 import io.pawl.app.server.state.mount.MountChange;
 import io.pawl.app.server.state.policy.Policy;
@@ -76,8 +74,7 @@ final class DiskReserveProperties {
     Leader leader = new Leader();
 
     for (Request request : requests) {
-      Guard guard =
-          new AccessGuard.ByToken(leader.rulesVersion(), Token.digestOf(request.token()), 0);
+      Guard guard = guard(Optional.of(new AccessGuard.Bearer(Token.digestOf(request.token()), 0)));
       leader.propose(new Proposal(new RequestId(0, 1, request.key()), request.command(), guard));
       if (request.endsEntry()) {
         leader.commit();
@@ -86,11 +83,15 @@ final class DiskReserveProperties {
     leader.commit();
     for (Command removal : REMOVALS) {
       RequestId id = new RequestId(0, 2, REMOVALS.indexOf(removal));
-      leader.propose(new Proposal(id, removal, new AccessGuard.ByRules(leader.rulesVersion())));
+      leader.propose(new Proposal(id, removal, guard(Optional.empty())));
       leader.commit();
     }
 
     assertThat(leader.appended).containsExactlyInAnyOrderElementsOf(REMOVALS);
+  }
+
+  private static Guard guard(Optional<AccessGuard.Bearer> bearer) {
+    return new AccessGuard.ByPremises(0, List.of(), bearer);
   }
 
   private static final class Leader {
@@ -108,10 +109,6 @@ final class DiskReserveProperties {
       cluster.commitElsewhere(new PolicyChange.Put(Policy.of(POLICY, List.of())));
       cluster.succeed(
           cluster.member.writes.put(new Edit.Store(path("a"), Condition.NONE, "", Bytes.EMPTY)));
-    }
-
-    long rulesVersion() {
-      return Rules.version(Features.CATALOG.state(cluster.leaderStore));
     }
 
     void propose(Proposal proposal) {

@@ -8,6 +8,7 @@ import io.pawl.app.Features;
 import io.pawl.app.api.DiskSpace;
 import io.pawl.app.api.MemberStatus;
 import io.pawl.app.features.kv.service.Edit;
+import io.pawl.app.features.kv.state.KvMounts;
 import io.pawl.app.features.kv.state.MarkKind;
 import io.pawl.app.features.kv.state.ValueChange;
 import io.pawl.app.features.kv.state.ValueChange.Condition;
@@ -22,6 +23,7 @@ import io.pawl.app.server.ScriptedFollower;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.cluster.ClusterView.Report;
 import io.pawl.app.server.state.access.AccessGuard;
+import io.pawl.app.server.state.access.Premise;
 import io.pawl.app.server.state.mount.MountChange;
 import io.pawl.app.server.state.mount.ValueSettings;
 import io.pawl.app.server.state.policy.Policy;
@@ -34,6 +36,7 @@ import io.pawl.domain.log.RequestId;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Refused;
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Guard;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.registry.Register;
@@ -84,7 +87,11 @@ final class DiskReserveTest {
   }
 
   private Proposal byClient(Command command) {
-    return new Proposal(new RequestId(0, 7, ++requests), command, new AccessGuard.ByRules(0));
+    return new Proposal(new RequestId(0, 7, ++requests), command, guard(List.of()));
+  }
+
+  private static Guard guard(List<Premise> premises) {
+    return new AccessGuard.ByPremises(0, premises, Optional.empty());
   }
 
   private Optional<Result> admit(Proposal proposal) {
@@ -157,10 +164,11 @@ final class DiskReserveTest {
   void a_purge_that_would_be_settled_without_effect_is_not_appended() {
     Proposal earlier = byClient(write(new Delete(NAME, Condition.NONE, false)));
     cluster.commit(earlier);
+    Guard stale = guard(List.of(new Premise.Mounted("removed/", 9, KvMounts.V2)));
 
     assertThat(outcome(new Proposal(earlier.id(), PURGE))).isEqualTo("replayed");
     assertThat(outcome(new Proposal(new RequestId(999, 0, 0), PURGE))).isEqualTo("NO_LEADER");
-    assertThat(outcome(new Proposal(new RequestId(0, 0, 0), PURGE, new AccessGuard.ByRules(9))))
+    assertThat(outcome(new Proposal(new RequestId(0, 0, 0), PURGE, stale)))
         .isEqualTo("AUTHORIZATION_STALE");
   }
 

@@ -20,7 +20,8 @@ import java.util.function.Function;
 
 /**
  * The state that a request was authorized against. Checking it again at apply time keeps a lagging
- * member from accepting a revoked credential.
+ * member from accepting a revoked credential. From cluster version 3, the same is true of a member
+ * whose store has been tampered with.
  *
  * <pre>
  * none         00
@@ -36,7 +37,7 @@ public sealed interface AccessGuard extends Guard {
   record ByRules(long rulesVersion) implements AccessGuard {
     @Override
     public boolean holdsIn(State state) {
-      return Rules.version(state) == rulesVersion;
+      return acceptsRulesVersion(state, rulesVersion);
     }
 
     @Override
@@ -62,7 +63,7 @@ public sealed interface AccessGuard extends Guard {
 
     @Override
     public boolean holdsIn(State state) {
-      return Rules.version(state) == rulesVersion
+      return acceptsRulesVersion(state, rulesVersion)
           && TokenTable.valid(state, digest, at).isPresent();
     }
 
@@ -81,7 +82,8 @@ public sealed interface AccessGuard extends Guard {
    * For any client's request, from cluster version 2. Changes to rules that the request does not
    * rely on leave it valid.
    *
-   * @param rulesVersion read before any premise was. While it is current, they need no check
+   * @param rulesVersion read before any premise was. At cluster version 2, they are not checked
+   *     while it is current
    */
   record ByPremises(long rulesVersion, List<Premise> premises, Optional<Bearer> bearer)
       implements AccessGuard {
@@ -93,7 +95,7 @@ public sealed interface AccessGuard extends Guard {
     public boolean holdsIn(State state) {
       return SuccessionSlice.successor(state).isEmpty()
           && bearer.stream().allMatch(token -> token.isValidIn(state))
-          && (Rules.version(state) == rulesVersion
+          && (acceptsRulesVersion(state, rulesVersion)
               || premises.stream().allMatch(premise -> premise.holdsIn(state)));
     }
 
@@ -134,6 +136,16 @@ public sealed interface AccessGuard extends Guard {
     private static Bearer read(ByteReader in) {
       return new Bearer(in.bytes(Token.DIGEST_LENGTH, "token_digest"), in.u64("at_ms"));
     }
+  }
+
+  /**
+   * Whether a rules version is enough to show that the proposer saw the rules of this state. From
+   * cluster version 3 it never is, because deleting a rule from a store leaves the version as it
+   * was. A guard without premises then cannot hold.
+   */
+  private static boolean acceptsRulesVersion(State state, long rulesVersion) {
+    return ClusterVersion.V3.isAfter(state.clusterVersion())
+        && Rules.version(state) == rulesVersion;
   }
 
   static Map<Integer, Function<ByteReader, Guard>> decoders(Slices slices) {
