@@ -65,7 +65,7 @@ public final class MvEngine implements WriterRegistryStore.Engine {
   private static MVStore open(String file) {
     MVStore store =
         new MVStore.Builder()
-            .fileName(UninterruptiblePath.of(file))
+            .fileName(MvFilePath.of(file))
             .cacheSize(CACHE_MEGABYTES)
             .autoCommitDisabled()
             .autoCommitBufferSize(0)

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.mvstore;
 
+import static java.util.Objects.requireNonNullElse;
+
+import com.google.common.base.Throwables;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
@@ -27,7 +30,8 @@ import org.h2.mvstore.type.ByteArrayDataType;
  *
  * <p>MVStore does not detect corrupted data, and a crash may lose more than the most recent
  * commits. A file is therefore reopened only if it was closed cleanly and its checksum still
- * matches. Otherwise, the member rebuilds the store from its snapshot and log.
+ * matches. Otherwise, the member rebuilds the store from its snapshot and log. While the file is
+ * open, a {@link ChecksummedFile} verifies every read.
  *
  * <p>Changing a row copies its page, which may hold a large neighbor, so a small commit can produce
  * more modified pages than fit in memory. They are therefore written even in the middle of a
@@ -53,6 +57,9 @@ final class MvStore implements WriterRegistryStore {
 
   /** True during a commit, and after one has failed midway. */
   private boolean inCommit;
+
+  /** Whether any operation has detected corruption. */
+  private volatile boolean corrupted;
 
   /** Takes ownership of {@code resources}, which must include the store. */
   MvStore(MVStore store, ShutdownMarker marker, ResourceStack resources) {
@@ -122,7 +129,7 @@ final class MvStore implements WriterRegistryStore {
     try {
       return reader.apply(snapshot.root);
     } catch (MVStoreException e) {
-      throw fault("read", e);
+      throw failure("read", e);
     } finally {
       snapshot.release();
     }
@@ -143,7 +150,7 @@ final class MvStore implements WriterRegistryStore {
       committed = new Snapshot(store, rows);
       previous.release();
     } catch (MVStoreException e) {
-      throw fault("write", e);
+      throw failure("write", e);
     }
     inCommit = false;
   }
@@ -163,20 +170,39 @@ final class MvStore implements WriterRegistryStore {
   @Override
   public void close() {
     try (resources) {
-      if (!inCommit) {
+      if (!inCommit && !corrupted) {
         committed.release();
         store.close();
         marker.markClosed();
       }
     } catch (MVStoreException e) {
-      throw fault("close", e);
+      throw failure("close", e);
     } catch (IOException e) {
       throw new Fault(Sentinel.STORE_UNAVAILABLE, "Cannot record MVStore's clean shutdown.", e);
     }
   }
 
+  /**
+   * Translates an exception. Once MVStore has closed itself, the failure that made it do so is the
+   * cause of every later one. Corruption prevents a clean shutdown, so that the next open reports
+   * it too.
+   */
+  private Fault failure(String action, MVStoreException e) {
+    Fault failure = fault(action, requireNonNullElse(store.getPanicException(), e));
+    if (failure.sentinel() == Sentinel.STORE_CORRUPTED) {
+      corrupted = true;
+    }
+    return failure;
+  }
+
   /** Translates an exception. {@code action} completes the sentence "MVStore could not ...". */
   static Fault fault(String action, MVStoreException e) {
+    if (Throwables.getRootCause(e) instanceof ChecksummedFile.MismatchException mismatch) {
+      return new Fault(
+          Sentinel.STORE_CORRUPTED,
+          "MVStore could not %s: %s".formatted(action, mismatch.getMessage()),
+          e);
+    }
     Sentinel sentinel =
         switch (e.getErrorCode()) {
           // MVStore closes itself after a failure.

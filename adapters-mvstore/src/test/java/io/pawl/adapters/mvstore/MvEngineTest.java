@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.mvstore;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;
 import io.pawl.ports.WriterRegistryStore.Engine;
@@ -19,12 +21,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class MvEngineTest extends StoreContract {
   /** Of 1 MiB each. Two commits of them exceed the page cache. */
   private static final int LARGE_ROWS = 48;
+
+  private static final String ROTTEN_NAME = "key-0501";
+  private static final Bytes ROTTEN_KEY = Bytes.utf8(ROTTEN_NAME);
 
   @Override
   protected Engine engine() {
@@ -75,6 +81,58 @@ final class MvEngineTest extends StoreContract {
     while (file.toFile().length() < (LARGE_ROWS << 20) * 3 / 2 && !commit.isDone()) {
       Thread.onSpinWait();
     }
+  }
+
+  @Test
+  void a_key_that_rots_in_an_open_store_is_not_reported_as_absent(@TempDir Path home)
+      throws IOException {
+    try (WriterRegistryStore store = openWithRottenKey(home)) {
+      assertCorrupted(() -> store.get(ROTTEN_KEY));
+    }
+
+    assertCorrupted(() -> engine().open(home));
+  }
+
+  @Test
+  void every_failure_after_a_commit_has_found_corruption_reports_it(@TempDir Path home)
+      throws IOException {
+    try (WriterRegistryStore store = openWithRottenKey(home)) {
+      assertCorrupted(() -> store.commit(Map.of(ROTTEN_KEY, Optional.empty())));
+      assertCorrupted(() -> store.scan(Bytes.EMPTY, (key, row) -> true));
+    }
+
+    assertCorrupted(() -> engine().open(home));
+  }
+
+  @Test
+  void corruption_that_was_never_read_prevents_a_clean_shutdown(@TempDir Path home)
+      throws IOException {
+    WriterRegistryStore store = openWithRottenKey(home);
+
+    assertCorrupted(store::close);
+    assertCorrupted(() -> engine().open(home));
+  }
+
+  /** Opens a store with an empty cache, and then flips a bit of one key in its file. */
+  private WriterRegistryStore openWithRottenKey(Path home) throws IOException {
+    try (WriterRegistryStore store = engine().open(home)) {
+      for (int n = 0; n < 1000; n++) {
+        Bytes key = Bytes.utf8("key-%04d".formatted(n));
+        store.commit(Map.of(key, Optional.of(Bytes.wrap(new byte[200]))));
+      }
+    }
+    WriterRegistryStore store = engine().open(home);
+    Path file = home.resolve("rows.mv");
+    byte[] content = Files.readAllBytes(file);
+    content[new String(content, ISO_8859_1).indexOf(ROTTEN_NAME)] ^= 1;
+    Files.write(file, content);
+    return store;
+  }
+
+  private static void assertCorrupted(ThrowingCallable call) {
+    assertThatThrownBy(call)
+        .isInstanceOfSatisfying(
+            Fault.class, fault -> assertThat(fault.sentinel()).isEqualTo(Sentinel.STORE_CORRUPTED));
   }
 
   @Test

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.mvstore;
 
+import io.pawl.ports.support.ResourceStack;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
@@ -13,15 +14,15 @@ import org.h2.store.fs.FilePath;
 import org.h2.store.fs.FilePathWrapper;
 
 /**
- * An H2 file system whose I/O is immune to interrupts. By default, MVStore uses a {@link
- * FileChannel}, which one interrupted reader would close for all threads. This class is public
- * because H2 instantiates it reflectively.
+ * An H2 file system whose I/O is {@linkplain ChecksummedFile checksummed} and immune to interrupts.
+ * By default, MVStore uses a {@link FileChannel}, which one interrupted reader would close for all
+ * threads. This class is public because H2 instantiates it reflectively.
  */
-public final class UninterruptiblePath extends FilePathWrapper {
+public final class MvFilePath extends FilePathWrapper {
   private static final String SCHEME = "steady";
 
   static {
-    FilePath.register(new UninterruptiblePath());
+    FilePath.register(new MvFilePath());
   }
 
   /** Returns the file name that makes MVStore open {@code file} through this file system. */
@@ -41,42 +42,44 @@ public final class UninterruptiblePath extends FilePathWrapper {
     if (Files.isSymbolicLink(Path.of(file))) {
       throw new IOException("%s is a symbolic link.".formatted(file));
     }
-    return new UninterruptibleChannel(new RandomAccessFile(file, mode));
+    RandomAccessFile opened = new RandomAccessFile(file, mode);
+    try {
+      return new Channel(opened);
+    } catch (IOException e) {
+      ResourceStack.closeAfter(e, opened);
+      throw e;
+    }
   }
 
-  private static final class UninterruptibleChannel extends FileBaseDefault {
+  private static final class Channel extends FileBaseDefault {
     private final RandomAccessFile file;
+    private final ChecksummedFile content;
 
-    UninterruptibleChannel(RandomAccessFile file) {
+    Channel(RandomAccessFile file) throws IOException {
       this.file = file;
+      this.content = new ChecksummedFile(file);
     }
 
     @Override
-    public long size() throws IOException {
-      return file.length();
+    public synchronized long size() {
+      return content.length();
     }
 
     @Override
     public synchronized int read(ByteBuffer target, long position) throws IOException {
-      file.seek(position);
-      int read =
-          file.read(target.array(), target.arrayOffset() + target.position(), target.remaining());
-      target.position(target.position() + Math.max(0, read));
-      return read;
+      return content.read(target, position);
     }
 
     @Override
     public synchronized int write(ByteBuffer source, long position) throws IOException {
       int length = source.remaining();
-      file.seek(position);
-      file.write(source.array(), source.arrayOffset() + source.position(), length);
-      source.position(source.limit());
+      content.write(source, position);
       return length;
     }
 
     @Override
     protected synchronized void implTruncate(long size) throws IOException {
-      file.setLength(size);
+      content.truncate(size);
     }
 
     @Override
@@ -89,9 +92,12 @@ public final class UninterruptiblePath extends FilePathWrapper {
       return file.getChannel().tryLock(position, size, shared);
     }
 
+    /** Fails if the file is corrupted, because the shutdown marker would vouch for its content. */
     @Override
-    protected void implCloseChannel() throws IOException {
-      file.close();
+    protected synchronized void implCloseChannel() throws IOException {
+      try (file) {
+        content.verify();
+      }
     }
   }
 }
