@@ -10,10 +10,13 @@ import io.pawl.ports.support.GuardedStore;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.support.ShutdownMarker;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.SortedSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -25,10 +28,11 @@ public final class RocksEngine implements WriterRegistryStore.Engine {
 
   /**
    * The files that list the SSTs. They need a checksum of their own: RocksDB mistakes a corrupted
-   * manifest tail for a torn write and silently reverts to an older state, and some corruptions
-   * make it read the same record forever.
+   * manifest tail for a torn write and silently reverts to an older state.
    */
   private static final String MANIFEST = "{CURRENT,MANIFEST-*}";
+
+  private static final Pattern VERSION = Pattern.compile("rocksdb_version=(\\d+\\.\\d+\\.\\d+)\n");
 
   @Override
   public String name() {
@@ -70,29 +74,42 @@ public final class RocksEngine implements WriterRegistryStore.Engine {
   }
 
   private static RocksDB openDatabase(RocksOptions options, Path directory) throws IOException {
-    try {
-      return RocksDB.open(options.database(), directory.toString());
-    } catch (RocksDBException e) {
-      Fault failure = fault("open " + directory, e);
-      if (failure.sentinel() == Sentinel.STORE_CORRUPTED && wasWrittenByAnotherVersion(directory)) {
-        throw new Fault(
-            Sentinel.STORE_UNSUPPORTED,
-            directory + " was written by a different version of RocksDB.",
-            e);
+    Fault failure;
+    if (Manifest.isDamaged(directory)) {
+      failure =
+          new Fault(
+              Sentinel.STORE_CORRUPTED,
+              "The manifest in " + directory + " is missing or corrupted.");
+    } else {
+      try {
+        return RocksDB.open(options.database(), directory.toString());
+      } catch (RocksDBException e) {
+        failure = fault("open " + directory, e);
       }
-      throw failure;
     }
+    if (failure.sentinel() == Sentinel.STORE_CORRUPTED && wasWrittenByAnotherVersion(directory)) {
+      throw new Fault(
+          Sentinel.STORE_UNSUPPORTED,
+          directory + " was written by a different version of RocksDB.",
+          failure);
+    }
+    throw failure;
   }
 
   /**
    * RocksDB reports a newer file format as corruption. To tell the two apart, this checks the
-   * version that each successful open records in a new OPTIONS file.
+   * version that each successful open records in a new OPTIONS file. A file that names no version
+   * is itself damaged.
    */
   private static boolean wasWrittenByAnotherVersion(Path directory) throws IOException {
     try (DirectoryStream<Path> stream = Files.newDirectoryStream(directory, "OPTIONS-*")) {
       SortedSet<Path> files = Sets.newTreeSet(stream);
-      return !files.isEmpty()
-          && !Files.readString(files.last()).contains("=" + RocksDB.rocksdbVersion() + "\n");
+      if (files.isEmpty()) {
+        return false;
+      }
+      Matcher version =
+          VERSION.matcher(Files.readString(files.last(), StandardCharsets.ISO_8859_1));
+      return version.find() && !version.group(1).equals(RocksDB.rocksdbVersion().toString());
     }
   }
 

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 
@@ -45,6 +46,25 @@ final class RocksEngineTest extends StoreContract {
 
     Files.writeString(options, original);
     assertOpeningFails(directory, Sentinel.STORE_CORRUPTED);
+
+    Files.write(options, new byte[] {(byte) 0xff});
+    assertOpeningFails(directory, Sentinel.STORE_CORRUPTED);
+  }
+
+  /** A link to itself cannot be opened even by root, which ignores permissions. */
+  @ParameterizedTest
+  @ValueSource(strings = {"CURRENT", "MANIFEST-*", "*.sst"})
+  void a_file_that_cannot_be_opened_is_unavailable_rather_than_corrupted(
+      String glob, @TempDir Path directory) throws IOException {
+    try (WriterRegistryStore store = engine().open(directory)) {
+      store.commit(Map.of(Bytes.ofHex("01"), Optional.of(Bytes.ofHex("02"))));
+    }
+    Files.delete(directory.resolve("pawl.closed"));
+    Path file = findFile(directory, glob);
+    Files.delete(file);
+    Files.createSymbolicLink(file, file);
+
+    assertOpeningFails(directory, Sentinel.STORE_UNAVAILABLE);
   }
 
   private static Path findFile(Path directory, String glob) throws IOException {

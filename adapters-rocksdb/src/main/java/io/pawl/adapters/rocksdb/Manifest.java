@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.rocksdb;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * Finds the damage to a manifest that RocksDB does not report as corruption. It takes a missing
+ * manifest for an I/O error, and it loops forever on a record whose type belongs in a recycled log.
+ *
+ * <p>A manifest consists of 32 KiB blocks of records. Integers are little-endian:
+ *
+ * <pre>
+ * record   crc u32 | length u16 | type u8 | payload
+ * </pre>
+ */
+final class Manifest {
+  private static final int BLOCK_SIZE = 32 << 10;
+  private static final int HEADER_SIZE = 7;
+  private static final int LENGTH_OFFSET = 4;
+  private static final int TYPE_OFFSET = 6;
+
+  /** The types up to this one are padding, a whole record and its three kinds of fragment. */
+  private static final int LAST_ORDINARY_TYPE = 4;
+
+  private Manifest() {}
+
+  /** Returns whether the manifest that {@code CURRENT} names is damaged. A torn tail is not. */
+  static boolean isDamaged(Path directory) throws IOException {
+    Path current = directory.resolve("CURRENT");
+    if (Files.notExists(current)) {
+      return false;
+    }
+    String name = Files.readString(current, StandardCharsets.ISO_8859_1);
+    if (!name.matches("MANIFEST-\\d+\n")) {
+      return true;
+    }
+    Path manifest = directory.resolve(name.strip());
+    return Files.notExists(manifest) || hasUnexpectedRecord(manifest);
+  }
+
+  private static boolean hasUnexpectedRecord(Path manifest) throws IOException {
+    try (InputStream in = Files.newInputStream(manifest)) {
+      ByteBuffer block;
+      do {
+        block = ByteBuffer.wrap(in.readNBytes(BLOCK_SIZE)).order(ByteOrder.LITTLE_ENDIAN);
+        int offset = 0;
+        while (offset + HEADER_SIZE <= block.limit()) {
+          if (Byte.toUnsignedInt(block.get(offset + TYPE_OFFSET)) > LAST_ORDINARY_TYPE) {
+            return true;
+          }
+          offset += HEADER_SIZE + Short.toUnsignedInt(block.getShort(offset + LENGTH_OFFSET));
+        }
+      } while (block.limit() == BLOCK_SIZE);
+      return false;
+    }
+  }
+}
