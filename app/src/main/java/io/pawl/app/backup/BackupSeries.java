@@ -5,8 +5,10 @@ import com.google.common.io.MoreFiles;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.support.DurableFile;
+import io.pawl.ports.support.OwnerOnly;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -61,7 +63,9 @@ final class BackupSeries {
         directory.resolve(
             String.format(Locale.ROOT, "%s-%06d-%s.backup", prefix, sequence, TIME.format(time)));
     try (InputStream in = Files.newInputStream(source, LinkOption.NOFOLLOW_LINKS)) {
-      Files.copy(in, partial());
+      try (OutputStream out = OwnerOnly.newOutputStream(partial())) {
+        in.transferTo(out);
+      }
       DurableFile.sync(partial());
       verifier.accept(partial());
       Files.move(partial(), target, StandardCopyOption.ATOMIC_MOVE);

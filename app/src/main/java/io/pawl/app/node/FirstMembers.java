@@ -20,6 +20,7 @@ import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.support.OwnerOnly;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -27,6 +28,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Creates the files of a new cluster's first member: from a backup to a seed, and from that to a
@@ -46,7 +48,9 @@ record FirstMembers(NodeResources node) {
     Path file = node.directory().source();
     try (FileChannel backup =
         FileChannel.open(
-            file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
+            file,
+            Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS),
+            OwnerOnly.fileAttributes(file))) {
       checkArgument(
           offset >= 0 && offset <= backup.size(),
           "Invalid offset %s. The next chunk starts at %s.",

@@ -95,14 +95,14 @@ public final class DurableFile {
         });
   }
 
-  /** Durably creates a directory and any missing parents. */
+  /** Durably creates a directory and any missing parents, with mode 0700. */
   public static void createDirectories(Path directory) throws IOException {
     if (Files.isDirectory(directory)) {
       return;
     }
     Path parent = parentOf(directory);
     createDirectories(parent);
-    Files.createDirectories(directory);
+    Files.createDirectories(directory, OwnerOnly.directoryAttributes(directory));
     sync(parent);
   }
 

@@ -6,6 +6,7 @@ import io.pawl.app.api.ClusterApi;
 import io.pawl.app.api.Problems;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.support.DurableFile;
+import io.pawl.ports.support.OwnerOnly;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -13,7 +14,6 @@ import java.net.http.HttpResponse;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Map;
 
 /** Uploads and downloads backups in chunks. */
@@ -40,7 +40,7 @@ record BackupTransfer(HttpTransport transport) {
     ClusterApi.Backup backup =
         HttpTransport.parse(
             ClusterApi.Backup.class, transport.sendWithoutFailover(Call.of("POST", "/v1/backup")));
-    try (OutputStream out = Files.newOutputStream(file, StandardOpenOption.CREATE_NEW)) {
+    try (OutputStream out = OwnerOnly.newOutputStream(file)) {
       download(backup, out);
     } catch (FileAlreadyExistsException e) {
       throw e;

@@ -244,9 +244,9 @@ public final class ClusterAdmin {
   }
 
   /**
-   * Writes a backup of the cluster to a new file. It contains all values with their history, the
-   * writer registry and the wrapped keys, and includes every write that was acknowledged before
-   * this call.
+   * Writes a backup of the cluster to a new file with mode 0600. It contains all values with their
+   * history, the writer registry and the wrapped keys, and includes every write that was
+   * acknowledged before this call.
    */
   public ClusterApi.Backup backup(Path file) throws IOException {
     return new BackupTransfer(transport).download(file);

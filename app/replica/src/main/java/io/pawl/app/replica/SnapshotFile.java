@@ -16,6 +16,7 @@ import io.pawl.domain.machine.State;
 import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.support.DurableFile;
+import io.pawl.ports.support.OwnerOnly;
 import io.pawl.ports.support.StreamingCipher;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -30,7 +31,6 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -243,7 +243,7 @@ public final class SnapshotFile {
     private final long reservedBytes;
 
     SpaceLimitedStream(Path file, long reservedBytes) throws IOException {
-      super(Files.newOutputStream(file, StandardOpenOption.CREATE_NEW));
+      super(OwnerOnly.newOutputStream(file));
       this.file = file.toFile();
       this.reservedBytes = reservedBytes;
     }

@@ -7,6 +7,7 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.support.DurableFile;
+import io.pawl.ports.support.OwnerOnly;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.support.StreamingCipher;
 import java.io.BufferedInputStream;
@@ -55,7 +56,8 @@ public final class SealedSnapshots {
       throws IOException {
     Path temp = file.resolveSibling(file.getFileName() + ".pawl-tmp");
     try {
-      try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(temp));
+      Files.deleteIfExists(temp);
+      try (OutputStream out = new BufferedOutputStream(OwnerOnly.newOutputStream(temp));
           OutputStream plaintext = mode == Mode.OPENING ? out : encrypt(out, file, position)) {
         content.accept(plaintext);
       }
