@@ -8,11 +8,22 @@ import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.support.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Set;
 import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** What a node requires of the file system before it uses a data directory. */
 public final class FileSystemChecks {
+  private static final Logger LOG = LoggerFactory.getLogger(FileSystemChecks.class);
+  private static final Set<PosixFilePermission> OWNER =
+      PosixFilePermissions.fromString("rwx------");
+
   private FileSystemChecks() {}
 
   /** Probes the file system in the directory, or in its nearest existing ancestor. */
@@ -43,6 +54,29 @@ public final class FileSystemChecks {
       for (Path entry : MoreFiles.listFiles(tree)) {
         requireNoLinks(entry);
       }
+    }
+  }
+
+  /**
+   * Removes the permissions of other users from a directory, unless it is missing or a link. A
+   * failure is only logged, because some volumes have fixed permissions or another owner.
+   */
+  public static void restrictToOwner(Path directory) {
+    if (!Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
+      return;
+    }
+    PosixFileAttributeView view =
+        Files.getFileAttributeView(
+            directory, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
+    try {
+      if (!OWNER.containsAll(view.readAttributes().permissions())) {
+        view.setPermissions(OWNER);
+      }
+    } catch (IOException e) {
+      LOG.warn(
+          "Cannot set the mode of {} to 0700: {}. Make sure that other users cannot read it.",
+          directory,
+          e.toString());
     }
   }
 

@@ -93,6 +93,7 @@ final class DataDirectory implements AutoCloseable {
           new DataDirectory(
               settings, real, version, DirectoryLock.acquire(real.resolve(INTERNAL), "lock"));
       try {
+        opened.restrictToOwner();
         opened.readIdentity();
         Files.deleteIfExists(opened.backup()); // No transfer survives a restart.
         Files.deleteIfExists(opened.source());
@@ -132,6 +133,14 @@ final class DataDirectory implements AutoCloseable {
     filesOf(member).requireNoLinks();
     if (member.predecessor().isPresent()) {
       requireNoLinks(member.predecessor().get());
+    }
+  }
+
+  /** An older release, a copy or a Kubernetes {@code fsGroup} may have let other users in. */
+  private void restrictToOwner() throws IOException {
+    FileSystemChecks.restrictToOwner(root.resolve(INTERNAL));
+    for (Path marker : MoreFiles.listFiles(root.resolve(CREATED))) {
+      FileSystemChecks.restrictToOwner(root.resolve(String.valueOf(marker.getFileName())));
     }
   }
 

@@ -3,6 +3,7 @@ package io.pawl.app.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Iterables;
 import com.google.common.net.HostAndPort;
 import io.pawl.app.infra.Engines;
 import io.pawl.app.kek.KekSource;
@@ -15,6 +16,7 @@ import io.pawl.ports.WriterRegistryStore.Engine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -144,6 +146,33 @@ final class DataDirectoryTest {
       assertThat(directoryOf(failedRestore)).doesNotExist();
       assertThat(directory.backup()).doesNotExist();
     }
+  }
+
+  @Test
+  void only_pawls_own_directories_are_made_private_at_startup() throws IOException {
+    Path foreign = Files.createDirectory(data.resolve("n1-deadbeef"));
+    List<Path> own;
+    try (DataDirectory directory = open()) {
+      Files.createSymbolicLink(directoryOf(directory.allocateMember(CLUSTER, false)), foreign);
+      own =
+          List.of(
+              data.resolve("pawl.internal"),
+              directoryOf(createMember(directory)),
+              directoryOf(createMember(directory)));
+    }
+    for (Path path : Iterables.concat(own, List.of(data, foreign))) {
+      Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwxr-xr-x"));
+    }
+
+    open().close();
+
+    assertThat(own).allSatisfy(path -> assertThat(modeOf(path)).isEqualTo("rwx------"));
+    assertThat(modeOf(data)).isEqualTo("rwxr-xr-x");
+    assertThat(modeOf(foreign)).isEqualTo("rwxr-xr-x");
+  }
+
+  private static String modeOf(Path path) throws IOException {
+    return PosixFilePermissions.toString(Files.getPosixFilePermissions(path));
   }
 
   private DataDirectory open() {
