@@ -42,6 +42,8 @@
     <aws-sdk.version>2.59.7</aws-sdk.version>
     <guava.version>33.8.0-jre</guava.version>
     <h2-mvstore.version>2.4.240</h2-mvstore.version>
+    <!-- Later versions need a newer JDK than 17. -->
+    <hppc.version>0.10.0</hppc.version>
     <jackson.version>2.22.3</jackson.version>
     <jspecify.version>1.0.0</jspecify.version>
     <keycloak.version>26.4.7</keycloak.version>
@@ -117,6 +119,11 @@
         <groupId>ch.qos.logback</groupId>
         <artifactId>logback-classic</artifactId>
         <version>${logback.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.carrotsearch</groupId>
+        <artifactId>hppc</artifactId>
+        <version>${hppc.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.crypto.tink</groupId>
@@ -433,7 +440,7 @@
         </executions>
       </plugin>
 
-      <!-- The lint profile checks the formatting. Run mvn spotless:apply to fix it. -->
+      <!-- The lint profile checks the formatting. Run mvn -N spotless:apply to fix it. -->
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>

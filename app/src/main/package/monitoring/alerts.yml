@@ -41,6 +41,10 @@ groups:
         expr: increase(pawl_decryption_failures_total{source="store"}[15m]) > 0
         labels: {severity: critical}
         annotations: {summary: "{{ $labels.instance }} cannot decrypt stored data. Look for INTEGRITY in the audit log, and recover the value from a backup."}
+      - alert: PawlDiskCorruption
+        expr: increase(pawl_scrubs_total{outcome!="intact"}[1d]) > 0
+        labels: {severity: warning}
+        annotations: {summary: "A scrub on {{ $labels.instance }} found damaged or unreadable files. Its log says which, and whether they were repaired. Check the disk."}
       - alert: PawlKekFailing
         expr: increase(pawl_kek_seconds_count{outcome="error"}[5m]) > 0
         labels: {severity: warning}

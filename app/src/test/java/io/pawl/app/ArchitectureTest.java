@@ -25,10 +25,9 @@ import com.tngtech.archunit.lang.ArchRule;
 import io.pawl.app.features.jwt.io.NimbusJwtVerifier;
 import io.pawl.app.features.login.io.ProviderClient;
 import io.pawl.app.features.oidc.io.NimbusOidcProvider;
-import io.pawl.app.replica.AuthenticatedEngine;
-import io.pawl.app.replica.AuthenticatedStore;
 import io.pawl.app.replica.BatchWriter;
 import io.pawl.app.replica.CachedStore;
+import io.pawl.app.replica.EncryptedStore;
 import io.pawl.app.replica.MonitoredStore;
 import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.server.pipeline.Context;
@@ -140,8 +139,9 @@ class ArchitectureTest {
               GuardedStore.class,
               CachedStore.class,
               MonitoredStore.class,
-              AuthenticatedStore.class,
-              AuthenticatedEngine.class)
+              EncryptedStore.class)
+          .and()
+          .doNotHaveFullyQualifiedName("io.pawl.app.demo.StoreTampering")
           .should()
           .callMethodWhere(
               describe(
@@ -260,10 +260,12 @@ class ArchitectureTest {
 
   /** Tink is an optional dependency, and most commands start without loading it. */
   @ArchTest
-  static final ArchRule only_the_streaming_cipher_uses_tink =
+  static final ArchRule only_two_ciphers_use_tink =
       noClasses()
           .that()
           .doNotBelongToAnyOf(StreamingCipher.class)
+          .and()
+          .doNotHaveFullyQualifiedName("io.pawl.app.replica.RowCipher")
           .should()
           .dependOnClassesThat()
           .resideInAPackage("com.google.crypto.tink..");

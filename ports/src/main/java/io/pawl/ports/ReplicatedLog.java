@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntConsumer;
 
 /**
  * The consensus log that all members share. Every operation works on any member, because a follower
@@ -101,6 +102,14 @@ public interface ReplicatedLog extends AutoCloseable {
    * the configuration again, under the newest key.
    */
   void compact();
+
+  /**
+   * Rereads this member's entries, vote, configuration and latest snapshot, while it keeps running.
+   *
+   * @param pace receives the number of bytes of each read. It may block, or throw to end the scrub
+   * @throws Fault if a file is damaged, or {@code LOG_FAILED} if one cannot be read
+   */
+  void scrub(IntConsumer pace);
 
   /**
    * Whether this member needs a key to authenticate its stored entries or its configuration. Blocks

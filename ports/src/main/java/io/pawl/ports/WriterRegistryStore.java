@@ -6,6 +6,7 @@ import io.pawl.domain.wire.Bytes;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntConsumer;
 
 /**
  * One member's on-disk copy of the replicated state: an ordered map of byte strings, whose values
@@ -93,6 +94,14 @@ public interface WriterRegistryStore extends OrderedBytes, AutoCloseable {
 
   /** Makes all previous commits durable, so that their entries can be purged from the log. */
   void sync();
+
+  /**
+   * Rereads the files and checks the engine's own checksums, for the background scrub. That also
+   * scans all rows, so only an engine whose cache can satisfy a scan needs to implement this.
+   *
+   * @param pace receives the number of bytes of each read. It may block, or throw to end the check
+   */
+  default void verifyFiles(IntConsumer pace) {}
 
   /** Makes all commits durable and releases the files. Has no effect if already closed. */
   @Override

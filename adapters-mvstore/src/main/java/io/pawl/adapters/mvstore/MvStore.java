@@ -4,12 +4,14 @@ package io.pawl.adapters.mvstore;
 import static java.util.Objects.requireNonNullElse;
 
 import com.google.common.base.Throwables;
+import com.google.common.primitives.Ints;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.support.ShutdownMarker;
+import java.io.EOFException;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -17,12 +19,14 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import org.h2.mvstore.Cursor;
 import org.h2.mvstore.DataUtils;
 import org.h2.mvstore.MVMap;
 import org.h2.mvstore.MVStore;
 import org.h2.mvstore.MVStoreException;
 import org.h2.mvstore.RootReference;
+import org.h2.mvstore.SingleFileStore;
 import org.h2.mvstore.type.ByteArrayDataType;
 
 /**
@@ -46,6 +50,7 @@ final class MvStore implements WriterRegistryStore {
   private static final int TARGET_FILL_PERCENT = 50;
 
   private static final int MAX_COMPACTION_BYTES = 1 << 20;
+  private static final int VERIFIED_BYTES_PER_READ = 1 << 16;
 
   private final MVStore store;
   private final ShutdownMarker marker;
@@ -166,6 +171,26 @@ final class MvStore implements WriterRegistryStore {
   /** Does nothing, because the file is discarded after a crash anyway. */
   @Override
   public void sync() {}
+
+  /** Reads through the {@link ChecksummedFile}, and past MVStore's cache. */
+  @Override
+  public void verifyFiles(IntConsumer pace) {
+    SingleFileStore file = (SingleFileStore) store.getFileStore();
+    for (long offset = 0; offset < file.size(); offset += VERIFIED_BYTES_PER_READ) {
+      int length =
+          Ints.constrainToRange(
+              Ints.saturatedCast(file.size() - offset), 0, VERIFIED_BYTES_PER_READ);
+      try {
+        var unused = file.readFully(/* chunk= */ null, offset, length);
+      } catch (MVStoreException e) {
+        // A commit may have shortened the file.
+        if (!(e.getCause() instanceof EOFException)) {
+          throw failure("read", e);
+        }
+      }
+      pace.accept(length);
+    }
+  }
 
   @Override
   public void close() {

@@ -36,6 +36,7 @@ record LogCompactor(ReplicatedLog log, RaftLog entries, Path groupDirectory) {
     try {
       awaitPurge(last);
       DurableFile.sync(groupDirectory.resolve(StoredLog.SEGMENT_DIRECTORY));
+      new StoredLog(groupDirectory).discarded().clear();
       SnapshotDirectory snapshots = new SnapshotDirectory(groupDirectory);
       snapshots.deleteOldSnapshots();
       DurableFile.sync(snapshots.path());

@@ -5,6 +5,7 @@ import static com.google.common.base.Preconditions.checkState;
 
 import com.google.common.base.Throwables;
 import io.pawl.adapters.ratis.patched.ReadConfirmation;
+import io.pawl.adapters.ratis.patched.SyncMarkWriter;
 import io.pawl.adapters.ratis.patched.reflect.LogHook;
 import io.pawl.adapters.ratis.patched.reflect.SnapshotReload;
 import io.pawl.adapters.ratis.sealed.SealedLog;
@@ -36,7 +37,6 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.SnapshotInfo;
-import org.apache.ratis.statemachine.StateMachineStorage;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
@@ -59,6 +59,7 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
   private final StoredLog storedLog;
   private final SnapshotDirectory snapshotDirectory;
   private final Snapshotter snapshotter;
+  private final SyncMarkWriter syncMark;
   private final AppliedIndex appliedIndex = new AppliedIndex();
 
   /** The highest index that Ratis has delivered. Ratis rejects a snapshot beyond it. */
@@ -105,11 +106,17 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
     this.storedLog = new StoredLog(settings.groupDirectory());
     this.snapshotDirectory = new SnapshotDirectory(settings.groupDirectory());
     this.snapshotter = new Snapshotter(settings, applier, snapshotDirectory, followers);
+    this.syncMark = new SyncMarkWriter(storedLog.syncMark(), e -> notifyLogFailed(e, null));
     refreshAppliedIndex();
   }
 
   Snapshotter snapshotter() {
     return snapshotter;
+  }
+
+  @Override
+  public SyncMarkWriter data() {
+    return syncMark;
   }
 
   AppliedIndex appliedIndex() {
@@ -157,17 +164,12 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
     }
   }
 
-  /** Writes a snapshot before Ratis starts. It replaces an existing one at the same position. */
-  void writeSnapshot() {
-    var unused = snapshotter.write();
-  }
-
   @Override
   public void initialize(RaftServer server, RaftGroupId group, RaftStorage storage)
       throws IOException {
     super.initialize(server, group, storage);
     snapshotDirectory.init(storage);
-
+    syncMark.open();
     getLifeCycle().startAndTransition(this::loadLatestSnapshot);
   }
 
@@ -186,7 +188,7 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
     try {
       getLifeCycle().transition(LifeCycle.State.PAUSING);
       getLifeCycle().transition(LifeCycle.State.PAUSED);
-      snapshotter.acceptReceived();
+      syncMark.onSnapshotReceived(snapshotter.acceptReceived());
     } catch (IOException e) {
       throw new Fault(Sentinel.LOG_FAILED, "Cannot store the leader's snapshot.", e);
     } finally {
@@ -355,7 +357,7 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
   }
 
   @Override
-  public StateMachineStorage getStateMachineStorage() {
+  public SnapshotDirectory getStateMachineStorage() {
     return snapshotDirectory;
   }
 

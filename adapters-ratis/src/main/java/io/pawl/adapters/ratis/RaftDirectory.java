@@ -4,11 +4,15 @@ package io.pawl.adapters.ratis;
 import io.pawl.adapters.ratis.patched.SnapshotInbox;
 import io.pawl.adapters.ratis.stored.AuthenticatedHistory;
 import io.pawl.adapters.ratis.stored.LogAuthenticator;
+import io.pawl.adapters.ratis.stored.LogInspection;
+import io.pawl.adapters.ratis.stored.StoredEntry;
 import io.pawl.adapters.ratis.stored.StoredLog;
 import io.pawl.adapters.ratis.stored.VoteFile;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Applier;
 import io.pawl.ports.LogCipher;
 import io.pawl.ports.support.DurableFile;
@@ -17,6 +21,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -59,8 +65,11 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
    * was killed before its first entry, and so has neither.
    */
   boolean canRebuildStore() {
-    return firstIndex <= snapshotIndex + 1
-        && Files.exists(directory.resolve(StoredLog.SEGMENT_DIRECTORY));
+    return firstIndex <= snapshotIndex + 1 && log().exists();
+  }
+
+  private StoredLog log() {
+    return new StoredLog(directory);
   }
 
   boolean isLogEmpty() {
@@ -74,13 +83,28 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
   void replay(Applier applier, LogCipher cipher) {
     try {
       readSnapshotIfAhead(applier);
-      if (firstIndex > applier.applied().index() + 1) {
-        throw new Fault(Sentinel.LOG_DAMAGED, describe(applier.applied().index()));
-      }
-      LogAuthenticator.replay(directory, cipher, applier);
+      LogAuthenticator authenticator = new LogAuthenticator(log(), cipher);
+      LogInspection.of(log(), held(applier), entry -> apply(entry, authenticator, applier))
+          .requireComplete(snapshotIndex);
     } catch (IOException e) {
       throw new Fault(Sentinel.LOG_FAILED, "Cannot read %s.".formatted(directory), e);
     }
+  }
+
+  private static void apply(StoredEntry entry, LogAuthenticator authenticator, Applier applier) {
+    Optional<Bytes> content = authenticator.open(entry);
+    if (content.isPresent()) {
+      var unused =
+          applier.apply(
+              new LogPosition(entry.term(), entry.index()),
+              applier.catalog().decodeEntry(content.get()).orElseThrow());
+    }
+  }
+
+  /** An empty store reports index 0, although it has not applied that entry. */
+  private static long held(Applier applier) {
+    long applied = applier.applied().index();
+    return applied == 0 ? NONE : applied;
   }
 
   /** The snapshot may hold the only copy of the keys that the log needs. */
@@ -92,82 +116,78 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
 
   /**
    * Checks that the log, the snapshots and the store fit together, authenticates the log, and only
-   * then repairs what a crash may have left behind, so that Ratis can start.
+   * then repairs what a crash or a faulty disk may have left behind, so that Ratis can start.
    *
-   * @throws Fault {@code LOG_DAMAGED} if entries are missing from the log, the snapshots and the
-   *     store alike, or if the log is corrupted at or before the last applied entry, {@code
-   *     LOG_ENTRY_ALTERED} if any entry is not authentic, {@code VOTE_LOST} if only the term and
-   *     vote are missing, or {@code LOG_FAILED} if a file cannot be read or written
+   * @throws Fault {@code LOG_DAMAGED} if a synced entry or the configuration is in neither the log,
+   *     the snapshot nor the store, {@code LOG_ENTRY_ALTERED} if any entry is not authentic, {@code
+   *     VOTE_LOST} if only the term and vote are missing, or {@code LOG_FAILED} if a file cannot be
+   *     read or written
    */
-  AuthenticatedHistory prepare(LogStateMachine machine, Applier applier, LogCipher cipher) {
-    long applied = applier.applied().index();
-    boolean isLogLost = isLogEmpty() && applied > Math.max(snapshotIndex, 0);
-    if (isLogLost || firstIndex > Math.max(snapshotIndex, applied) + 1) {
-      // Never start a new log here: having lost its vote, the member could vote twice in a term.
-      throw new Fault(Sentinel.LOG_DAMAGED, describe(applied));
-    }
+  AuthenticatedHistory prepare(Snapshotter snapshotter, Applier applier, LogCipher cipher) {
     try {
       new SnapshotInbox(directory).clear();
-      AuthenticatedHistory history = prepareLog(applier, cipher, applied);
+      syncAll(directory.resolve(StoredLog.SEGMENT_DIRECTORY));
+      syncAll(new SnapshotDirectory(directory).path());
+      boolean isSnapshotUnread =
+          snapshotIndex != NONE && snapshotIndex <= applier.applied().index();
+      readSnapshotIfAhead(applier);
+      long held = held(applier);
+      LogAuthenticator authenticator = new LogAuthenticator(log(), cipher);
+      LogInspection inspection = LogInspection.of(log(), held, authenticator::open);
+      inspection.requireComplete(snapshotIndex);
+      AuthenticatedHistory history = authenticator.finish();
       prepareVote();
-      if (firstIndex > snapshotIndex + 1) {
-        LOG.warn("Writing a snapshot to cover the purged part of the log. {}", describe(applied));
-        machine.writeSnapshot();
-      } else if (snapshotIndex != NONE && snapshotIndex <= applied) {
-        replaceSnapshotIfCorrupt(machine, applier);
+      prepareConfiguration(history, held);
+      if (inspection.first() > snapshotIndex + 1) {
+        LOG.warn(
+            "Writing a snapshot, because none covers the entries before {}.", inspection.first());
+        var unused = snapshotter.write();
+      } else if (isSnapshotUnread) {
+        replaceSnapshotIfCorrupt(snapshotter, applier);
       }
+      inspection.repair();
       return history;
     } catch (IOException | UncheckedIOException e) {
-      throw new Fault(Sentinel.LOG_FAILED, "Cannot recover the log in %s.".formatted(directory), e);
+      throw new Fault(
+          Sentinel.LOG_FAILED,
+          "Cannot recover the log in %s: %s.".formatted(directory, e.getMessage()),
+          e);
     }
   }
 
-  private AuthenticatedHistory prepareLog(Applier applier, LogCipher cipher, long applied)
-      throws IOException {
-    syncAll(directory.resolve(StoredLog.SEGMENT_DIRECTORY));
-    syncAll(new SnapshotDirectory(directory).path());
-    readSnapshotIfAhead(applier);
-    AuthenticatedHistory history = LogAuthenticator.check(directory, cipher);
-    if (!isLogEmpty()) {
-      repairTail(Math.max(firstIndex - 1, history.lastIndex()), applied);
+  /** Stores the applied configuration unless the file has it, because its entry may be dropped. */
+  private void prepareConfiguration(AuthenticatedHistory history, long held) throws IOException {
+    // The state at index 1 may have been restored from a backup, before any configuration.
+    if (held > 1 && history.newestConfiguration(Long.MAX_VALUE).isEmpty()) {
+      throw new Fault(
+          Sentinel.LOG_DAMAGED, "%s is missing or corrupt.".formatted(log().configurationFile()));
     }
-    return history;
+    Optional<LogEntryProto> applied = history.newestConfiguration(held);
+    if (applied.isPresent()) {
+      log().advanceConfiguration(applied.get());
+    }
   }
 
   /** Without entries, a member has not been added to a cluster, and so has no vote to forget. */
   void prepareVote() throws IOException {
-    VoteFile vote = new StoredLog(directory).voteFile();
+    VoteFile vote = log().voteFile();
     if (vote.isIntact()) {
       return;
     }
     if (!isLogEmpty() || snapshotIndex != NONE) {
-      throw new Fault(Sentinel.VOTE_LOST, "%s is missing or incomplete.".formatted(vote.file()));
+      throw new Fault(Sentinel.VOTE_LOST, "%s is missing or damaged.".formatted(vote.file()));
     }
     DurableFile.createDirectories(directory.resolve(StoredLog.SEGMENT_DIRECTORY));
     vote.write(RaftStorageMetadata.getDefault());
   }
 
-  private void repairTail(long last, long applied) throws IOException {
-    // An empty store reports index 0, although it has not applied that entry.
-    long lastApplied = applied == 0 ? NONE : applied;
-    if (lastApplied > Math.max(last, snapshotIndex)) {
-      // The member would reuse those indexes, and its store would ignore the new entries.
-      throw new Fault(
-          Sentinel.LOG_DAMAGED,
-          "The log in %s ends at entry %s, but entry %s was already applied."
-              .formatted(directory, last, applied));
-    }
-    new StoredLog(directory).truncateTornWrite(snapshotIndex, Math.max(snapshotIndex, lastApplied));
-  }
-
-  /** Only for a snapshot that the store covers. A later one is verified when it is installed. */
-  private void replaceSnapshotIfCorrupt(LogStateMachine machine, Applier applier)
+  private void replaceSnapshotIfCorrupt(Snapshotter snapshotter, Applier applier)
       throws IOException {
     try {
       applier.verifySnapshot(new SnapshotDirectory(directory).newest().orElseThrow());
     } catch (Fault unusable) {
       LOG.warn("Replacing the snapshot with a new one from the store. {}", unusable.detail());
-      machine.writeSnapshot();
+      var unused = snapshotter.write();
     }
   }
 
@@ -184,16 +204,5 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
       }
       DurableFile.sync(directory);
     }
-  }
-
-  private String describe(long applied) {
-    return "In %s, %s and %s; %s."
-        .formatted(
-            directory,
-            firstIndex == NONE ? "there is no log" : "the log starts at index " + firstIndex,
-            snapshotIndex == NONE
-                ? "there is no snapshot"
-                : "the latest snapshot is at index " + snapshotIndex,
-            applied == 0 ? "the store is empty" : "the store is at index " + applied);
   }
 }

@@ -9,11 +9,11 @@ import io.pawl.adapters.ratis.patched.reflect.ReplyExecutor;
 import io.pawl.adapters.ratis.patched.reflect.Signal;
 import io.pawl.adapters.ratis.patched.reflect.SnapshotReload;
 import io.pawl.adapters.ratis.stored.AuthenticatedHistory;
+import io.pawl.adapters.ratis.stored.LogScrub;
 import io.pawl.adapters.ratis.stored.RequiredKeys;
 import io.pawl.adapters.ratis.stored.StoredLog;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
@@ -26,7 +26,6 @@ import io.pawl.ports.MemberRole;
 import io.pawl.ports.ReplicatedLog;
 import io.pawl.ports.support.ResourceStack;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Comparator;
@@ -35,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -75,6 +75,7 @@ public final class RatisLog implements ReplicatedLog {
   }
 
   private final Path groupDirectory;
+  private final LogCipher cipher;
   private final AuthenticatedHistory history;
   private final RaftServer server;
   private final RaftServer.Division division;
@@ -91,12 +92,13 @@ public final class RatisLog implements ReplicatedLog {
 
   private RatisLog(RatisSettings settings, Applier applier, LogCipher cipher, InstantSource clock)
       throws IOException {
+    this.cipher = cipher;
     groupDirectory = settings.groupDirectory();
     ReadConfirmation confirmation = new ReadConfirmation();
     stateMachine = new LogStateMachine(settings, applier, cipher, confirmation, halted::complete);
     history =
         RaftDirectory.of(settings.directory(), settings.cluster())
-            .prepare(stateMachine, applier, cipher);
+            .prepare(stateMachine.snapshotter(), applier, cipher);
     // Ratis falls back on this group whenever it has no configuration entry.
     RaftGroup group =
         history.isEmpty() && isInitial(applier)
@@ -225,72 +227,6 @@ public final class RatisLog implements ReplicatedLog {
     Thread.setDefaultUncaughtExceptionHandler(before);
   }
 
-  /**
-   * Returns whether a stopped member's store can be rebuilt from its snapshot and log. Does not
-   * modify any files.
-   *
-   * @param directory the directory given in the member's {@link RatisSettings}
-   */
-  public static boolean canRebuildStore(Path directory, ClusterId cluster) {
-    return RaftDirectory.of(directory, cluster).canRebuildStore();
-  }
-
-  /**
-   * Durably creates the empty log of a new member, which does not count as {@linkplain #isErased
-   * erased}.
-   *
-   * @throws Fault {@code LOG_FAILED}
-   */
-  public static void create(Path directory, ClusterId cluster) {
-    try {
-      RaftDirectory.of(directory, cluster).prepareVote();
-    } catch (IOException e) {
-      throw new Fault(Sentinel.LOG_FAILED, "Cannot create a log in %s.".formatted(directory), e);
-    }
-  }
-
-  /**
-   * Creates the log of a restored cluster's first member, which starts after a snapshot of its
-   * store. That snapshot is the only source from which the store could be rebuilt.
-   *
-   * @throws Fault {@code LOG_FAILED}
-   */
-  public static void createAfter(Applier restored, Path directory, ClusterId cluster) {
-    create(directory, cluster);
-    Path file = directory.resolve("first-snapshot");
-    try {
-      new SnapshotDirectory(RatisSettings.groupDirectory(directory, cluster))
-          .publish(file, restored.writeSnapshot(file));
-    } catch (IOException e) {
-      throw new Fault(
-          Sentinel.LOG_FAILED, "Cannot write a snapshot in %s.".formatted(directory), e);
-    }
-  }
-
-  /**
-   * Returns whether a stopped member has neither entries nor a vote. A member of a cluster must not
-   * start like that, because it would vote as if it had never acknowledged anything.
-   */
-  public static boolean isErased(Path directory, ClusterId cluster) {
-    RaftDirectory found = RaftDirectory.of(directory, cluster);
-    return found.isLogEmpty() && !Files.exists(new StoredLog(found.directory()).voteFile().file());
-  }
-
-  /**
-   * Authenticates a stopped member's log, and applies the entries that its store is missing,
-   * committed or not.
-   *
-   * @param cipher takes its keys from the applier's state
-   */
-  public static void replay(Path directory, ClusterId cluster, Applier applier, LogCipher cipher) {
-    RaftDirectory.of(directory, cluster).replay(applier, cipher);
-  }
-
-  /** Returns the latest snapshot in the directory of a {@code StoredLog}. */
-  public static Optional<Path> latestSnapshot(Path groupDirectory) throws IOException {
-    return new SnapshotDirectory(groupDirectory).newest();
-  }
-
   @Override
   public CompletableFuture<Result> propose(Proposal proposal) {
     return route().propose(proposal);
@@ -386,6 +322,17 @@ public final class RatisLog implements ReplicatedLog {
   }
 
   @Override
+  public void scrub(IntConsumer pace) {
+    SnapshotDirectory snapshots = stateMachine.getStateMachineStorage();
+    try {
+      new LogScrub(new StoredLog(groupDirectory), snapshots::latestIndex, cipher, pace).run();
+      snapshots.verifyLatest(pace);
+    } catch (IOException e) {
+      throw new Fault(Sentinel.LOG_FAILED, "Cannot read %s.".formatted(groupDirectory), e);
+    }
+  }
+
+  @Override
   public boolean needsKey(DekId key) {
     return RequiredKeys.of(new StoredLog(groupDirectory)).contains(key);
   }
@@ -413,6 +360,7 @@ public final class RatisLog implements ReplicatedLog {
     // Closed in reverse order.
     ResourceStack resources = new ResourceStack();
     resources.add(stateMachine.snapshotter());
+    resources.add(stateMachine.data());
     resources.add(server);
     resources.add(remote);
     resources.add(watchdog);

@@ -5,6 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.net.HostAndPort;
 import io.pawl.adapters.ratis.patched.PatchedRpc;
+import io.pawl.adapters.ratis.stored.LogInspection;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Proposal;
@@ -148,6 +149,9 @@ public record RatisSettings(
     // An entry must not commit until a quorum has synced it.
     RaftServerConfigKeys.Log.setUnsafeFlushEnabled(properties, false);
     RaftServerConfigKeys.Log.setAsyncFlushEnabled(properties, false);
+    RaftServerConfigKeys.Log.setForceSyncNum(properties, LogInspection.MAX_UNSYNCED_ENTRIES);
+    // Makes Ratis wait for the SyncMarkWriter after it has synced the log, rather than before.
+    RaftServerConfigKeys.Log.StateMachineData.setSync(properties, false);
     // Metadata entries would append and sync a second entry for every commit, only to make the next
     // startup slightly faster.
     RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
@@ -156,7 +160,7 @@ public record RatisSettings(
     RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
     // ResendingAppender paces the requests itself.
     RaftServerConfigKeys.Log.Appender.setWaitTimeMin(properties, TimeDuration.ZERO);
-    // Refuse to start with a corrupted log. A torn tail has already been truncated by then.
+    // Refuse to start with a corrupted log. Harmless damage has already been repaired by then.
     RaftServerConfigKeys.Log.setCorruptionPolicy(
         properties, RaftServerConfigKeys.Log.CorruptionPolicy.EXCEPTION);
     RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf("8MB"));

@@ -1,26 +1,34 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.io.ByteSource;
+import com.google.common.io.MoreFiles;
 import io.pawl.adapters.ratis.patched.SnapshotInbox;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Applier;
 import io.pawl.ports.support.DurableFile;
 import java.io.File;
 import java.io.IOException;
-import java.io.OutputStream;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.SnapshotRetentionPolicy;
@@ -40,6 +48,9 @@ import org.slf4j.LoggerFactory;
  */
 final class SnapshotDirectory implements StateMachineStorage {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotDirectory.class);
+  private static final int BUFFER_LENGTH = 1 << 16;
+  private static final Set<Sentinel> HEADER_FAULTS =
+      Set.of(Sentinel.KEK_MISMATCH, Sentinel.SNAPSHOT_VERSION_UNKNOWN);
 
   private final Path directory;
   private final SnapshotInbox inbox;
@@ -72,25 +83,57 @@ final class SnapshotDirectory implements StateMachineStorage {
   synchronized void open() throws IOException {
     DurableFile.createDirectories(directory);
     Optional<Path> newest = newest();
-    latest = newest.isPresent() ? describe(newest.get()) : null;
+    if (newest.isPresent()) {
+      setLatest(describe(newest.get()));
+    }
   }
 
-  /**
-   * Includes the MD5 digest, against which the file is checked while it is sent. The digest lives
-   * in memory only, where damage to the disk cannot change it along with the file.
-   */
+  /** Includes the MD5 digest, against which the file is checked when it is sent or scrubbed. */
   private static SingleFileSnapshotInfo describe(Path file) throws IOException {
     MD5Hash digest = digestOf(file);
     return new SingleFileSnapshotInfo(new FileInfo(file, digest), positionOf(file));
   }
 
-  /** Ratis' own {@link MD5FileUtil#computeMd5ForFile} fails on a file of more than 2 GiB. */
   private static MD5Hash digestOf(Path file) throws IOException {
+    return digestOf(file, bytes -> {});
+  }
+
+  /** Ratis' own {@link MD5FileUtil#computeMd5ForFile} fails on a file of more than 2 GiB. */
+  private static MD5Hash digestOf(Path file, IntConsumer pace) throws IOException {
     MessageDigest digest = MD5FileUtil.newMD5();
-    try (OutputStream out = new DigestOutputStream(OutputStream.nullOutputStream(), digest)) {
-      Files.copy(file, out);
+    byte[] buffer = new byte[BUFFER_LENGTH];
+    try (InputStream in = Files.newInputStream(file)) {
+      for (int length = in.read(buffer); length > 0; length = in.read(buffer)) {
+        digest.update(buffer, 0, length);
+        pace.accept(length);
+      }
     }
     return MD5Hash.newInstance(digest.digest());
+  }
+
+  private static Path digestFileOf(Path snapshot) {
+    return MD5FileUtil.getDigestFileForFile(snapshot.toFile()).toPath();
+  }
+
+  /** Throws {@code SNAPSHOT_MALFORMED} if the latest snapshot has changed on disk, or is gone. */
+  void verifyLatest(IntConsumer pace) throws IOException {
+    SingleFileSnapshotInfo snapshot = latest;
+    if (snapshot == null) {
+      return;
+    }
+    Path file = snapshot.getFile().getPath();
+    boolean isChanged =
+        Files.notExists(file) || !digestOf(file, pace).equals(snapshot.getFile().getFileDigest());
+    // A snapshot is deleted once there is a newer one.
+    if (isChanged && snapshot.equals(latest)) {
+      throw new Fault(
+          Sentinel.SNAPSHOT_MALFORMED, "The snapshot %s has changed on disk.".formatted(file));
+    }
+  }
+
+  long latestIndex() {
+    SingleFileSnapshotInfo snapshot = latest;
+    return snapshot == null ? RaftLog.INVALID_LOG_INDEX : snapshot.getIndex();
   }
 
   /** Returns the latest snapshot, or null if there is none. */
@@ -106,7 +149,7 @@ final class SnapshotDirectory implements StateMachineStorage {
   void deleteOldSnapshots() throws IOException {
     for (Path old : newestFirst().stream().skip(1).toList()) {
       Files.deleteIfExists(old);
-      Files.deleteIfExists(MD5FileUtil.getDigestFileForFile(old.toFile()).toPath());
+      Files.deleteIfExists(digestFileOf(old));
     }
   }
 
@@ -137,7 +180,19 @@ final class SnapshotDirectory implements StateMachineStorage {
     DurableFile.createDirectories(directory);
     Files.move(file.getPath(), target, StandardCopyOption.ATOMIC_MOVE);
     DurableFile.sync(directory);
-    latest = new SingleFileSnapshotInfo(new FileInfo(target, file.getFileDigest()), position);
+    setLatest(new SingleFileSnapshotInfo(new FileInfo(target, file.getFileDigest()), position));
+  }
+
+  /** Also records the digest for {@link #read}, which can do without it. */
+  private void setLatest(SingleFileSnapshotInfo snapshot) {
+    latest = snapshot;
+    FileInfo file = snapshot.getFile();
+    try {
+      DurableFile.replace(
+          digestFileOf(file.getPath()), Bytes.utf8(file.getFileDigest().toString()));
+    } catch (IOException e) {
+      LOG.warn("Cannot record the digest of {}. Check the disk.", file.getPath(), e);
+    }
   }
 
   @Override
@@ -181,7 +236,7 @@ final class SnapshotDirectory implements StateMachineStorage {
     Timestamp start = Timestamp.currentTime();
     LOG.info("Loading the snapshot at index {} ({} bytes).", index, size);
     try {
-      read(file, applier);
+      load(file, applier);
     } catch (RuntimeException e) {
       LOG.info(
           "Loading the snapshot at index {} ({} bytes) failed after {} ms. {}",
@@ -195,8 +250,33 @@ final class SnapshotDirectory implements StateMachineStorage {
         "Loaded the snapshot at index {} ({} bytes) in {} ms.", index, size, start.elapsedTimeMs());
   }
 
-  private static void read(Path file, Applier applier) {
-    applier.readSnapshot(file);
+  /**
+   * Passes a snapshot to a reader. A damaged header looks like one that needs another KEK or a
+   * newer release, so a failure counts as damage if the file no longer has its recorded digest.
+   */
+  static void read(Path file, Consumer<Path> reader) {
+    try {
+      reader.accept(file);
+    } catch (Fault fault) {
+      if (HEADER_FAULTS.contains(fault.sentinel()) && hasChanged(file)) {
+        throw new Fault(
+            Sentinel.SNAPSHOT_MALFORMED, "%s does not match its digest.".formatted(file), fault);
+      }
+      throw fault;
+    }
+  }
+
+  private static boolean hasChanged(Path file) {
+    try {
+      ByteSource recorded = MoreFiles.asByteSource(digestFileOf(file));
+      return !recorded.contentEquals(ByteSource.wrap(digestOf(file).toString().getBytes(UTF_8)));
+    } catch (IOException unknown) {
+      return false;
+    }
+  }
+
+  private static void load(Path file, Applier applier) {
+    read(file, applier::readSnapshot);
     long index = applier.applied().index();
     if (index != positionOf(file).getIndex()) {
       throw new Fault(

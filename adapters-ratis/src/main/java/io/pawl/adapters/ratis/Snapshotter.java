@@ -111,10 +111,13 @@ final class Snapshotter implements AutoCloseable {
   /**
    * Durably stores the snapshot that has just been received, and reports it. Ratis is about to
    * discard the log, and compares candidates with the reported snapshot while that is empty.
+   *
+   * @return the index of the snapshot
    */
-  void acceptReceived() throws IOException {
+  long acceptReceived() throws IOException {
     directory.publishReceived();
     report(requireNonNull(directory.getLatestSnapshot()));
+    return reportedIndex();
   }
 
   /**
@@ -180,7 +183,10 @@ final class Snapshotter implements AutoCloseable {
     return new LogPosition(0, 0);
   }
 
-  /** Writes and publishes a snapshot on the calling thread. */
+  /**
+   * Writes and publishes a snapshot on the calling thread. Before Ratis has started, it replaces an
+   * existing one at the same position.
+   */
   LogPosition write() {
     synchronized (snapshotLock) {
       try {

@@ -358,7 +358,8 @@ final class RatisLogTest {
       cluster.start("n2");
       cluster.stop("n2");
 
-      assertThat(RatisLog.canRebuildStore(cluster.directory("n2"), TestCluster.CLUSTER)).isTrue();
+      assertThat(new OfflineLog(cluster.directory("n2"), TestCluster.CLUSTER).canRebuildStore())
+          .isTrue();
     }
   }
 

@@ -86,10 +86,10 @@ final class ReadBarrierTest {
     MemoryApplier ahead = new MemoryApplier();
     var unused = ahead.apply(new LogPosition(1, 7), List.of(TestCluster.proposal(1)));
     Files.createDirectories(directory.resolve("n1"));
-    machine(directory, ahead).writeSnapshot();
+    var unusedPosition = machine(directory, ahead).snapshotter().write();
     assertThat(read).isNotDone();
 
-    ((SnapshotDirectory) follower.getStateMachineStorage()).open();
+    follower.getStateMachineStorage().open();
     follower.reinitialize();
 
     assertThat(read).isCompletedWithValue(true);

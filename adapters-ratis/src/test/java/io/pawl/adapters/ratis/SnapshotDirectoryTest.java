@@ -47,7 +47,7 @@ final class SnapshotDirectoryTest {
 
     directory.publish(sparse, new LogPosition(1, 7));
 
-    assertThat(names()).containsExactly("snapshot.1_7");
+    assertThat(names()).containsExactlyInAnyOrder("snapshot.1_7", "snapshot.1_7.md5");
   }
 
   @Test
@@ -55,7 +55,7 @@ final class SnapshotDirectoryTest {
     directory.publish(tempFile("received"), new LogPosition(2, 1000));
     directory.publish(tempFile("late"), new LogPosition(2, 700));
 
-    assertThat(names()).containsExactlyInAnyOrder("snapshot.2_1000");
+    assertThat(names()).containsExactlyInAnyOrder("snapshot.2_1000", "snapshot.2_1000.md5");
   }
 
   @Test
@@ -66,7 +66,7 @@ final class SnapshotDirectoryTest {
 
     directory.deleteOldSnapshots();
 
-    assertThat(names()).containsExactlyInAnyOrder("snapshot.1_11");
+    assertThat(names()).containsExactlyInAnyOrder("snapshot.1_11", "snapshot.1_11.md5");
   }
 
   private List<String> names() throws IOException {

@@ -181,7 +181,7 @@ final class SnapshotReceivingTest {
   private List<String> snapshotFiles() throws IOException {
     try (Stream<Path> files = Files.walk(group)) {
       return files
-          .filter(file -> String.valueOf(file.getFileName()).startsWith("snapshot."))
+          .filter(file -> String.valueOf(file.getFileName()).matches("snapshot\\..*(?<!md5)"))
           .map(file -> group.relativize(file).toString())
           .toList();
     }

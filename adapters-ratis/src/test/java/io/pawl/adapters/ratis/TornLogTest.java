@@ -9,6 +9,7 @@ import io.pawl.adapters.ratis.stored.StoredEntry;
 import io.pawl.adapters.ratis.stored.StoredLog;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -25,10 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/**
- * Recovery from a power failure, which can persist any subset of the pages that were not yet
- * synced.
- */
+/** Starts a real member whose log is torn or corrupt. See also {@link LogInspectionProperties}. */
 @Execution(ExecutionMode.CONCURRENT)
 final class TornLogTest {
   private static final int PROPOSALS = 6;
@@ -87,92 +85,39 @@ final class TornLogTest {
     return ends.get(ends.size() - 1 - fromLast);
   }
 
-  @Test
-  void an_entry_torn_at_any_byte_is_truncated() throws IOException {
-    Path segment = segment("log_inprogress_");
-    long applied = ends.size() - 3L;
-    for (int cut = end(2); cut < end(0); cut++) {
-      byte[] zeroes = Arrays.copyOf(Arrays.copyOf(original, cut), original.length);
-      byte[] garbage = zeroes.clone();
-      Arrays.fill(garbage, cut, garbage.length, (byte) 0x5a);
-      for (byte[] torn : List.of(Arrays.copyOf(original, cut), zeroes, garbage)) {
-        Files.write(segment, torn);
-
-        log().truncateTornWrite(0, applied);
-
-        byte[] repaired = Files.readAllBytes(segment);
-        int intactLength = intactLength(torn);
-        assertThat(ends(Arrays.copyOf(repaired, repaired.length + 1))).endsWith(intactLength);
-        assertThat(repaired).startsWith(Arrays.copyOf(original, intactLength));
-      }
-    }
-  }
-
-  @Test
-  void a_torn_segment_is_not_truncated_through_a_symlink() throws IOException {
-    Path segment = segment("log_inprogress_");
-    byte[] torn = Arrays.copyOf(original, end(0) - 1);
-    Path victim = Files.write(directory.resolve("victim"), torn);
-    Files.delete(segment);
-    Files.createSymbolicLink(segment, victim);
-
-    assertThatThrownBy(() -> log().truncateTornWrite(0, 0)).isInstanceOf(IOException.class);
-
-    assertThat(victim).hasBinaryContent(torn);
-  }
-
-  /** Returns the end offset of the last intact entry. */
-  private int intactLength(byte[] torn) {
-    return ends.stream()
-        .filter(end -> end <= torn.length && Arrays.equals(original, 0, end, torn, 0, end))
-        .reduce((first, second) -> second)
-        .orElseThrow();
-  }
-
-  @Test
-  void the_log_is_truncated_at_a_lost_page_even_if_intact_entries_follow() throws IOException {
-    Path segment = segment("log_inprogress_");
-    byte[] torn = original.clone();
-    Arrays.fill(torn, end(2), end(1), (byte) 0);
-    Files.write(segment, torn);
-
-    assertThatThrownBy(() -> log().truncateTornWrite(0, ends.size() - 2L))
-        .isInstanceOfSatisfying(
-            Fault.class, fault -> assertThat(fault.sentinel()).isEqualTo(Sentinel.LOG_DAMAGED));
-    assertThat(segment).hasBinaryContent(torn);
-
-    log().truncateTornWrite(0, ends.size() - 3L);
-    assertThat(segment).hasBinaryContent(Arrays.copyOf(original, end(2)));
-  }
-
   /** Zeroed bytes are indistinguishable from the end of the log. */
   @Test
-  void a_log_missing_applied_entries_is_corrupted_unless_a_snapshot_covers_them()
-      throws IOException {
+  void a_synced_entry_that_is_zeroed_is_corruption_unless_the_store_holds_it() throws IOException {
     byte[] zeroed = original.clone();
     Arrays.fill(zeroed, end(1), end(0), (byte) 0);
     Files.write(segment("log_inprogress_"), zeroed);
 
-    assertCorruptionIsReported(store);
+    assertCorruptionIsReported(store.afterCrash());
     assertThat(segment("log_inprogress_")).hasBinaryContent(zeroed);
-    log().truncateTornWrite(ends.size() - 1L, ends.size() - 1L);
 
-    // Ratis resumes after the snapshot, so keeping this segment would leave a gap in it.
-    assertThat(log().directory().resolve(StoredLog.SEGMENT_DIRECTORY))
-        .isDirectoryNotContaining("glob:**log_inprogress_*");
+    assertStartsAndAppends(store, 1L, 2L, 3L, 4L, 5L, 6L, 7L);
   }
 
   @Test
-  void a_member_starts_with_a_torn_entry_unless_it_was_applied() throws IOException {
+  void a_member_starts_with_a_torn_entry_that_was_never_synced() throws IOException {
     byte[] torn = original.clone();
     Arrays.fill(torn, end(0) - 20, end(0), (byte) 0);
     Files.write(segment("log_inprogress_"), torn);
+    log().syncMark().write(ends.size() - 2L);
 
     assertCorruptionIsReported(store);
-    cluster.start("n1", store.afterCrash());
-    cluster.append(PROPOSALS + 1L);
 
-    assertThat(cluster.applier("n1").proposals()).containsExactly(1L, 2L, 3L, 4L, 5L, 7L);
+    assertStartsAndAppends(store.afterCrash(), 1L, 2L, 3L, 4L, 5L, 7L);
+  }
+
+  /** Also rebuilds the store, which shows that the snapshot and the log cover everything. */
+  private void assertStartsAndAppends(MemoryApplier applier, Long... expected) {
+    cluster.start("n1", applier);
+    cluster.append(PROPOSALS + 1L);
+    cluster.stop("n1");
+    cluster.start("n1", new MemoryApplier());
+    Deadline.await(() -> cluster.applier("n1").proposals().size() >= expected.length);
+    assertThat(cluster.applier("n1").proposals()).containsExactly(expected);
     cluster.close();
   }
 
@@ -223,13 +168,14 @@ final class TornLogTest {
 
     assertThatThrownBy(
             () ->
-                RatisLog.replay(
-                    cluster.directory("n1"), TestCluster.CLUSTER, store, cluster.cipher("n1")))
-        .hasMessageContaining("Entries " + ends.size() + " to");
+                new OfflineLog(cluster.directory("n1"), TestCluster.CLUSTER)
+                    .replay(store, cluster.cipher("n1")))
+        .hasMessageContaining("Entry " + ends.size() + " is corrupt or missing");
   }
 
   @Test
-  void a_corrupted_closed_segment_is_reported_and_left_unchanged() throws IOException {
+  void a_corrupted_closed_segment_is_left_unchanged_unless_the_store_holds_its_entries()
+      throws IOException {
     cluster.start("n1", store);
     cluster.append(PROPOSALS + 1L);
     cluster.stop("n1");
@@ -240,14 +186,20 @@ final class TornLogTest {
 
     assertCorruptionIsReported(new MemoryApplier());
     assertThat(closed).hasBinaryContent(corrupted);
+
+    assertStartsAndAppends(store, 1L, 2L, 3L, 4L, 5L, 6L, 7L, 7L);
   }
 
   @Test
-  void a_log_whose_last_segment_is_missing_is_corrupted_if_that_was_applied() throws IOException {
+  void a_log_whose_last_segment_is_missing_is_corrupted_even_without_a_mark_if_that_was_applied()
+      throws IOException {
     cluster.start("n1", store);
     cluster.append(PROPOSALS + 1L);
     cluster.stop("n1");
     Files.delete(segment("log_inprogress_"));
+    assertCorruptionIsReported(new MemoryApplier());
+
+    Files.delete(log().syncMark().file());
 
     assertCorruptionIsReported(store);
   }

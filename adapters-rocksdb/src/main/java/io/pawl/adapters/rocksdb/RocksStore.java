@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.rocksdb;
 
+import com.google.common.primitives.Ints;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
@@ -8,14 +9,20 @@ import io.pawl.ports.WriterRegistryStore;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.support.ShutdownMarker;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.function.IntConsumer;
 import org.rocksdb.FlushOptions;
+import org.rocksdb.LiveFileMetaData;
+import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
+import org.rocksdb.SstFileReader;
 import org.rocksdb.WriteBatch;
 
 /**
@@ -92,6 +99,35 @@ final class RocksStore implements WriterRegistryStore {
     }
   }
 
+  /** Opens each table file anew, which bypasses the block cache. */
+  @Override
+  public void verifyFiles(IntConsumer pace) {
+    for (LiveFileMetaData table : db.getLiveFilesMetaData()) {
+      try (Options defaults = new Options();
+          SstFileReader reader = new SstFileReader(defaults)) {
+        reader.open(pathOf(table).toString());
+        reader.verifyChecksum();
+      } catch (RocksDBException e) {
+        if (!isLive(table)) {
+          continue; // A compaction has replaced it.
+        }
+        throw Files.notExists(pathOf(table))
+            ? record(new Fault(Sentinel.STORE_CORRUPTED, pathOf(table) + " is missing.", e))
+            : failure("verify " + pathOf(table), e);
+      }
+      pace.accept(Ints.saturatedCast(table.size()));
+    }
+  }
+
+  private static Path pathOf(LiveFileMetaData table) {
+    return Path.of(table.path(), table.fileName());
+  }
+
+  private boolean isLive(LiveFileMetaData table) {
+    return db.getLiveFilesMetaData().stream()
+        .anyMatch(it -> it.fileName().equals(table.fileName()));
+  }
+
   @Override
   public void close() {
     try (resources) {
@@ -107,12 +143,12 @@ final class RocksStore implements WriterRegistryStore {
     }
   }
 
-  /**
-   * Translates an exception. Corruption is also recorded on disk, so that the next open reports it
-   * and the member rebuilds the store.
-   */
   private Fault failure(String action, RocksDBException e) {
-    Fault failure = RocksEngine.fault(action, e);
+    return record(RocksEngine.fault(action, e));
+  }
+
+  /** Records corruption on disk, so that the next open reports it and the store is rebuilt. */
+  private Fault record(Fault failure) {
     if (failure.sentinel() == Sentinel.STORE_CORRUPTED) {
       corrupted = true;
       try {

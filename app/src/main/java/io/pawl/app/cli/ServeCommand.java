@@ -192,6 +192,13 @@ final class ServeCommand extends PawlCommand {
   private long snapshotEvery = Limits.DEFAULT_SNAPSHOT_EVERY;
 
   @Option(
+      names = "--scrub-interval",
+      converter = Delay.class,
+      paramLabel = "DURATION",
+      description = "Time between background checks of this node's files. Default: 15m.")
+  private Duration scrubInterval = Limits.DEFAULT.scrubInterval();
+
+  @Option(
       names = "--reserve",
       converter = Size.class,
       paramLabel = "SIZE",
@@ -259,7 +266,7 @@ final class ServeCommand extends PawlCommand {
             operators,
             insecure,
             plainHttp == null ? null : Address.resolve(plainHttp)),
-        new Limits(snapshotEvery, reserve),
+        new Limits(snapshotEvery, reserve).scrubbingEvery(scrubInterval),
         auditLog == null ? null : new AuditDestination(auditLog, Optional.ofNullable(auditLogSize)),
         backups());
   }

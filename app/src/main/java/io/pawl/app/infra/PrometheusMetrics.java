@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.groupingBy;
 
 import io.pawl.app.api.json.Json;
 import io.pawl.app.api.tls.Credentials;
+import io.pawl.app.repair.Scrubber;
 import io.pawl.app.server.ports.Metrics;
 import io.pawl.ports.Kek;
 import io.prometheus.metrics.core.metrics.Counter;
@@ -65,7 +66,18 @@ public final class PrometheusMetrics implements Metrics {
           .withoutExemplars()
           .register(registry);
 
+  private final Counter scrubs =
+      Counter.builder()
+          .name("pawl_scrubs_total")
+          .help("Background checks of the store, the log and the snapshot.")
+          .labelNames("outcome")
+          .withoutExemplars()
+          .register(registry);
+
   public PrometheusMetrics() {
+    for (Scrubber.Outcome outcome : Scrubber.Outcome.values()) {
+      scrubs.initLabelValues(Json.name(outcome));
+    }
     JvmMetrics.builder().register(registry);
     for (CiphertextSource source : CiphertextSource.values()) {
       decryptionFailures.initLabelValues(Json.name(source));
@@ -89,6 +101,10 @@ public final class PrometheusMetrics implements Metrics {
               gauge.call((double) clients.caExpiry().getEpochSecond(), "clients");
             })
         .register(registry);
+  }
+
+  public void recordScrub(Scrubber.Outcome outcome) {
+    scrubs.labelValues(Json.name(outcome)).inc();
   }
 
   public void recordAuditFileDeletion() {

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.node;
 
-import io.pawl.adapters.ratis.RatisLog;
 import io.pawl.app.Features;
 import io.pawl.app.api.ClusterApi;
 import io.pawl.app.api.MemberStatus;
 import io.pawl.app.api.MemberStatus.Origin;
+import io.pawl.app.repair.Damage;
 import io.pawl.app.replica.RaftCipher;
 import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.replica.UnwrappedKeys;
@@ -20,6 +20,7 @@ import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,6 +33,10 @@ import org.slf4j.LoggerFactory;
 record ClusterSetup(NodeResources node, Supervisor supervisor, FirstMembers firstMembers)
     implements InitService.Initializer {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterSetup.class);
+
+  /** A recovery ignores such a store. A wrong KEK is still reported, because the replay fails. */
+  private static final Set<Sentinel> UNUSABLE_STORE =
+      Set.of(Sentinel.SNAPSHOT_EMPTY, Sentinel.STORE_UNSUPPORTED, Sentinel.KEK_MISMATCH);
 
   @Override
   public ClusterId initialize() {
@@ -170,15 +175,18 @@ record ClusterSetup(NodeResources node, Supervisor supervisor, FirstMembers firs
         replay.readSnapshot(directory.source());
       }
       directory.deleteSource();
+      boolean isComplete = true;
       RaftCipher cipher = RaftCipher.of(Features.CATALOG, keys, Features.CATALOG.state(replayed));
       try {
-        RatisLog.replay(directory.filesOf(member).log(), member.clusterId(), replay, cipher);
+        directory.logOf(member).replay(replay, cipher);
       } catch (Fault fault) {
-        if (!force || !Supervisor.isDamage(fault) || replay.applied().index() == 0) {
+        if (!force || !Damage.isDamage(fault) || replay.applied().index() == 0) {
           throw fault;
         }
         LOG.warn("Recovering only up to entry {}. {}", replay.applied().index(), fault.detail());
+        isComplete = false;
       }
+      new MemberStore(node, member).requireNotAheadOf(replay.applied().index());
       State state = Features.CATALOG.state(replayed);
       authorization.accept(state);
       if (SuccessionSlice.successor(state).isPresent()) {
@@ -187,6 +195,12 @@ record ClusterSetup(NodeResources node, Supervisor supervisor, FirstMembers firs
             "A restore has replaced this cluster, and its successor may be running. If that is lost, use `pawl init --from` with the backup or the saved state.");
       }
       var unused = replay.writeSnapshot(directory.source());
+      if (!isComplete) {
+        directory.disown(member);
+        LOG.warn(
+            "The entries that were not recovered remain in {}. Delete that directory when you no longer need them.",
+            directory.filesOf(member).home());
+      }
     } finally {
       directory.discard(scratch);
     }
@@ -194,7 +208,7 @@ record ClusterSetup(NodeResources node, Supervisor supervisor, FirstMembers firs
 
   /**
    * Writes a stopped member's store to the backup file. Returns false if the store is empty or
-   * corrupt, in which case the state has to come from the member's snapshot and log.
+   * unusable, in which case the state has to come from the member's snapshot and log.
    */
   private boolean exportStore(MemberIdentity member) {
     try (WriterRegistryStore store = node.openStore(member)) {
@@ -203,7 +217,7 @@ record ClusterSetup(NodeResources node, Supervisor supervisor, FirstMembers firs
               .writeSnapshot(node.directory().source());
       return true;
     } catch (Fault fault) {
-      if (fault.sentinel() == Sentinel.SNAPSHOT_EMPTY || Supervisor.isDamage(fault)) {
+      if (UNUSABLE_STORE.contains(fault.sentinel()) || Damage.isDamage(fault)) {
         return false;
       }
       throw fault;

@@ -4,11 +4,12 @@ package io.pawl.app.node;
 import static io.pawl.app.node.MemberFiles.deleteTree;
 
 import com.google.common.io.MoreFiles;
-import io.pawl.adapters.ratis.LogSummary;
+import io.pawl.adapters.ratis.OfflineLog;
 import io.pawl.app.api.json.Json;
 import io.pawl.app.infra.CopyMarker;
 import io.pawl.app.infra.DiskFaults;
 import io.pawl.app.infra.FileSystemChecks;
+import io.pawl.app.infra.VersionMarker;
 import io.pawl.app.server.state.succession.Successor;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
@@ -23,6 +24,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A node's data directory.
@@ -47,6 +50,7 @@ import java.util.Optional;
  * accepted the new member.
  */
 final class DataDirectory implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
 
   // Not hidden: `rm -r *` must not keep a member's identity while it deletes its log and votes.
   private static final String INTERNAL = "pawl.internal";
@@ -109,17 +113,11 @@ final class DataDirectory implements AutoCloseable {
   }
 
   private void readIdentity() throws IOException {
-    Path file = root.resolve(NODE);
-    if (!Files.exists(file)) {
+    Optional<MemberIdentity> found = findIdentity();
+    if (found.isEmpty()) {
       return;
     }
-    MemberIdentity stored;
-    try {
-      stored = Json.read(Files.readAllBytes(file), MemberIdentity.class);
-    } catch (Fault malformed) {
-      throw new Fault(
-          Sentinel.FILE_UNREADABLE, "%s is corrupt. %s".formatted(file, malformed.detail()));
-    }
+    MemberIdentity stored = found.get();
     if (!settings.self(stored.id()).name().equals(settings.name())) {
       throw new Fault(
           Sentinel.STATE_MISMATCH,
@@ -127,6 +125,33 @@ final class DataDirectory implements AutoCloseable {
     }
     requireNoLinks(stored);
     identity = Optional.of(stored);
+  }
+
+  /** Trusts the identity file only if it names a log that exists, or if no other member has one. */
+  private Optional<MemberIdentity> findIdentity() throws IOException {
+    Path file = root.resolve(NODE);
+    Optional<MemberIdentity> stored = Optional.empty();
+    Optional<Fault> malformed = Optional.empty();
+    try {
+      if (Files.exists(file)) {
+        stored = Optional.of(Json.read(Files.readAllBytes(file), MemberIdentity.class));
+      }
+    } catch (Fault fault) {
+      malformed = Optional.of(fault);
+    }
+    if (stored.isPresent() && !logOf(stored.get()).isErased()) {
+      return stored;
+    }
+    Optional<MemberIdentity> lost = LostIdentity.find(root, root.resolve(CREATED));
+    if (lost.isPresent()) {
+      LOG.warn("{} is damaged or missing. The files here belong to {}.", file, lost.get().id());
+      return lost;
+    }
+    if (malformed.isPresent()) {
+      throw new Fault(
+          Sentinel.FILE_UNREADABLE, "%s is corrupt. %s".formatted(file, malformed.get().detail()));
+    }
+    return stored;
   }
 
   private void requireNoLinks(MemberIdentity member) throws IOException {
@@ -160,7 +185,7 @@ final class DataDirectory implements AutoCloseable {
             stored ->
                 !marker(stored.id()).matches(stored.fingerprint())
                     || (!stored.listen().equals(settings.listen().advertised().toString())
-                        && summarizeLog(stored).members().size() > 1))
+                        && logOf(stored).summarize().members().size() > 1))
         .isPresent();
   }
 
@@ -222,10 +247,11 @@ final class DataDirectory implements AutoCloseable {
     }
   }
 
-  /** Removes the current identity, so that the directory counts as empty. */
-  void clearIdentity() {
+  /** Deletes the current member, so that the directory counts as empty. */
+  void clear() {
     try {
       Files.delete(root.resolve(NODE));
+      deleteMember(identity.orElseThrow().id());
       identity = Optional.empty();
     } catch (IOException e) {
       throw DiskFaults.unavailable(root, e);
@@ -274,6 +300,15 @@ final class DataDirectory implements AutoCloseable {
     }
   }
 
+  /** Leaves a member's files to the operator. Pawl will neither use nor delete them. */
+  void disown(MemberIdentity member) {
+    try {
+      Files.deleteIfExists(marker(member.id()).file());
+    } catch (IOException e) {
+      throw DiskFaults.unavailable(root, e);
+    }
+  }
+
   private void deleteMember(String id) throws IOException {
     new MemberFiles(root.resolve(id)).delete();
     Files.deleteIfExists(root.resolve(CREATED).resolve(id));
@@ -283,9 +318,9 @@ final class DataDirectory implements AutoCloseable {
     return new MemberFiles(root.resolve(member.id()));
   }
 
-  /** Reads the log of a member that is not running. */
-  LogSummary summarizeLog(MemberIdentity member) {
-    return LogSummary.read(filesOf(member).log(), member.clusterId());
+  /** The log of a member that is not running. */
+  OfflineLog logOf(MemberIdentity member) {
+    return new OfflineLog(filesOf(member).log(), member.clusterId());
   }
 
   VersionMarker version() {

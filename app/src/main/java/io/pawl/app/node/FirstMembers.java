@@ -5,7 +5,6 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.hash.HashCode;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.pawl.adapters.ratis.RatisLog;
 import io.pawl.app.Features;
 import io.pawl.app.api.DiskSpace;
 import io.pawl.app.infra.DiskFaults;
@@ -35,7 +34,7 @@ import java.util.Set;
  * store and a log.
  */
 record FirstMembers(NodeResources node) {
-  /** Binds the tags of a scratch store to an id that no cluster has. */
+  /** Binds the key of a scratch store to an id that no cluster has. */
   private static final ClusterId NO_CLUSTER = new ClusterId(0, 0);
 
   MemberIdentity allocate() {
@@ -73,8 +72,8 @@ record FirstMembers(NodeResources node) {
 
   /**
    * Turns the uploaded or locally written backup into the first snapshot of a new cluster. This
-   * uses a scratch store: if the dropped tokens had ever had valid tags in the member's own,
-   * someone with access to the disk could put them back.
+   * uses a scratch store: if the dropped tokens had ever been rows of the member's own, someone
+   * with access to the disk could put them back.
    *
    * @return the SHA-256 of the backup that the seed was made from
    */
@@ -112,7 +111,7 @@ record FirstMembers(NodeResources node) {
           new StoreApplier(Features.CATALOG, first.clusterId(), store, node.kek()::unwrap);
       applier.readSnapshot(files.seed());
       applier.amendRestored(amendments);
-      RatisLog.createAfter(applier, files.log(), first.clusterId());
+      node.directory().logOf(first).createAfter(applier);
     }
   }
 }

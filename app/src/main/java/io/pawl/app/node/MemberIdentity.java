@@ -29,8 +29,12 @@ record MemberIdentity(
 
   /** The id names a directory, so an edited one must not lead out of the data directory. */
   MemberIdentity {
-    checkArgument(id.matches("[^/]+-\\p{XDigit}{8}"), "Invalid member id '%s'.", id);
-    var unused = ClusterId.parse(cluster);
+    checkArgument(isValidId(id), "Invalid member id '%s'.", id);
+    cluster = ClusterId.parse(cluster).toString(); // Peers compare the text, including its case.
+  }
+
+  static boolean isValidId(String id) {
+    return id.matches("[^/]+-\\p{XDigit}{8}");
   }
 
   ClusterId clusterId() {

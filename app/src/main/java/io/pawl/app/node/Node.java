@@ -116,6 +116,7 @@ public final class Node implements AutoCloseable {
             peers,
             scheduler,
             environment,
+            metrics,
             Optional.ofNullable(settings.backups())
                 .map(
                     schedule ->

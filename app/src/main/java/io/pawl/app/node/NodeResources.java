@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.node;
 
+import io.pawl.app.Features;
 import io.pawl.app.Release;
 import io.pawl.app.api.DiskSpace;
 import io.pawl.app.api.MemberStatus;
 import io.pawl.app.api.tls.Credentials;
 import io.pawl.app.backup.ScheduledBackups;
 import io.pawl.app.infra.HttpPeers;
+import io.pawl.app.infra.PrometheusMetrics;
 import io.pawl.app.infra.SystemScheduler;
-import io.pawl.app.replica.AuthenticatedEngine;
+import io.pawl.app.replica.EncryptedEngine;
 import io.pawl.app.replica.KeyGenerator;
 import io.pawl.app.replica.UnwrappedKeys;
 import io.pawl.app.server.pipeline.Environment;
@@ -46,14 +48,17 @@ record NodeResources(
     HttpPeers peers,
     SystemScheduler scheduler,
     Environment environment,
+    PrometheusMetrics metrics,
     Optional<ScheduledBackups> backups,
     Supplier<Optional<String>> shutdownNotice) {
 
-  /** Opens a member's store, whose rows are authenticated. */
+  /** Opens a member's store, whose rows are encrypted. */
   WriterRegistryStore openStore(MemberIdentity member) {
     return directory
         .filesOf(member)
-        .openStore(new AuthenticatedEngine(engine, member.clusterId(), kek, environment.entropy()));
+        .openStore(
+            new EncryptedEngine(
+                engine, Features.CATALOG, member.clusterId(), kek, environment.entropy()));
   }
 
   /** Measures the data disk. */

@@ -90,14 +90,24 @@ public record NodeSettings(
    * @param reserve the free disk space in bytes below which the leader refuses new values; negative
    *     for the default
    * @param probation how long a member must run undamaged before its repairs no longer count
+   * @param scrubInterval the pause between two background checks of the member's files
    */
-  public record Limits(long snapshotEvery, long reserve, Duration probation) {
+  public record Limits(
+      long snapshotEvery, long reserve, Duration probation, Duration scrubInterval) {
     public static final long DEFAULT_SNAPSHOT_EVERY = 200_000;
     public static final Limits DEFAULT = new Limits(DEFAULT_SNAPSHOT_EVERY, -1);
 
-    /** With a probation of one day. */
+    public Limits {
+      checkArgument(!scrubInterval.isZero(), "--scrub-interval must be at least 1s.");
+    }
+
+    /** With a probation of one day, and a scrub every 15 minutes. */
     public Limits(long snapshotEvery, long reserve) {
-      this(snapshotEvery, reserve, Duration.ofDays(1));
+      this(snapshotEvery, reserve, Duration.ofDays(1), Duration.ofMinutes(15));
+    }
+
+    public Limits scrubbingEvery(Duration interval) {
+      return new Limits(snapshotEvery, reserve, probation, interval);
     }
   }
 

@@ -12,6 +12,7 @@ import io.pawl.app.api.MemberStatus;
 import io.pawl.app.backup.ScheduledBackups;
 import io.pawl.app.console.ConsoleFiles;
 import io.pawl.app.infra.BackupSpool;
+import io.pawl.app.repair.Scrubber;
 import io.pawl.app.replica.CachedStore;
 import io.pawl.app.replica.MonitoredStore;
 import io.pawl.app.replica.Replica;
@@ -103,10 +104,9 @@ final class RunningMember implements AutoCloseable {
         new DiskReserve(
             self.node(), Suppliers.memoizeWithExpiration(node::diskSpace, DISK_CHECK_INTERVAL));
     Replica.Settings settings = replicaSettings();
-    monitored =
-        new MonitoredStore(node.openStore(identity), failure::complete, node.scheduler()::nanos);
-    WriterRegistryStore store = new CachedStore(monitored);
-    replica = closeables.add(Replica.open(settings, store, this::startLog));
+    WriterRegistryStore store = new MemberStore(node, identity).open();
+    monitored = new MonitoredStore(store, failure::complete, node.scheduler()::nanos);
+    replica = closeables.add(Replica.open(settings, new CachedStore(monitored), this::startLog));
     log = replica.log();
     node.directory().filesOf(identity).deleteOtherStores(node.engine());
 
@@ -126,6 +126,9 @@ final class RunningMember implements AutoCloseable {
       closeables.add(node.scheduler().repeat(task.action(), task.interval()));
     }
     node.backups().ifPresent(this::schedule);
+    closeables
+        .add(new Scrubber(store, log, node.metrics()::recordScrub, failure::complete))
+        .start(node.settings().limits().scrubInterval());
   }
 
   private void schedule(ScheduledBackups backups) {

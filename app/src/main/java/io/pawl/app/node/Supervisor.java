@@ -1,9 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.node;
 
-import io.pawl.adapters.ratis.RatisLog;
+import static io.pawl.app.repair.Damage.isDamage;
+
+import io.pawl.adapters.ratis.OfflineLog;
 import io.pawl.app.api.MemberStatus;
 import io.pawl.app.console.ConsoleFiles;
+import io.pawl.app.repair.Damage;
+import io.pawl.app.repair.RepairLimits;
 import io.pawl.app.server.http.Router;
 import io.pawl.app.server.http.v1.NativeApi;
 import io.pawl.app.server.http.vault.VaultApi;
@@ -13,10 +17,8 @@ import io.pawl.app.server.service.cluster.StandbyService;
 import io.pawl.app.server.state.succession.Successor;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -39,21 +41,6 @@ import org.slf4j.LoggerFactory;
  */
 final class Supervisor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
-
-  /**
-   * Faults that are specific to this member's files. An authentic entry or row that cannot be
-   * decoded is not among them: every member has the same one, so no repair would help.
-   */
-  private static final Set<Sentinel> DAMAGE =
-      Set.of(
-          Sentinel.STORE_CORRUPTED,
-          Sentinel.SNAPSHOT_MALFORMED,
-          Sentinel.SNAPSHOT_FOREIGN,
-          Sentinel.LOG_DAMAGED,
-          Sentinel.LOG_ENTRY_ALTERED,
-          Sentinel.LOG_ENTRY_PLAIN,
-          Sentinel.MEMBER_LOST_DATA,
-          Sentinel.VOTE_LOST);
 
   private final NodeResources node;
   private final DataDirectory directory;
@@ -92,10 +79,6 @@ final class Supervisor implements AutoCloseable {
             node.settings().originCheck(),
             response -> {});
     this.router = standbyRouter;
-  }
-
-  static boolean isDamage(Fault fault) {
-    return DAMAGE.contains(fault.sentinel());
   }
 
   /** A replica stops serving as soon as it fails, even before it has been stopped. */
@@ -260,7 +243,7 @@ final class Supervisor implements AutoCloseable {
     if (joining.equals(replica)) {
       stop();
       if (suspended == null) {
-        directory.clearIdentity();
+        directory.clear();
       }
     }
   }
@@ -288,18 +271,18 @@ final class Supervisor implements AutoCloseable {
     restores.discardIfAbandoned(accepted);
   }
 
-  /** The log comes first, so that a member without one has always lost it. */
+  /** Creates the log before recording the member, so that a missing log always means data loss. */
   private void adopt(MemberIdentity member) {
-    RatisLog.create(directory.filesOf(member).log(), member.clusterId());
+    directory.logOf(member).create();
     directory.adopt(member);
   }
 
   private void start(MemberIdentity self) {
-    Path log = directory.filesOf(self).log();
+    OfflineLog log = directory.logOf(self);
     RunningMember started;
     try {
-      if (RatisLog.isErased(log, self.clusterId())) {
-        throw new Fault(Sentinel.LOG_DAMAGED, "%s is missing or empty.".formatted(log));
+      if (log.isErased()) {
+        throw new Fault(Sentinel.LOG_DAMAGED, "%s is missing or empty.".formatted(log.directory()));
       }
       started = RunningMember.open(self, node, init, restores, () -> joinProgress);
     } catch (Fault fault) {
@@ -358,24 +341,20 @@ final class Supervisor implements AutoCloseable {
       awaitKek(fault);
       return;
     }
-    // The log was closed cleanly, so a flaw in it is not a torn write, and must not be truncated.
-    MemberIdentity self = directory.identity().orElseThrow();
-    boolean isStoreOrSnapshot =
-        fault.sentinel() == Sentinel.STORE_CORRUPTED
-            || fault.sentinel() == Sentinel.SNAPSHOT_MALFORMED;
-    repair(self, fault, isStoreOrSnapshot && directory.summarizeLog(self).isIntact());
+    repair(directory.identity().orElseThrow(), fault, Damage.isCheckedAtStartup(fault));
   }
 
   /**
-   * Restarts a damaged member, which rebuilds a missing store from the snapshot and the log, and a
-   * corrupt snapshot from the store. If that is not possible, suspends it.
+   * Restarts a damaged member, which rebuilds a missing store from the snapshot and the log, and
+   * replaces a corrupt snapshot or corrupt entries with a snapshot of the store. If that is not
+   * possible, suspends it.
    *
-   * @param mayRestart whether the member's log and votes can still be trusted
+   * @param mayRestart whether a restart could repair the damage
    */
   private void repair(MemberIdentity self, Fault damage, boolean mayRestart) {
     boolean isStore = damage.sentinel() == Sentinel.STORE_CORRUPTED;
     if (mayRestart
-        && (!isStore || RatisLog.canRebuildStore(directory.filesOf(self).log(), self.clusterId()))
+        && (!isStore || directory.logOf(self).canRebuildStore())
         && repairs.tryLocalRepair()) {
       LOG.warn(
           "Repairing this member from its own files. {}: {}", damage.sentinel(), damage.detail());
@@ -399,8 +378,15 @@ final class Supervisor implements AutoCloseable {
     router = standbyRouter;
     RunningMember running = replica;
     replica = null;
-    if (running != null) {
-      running.close();
+    try {
+      if (running != null) {
+        running.close();
+      }
+    } catch (Fault fault) {
+      if (!isDamage(fault)) {
+        throw fault;
+      }
+      LOG.warn("Found damage while stopping, which the next start repairs. {}", fault.detail());
     }
   }
 

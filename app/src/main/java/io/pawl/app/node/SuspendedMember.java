@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.node;
 
-import io.pawl.adapters.ratis.LogSummary;
+import io.pawl.adapters.ratis.stored.LogSummary;
 import io.pawl.app.api.MemberStatus;
 import io.pawl.app.server.service.cluster.ClusterView.Report;
 import io.pawl.app.server.service.cluster.StandbyService;
@@ -33,27 +33,34 @@ record SuspendedMember(
     return withCompleteLog(
         node,
         identity,
-        node.directory().summarizeLog(identity),
-        "The data directory was copied, or the advertised Raft address has changed.");
+        node.directory().logOf(identity).summarize(),
+        "The data directory was copied or has lost its identity, or the advertised Raft address has changed.");
   }
 
   /** Suspends a member whose votes cannot be trusted, but whose log can, if it is intact. */
   private static SuspendedMember withCompleteLog(
       NodeResources node, MemberIdentity identity, LogSummary log, String reason) {
+    if (!log.isIntact()) {
+      return withDamage(node, identity, log, Sentinel.LOG_DAMAGED);
+    }
     return new SuspendedMember(
         node,
         identity,
         log,
-        log.isIntact() ? MemberRole.COPIED : MemberRole.DAMAGED,
-        reason + (log.members().size() == 1 ? " To resume, run `pawl recover`." : REJOINS));
+        MemberRole.COPIED,
+        reason + (log.members().size() == 1 ? " To resume, run `pawl recover --yes`." : REJOINS));
   }
 
   /** Suspends a member that cannot repair itself from its own files. */
   static SuspendedMember damaged(NodeResources node, MemberIdentity identity, Sentinel damage) {
-    LogSummary log = node.directory().summarizeLog(identity);
-    if (damage == Sentinel.VOTE_LOST) {
-      return withCompleteLog(node, identity, log, damage.description());
-    }
+    LogSummary log = node.directory().logOf(identity).summarize();
+    return damage == Sentinel.VOTE_LOST
+        ? withCompleteLog(node, identity, log, damage.description())
+        : withDamage(node, identity, log, damage);
+  }
+
+  private static SuspendedMember withDamage(
+      NodeResources node, MemberIdentity identity, LogSummary log, Sentinel damage) {
     boolean hasNoPeers = log.members().size() == 1 || node.addressesOf(log.members()).isEmpty();
     String alone =
         " There is no other member to repair it from. Restore a backup with `pawl init --from` on"
@@ -72,7 +79,7 @@ record SuspendedMember(
     return new SuspendedMember(
         node,
         identity,
-        node.directory().summarizeLog(identity),
+        node.directory().logOf(identity).summarize(),
         MemberRole.REJOINING,
         "This member's data was copied, damaged, or replaced by a restore." + REJOINS);
   }

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("clients")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class VaultKekTest implements KekContract {
-  private static final KeyBinding BINDING = KeyBinding.ofMacKey(new ClusterId(1, 2));
+  private static final KeyBinding BINDING = KeyBinding.ofStoreKey(new ClusterId(1, 2));
 
   private final VaultKeyService vault;
 

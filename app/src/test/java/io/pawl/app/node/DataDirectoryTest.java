@@ -132,7 +132,7 @@ final class DataDirectoryTest {
     MemberIdentity failedRestore;
     try (DataDirectory directory = open()) {
       failedJoin = createMember(directory);
-      directory.clearIdentity();
+      directory.clear();
       Files.writeString(directory.backup(), "uploaded");
       failedRestore = directory.allocateMember(CLUSTER, true);
       directory.filesOf(failedRestore).openStore(ENGINE).close();

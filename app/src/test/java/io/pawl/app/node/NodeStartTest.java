@@ -156,8 +156,7 @@ final class NodeStartTest {
 
     assertSuspended(Sentinel.SNAPSHOT_MALFORMED.description());
 
-    assertThat(TestDirectories.hashes(store.resolveSibling("corrupt-store")).values())
-        .containsExactlyElementsOf(before.values());
+    assertThat(TestDirectories.hashes(store)).isEqualTo(before);
   }
 
   @Test
@@ -222,7 +221,6 @@ final class NodeStartTest {
   void a_node_with_the_wrong_kek_fails_to_start_and_leaves_its_log_untouched() throws IOException {
     node.start();
     put("a");
-    String key = node.http().get("/v1/keys").body().replaceAll("(?s).*?\"id\":(\\d+).*", "$1");
     node.stop();
     Map<Path, HashCode> before = TestDirectories.hashes(node.memberDirectory().resolve("log"));
     Path originalKek = node.kek;
@@ -232,7 +230,7 @@ final class NodeStartTest {
     node.kek = originalKek;
 
     assertThat(startFailure.sentinel()).isEqualTo(Sentinel.KEK_MISMATCH);
-    assertThat(startFailure.detail()).contains(key);
+    assertThat(startFailure.detail()).contains("Cannot unwrap key");
     assertThat(TestDirectories.hashes(node.memberDirectory().resolve("log"))).isEqualTo(before);
     node.start();
     assertValue("a");

@@ -249,7 +249,9 @@ final class CorruptionTest {
     start(1);
     takeSnapshot(0);
     cluster.stop(0);
-    cluster.node(0).limits = new Limits(Limits.DEFAULT_SNAPSHOT_EVERY, -1, Duration.ZERO);
+    cluster.node(0).limits =
+        new Limits(
+            Limits.DEFAULT_SNAPSHOT_EVERY, -1, Duration.ZERO, Limits.DEFAULT.scrubInterval());
     cluster.start(0);
     cluster.node(0).awaitReady();
     Path files = cluster.node(0).memberDirectory();

@@ -97,6 +97,25 @@ final class ForgedConfigurationTest {
     assertThat(cluster.member(1).get("/v1/values/committed").body()).isEqualTo(SECRET);
   }
 
+  /** It would otherwise vote again in a term in which it has already voted. */
+  @Test
+  void a_member_without_log_entries_cannot_be_returned_to_an_earlier_term() throws IOException {
+    cluster.stopAll();
+    TestNode first = cluster.node(0);
+    rewindToBootstrap(first);
+    cluster.start(0);
+    first.awaitReady();
+    cluster.stop(0);
+    for (Path segment : LogFiles.segments(first.data)) {
+      Files.delete(segment);
+    }
+    setTerm(first, FORGED_TERM);
+
+    cluster.start(0);
+
+    assertThat(cluster.member(0).notReadyReason()).contains("lost its Raft term and vote");
+  }
+
   @Test
   void a_majority_outlasts_a_member_that_claims_to_be_the_only_one() throws IOException {
     // A leader that remembered n1's acknowledgements would make it step aside instead.

@@ -4,7 +4,7 @@ package io.pawl.app.serve;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.adapters.ratis.RatisLog;
+import io.pawl.adapters.ratis.OfflineLog;
 import io.pawl.app.Features;
 import io.pawl.app.api.json.Json;
 import io.pawl.app.client.PawlClient;
@@ -17,7 +17,6 @@ import io.pawl.app.state.GoldenHistories;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.ports.Kek;
-import io.pawl.ports.WriterRegistryStore;
 import io.pawl.ports.testkit.InMemoryStore;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -49,7 +48,7 @@ final class GoldenFilesTest {
 
   @ParameterizedTest
   @MethodSource("versions")
-  void the_log_the_snapshot_the_backup_and_the_store_load_to_the_recorded_state(GoldenFiles golden)
+  void the_log_the_snapshot_and_the_backup_load_to_the_recorded_state(GoldenFiles golden)
       throws IOException {
     TestNode node = nodeWithKekOf(golden);
     TestDirectories.copy(golden.data(), node.data);
@@ -57,14 +56,12 @@ final class GoldenFilesTest {
     String expected = golden.expected().fingerprint();
 
     try (Kek kek = new KekSource.InFile(node.kek).open();
-        UnwrappedKeys keys = new UnwrappedKeys(kek, new Keystore(cluster));
-        WriterRegistryStore stored = node.openStore(cluster)) {
+        UnwrappedKeys keys = new UnwrappedKeys(kek, new Keystore(cluster))) {
       InMemoryStore replayed = new InMemoryStore();
-      RatisLog.replay(
-          node.memberDirectory().resolve("log"),
-          cluster,
-          new StoreApplier(Features.CATALOG, cluster, replayed, kek::unwrap),
-          RaftCipher.of(Features.CATALOG, keys, Features.CATALOG.state(replayed)));
+      new OfflineLog(node.memberDirectory().resolve("log"), cluster)
+          .replay(
+              new StoreApplier(Features.CATALOG, cluster, replayed, kek::unwrap),
+              RaftCipher.of(Features.CATALOG, keys, Features.CATALOG.state(replayed)));
       assertThat(GoldenHistories.fingerprint(replayed)).as("log").isEqualTo(expected);
 
       for (Path file : List.of(golden.snapshot(), golden.backup())) {
@@ -72,7 +69,6 @@ final class GoldenFilesTest {
         new StoreApplier(Features.CATALOG, cluster, loaded, kek::unwrap).readSnapshot(file);
         assertThat(GoldenHistories.fingerprint(loaded)).as("%s", file).isEqualTo(expected);
       }
-      assertThat(GoldenHistories.fingerprint(stored)).as("store").isEqualTo(expected);
     }
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.common.net.HostAndPort;
+import io.pawl.adapters.ratis.OfflineLog;
 import io.pawl.adapters.ratis.RatisLog;
 import io.pawl.adapters.ratis.RatisSettings;
 import io.pawl.app.Features;
@@ -211,7 +212,7 @@ final class LogTamperingProperties {
             id -> false);
 
     StoreApplier replay(Path directory) {
-      RatisLog.replay(directory, cluster, applier, cipher);
+      new OfflineLog(directory, cluster).replay(applier, cipher);
       return applier;
     }
 

@@ -74,7 +74,7 @@ final class MonitoringTest {
     for (int i = 0; i < 3; i++) {
       TestNode node = cluster.node(cluster.add("mvstore"));
       node.kekSource = keyService.key("pawl", "members");
-      node.limits = new Limits(1000, 1 << 20);
+      node.limits = new Limits(1000, 1 << 20).scrubbingEvery(Duration.ofSeconds(1));
       node.auditLogSize = Optional.of(1L << 20);
       node.backups = new BackupSchedule(directory.resolve("backups"), Duration.ofHours(1), 1);
       cluster.start(i);
@@ -105,6 +105,7 @@ final class MonitoringTest {
     expect(() -> cluster.memberCa().reissue(Duration.ofDays(5)), "PawlCertificateExpiringSoon");
     expect(this::guessTokens, "PawlHighDenialRate");
     expect(this::floodAuditLog, "PawlAuditLogOverrun");
+    expect(this::corruptSnapshot, "PawlDiskCorruption");
     expect(this::stopMajority, "PawlMemberDown", "PawlMemberNotReady", "PawlNoLeader");
     expect(
         this::restartWithDamageAndLittleSpace,
@@ -191,6 +192,13 @@ final class MonitoringTest {
                 .get("/v1/values/" + new BigInteger(2500, random).toString(Character.MAX_RADIX)));
   }
 
+  private void corruptSnapshot() throws IOException {
+    assertThat(cluster.member(2).send("POST", "/v1/snapshot", "").statusCode()).isEqualTo(200);
+    TestDirectories.corrupt(
+        TestDirectories.largestFile(cluster.node(2).data, "snapshot\\.[0-9_]+"));
+    prometheus.awaitMatch("pawl_scrubs_total{outcome='damaged'} == 1");
+  }
+
   private void stopMajority() {
     cluster.stop(1);
     cluster.stop(2);
@@ -212,7 +220,7 @@ final class MonitoringTest {
     prometheus.awaitMatch("sum(pawl_ready) == 3");
   }
 
-  /** The row gets a valid tag, as if a bit had flipped in memory before the write. */
+  /** The row is authentic, as if a bit had flipped in memory before the write. */
   private static void damageValue(WriterRegistryStore store) {
     Map<Bytes, Optional<Bytes>> damaged = new HashMap<>();
     store.scan(

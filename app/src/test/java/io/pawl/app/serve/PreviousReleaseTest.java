@@ -17,6 +17,7 @@ import io.pawl.domain.key.Purpose;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("upgrade")
 final class PreviousReleaseTest {
   private static final int WRITES_PER_STEP = 50;
+  private static final String DESCRIPTION = "readable in an unencrypted store";
   private static final Pattern SEGMENT = Pattern.compile("log_(?:inprogress_)?(\\d+)");
 
   /** The processes are too short-lived for the optimizing compiler to pay off. */
@@ -90,6 +92,8 @@ final class PreviousReleaseTest {
       assertThatThrownBy(() -> operator.cluster().upgrade())
           .hasMessageContaining("UPGRADE_BLOCKED");
       rollTheRest(previous);
+      killDuringConversion(0);
+      killDuringConversion(1);
 
       rollTheRest(current);
       assertThat(operator.cluster().upgrade())
@@ -103,11 +107,20 @@ final class PreviousReleaseTest {
         load.assertReadable(client);
       }
     }
+    for (int i = 0; i < cluster.size(); i++) {
+      cluster.node(i).awaitSettled();
+      cluster.stop(i);
+      assertThat(TestDirectories.filesContaining(DESCRIPTION, cluster.node(i).data)).isEmpty();
+      cluster.start(i);
+      cluster.node(i).awaitReady();
+    }
     assertThat(memberIds()).as("No member had to discard its data and rejoin").isEqualTo(ids);
   }
 
   private void startLoad() {
-    operator.vaultApi().write("sys/mounts/transit", Map.of("type", "transit"));
+    operator
+        .vaultApi()
+        .write("sys/mounts/transit", Map.of("type", "transit", "description", DESCRIPTION));
     operator.vaultApi().write("transit/keys/key", Map.of());
     String token = cluster.member(0).createToken("load").token();
     for (int i = 0; i < cluster.size(); i++) {
@@ -160,6 +173,20 @@ final class PreviousReleaseTest {
         start(i, release);
       }
     }
+  }
+
+  /** The old store stays until the new one has caught up. */
+  private void killDuringConversion(int member) throws IOException {
+    TestNode node = cluster.node(member);
+    Path oldStore = node.memberDirectory().resolve("corrupt-store");
+    node.awaitSettled();
+    cluster.stop(member);
+    node.release = current;
+    cluster.start(member);
+    Deadline.await(() -> node.name + " converts its store", () -> Files.exists(oldStore));
+    cluster.kill(member);
+    assertThat(oldStore).exists();
+    start(member, current);
   }
 
   private void start(int member, Release release) {

@@ -59,7 +59,7 @@ final class SpuriousRepairTest {
   }
 
   /**
-   * One of these rows, the MAC key's, has no tag, and would fail authentication if it were read.
+   * One of these rows holds the store's wrapped key, and would fail authentication if it were read.
    */
   @ParameterizedTest
   @ValueSource(strings = {"rocksdb", "mvstore"})
@@ -74,7 +74,7 @@ final class SpuriousRepairTest {
           .distinct()
           .forEach(names::add);
     }
-    assertThat(names).contains("!mac-key");
+    assertThat(names).contains("!!key");
     ClusterApi.Member before = node.start().http().status();
 
     for (String line : Resources.readLines(Resources.getResource("routes.txt"), UTF_8)) {

@@ -5,7 +5,9 @@ import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.io.MoreFiles;
 import com.google.common.net.HostAndPort;
+import io.pawl.app.Features;
 import io.pawl.app.api.tls.TlsFiles;
 import io.pawl.app.backup.BackupSchedule;
 import io.pawl.app.cli.Pawl;
@@ -17,7 +19,7 @@ import io.pawl.app.node.Node;
 import io.pawl.app.node.NodeSettings;
 import io.pawl.app.node.NodeSettings.Limits;
 import io.pawl.app.node.NodeSettings.Security;
-import io.pawl.app.replica.AuthenticatedEngine;
+import io.pawl.app.replica.EncryptedEngine;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.writer.NodeName;
@@ -160,6 +162,22 @@ public final class TestNode implements AutoCloseable {
   /** Waits until the node has recorded that it is a member, which may be after it is ready. */
   public void awaitAccepted() {
     Deadline.await(() -> data + " has recorded its acceptance", this::isAccepted);
+  }
+
+  /** Waits until the node is a member, and has deleted what a repair has left behind. */
+  void awaitSettled() {
+    awaitReady();
+    awaitAccepted();
+    Deadline.await(() -> data + " has finished its repair", this::hasOnlyCurrentFiles);
+  }
+
+  private boolean hasOnlyCurrentFiles() {
+    try {
+      return MoreFiles.listFiles(data.resolve("pawl.internal/created")).size() == 1
+          && Files.notExists(memberDirectory().resolve("corrupt-store"));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private boolean isAccepted() {
@@ -319,10 +337,11 @@ public final class TestNode implements AutoCloseable {
     return Engines.named(engine).open(memberDirectory().resolve("store-" + engine));
   }
 
-  /** Opens the stopped node's store with its KEK, so that changes get valid tags. */
+  /** Opens the stopped node's store with its KEK, so that changes are authentic. */
   public WriterRegistryStore openStore(ClusterId cluster) throws IOException {
     try (Kek opened = (kekSource == null ? kekFiles() : kekSource).open()) {
-      return new AuthenticatedEngine(Engines.named(engine), cluster, opened, new SystemEntropy())
+      return new EncryptedEngine(
+              Engines.named(engine), Features.CATALOG, cluster, opened, new SystemEntropy())
           .open(memberDirectory().resolve("store-" + engine));
     }
   }

@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 
 /**
@@ -169,6 +170,11 @@ public final class ScriptedFollower implements ReplicatedLog {
   @Override
   public CompletableFuture<LogPosition> takeSnapshot() {
     throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public void scrub(IntConsumer pace) {
+    // There are no files.
   }
 
   @Override

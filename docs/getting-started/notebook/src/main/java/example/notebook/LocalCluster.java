@@ -5,7 +5,7 @@ import com.google.common.net.HostAndPort;
 import com.google.common.util.concurrent.MoreExecutors;
 import io.pawl.adapters.ratis.RatisLog;
 import io.pawl.adapters.ratis.RatisSettings;
-import io.pawl.app.replica.AuthenticatedEngine;
+import io.pawl.app.replica.EncryptedEngine;
 import io.pawl.app.replica.Replica;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
@@ -82,7 +82,7 @@ final class LocalCluster implements AutoCloseable {
             /* reservedBytes= */ 0,
             /* beforeUpgrade= */ version -> {});
     WriterRegistryStore store =
-        new AuthenticatedEngine(engine, id, kek, entropy)
+        new EncryptedEngine(engine, Notebook.CATALOG, id, kek, entropy)
             .open(Files.createDirectories(home.resolve("store")));
     return Replica.open(settings, store, context -> startLog(member, home.resolve("log"), context));
   }

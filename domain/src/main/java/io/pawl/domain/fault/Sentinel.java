@@ -426,6 +426,11 @@ public enum Sentinel {
       "The storage engine is unavailable, or cannot read files written by another version.",
       "Select an available engine with --store, which rebuilds the store, or run the version that"
           + " wrote it."),
+  STORE_NOT_CONVERTIBLE(
+      Kind.CORRUPT,
+      ExitClass.INTEGRITY,
+      "The store is from Pawl 1.1 or earlier, and has writes that the snapshot and the log have lost.",
+      "Start the node with Pawl 1.1, run `pawl recover --force` if it asks for that, and upgrade again."),
   STORE_LOCKED(
       Kind.CONFLICT,
       "Another process is using this data directory.",

@@ -84,6 +84,11 @@ public final class Catalog {
         .filter(table -> key.startsWith(table.prefix()));
   }
 
+  /** The prefixes of the tables {@linkplain Table#withSecretKeys with secret keys}. */
+  public List<Bytes> tablesWithSecretKeys() {
+    return tables.values().stream().filter(Table::hasSecretKeys).map(Table::prefix).toList();
+  }
+
   /** The inverse of {@link Proposal#encode}. */
   public Decoded<List<Proposal>> decodeEntry(Bytes entry) {
     return Decoded.parse(entry, Sentinel.ENTRY_MALFORMED, in -> in.listToEnd(this::readProposal));

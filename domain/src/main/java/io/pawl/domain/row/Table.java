@@ -11,8 +11,15 @@ import java.util.function.Function;
  *
  * @param decoder receives the rest of the key, and the row. Tools print its result, which must
  *     therefore reveal no secret
+ * @param hasSecretKeys see {@link #withSecretKeys}
  */
-public record Table(Bytes prefix, BiFunction<Bytes, Bytes, ?> decoder) {
+public record Table(Bytes prefix, BiFunction<Bytes, Bytes, ?> decoder, boolean hasSecretKeys) {
+
+  /** A table whose keys are names, and so may be stored unencrypted. */
+  public Table(Bytes prefix, BiFunction<Bytes, Bytes, ?> decoder) {
+    this(prefix, decoder, false);
+  }
+
   /** A table whose rows can be decoded without their keys. */
   public static Table of(Bytes prefix, Function<ByteReader, ?> parser) {
     return new Table(prefix, (key, row) -> Rows.parse(row, parser));
@@ -25,6 +32,14 @@ public record Table(Bytes prefix, BiFunction<Bytes, Bytes, ?> decoder) {
   /** A table whose rows are empty, or mean nothing on their own. */
   public static Table index(Bytes prefix) {
     return new Table(prefix, (key, row) -> row);
+  }
+
+  /**
+   * Returns this table with keys that a store must encrypt too. Any scan that reaches such a table
+   * sorts all of it in memory, so it must be small, and is meant for lookups.
+   */
+  public Table withSecretKeys() {
+    return new Table(prefix, decoder, true);
   }
 
   /** The prefix up to its first separator, such as {@code !result}. */

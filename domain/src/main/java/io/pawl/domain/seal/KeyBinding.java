@@ -23,9 +23,9 @@ public record KeyBinding(String label, ClusterId cluster, DekId id, Purpose purp
     this("pawl.kek.v1", cluster, id, purpose);
   }
 
-  /** The binding of the key that authenticates a member's store, which is not in the key ring. */
-  public static KeyBinding ofMacKey(ClusterId cluster) {
-    return new KeyBinding("pawl.mac.v1", cluster, new DekId(1), Purpose.STORAGE);
+  /** The binding of the key that encrypts a member's store, which is not in the key ring. */
+  public static KeyBinding ofStoreKey(ClusterId cluster) {
+    return new KeyBinding("pawl.row.v1", cluster, new DekId(1), Purpose.STORAGE);
   }
 
   /** The associated data for wrapping the key. */

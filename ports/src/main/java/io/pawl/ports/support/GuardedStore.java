@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.BiPredicate;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 
 /**
@@ -51,6 +52,11 @@ public final class GuardedStore implements WriterRegistryStore {
   @Override
   public void sync() {
     whileOpen(delegate::sync);
+  }
+
+  @Override
+  public void verifyFiles(IntConsumer pace) {
+    whileOpen(() -> delegate.verifyFiles(pace));
   }
 
   @Override

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
  * Workarounds for defects and missing features in Ratis 3.3.0. {@link PatchedRpc} installs them,
- * except for {@link LogHook}, {@link ReplyExecutor}, {@link NoMetrics} and the updater's {@link
- * Signal}.
+ * except for {@link LogHook}, {@link SyncMarkWriter}, {@link ReplyExecutor}, {@link NoMetrics} and
+ * the updater's {@link Signal}.
  *
  * <p>The tests that are annotated with {@code Justifies} reproduce the defects without the patches.
  * After upgrading Ratis, run them with {@code -Pfaults}: each failure names a patch that may no
@@ -162,6 +162,10 @@
  *     <td>{@link LogHook}: {@code writeVote}
  *     <td>Replaces the term and vote with an empty file if it cannot write them.
  *     <td>{@code a_failed_write_replaces_the_file_with_an_empty_one}
+ *   <tr>
+ *     <td>{@link SyncMarkWriter}
+ *     <td>Does not record how far the log is synced, and has no callback after a sync.
+ *     <td>{@code TornLogTest}, with the patch removed
  *   <tr>
  *     <td>{@link SnapshotConfiguration}
  *     <td>Adopts a snapshot's configuration before the snapshot, and even from a deposed leader.

@@ -3,7 +3,10 @@ package io.pawl.adapters.ratis.stored;
 
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -22,6 +25,8 @@ public final class AuthenticatedHistory {
   /** The latest term in which a leader vouched for each configuration. */
   private final Map<RaftConfiguration, Long> terms = new HashMap<>();
 
+  private final List<StoredEntry> configurations = new ArrayList<>();
+
   private TermIndex last = TermIndex.valueOf(0, RaftLog.INVALID_LOG_INDEX);
   private volatile @Nullable RaftConfiguration outdated;
 
@@ -33,9 +38,10 @@ public final class AuthenticatedHistory {
 
   /** Records the configuration in an entry, if it has one. */
   void addConfiguration(StoredEntry entry) {
-    entry
-        .configuration()
-        .ifPresent(members -> terms.merge(parse(entry.index(), members), entry.term(), Math::max));
+    if (entry.configuration().isPresent()) {
+      terms.merge(parse(entry.index(), entry.configuration().get()), entry.term(), Math::max);
+      configurations.add(entry);
+    }
   }
 
   private static RaftConfiguration parse(long index, RaftConfigurationProto members) {
@@ -43,13 +49,20 @@ public final class AuthenticatedHistory {
         LogEntryProto.newBuilder().setIndex(index).setConfigurationEntry(members).build());
   }
 
-  /** Returns the index of the last entry, or -1 if there is none. */
-  public long lastIndex() {
-    return last.getIndex();
+  public boolean isEmpty() {
+    return terms.isEmpty() && last.getIndex() == RaftLog.INVALID_LOG_INDEX;
   }
 
-  public boolean isEmpty() {
-    return terms.isEmpty() && lastIndex() == RaftLog.INVALID_LOG_INDEX;
+  /**
+   * Returns the newest configuration among the entries and the configuration file.
+   *
+   * @param limit the highest index to consider
+   */
+  public Optional<LogEntryProto> newestConfiguration(long limit) {
+    return configurations.stream()
+        .filter(entry -> entry.index() <= limit)
+        .map(StoredEntry::proto)
+        .max(Comparator.comparing(TermIndex::valueOf));
   }
 
   /**

@@ -37,6 +37,9 @@ final class SegmentReader implements Closeable {
   private static final int BUFFER_LENGTH = 1 << 16;
   private static final int LAST_BYTE_MASK = 0xff;
 
+  /** More than a segment holds. */
+  private static final int MAX_SKIPPED_BYTES = 16 << 20;
+
   /**
    * The protobuf tags of an entry's first two fields: the field number, with wire type 0 (varint).
    */
@@ -73,6 +76,11 @@ final class SegmentReader implements Closeable {
     return nextIndex;
   }
 
+  /** Where the next entry starts, or 0 before the header has been read. */
+  long offset() {
+    return offset;
+  }
+
   /** Visits the remaining entries. Another call resumes where this one stopped. */
   End read(Consumer<LogEntryProto> visitor) throws IOException {
     InputStream bytes = Channels.newInputStream(file.position(offset));
@@ -84,6 +92,20 @@ final class SegmentReader implements Closeable {
       end = readEntry(in, visitor);
     }
     return end.get();
+  }
+
+  /** After damage, moves on to the next entry that is intact. Returns false if there is none. */
+  boolean skipToIntactEntry() throws IOException {
+    byte[] rest = Channels.newInputStream(file.position(offset)).readNBytes(MAX_SKIPPED_BYTES);
+    for (int start = 0; start < rest.length; start++) {
+      long index = indexOfEntryAt(rest, start);
+      if (index > nextIndex || (index == nextIndex && start > 0)) {
+        offset += start;
+        nextIndex = index;
+        return true;
+      }
+    }
+    return false;
   }
 
   private Optional<End> readHeader(InputStream in) throws IOException {
@@ -139,35 +161,39 @@ final class SegmentReader implements Closeable {
    */
   private Optional<End> incompleteOrCorrupt(byte[] message) throws IOException {
     for (int start = 0; start < message.length; start++) {
-      if (message[start] != 0 && isNextEntry(message, start)) {
+      if (indexOfEntryAt(message, start) == nextIndex + 1) {
         return damaged("Entry %s has a corrupt length.");
       }
     }
     return incomplete();
   }
 
-  /** Whether a complete entry with the following index starts at this offset. */
-  private boolean isNextEntry(byte[] bytes, int start) throws IOException {
+  /** Returns the index of the intact entry that starts at an offset, or -1 if there is none. */
+  private static long indexOfEntryAt(byte[] bytes, int start) throws IOException {
+    if (bytes[start] == 0) {
+      return -1;
+    }
     CodedInputStream in = CodedInputStream.newInstance(bytes, start, bytes.length - start);
     try {
       int length = in.readRawVarint32();
       int maxLength = bytes.length - start - in.getTotalBytesRead() - Integer.BYTES;
       int checksummedLength = in.getTotalBytesRead() + length;
-      boolean isNext =
+      boolean isPlausible =
           length > 0
               && length <= maxLength
-              && in.readTag() == TERM_TAG
+              && in.readRawByte() == TERM_TAG
               && in.readUInt64() > 0
-              && in.readTag() == INDEX_TAG
-              && in.readUInt64() == nextIndex + 1;
-      if (!isNext) {
-        return false;
+              && in.readRawByte() == INDEX_TAG;
+      if (!isPlausible) {
+        return -1;
       }
       CRC32C expected = new CRC32C();
       expected.update(bytes, start, checksummedLength);
-      return ByteBuffer.wrap(bytes).getInt(start + checksummedLength) == (int) expected.getValue();
+      return ByteBuffer.wrap(bytes).getInt(start + checksummedLength) == (int) expected.getValue()
+          ? in.readUInt64()
+          : -1;
     } catch (InvalidProtocolBufferException e) {
-      return false;
+      return -1;
     }
   }
 

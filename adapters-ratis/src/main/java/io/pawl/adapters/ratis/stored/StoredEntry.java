@@ -36,6 +36,15 @@ public final class StoredEntry {
     return entry.getIndex();
   }
 
+  /** The size of the entry in bytes. */
+  public int size() {
+    return entry.getSerializedSize();
+  }
+
+  LogEntryProto proto() {
+    return entry;
+  }
+
   /** The members of the group, if this is a configuration entry. */
   public Optional<RaftConfigurationProto> configuration() {
     return entry.hasConfigurationEntry()

@@ -5,29 +5,21 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.pawl.adapters.ratis.stored.SegmentReader.End;
 import io.pawl.adapters.ratis.stored.SegmentReader.State;
-import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.support.DurableFile;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The on-disk log of one Raft group. Reading takes no lock and modifies nothing, so it is safe
@@ -41,8 +33,6 @@ public record StoredLog(Path directory) {
 
   /** The magic number at the start of every segment. */
   public static final Bytes SEGMENT_HEADER = Bytes.copyOf(SegmentReader.HEADER.getBytes(US_ASCII));
-
-  private static final Logger LOG = LoggerFactory.getLogger(StoredLog.class);
 
   /**
    * Reads a single segment file, which may be in any directory.
@@ -80,6 +70,23 @@ public record StoredLog(Path directory) {
     }
   }
 
+  /** The id of the Raft group, which Ratis names the directory after. */
+  public UUID group() {
+    return UUID.fromString(String.valueOf(directory.getFileName()));
+  }
+
+  public boolean exists() {
+    return Files.isDirectory(directory.resolve(SEGMENT_DIRECTORY));
+  }
+
+  public SyncMark syncMark() {
+    return new SyncMark(directory.resolve(SEGMENT_DIRECTORY).resolve("sync-mark"));
+  }
+
+  public DiscardedSegments discarded() {
+    return new DiscardedSegments(directory.resolve("discarded"));
+  }
+
   public VoteFile voteFile() {
     return new VoteFile(directory.resolve(SEGMENT_DIRECTORY).resolve("raft-meta"));
   }
@@ -107,6 +114,14 @@ public record StoredLog(Path directory) {
     DurableFile.replace(configurationFile(), Bytes.wrap(entry.toByteArray()));
   }
 
+  /** Durably replaces the {@link #configurationFile}, unless it is at least as recent. */
+  public void advanceConfiguration(LogEntryProto entry) throws IOException {
+    Optional<TermIndex> stored = readConfiguration().map(it -> TermIndex.valueOf(it.proto()));
+    if (stored.isEmpty() || stored.get().compareTo(TermIndex.valueOf(entry)) < 0) {
+      writeConfiguration(entry);
+    }
+  }
+
   /**
    * Makes the configuration that Ratis has just written durable. Ratis neither syncs the directory
    * nor reports a failed write.
@@ -120,11 +135,6 @@ public record StoredLog(Path directory) {
     DurableFile.sync(directory.resolve(SEGMENT_DIRECTORY));
   }
 
-  /** Returns whether a segment file is the one that Ratis was appending to. */
-  public static boolean isOpenSegment(String name) {
-    return Segment.of(Path.of(name)).filter(Segment::isOpen).isPresent();
-  }
-
   /** Returns the first segment that may contain this index or a later one. */
   private Optional<Segment> segmentFrom(long index) throws IOException {
     return segments().stream().filter(segment -> segment.last() >= index).findFirst();
@@ -132,64 +142,13 @@ public record StoredLog(Path directory) {
 
   /** Returns the index of the first entry, or empty if there are no segments. */
   public OptionalLong firstIndex() throws IOException {
-    return Files.isDirectory(directory.resolve(SEGMENT_DIRECTORY))
+    return exists()
         ? segments().stream().mapToLong(Segment::first).findFirst()
         : OptionalLong.empty();
   }
 
-  /**
-   * Truncates a torn write at the end of a stopped server's log. After a power failure, unsynced
-   * entries may have reached the disk partially and in any order, and Ratis would refuse to start.
-   *
-   * <p>This loses no acknowledged entry, because entries are acknowledged and applied only after
-   * they are synced, and synced entries are never torn. It follows that damage to an applied entry
-   * is corruption rather than a torn write.
-   *
-   * @param snapshotIndex the index of the latest snapshot. The log may end before it if the member
-   *     crashed while installing it
-   * @param appliedIndex the index of the last applied entry
-   * @throws Fault {@code LOG_DAMAGED} if an entry up to {@code appliedIndex} is corrupt or missing.
-   *     The log is left unchanged
-   */
-  public void truncateTornWrite(long snapshotIndex, long appliedIndex) throws IOException {
-    Optional<Segment> open = segments().stream().filter(Segment::isOpen).reduce((a, b) -> b);
-    if (open.isEmpty()) {
-      return;
-    }
-    Path file = open.get().file();
-    long next;
-    End end;
-    try (SegmentReader reader = new SegmentReader(file, open.get().first())) {
-      end = reader.read(entry -> {});
-      next = reader.nextIndex();
-    }
-    boolean isComplete = end.state() == State.COMPLETE;
-    if (next <= appliedIndex && !(isComplete && next <= snapshotIndex)) {
-      throw new Fault(
-          Sentinel.LOG_DAMAGED,
-          "%s at offset %s: entry %s is corrupt or missing, but entry %s was already applied."
-              .formatted(file, end.offset(), next, appliedIndex));
-    }
-    if (isComplete && next <= snapshotIndex) {
-      // Ratis would append to this segment, and then reject the gap on every start.
-      Files.delete(file);
-    }
-    if (isComplete) {
-      return;
-    }
-    LOG.warn(
-        "{} ends with a torn write from a crash. Truncating it at index {}. The discarded entries"
-            + " were never acknowledged, unless the disk lost synced data.",
-        file,
-        next);
-    try (FileChannel segment =
-        FileChannel.open(file, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
-      segment.truncate(end.offset()).force(true);
-    }
-  }
-
   /** Lists until the result is stable, because a listing can miss a file that is being renamed. */
-  private List<Segment> segments() throws IOException {
+  List<Segment> segments() throws IOException {
     List<Segment> previous = List.of();
     List<Segment> found = listSegments();
     while (!found.equals(previous)) {
@@ -240,37 +199,6 @@ public record StoredLog(Path directory) {
                 .formatted(reader.nextIndex(), segment.last()));
       }
       return segment.isOpen() ? reader.nextIndex() : segment.last() + 1;
-    }
-  }
-
-  /**
-   * A segment file. An open segment is still being written; a closed one is named after its index
-   * range.
-   */
-  private record Segment(Path file, long first, long last) {
-    private static final long OPEN = Long.MAX_VALUE;
-    private static final Pattern NAME =
-        Pattern.compile("log_(?:inprogress_(\\d{1,18})(?:\\..*)?|(\\d{1,18})-(\\d{1,18}))");
-    private static final Comparator<Segment> ORDER =
-        Comparator.comparingLong(Segment::first).thenComparing(Segment::file);
-
-    static Optional<Segment> of(Path file) {
-      Matcher name = NAME.matcher(String.valueOf(file.getFileName()));
-      if (!name.matches()) {
-        return Optional.empty();
-      }
-      return Optional.of(
-          name.group(1) != null
-              ? new Segment(file, Long.parseLong(name.group(1)), OPEN)
-              : new Segment(file, Long.parseLong(name.group(2)), Long.parseLong(name.group(3))));
-    }
-
-    boolean isOpen() {
-      return last == OPEN;
-    }
-
-    String name() {
-      return String.valueOf(file.getFileName());
     }
   }
 }

@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Gives a transit KEK responses that a healthy service does not send. */
 final class KeyServiceFailureTest {
-  private static final KeyBinding BINDING = KeyBinding.ofMacKey(new ClusterId(1, 2));
+  private static final KeyBinding BINDING = KeyBinding.ofStoreKey(new ClusterId(1, 2));
   private static final WrappedDek WRAPPED = new WrappedDek(Bytes.utf8("vault:v1:AAAA"));
 
   private final HttpServer server =

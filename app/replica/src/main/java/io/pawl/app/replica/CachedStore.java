@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.StampedLock;
 import java.util.function.BiPredicate;
+import java.util.function.IntConsumer;
 
 /**
  * A bounded cache of rows in front of any engine. Every request reads the same few, such as the key
@@ -93,6 +94,11 @@ public final class CachedStore implements WriterRegistryStore {
   @Override
   public void sync() {
     store.sync();
+  }
+
+  @Override
+  public void verifyFiles(IntConsumer pace) {
+    store.verifyFiles(pace);
   }
 
   @Override

@@ -79,7 +79,7 @@ public record KeyGenerator(
 
   /** Throws a {@link Fault} unless a KEK can wrap and unwrap a throwaway key. */
   public static void check(Kek kek, Entropy entropy) {
-    var unused = generate(kek, KeyBinding.ofMacKey(new ClusterId(0, 0)), entropy);
+    var unused = generate(kek, KeyBinding.ofStoreKey(new ClusterId(0, 0)), entropy);
   }
 
   /** Random, so that envelopes from different clusters rarely name the same key. */

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -65,6 +66,11 @@ public final class MonitoredStore implements WriterRegistryStore {
   @Override
   public void sync() {
     monitor(store::sync);
+  }
+
+  @Override
+  public void verifyFiles(IntConsumer pace) {
+    monitor(() -> store.verifyFiles(pace));
   }
 
   @Override

@@ -80,9 +80,6 @@ public final class Replica implements AutoCloseable {
       checkArgument(
           !catalog.slices().implementing(RegistrySlice.class).isEmpty(),
           "The catalog has no writer registry. Add a RegistrySlice.");
-      checkArgument(
-          catalog.tableOf(AuthenticatedStore.MAC_KEY).isEmpty(),
-          "A table claims the row of the store's MAC key. Choose another prefix.");
     }
   }
 

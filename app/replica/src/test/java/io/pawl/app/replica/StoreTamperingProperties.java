@@ -1,30 +1,30 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.replica;
 
-import static io.pawl.app.replica.AuthenticatedStore.MAC_KEY;
+import static io.pawl.app.replica.EncryptedStore.KEY;
 import static io.pawl.app.replica.TestStates.KEK;
-import static io.pawl.app.replica.TestStates.authenticate;
+import static io.pawl.app.replica.TestStates.open;
 import static io.pawl.app.replica.TestStates.rows;
 import static net.jqwik.api.Combinators.combine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
-import com.google.common.collect.Maps;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.registry.KeyChange;
-import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;
 import io.pawl.ports.testkit.InMemoryStore;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.TreeMap;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Assume;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -43,7 +43,7 @@ class StoreTamperingProperties {
 
   static {
     InMemoryStore disk = new InMemoryStore();
-    StoreApplier applier = TestStates.bootstrap(authenticate(disk, KEK));
+    StoreApplier applier = TestStates.bootstrap(open(disk, KEK));
     TestStates.apply(applier, new KeyChange.ScheduleRotation(EARLIER_PERIOD));
     EARLIER = rows(disk);
     TestStates.apply(applier, new Command.Upgrade(ClusterVersion.V2, List.of()));
@@ -88,36 +88,50 @@ class StoreTamperingProperties {
     tampered.put(forgery.getKey(), forgery.getValue());
     InMemoryStore disk = diskWith(tampered);
 
-    assertThatThrownBy(() -> authenticate(disk, KEK)).hasMessageStartingWith("STORE_CORRUPTED");
+    assertThatThrownBy(() -> open(disk, KEK))
+        .hasMessageMatching(
+            forgery.getKey().equals(KEY)
+                ? "(KEK_MISMATCH|STORE_CORRUPTED).*"
+                : "STORE_CORRUPTED.*");
     assertThat(rows(disk)).as("the evidence").isEqualTo(tampered);
   }
 
+  /** Commits to a few keys, so that rows are overwritten, deleted and written again. */
   @Provide
-  Arbitrary<Bytes> keys() {
-    return Arbitraries.of(CURRENT.keySet());
+  Arbitrary<List<Map<Bytes, Optional<Bytes>>>> histories() {
+    Arbitrary<Bytes> keys = Arbitraries.of("a", "b", "c", "d").map(Bytes::utf8);
+    Arbitrary<Optional<Bytes>> rows = Arbitraries.of("", "1", "2").map(Bytes::utf8).optional(0.7);
+    return Arbitraries.maps(keys, rows).ofMinSize(1).ofMaxSize(4).list().ofMinSize(1).ofMaxSize(6);
   }
 
-  /** A documented limit. */
-  @Property
-  void deleting_a_row_is_detected_only_if_it_holds_the_mac_key(@ForAll("keys") Bytes key) {
-    InMemoryStore disk = diskWith(CURRENT);
-    disk.commit(Map.of(key, Optional.empty()));
-
-    if (key.equals(MAC_KEY)) {
-      assertThatThrownBy(() -> authenticate(disk, KEK)).hasMessageStartingWith("STORE_CORRUPTED");
-    } else {
-      assertThat(rows(authenticate(disk, KEK))).doesNotContainKey(key);
+  /**
+   * Gives each row, including the digest, any of its past versions or none. The only states that
+   * open are those that the store once had, from which a member catches up by replaying its log.
+   */
+  @Property(tries = 1000)
+  void any_mix_of_deleted_and_replayed_rows_is_detected(
+      @ForAll("histories") List<Map<Bytes, Optional<Bytes>>> history, @ForAll Random random) {
+    InMemoryStore disk = new InMemoryStore();
+    WriterRegistryStore store = open(disk, KEK);
+    List<Map<Bytes, Bytes>> images = new ArrayList<>(List.of(Map.of(), rows(disk)));
+    for (Map<Bytes, Optional<Bytes>> commit : history) {
+      store.commit(commit);
+      images.add(rows(disk));
     }
-  }
+    Map<Bytes, Bytes> tampered = new TreeMap<>(rows(disk));
+    for (Bytes key :
+        images.stream().flatMap(image -> image.keySet().stream()).distinct().toList()) {
+      if (random.nextInt(3) == 0) {
+        tampered.compute(key, (same, row) -> images.get(random.nextInt(images.size())).get(key));
+      }
+    }
 
-  /** A documented limit. */
-  @Example
-  void an_earlier_row_of_the_same_store_can_be_put_back() {
-    Map<Bytes, Bytes> tampered = new TreeMap<>(CURRENT);
-    tampered.putAll(Maps.filterKeys(EARLIER, Bytes.utf8("!rotation-period")::equals));
+    Throwable refusal = catchThrowable(() -> open(diskWith(tampered), KEK));
 
-    WriterRegistryStore store = authenticate(diskWith(tampered), KEK);
-
-    assertThat(KeyTable.rotationPeriod(TestStates.CATALOG.state(store))).isEqualTo(EARLIER_PERIOD);
+    if (images.contains(tampered)) {
+      assertThat(refusal).isNull();
+    } else {
+      assertThat(refusal).hasMessageStartingWith("STORE_CORRUPTED");
+    }
   }
 }

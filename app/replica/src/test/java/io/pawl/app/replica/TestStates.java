@@ -23,7 +23,6 @@ import io.pawl.ports.WriterRegistryStore;
 import io.pawl.ports.WriterRegistryStore.Engine;
 import io.pawl.ports.support.SystemEntropy;
 import io.pawl.ports.testkit.InMemoryKek;
-import io.pawl.ports.testkit.InMemoryStore;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +38,11 @@ public final class TestStates {
   private TestStates() {}
 
   /** Opens an in-memory store as a member would open the files of an engine. */
-  static WriterRegistryStore authenticate(InMemoryStore disk, Kek kek) {
+  static WriterRegistryStore open(WriterRegistryStore disk, Kek kek) {
+    return open(disk, CATALOG, kek);
+  }
+
+  static WriterRegistryStore open(WriterRegistryStore disk, Catalog catalog, Kek kek) {
     Engine engine =
         new Engine() {
           @Override
@@ -52,7 +55,7 @@ public final class TestStates {
             return disk;
           }
         };
-    return new AuthenticatedEngine(engine, CLUSTER, kek, ENTROPY).open(Path.of("unused"));
+    return new EncryptedEngine(engine, catalog, CLUSTER, kek, ENTROPY).open(Path.of("unused"));
   }
 
   static StoreApplier bootstrap(WriterRegistryStore store) {

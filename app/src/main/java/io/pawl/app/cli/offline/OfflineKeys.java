@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.offline;
 
-import io.pawl.adapters.ratis.RatisLog;
+import io.pawl.adapters.ratis.OfflineLog;
 import io.pawl.adapters.ratis.stored.LogVisitor;
 import io.pawl.adapters.ratis.stored.StoredEntry;
 import io.pawl.adapters.ratis.stored.StoredLog;
@@ -90,7 +90,7 @@ final class OfflineKeys implements AutoCloseable {
     ClusterId cluster =
         new ClusterId(group.getMostSignificantBits(), group.getLeastSignificantBits());
     Optional<KeyRing> ring =
-        RatisLog.latestSnapshot(directory).flatMap(snapshot -> ringIn(snapshot, opened));
+        OfflineLog.latestSnapshot(directory).flatMap(snapshot -> ringIn(snapshot, opened));
     UnwrappedKeys keys = closeables.add(new UnwrappedKeys(opened, new Keystore(cluster)));
     Log log = new Log(group, new RaftCipher(Features.CATALOG, keys, () -> ring, id -> false));
     new StoredLog(directory).read(log);

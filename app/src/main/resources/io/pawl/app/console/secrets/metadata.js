@@ -16,7 +16,7 @@ const SETTINGS = [
     label: "Custom metadata",
     kind: OBJECT,
     placeholder: '{"owner": "billing"}',
-    hint: "It is not encrypted, so do not put secrets in it.",
+    hint: "Anyone who may read the metadata can see it, so do not put secrets in it.",
   },
   { name: "max_versions", label: "Versions to keep", kind: NUMBER, advanced: true },
   // Unlike other durations, the API returns this one as text.

@@ -26,8 +26,10 @@ public final class DataFiles {
               "|",
               "pawl\\.internal/(node|version|lock|created/" + MEMBER + ")",
               MEMBER + "/store-\\w+/[^/]+",
+              GROUP + "/discarded/\\d+-log_.*\\.gz",
               GROUP + "/in_use\\.lock",
-              GROUP + "/current/(raft-meta|raft-meta\\.conf|log_\\d+-\\d+|log_inprogress_\\d+)",
+              GROUP
+                  + "/current/(raft-meta|raft-meta\\.conf|sync-mark|log_\\d+-\\d+|log_inprogress_\\d+)",
               GROUP + "/sm/snapshot\\.\\d+_\\d+(\\.md5)?"));
 
   private DataFiles() {}

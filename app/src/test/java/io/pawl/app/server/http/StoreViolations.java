@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.http;
 
-import io.pawl.adapters.ratis.RatisLog;
+import io.pawl.adapters.ratis.OfflineLog;
 import io.pawl.app.ArchitectureViolationsTest;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.ports.WriterRegistryStore;
@@ -15,7 +15,7 @@ public final class StoreViolations {
   private StoreViolations() {}
 
   static void commit(WriterRegistryStore store, Path log, ClusterId cluster) {
-    if (RatisLog.canRebuildStore(log, cluster)) {
+    if (new OfflineLog(log, cluster).canRebuildStore()) {
       store.commit(Map.of());
     }
   }

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 
 /**
@@ -224,6 +225,11 @@ public final class InMemoryLog implements ReplicatedLog {
   public void compact() {}
 
   /** Entries are not encrypted. */
+  @Override
+  public void scrub(IntConsumer pace) {
+    // There are no files.
+  }
+
   @Override
   public boolean needsKey(DekId key) {
     return false;

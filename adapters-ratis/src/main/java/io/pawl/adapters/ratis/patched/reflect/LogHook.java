@@ -109,9 +109,12 @@ public final class LogHook {
   private RaftStorageMetadata readVote(RaftLog log) throws IOException {
     RaftStorageMetadata vote = log.loadMetadata();
     TermIndex last = log.getLastEntryTermIndex();
-    long authenticTerm =
-        (last == null ? division.getStateMachine().getLastAppliedTermIndex() : last).getTerm();
-    boolean isRolledBack = last != null && vote.getTerm() < last.getTerm();
+    TermIndex authentic =
+        last == null ? division.getStateMachine().getLastAppliedTermIndex() : last;
+    long authenticTerm = authentic.getTerm();
+    // The state at index 1 may have been restored from a backup, before any election.
+    boolean isRolledBack =
+        vote.getTerm() < authenticTerm && (last != null || authentic.getIndex() > 1);
     if (isRolledBack || vote.getTerm() > authenticTerm + MAX_TERMS_WITHOUT_ENTRY) {
       throw new Fault(
           Sentinel.VOTE_LOST,

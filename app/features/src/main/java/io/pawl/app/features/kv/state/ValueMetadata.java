@@ -13,7 +13,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What all versions of a value have in common. Like its name, this is stored unencrypted.
+ * What all versions of a value have in common.
  *
  * @param custom Vault's {@code custom_metadata}
  * @param createdAt when the value was first stored or configured, in Unix milliseconds

@@ -37,7 +37,7 @@ public final class LoginTable {
     return Stream.of(
         Table.of(ROLES, in -> LoginCodec.readRole(in, slices)),
         Table.of(CONFIGS, in -> LoginCodec.readConfig(in, slices)),
-        Table.index(ALIASES),
+        Table.index(ALIASES).withSecretKeys(),
         Table.ofNumbers(SIZE));
   }
 

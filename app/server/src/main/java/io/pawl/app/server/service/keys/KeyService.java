@@ -146,7 +146,7 @@ public record KeyService(KeyGenerator generator, ClusterView cluster) {
         report
             .status()
             .orElseThrow(() -> new Fault(Sentinel.MEMBERS_NOT_READY, node + " is unreachable."));
-    // It must be the member's current KEK, because that is the one that wraps its store's MAC key.
+    // It must be the member's current KEK, because that is the one that wraps its store's key.
     if (status.kekIds().indexOf(generator.keys().kekIds().get(0)) != 0) {
       throw new Fault(Sentinel.MEMBERS_NOT_READY, node + " does not have the new KEK.");
     }

@@ -1,19 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.adapters.ratis;
+package io.pawl.adapters.ratis.stored;
 
-import io.pawl.adapters.ratis.stored.LogVisitor;
-import io.pawl.adapters.ratis.stored.StoredEntry;
-import io.pawl.adapters.ratis.stored.StoredLog;
-import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.ports.Member;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 import org.apache.ratis.util.ProtoUtils;
 
@@ -22,43 +17,29 @@ import org.apache.ratis.util.ProtoUtils;
  *
  * @param last the last readable entry, or the latest snapshot if that is further ahead
  * @param members the latest configuration, committed or not; empty if there is none
- * @param isIntact whether the log exists, has no gaps, and passes its checksums
+ * @param isIntact whether the log exists, and has every synced entry that the snapshot lacks
  */
 public record LogSummary(LogPosition last, List<Member> members, boolean isIntact) {
 
-  /**
-   * Reads the whole log, without modifying it.
-   *
-   * @param directory the directory given in the member's {@link RatisSettings}
-   * @throws Fault {@code LOG_FAILED} if a file cannot be read
-   */
-  public static LogSummary read(Path directory, ClusterId cluster) {
-    Path group = RatisSettings.groupDirectory(directory, cluster);
+  /** Reads the whole log, given the position of the latest snapshot. */
+  public static LogSummary read(StoredLog log, Optional<TermIndex> snapshot) throws IOException {
     Scanner scanner = new Scanner();
-    try {
-      new SnapshotDirectory(group)
-          .newest()
-          .map(SnapshotDirectory::positionOf)
-          .ifPresent(snapshot -> scanner.advance(snapshot.getTerm(), snapshot.getIndex()));
-      scanner.readAppliedConfiguration(group);
-      new StoredLog(group).read(scanner);
-    } catch (NoSuchFileException e) {
-      scanner.isIntact = false;
-    } catch (IOException e) {
-      throw new Fault(Sentinel.LOG_FAILED, "Cannot read %s.".formatted(group), e);
-    }
-    return new LogSummary(scanner.last, scanner.members, scanner.isIntact);
+    snapshot.ifPresent(position -> scanner.advance(position.getTerm(), position.getIndex()));
+    scanner.readAppliedConfiguration(log);
+    long held = snapshot.map(TermIndex::getIndex).orElse(RaftLog.INVALID_LOG_INDEX);
+    boolean isComplete = log.exists() && LogInspection.of(log, held, scanner::add).isComplete();
+    return new LogSummary(scanner.last, scanner.members, isComplete && scanner.isIntact);
   }
 
-  private static final class Scanner implements LogVisitor {
+  private static final class Scanner {
     private LogPosition last = new LogPosition(0, 0);
     private List<Member> members = List.of();
     private long configurationIndex;
     private boolean isIntact = true;
 
-    void readAppliedConfiguration(Path group) throws IOException {
+    void readAppliedConfiguration(StoredLog log) throws IOException {
       try {
-        new StoredLog(group).readConfiguration().ifPresent(this::configureFrom);
+        log.readConfiguration().ifPresent(this::configureFrom);
       } catch (InvalidProtocolBufferException e) {
         isIntact = false;
       }
@@ -75,7 +56,10 @@ public record LogSummary(LogPosition last, List<Member> members, boolean isIntac
       try {
         members =
             ProtoUtils.toRaftPeers(configuration.getPeersList()).stream()
-                .map(RatisSettings::member)
+                .map(
+                    peer ->
+                        new Member(
+                            peer.getId().toString(), peer.getAddress(), peer.getClientAddress()))
                 .toList();
         configurationIndex = index;
       } catch (IllegalArgumentException malformed) {
@@ -91,15 +75,9 @@ public record LogSummary(LogPosition last, List<Member> members, boolean isIntac
       }
     }
 
-    @Override
-    public void entry(StoredEntry entry) {
+    void add(StoredEntry entry) {
       advance(entry.term(), entry.index());
       configureFrom(entry);
-    }
-
-    @Override
-    public void damaged(long offset, String reason) {
-      isIntact = false;
     }
   }
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.node;
+package io.pawl.app.repair;
 
 import java.time.Duration;
 import java.util.OptionalLong;
@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
  * start over once the member has stayed healthy for a while, so that unrelated incidents do not
  * accumulate. Thread-safe.
  */
-final class RepairLimits {
+public final class RepairLimits {
   private static final int MAX_LOCAL_REPAIRS = 3;
   private static final int MAX_REJOINS = 2;
 
@@ -25,13 +25,13 @@ final class RepairLimits {
    * @param probation how long a member must stay healthy
    * @param nanos a monotonic clock
    */
-  RepairLimits(Duration probation, LongSupplier nanos) {
+  public RepairLimits(Duration probation, LongSupplier nanos) {
     this.probation = probation;
     this.nanos = nanos;
   }
 
   /** Counts a repair from the member's own files, or returns false if there have been too many. */
-  synchronized boolean tryLocalRepair() {
+  public synchronized boolean tryLocalRepair() {
     healthySince = OptionalLong.empty();
     if (localRepairs == MAX_LOCAL_REPAIRS) {
       return false;
@@ -40,13 +40,13 @@ final class RepairLimits {
     return true;
   }
 
-  synchronized void onSuspended() {
+  public synchronized void onSuspended() {
     healthySince = OptionalLong.empty();
     suspensions++;
   }
 
   /** Call this whenever the cluster confirms the running member. */
-  synchronized void onHealthy() {
+  public synchronized void onHealthy() {
     long now = nanos.getAsLong();
     healthySince = OptionalLong.of(healthySince.orElse(now));
     if (now - healthySince.getAsLong() >= probation.toNanos()) {
@@ -56,7 +56,7 @@ final class RepairLimits {
   }
 
   /** Whether the member was damaged so often that it must stay suspended. */
-  synchronized boolean isExhausted() {
+  public synchronized boolean isExhausted() {
     return suspensions > MAX_REJOINS;
   }
 }

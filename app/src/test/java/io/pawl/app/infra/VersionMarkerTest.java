@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.node;
+package io.pawl.app.infra;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.domain.log.ClusterVersion;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,12 +32,28 @@ final class VersionMarkerTest {
   }
 
   @Test
-  void a_huge_file_is_refused_without_being_loaded() throws IOException {
+  void a_huge_file_is_ignored_without_being_loaded() throws IOException {
     Path file = directory.resolve("version");
     try (RandomAccessFile sparse = new RandomAccessFile(file.toFile(), "rw")) {
       sparse.setLength(1L << 31);
     }
 
-    assertThatThrownBy(() -> VersionMarker.open(file)).hasMessageContaining("FILE_UNREADABLE");
+    assertThat(VersionMarker.open(file).get()).isEqualTo(ClusterVersion.INITIAL);
+  }
+
+  @Test
+  void a_flipped_bit_never_passes_for_a_newer_version_and_is_repaired() throws IOException {
+    Path file = Files.writeString(directory.resolve("version"), "2\n"); // As Pawl 1.1 writes it.
+    VersionMarker.open(file).raiseTo(ClusterVersion.V2);
+    byte[] intact = Files.readAllBytes(file);
+    assertThat(Files.readString(file).substring(0, 16).strip()).as("for Pawl 1.1").isEqualTo("2");
+
+    for (int bit = 0; bit < intact.length * Byte.SIZE; bit++) {
+      byte[] damaged = intact.clone();
+      damaged[bit / Byte.SIZE] ^= (byte) (1 << bit % Byte.SIZE);
+      VersionMarker.open(Files.write(file, damaged)).raiseTo(ClusterVersion.V2);
+
+      assertThat(file).hasBinaryContent(intact);
+    }
   }
 }

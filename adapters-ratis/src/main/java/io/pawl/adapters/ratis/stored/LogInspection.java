@@ -1,0 +1,248 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.stored;
+
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import com.google.common.collect.Iterables;
+import com.google.common.io.ByteSource;
+import com.google.common.io.MoreFiles;
+import com.google.common.primitives.Longs;
+import io.pawl.adapters.ratis.stored.SegmentReader.End;
+import io.pawl.adapters.ratis.stored.SegmentReader.State;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.support.DurableFile;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides whether a stopped member still has every entry that it may have acknowledged (ADR 0086).
+ * What damage means depends on where it is:
+ *
+ * <pre>
+ * 0 ............... held ............... synced ............... end
+ *   harmless: the         corruption: the         a torn write: nothing
+ *   member has the state  entry is lost here      was acknowledged
+ * </pre>
+ */
+public final class LogInspection {
+  /** Ratis syncs the log after at most this many entries. */
+  public static final int MAX_UNSYNCED_ENTRIES = 128;
+
+  private static final Logger LOG = LoggerFactory.getLogger(LogInspection.class);
+
+  private final StoredLog log;
+  private final long held;
+  private final OptionalLong mark;
+  private final List<Segment> segments;
+
+  /** The consecutive entries that can stay in the log, with at most one run per segment. */
+  private final List<Run> usable = new ArrayList<>();
+
+  /** The last flaw of each damaged segment that is not beyond an earlier loss. */
+  private final Map<Segment, String> flaws = new HashMap<>();
+
+  private String latestFlaw = "";
+
+  /** The highest index of any intact entry, usable or not. */
+  private long highest = -1;
+
+  /**
+   * Intact, consecutive entries in one segment, and the offsets of their bytes. A run that starts
+   * at 0 includes the header.
+   */
+  private record Run(Segment segment, long first, long last, long start, long end) {}
+
+  private LogInspection(StoredLog log, long held) throws IOException {
+    this.log = log;
+    this.held = held;
+    this.mark = log.syncMark().read();
+    this.segments = log.exists() ? log.segments() : List.of();
+  }
+
+  /**
+   * Reads a log, without changing it.
+   *
+   * @param held the last index that the member has in its store or its snapshot, or -1
+   * @param visitor receives the intact entries in order, up to the first loss after {@code held}
+   */
+  public static LogInspection of(StoredLog log, long held, Consumer<StoredEntry> visitor)
+      throws IOException {
+    LogInspection inspection = new LogInspection(log, held);
+    for (Segment segment : inspection.segments) {
+      inspection.read(segment, visitor);
+    }
+    if (inspection.last() < held) {
+      inspection.usable.clear(); // Ratis would append to them, and then reject the gap.
+    }
+    return inspection;
+  }
+
+  private void read(Segment segment, Consumer<StoredEntry> visitor) throws IOException {
+    try (SegmentReader reader = new SegmentReader(segment.file(), segment.first())) {
+      End end;
+      do {
+        long first = reader.nextIndex();
+        long start = reader.offset();
+        boolean continues = continuesUsable(segment, first);
+        boolean isUsable = continues || first <= held + 1;
+        end = reader.read(isUsable ? entry -> visitor.accept(new StoredEntry(entry)) : entry -> {});
+        long last = reader.nextIndex() - 1;
+        if (last >= first) {
+          highest = Math.max(highest, last);
+          if (isUsable) {
+            add(new Run(segment, first, last, start, end.offset()), continues);
+          }
+        }
+        if (isUsable && (end.state() != State.COMPLETE || isMisnamed(segment, last))) {
+          recordFlaw(segment, end, last + 1);
+        }
+      } while (end.state() != State.COMPLETE && reader.skipToIntactEntry());
+    }
+  }
+
+  private boolean continuesUsable(Segment segment, long index) {
+    Run previous = Iterables.getLast(usable, null);
+    return previous != null && previous.last() + 1 == index && !previous.segment().equals(segment);
+  }
+
+  private void add(Run run, boolean continues) {
+    if (!continues) {
+      usable.clear();
+    }
+    usable.add(run);
+  }
+
+  private static boolean isMisnamed(Segment segment, long last) {
+    return !segment.isOpen() && segment.last() != last;
+  }
+
+  private void recordFlaw(Segment segment, End end, long index) {
+    String reason =
+        end.reason().isEmpty() ? "Entry %s is cut short.".formatted(index) : end.reason();
+    latestFlaw = "%s, at offset %s: %s".formatted(segment.file(), end.offset(), reason);
+    flaws.put(segment, latestFlaw);
+  }
+
+  /** Returns the first index in the log once it is repaired, even if there is no such entry yet. */
+  public long first() {
+    return usable.isEmpty() ? held + 1 : usable.get(0).first();
+  }
+
+  /** Returns the index up to which the member has every entry, or its effects. */
+  public long last() {
+    return usable.isEmpty() ? held : usable.get(usable.size() - 1).last();
+  }
+
+  /** Returns the highest index that any evidence shows to have been synced. */
+  private long synced() {
+    long synced = Math.max(mark.orElse(-1), highest - MAX_UNSYNCED_ENTRIES);
+    for (Segment segment : segments) {
+      synced = Math.max(synced, segment.isOpen() ? segment.first() - 1 : segment.last());
+    }
+    return synced;
+  }
+
+  /** Returns whether the member has every entry that it is known to have synced. */
+  public boolean isComplete() {
+    return last() >= synced();
+  }
+
+  /**
+   * Checks that the log {@linkplain #isComplete is complete}.
+   *
+   * @param snapshotIndex the last index that the latest snapshot covers, or -1
+   * @throws Fault {@code LOG_DAMAGED} otherwise, or if the store is ahead of the log and its mark,
+   *     because it is then unknown how far the log went
+   */
+  public void requireComplete(long snapshotIndex) {
+    if (!isComplete()) {
+      throw damaged(
+          "Entry %s is corrupt or missing, but the log was synced up to entry %s."
+              .formatted(last() + 1, synced()));
+    }
+    if (held > Longs.max(snapshotIndex, highest, mark.orElse(-1))) {
+      throw damaged("The log ends before entry %s, which was already applied.".formatted(held));
+    }
+  }
+
+  private Fault damaged(String finding) {
+    String place = latestFlaw.isEmpty() ? "See %s.".formatted(log.directory()) : latestFlaw;
+    return new Fault(Sentinel.LOG_DAMAGED, finding + " " + place);
+  }
+
+  /**
+   * Removes everything but the usable entries, and keeps what it cuts off a damaged segment. The
+   * log must be complete, and a durable snapshot must reach its {@link #first} index. If a crash
+   * interrupts this, the next inspection finds the same entries.
+   */
+  public void repair() throws IOException {
+    Files.deleteIfExists(replacement());
+    for (Segment segment : segments) {
+      Optional<Run> run = usable.stream().filter(it -> it.segment().equals(segment)).findAny();
+      if (flaws.containsKey(segment)) {
+        keepCutBytes(segment, run);
+      }
+      if (run.isEmpty()) {
+        Files.delete(segment.file());
+      } else if (flaws.containsKey(segment)) {
+        reduceTo(run.get());
+      }
+      DurableFile.sync(segment.file().resolveSibling("."));
+    }
+    if (!mark.equals(OptionalLong.of(last()))) {
+      log.syncMark().write(last());
+    }
+  }
+
+  private void keepCutBytes(Segment segment, Optional<Run> run) throws IOException {
+    ByteSource content = MoreFiles.asByteSource(segment.file());
+    ByteSource cut =
+        ByteSource.concat(
+            content.slice(0, run.map(Run::start).orElse(0L)),
+            content.slice(run.map(Run::end).orElse(0L), content.size()));
+    Path copy = log.discarded().keep(segment, cut);
+    boolean isTornWrite = segment.isOpen() && first() <= segment.first();
+    LOG.warn(
+        isTornWrite
+            ? "Cutting off a torn write, which was never acknowledged. {} Its bytes are kept in {}."
+            : "Dropping corrupt entries that the store already holds. Check the disk. {} Their bytes are kept in {}.",
+        flaws.get(segment),
+        copy);
+  }
+
+  /** Cuts off a torn write in place, which needs no disk space. */
+  private void reduceTo(Run run) throws IOException {
+    Path file = run.segment().file();
+    if (run.start() == 0) {
+      try (FileChannel channel = FileChannel.open(file, WRITE, NOFOLLOW_LINKS)) {
+        channel.truncate(run.end()).force(true);
+      }
+    } else {
+      ByteSource entries = MoreFiles.asByteSource(file).slice(run.start(), run.end() - run.start());
+      DurableFile.create(
+          replacement(), StoredLog.SEGMENT_HEADER.concat(Bytes.wrap(entries.read())));
+      Files.move(replacement(), file, ATOMIC_MOVE);
+    }
+    Files.move(file, run.segment().fileFor(run.first(), run.last()), ATOMIC_MOVE);
+  }
+
+  /** Ratis would take a file whose name merely starts like that of a segment for one. */
+  private Path replacement() {
+    return log.directory().resolve(StoredLog.SEGMENT_DIRECTORY).resolve("repaired-segment");
+  }
+}

@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.stored;
+
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.LogCipher;
+import java.io.IOException;
+import java.util.function.IntConsumer;
+import java.util.function.LongSupplier;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
+
+/**
+ * Rereads the entries, the configuration and the vote of a running member.
+ *
+ * @param snapshotIndex supplies the last index that the latest snapshot covers, or -1
+ * @param pace receives the size of each entry
+ */
+public record LogScrub(
+    StoredLog log, LongSupplier snapshotIndex, LogCipher cipher, IntConsumer pace) {
+
+  /** Tries again after a failure, because a concurrent truncation can look like damage. */
+  public void run() throws IOException {
+    try {
+      verify();
+    } catch (Fault suspected) {
+      verify();
+    }
+  }
+
+  private void verify() throws IOException {
+    verifyEntries();
+    verifyConfiguration();
+    if (!log.voteFile().isIntact()) {
+      throw new Fault(Sentinel.VOTE_LOST, "%s is damaged.".formatted(log.voteFile().file()));
+    }
+  }
+
+  private void verifyEntries() throws IOException {
+    long synced = readMark();
+    Entries entries = new Entries(pace);
+    log.read(entries);
+    long covered = snapshotIndex.getAsLong();
+    long needed = Math.min(synced, readMark());
+    if (needed > covered && (entries.last < needed || log.firstIndex().orElse(0) > covered + 1)) {
+      throw damaged("Entries up to %s are missing from %s.".formatted(needed, log.directory()));
+    }
+  }
+
+  private long readMark() throws IOException {
+    return log.syncMark()
+        .read()
+        .orElseThrow(() -> damaged("%s is damaged.".formatted(log.syncMark().file())));
+  }
+
+  /** A configuration under an unknown key belongs to a snapshot that is still being loaded. */
+  private void verifyConfiguration() throws IOException {
+    try {
+      var unused =
+          log.readConfiguration()
+              .filter(entry -> entry.requiredKey().map(cipher::accepts).orElse(true))
+              .flatMap(entry -> entry.open(log.group(), cipher));
+    } catch (InvalidProtocolBufferException e) {
+      throw damaged("%s is corrupt.".formatted(log.configurationFile()));
+    }
+  }
+
+  private static Fault damaged(String detail) {
+    return new Fault(Sentinel.LOG_DAMAGED, detail);
+  }
+
+  private static final class Entries implements LogVisitor {
+    private final IntConsumer pace;
+    private String segment = "";
+    private long last = RaftLog.INVALID_LOG_INDEX;
+
+    Entries(IntConsumer pace) {
+      this.pace = pace;
+    }
+
+    @Override
+    public void segment(String file) {
+      segment = file;
+    }
+
+    @Override
+    public void entry(StoredEntry entry) {
+      last = entry.index();
+      pace.accept(entry.size());
+    }
+
+    @Override
+    public void damaged(long offset, String reason) {
+      throw LogScrub.damaged("%s, at offset %s: %s".formatted(segment, offset, reason));
+    }
+  }
+}

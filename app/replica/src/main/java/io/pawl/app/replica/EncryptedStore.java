@@ -1,0 +1,254 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.replica;
+
+import com.google.common.collect.Maps;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.WrappedDek;
+import io.pawl.domain.row.Rows;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.WriterRegistryStore;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.function.BiPredicate;
+import java.util.function.IntConsumer;
+import java.util.function.ObjLongConsumer;
+
+/**
+ * Encrypts every row on its way to the engine, and keeps a digest of all of them (ADR 0085).
+ *
+ * <p>A row that was forged, edited or moved fails with {@code STORE_CORRUPTED} when it is read. One
+ * that was deleted, or replaced with an earlier version of itself, changes the digest, which every
+ * scan from the first row to the last checks. Once the store is open, a {@link RowIndex} lets each
+ * lookup detect such a row too.
+ *
+ * <p>Two rows belong to this class, and its scans skip them. They sort before every table.
+ *
+ * <pre>
+ * "!!digest"   u64, the sum of the fingerprints of all other rows; encrypted like them
+ * "!!key"      the store's key, wrapped by the KEK
+ * </pre>
+ */
+public final class EncryptedStore implements WriterRegistryStore {
+  static final Bytes DIGEST = Bytes.utf8("!!digest");
+  static final Bytes KEY = Bytes.utf8("!!key");
+
+  private final WriterRegistryStore store;
+  private final RowCipher cipher;
+  private final RowIndex index;
+
+  /** Held while the engine and the index may disagree. */
+  private final Object commitLock = new Object();
+
+  /** Confined to the thread that commits. */
+  private long digest;
+
+  private EncryptedStore(WriterRegistryStore store, RowCipher cipher, RowIndex index) {
+    this.store = store;
+    this.cipher = cipher;
+    this.index = index;
+  }
+
+  /** Durably sets up an empty store. */
+  static EncryptedStore create(WriterRegistryStore store, RowCipher cipher, WrappedDek key) {
+    EncryptedStore created = new EncryptedStore(store, cipher, new RowIndex());
+    created.commitKey(key);
+    return created;
+  }
+
+  /** Verifies every row and the digest, and fills an empty index. */
+  static EncryptedStore open(WriterRegistryStore store, RowCipher cipher, RowIndex index) {
+    EncryptedStore opened = new EncryptedStore(store, cipher, index);
+    Scan scan = opened.new Scan(Bytes.EMPTY, (key, row) -> true, opened::addToIndex);
+    store.scan(Bytes.EMPTY, scan);
+    scan.finish();
+    return opened;
+  }
+
+  private void addToIndex(Bytes storedKey, long fingerprint) {
+    index.put(cipher.hashKey(storedKey), fingerprint);
+    digest += fingerprint;
+  }
+
+  /**
+   * Encrypts all rows under a new key, and returns the store that replaces this one. The key is
+   * removed first and written last, so a crash in between leaves a store that counts as corrupted.
+   */
+  EncryptedStore rekey(RowCipher newCipher, WrappedDek newKey) {
+    EncryptedStore rekeyed = new EncryptedStore(store, newCipher, new RowIndex());
+    store.commit(Map.of(KEY, Optional.empty()));
+    BatchWriter writer = new BatchWriter(store);
+    scan(
+        Bytes.EMPTY,
+        (key, row) -> {
+          Bytes storedKey = newCipher.encryptKey(key);
+          Bytes storedRow = newCipher.encryptRow(key, row);
+          writer.put(cipher.encryptKey(key), Optional.empty());
+          writer.put(storedKey, Optional.of(storedRow));
+          rekeyed.addToIndex(storedKey, newCipher.fingerprint(storedKey, storedRow));
+          return true;
+        });
+    writer.commit();
+    rekeyed.commitKey(newKey);
+    return rekeyed;
+  }
+
+  private void commitKey(WrappedDek key) {
+    store.commit(Map.of(KEY, Optional.of(key.bytes()), DIGEST, digestRow(digest)));
+    store.sync();
+  }
+
+  private Optional<Bytes> digestRow(long sum) {
+    return Optional.of(cipher.encryptRow(DIGEST, Rows.u64(sum)));
+  }
+
+  @Override
+  public Optional<Bytes> get(Bytes key) {
+    Bytes storedKey = cipher.encryptKey(key);
+    Optional<Bytes> storedRow = store.get(storedKey);
+    if (!matchesIndex(storedKey, storedRow)) {
+      storedRow = getBetweenCommits(storedKey);
+    }
+    return storedRow.map(row -> cipher.decryptRow(key, row));
+  }
+
+  private Optional<Bytes> getBetweenCommits(Bytes storedKey) {
+    synchronized (commitLock) {
+      Optional<Bytes> storedRow = store.get(storedKey);
+      if (!matchesIndex(storedKey, storedRow)) {
+        throw new Fault(
+            Sentinel.STORE_CORRUPTED, "A row of the store is missing, or is not the latest one.");
+      }
+      return storedRow;
+    }
+  }
+
+  private boolean matchesIndex(Bytes storedKey, Optional<Bytes> storedRow) {
+    OptionalLong expected = index.get(cipher.hashKey(storedKey));
+    return expected.isEmpty() || expected.getAsLong() == fingerprint(storedKey, storedRow);
+  }
+
+  @Override
+  public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
+    Scan scan = new Scan(from, visitor, (storedKey, fingerprint) -> {});
+    store.scan(cipher.secretTableOf(from).orElse(from), scan);
+    scan.finish();
+  }
+
+  @Override
+  public void commit(Map<Bytes, Optional<Bytes>> changes) {
+    record Indexed(long keyHash, long fingerprint) {}
+    Map<Bytes, Optional<Bytes>> encrypted = Maps.newHashMapWithExpectedSize(changes.size() + 1);
+    List<Indexed> indexed = new ArrayList<>(changes.size());
+    long sum = digest;
+    for (Map.Entry<Bytes, Optional<Bytes>> change : changes.entrySet()) {
+      Bytes key = change.getKey();
+      Bytes storedKey = cipher.encryptKey(key);
+      Optional<Bytes> storedRow = change.getValue().map(row -> cipher.encryptRow(key, row));
+      Indexed row = new Indexed(cipher.hashKey(storedKey), fingerprint(storedKey, storedRow));
+      long replaced =
+          index.get(row.keyHash()).orElseGet(() -> fingerprint(storedKey, store.get(storedKey)));
+      sum += row.fingerprint() - replaced;
+      encrypted.put(storedKey, storedRow);
+      indexed.add(row);
+    }
+    encrypted.put(DIGEST, digestRow(sum));
+    synchronized (commitLock) {
+      store.commit(encrypted);
+      indexed.forEach(row -> index.put(row.keyHash(), row.fingerprint()));
+    }
+    digest = sum;
+  }
+
+  private long fingerprint(Bytes storedKey, Optional<Bytes> storedRow) {
+    return storedRow.isPresent() ? cipher.fingerprint(storedKey, storedRow.get()) : RowIndex.ABSENT;
+  }
+
+  @Override
+  public void sync() {
+    store.sync();
+  }
+
+  @Override
+  public void verifyFiles(IntConsumer pace) {
+    store.verifyFiles(pace);
+  }
+
+  @Override
+  public void close() {
+    store.close();
+  }
+
+  /**
+   * Decrypts the rows of one scan of the engine. That reads a consistent snapshot, so the digest
+   * that it finds covers exactly the rows that it visits, however many commits follow.
+   */
+  private final class Scan implements BiPredicate<Bytes, Bytes> {
+    private final Bytes from;
+    private final BiPredicate<Bytes, Bytes> visitor;
+    private final ObjLongConsumer<Bytes> fingerprints;
+
+    /** Rows with secret keys are stored in no useful order, so they wait here to be sorted. */
+    private final NavigableMap<Bytes, Bytes> unsorted = new TreeMap<>();
+
+    private OptionalLong expectedSum = OptionalLong.empty();
+    private long sum;
+    private boolean isStopped;
+
+    /**
+     * @param fingerprints receives that of each row, if the scan starts at the first one
+     */
+    Scan(Bytes from, BiPredicate<Bytes, Bytes> visitor, ObjLongConsumer<Bytes> fingerprints) {
+      this.fingerprints = fingerprints;
+      this.from = from;
+      this.visitor = visitor;
+    }
+
+    @Override
+    public boolean test(Bytes storedKey, Bytes storedRow) {
+      if (storedKey.equals(DIGEST)) {
+        expectedSum = OptionalLong.of(Rows.number(cipher.decryptRow(DIGEST, storedRow)));
+      } else if (!storedKey.equals(KEY)) {
+        if (from.isEmpty()) {
+          long fingerprint = cipher.fingerprint(storedKey, storedRow);
+          fingerprints.accept(storedKey, fingerprint);
+          sum += fingerprint;
+        }
+        Bytes key = cipher.decryptKey(storedKey);
+        Bytes row = cipher.decryptRow(key, storedRow);
+        if (cipher.secretTableOf(key).isPresent()) {
+          unsorted.put(key, row);
+        } else {
+          visitUnsorted();
+          visit(key, row);
+        }
+      }
+      return !isStopped;
+    }
+
+    private void visitUnsorted() {
+      if (!unsorted.isEmpty()) {
+        unsorted.tailMap(from).forEach(this::visit);
+        unsorted.clear();
+      }
+    }
+
+    private void visit(Bytes key, Bytes row) {
+      isStopped = isStopped || !visitor.test(key, row);
+    }
+
+    void finish() {
+      visitUnsorted();
+      if (from.isEmpty() && !isStopped && !expectedSum.equals(OptionalLong.of(sum))) {
+        throw new Fault(
+            Sentinel.STORE_CORRUPTED,
+            "The store does not match its digest: rows were deleted, or replaced with older ones.");
+      }
+    }
+  }
+}

@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.replica;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import com.google.common.hash.HashFunction;
+import com.google.common.hash.Hashing;
+import com.google.crypto.tink.DeterministicAead;
+import com.google.crypto.tink.subtle.AesSiv;
+import com.google.crypto.tink.subtle.Hkdf;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.seal.SecretAccess;
+import io.pawl.domain.seal.SecretBytes;
+import io.pawl.domain.wire.Bytes;
+import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Encrypts the rows of one store with AES-SIV. That needs no nonce, which a store could not count,
+ * because it loses commits in a crash. Thread-safe.
+ *
+ * <pre>
+ * stored row    AES-SIV of the row, with its key as associated data: tag 16 | ciphertext
+ * stored key    the key, or in a table with secret keys: prefix | AES-SIV of the rest
+ * fingerprint   SipHash-2-4 of: tag | stored key
+ * </pre>
+ */
+final class RowCipher {
+  private static final int SIV_KEY_LENGTH = 64;
+  private static final int HASH_KEY_LENGTH = 16;
+  private static final int TAG_LENGTH = 16;
+
+  private final DeterministicAead rows;
+  private final DeterministicAead keys;
+  private final HashFunction fingerprints;
+  private final HashFunction keyHashes;
+  private final List<Bytes> secretTables;
+
+  /**
+   * @param secretTables the prefixes of the tables whose keys are encrypted too
+   */
+  RowCipher(SecretBytes storeKey, List<Bytes> secretTables) {
+    this.secretTables = List.copyOf(secretTables);
+    byte[] material = storeKey.toArray(SecretAccess.granted());
+    try {
+      rows = new AesSiv(derive(material, "pawl.store.rows.v1", SIV_KEY_LENGTH));
+      keys = new AesSiv(derive(material, "pawl.store.keys.v1", SIV_KEY_LENGTH));
+      fingerprints = sipHash(derive(material, "pawl.store.digest.v1", HASH_KEY_LENGTH));
+      keyHashes = sipHash(derive(material, "pawl.store.index.v1", HASH_KEY_LENGTH));
+    } catch (GeneralSecurityException e) {
+      throw bug(e);
+    } finally {
+      Arrays.fill(material, (byte) 0);
+    }
+  }
+
+  private static byte[] derive(byte[] material, String label, int length)
+      throws GeneralSecurityException {
+    return Hkdf.computeHkdf("HmacSha256", material, new byte[0], label.getBytes(US_ASCII), length);
+  }
+
+  private static HashFunction sipHash(byte[] key) {
+    ByteBuffer halves = ByteBuffer.wrap(key);
+    return Hashing.sipHash24(halves.getLong(), halves.getLong());
+  }
+
+  Bytes encryptRow(Bytes key, Bytes row) {
+    return encrypt(rows, row, key);
+  }
+
+  /** Throws {@code STORE_CORRUPTED} unless this store has encrypted the row for this key. */
+  Bytes decryptRow(Bytes key, Bytes storedRow) {
+    return decrypt(rows, storedRow, key);
+  }
+
+  Bytes encryptKey(Bytes key) {
+    return secretTableOf(key)
+        .map(table -> table.concat(encrypt(keys, key.suffix(table.length()), table)))
+        .orElse(key);
+  }
+
+  Bytes decryptKey(Bytes storedKey) {
+    return secretTableOf(storedKey)
+        .map(table -> table.concat(decrypt(keys, storedKey.suffix(table.length()), table)))
+        .orElse(storedKey);
+  }
+
+  /** Returns the prefix of a key, encrypted or not, if it is in a table with secret keys. */
+  Optional<Bytes> secretTableOf(Bytes key) {
+    for (Bytes table : secretTables) {
+      if (key.startsWith(table)) {
+        return Optional.of(table);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * Returns a row's share of the store's digest. The tag identifies the content, but is public, and
+   * anyone could find a set of tags whose sum is zero. Fingerprints are secret.
+   */
+  long fingerprint(Bytes storedKey, Bytes storedRow) {
+    return fingerprints
+        .hashBytes(storedRow.prefix(TAG_LENGTH).concat(storedKey).toArray())
+        .asLong();
+  }
+
+  /** Returns a secret hash of a key, so that nobody can choose two keys with the same one. */
+  long hashKey(Bytes storedKey) {
+    return keyHashes.hashBytes(storedKey.toArray()).asLong();
+  }
+
+  private static Bytes encrypt(DeterministicAead aead, Bytes plaintext, Bytes context) {
+    try {
+      return Bytes.wrap(aead.encryptDeterministically(plaintext.toArray(), context.toArray()));
+    } catch (GeneralSecurityException e) {
+      throw bug(e);
+    }
+  }
+
+  private static Bytes decrypt(DeterministicAead aead, Bytes ciphertext, Bytes context) {
+    try {
+      return Bytes.wrap(aead.decryptDeterministically(ciphertext.toArray(), context.toArray()));
+    } catch (GeneralSecurityException e) {
+      // The key is left out, because it may be the digest of a credential, or untrusted input.
+      throw new Fault(Sentinel.STORE_CORRUPTED, "A row of the store failed authentication.", e);
+    }
+  }
+
+  /** Every JDK provides the algorithms and the parameters are constant, so a failure is a bug. */
+  private static IllegalStateException bug(GeneralSecurityException failure) {
+    return new IllegalStateException("Unexpected failure of the row cipher.", failure);
+  }
+}

@@ -1,0 +1,171 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.replica;
+
+import static io.pawl.app.replica.EncryptedStore.KEY;
+import static io.pawl.app.replica.TestStates.KEK;
+import static io.pawl.app.replica.TestStates.open;
+import static io.pawl.app.replica.TestStates.rows;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.pawl.domain.key.WrappedDek;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.row.Rows;
+import io.pawl.domain.seal.KeyBinding;
+import io.pawl.domain.seal.SecretBytes;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.Kek;
+import io.pawl.ports.KekReplacement;
+import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.testkit.InMemoryKek;
+import io.pawl.ports.testkit.InMemoryStore;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class EncryptedEngineTest {
+  private static final Kek NEXT = new InMemoryKek(2);
+  private static final Kek BOTH = new KekReplacement(NEXT, KEK);
+
+  private final InMemoryStore disk = new InMemoryStore();
+  private final WriterRegistryStore store = open(disk, KEK);
+
+  @BeforeEach
+  void bootstrap() {
+    var unused = TestStates.bootstrap(store);
+  }
+
+  @Test
+  void readers_see_neither_ciphertext_nor_the_stores_own_rows() {
+    WriterRegistryStore empty = open(new InMemoryStore(), KEK);
+    assertThat(rows(empty)).isEmpty();
+
+    empty.commit(Map.of(Bytes.utf8("a"), Optional.of(Bytes.EMPTY)));
+
+    assertThat(rows(empty)).isEqualTo(Map.of(Bytes.utf8("a"), Bytes.EMPTY));
+    assertThat(empty.get(Bytes.utf8("a"))).contains(Bytes.EMPTY);
+  }
+
+  @Test
+  void a_row_from_another_members_store_is_rejected_while_the_store_is_open() {
+    InMemoryStore other = new InMemoryStore();
+    open(other, KEK).commit(Map.of(State.APPLIED, store.get(State.APPLIED)));
+
+    disk.commit(Map.of(State.APPLIED, other.get(State.APPLIED)));
+
+    assertThatThrownBy(() -> store.get(State.APPLIED)).hasMessageStartingWith("STORE_CORRUPTED");
+    assertThatThrownBy(() -> rows(store)).hasMessageStartingWith("STORE_CORRUPTED");
+  }
+
+  @Test
+  void a_wrong_kek_is_not_mistaken_for_corruption() {
+    assertThatThrownBy(() -> open(disk, NEXT)).hasMessageStartingWith("KEK_MISMATCH");
+  }
+
+  @Test
+  void a_new_kek_replaces_the_key_once() {
+    Map<Bytes, Bytes> before = rows(store);
+    Optional<Bytes> oldRow = disk.get(State.APPLIED);
+
+    assertThat(rows(open(disk, BOTH))).isEqualTo(before);
+    Map<Bytes, Bytes> rekeyed = rows(disk);
+
+    assertThat(rows(open(disk, BOTH))).isEqualTo(before);
+    assertThat(rows(open(disk, NEXT))).isEqualTo(before);
+    assertThat(rows(disk)).isEqualTo(rekeyed);
+    disk.commit(Map.of(State.APPLIED, oldRow));
+    assertThatThrownBy(() -> open(disk, NEXT)).hasMessageStartingWith("STORE_CORRUPTED");
+  }
+
+  @Test
+  void a_new_kek_that_cannot_unwrap_what_it_wraps_changes_nothing() {
+    Map<Bytes, Bytes> before = rows(disk);
+
+    assertThatThrownBy(() -> open(disk, new KekReplacement(new LossyKek(), KEK)))
+        .hasMessageStartingWith("KEK_MISMATCH");
+    assertThat(rows(disk)).isEqualTo(before);
+  }
+
+  @Test
+  void a_store_without_its_key_is_corrupted_and_gets_no_new_one() {
+    disk.commit(Map.of(KEY, Optional.empty()));
+
+    assertThatThrownBy(() -> open(disk, KEK)).hasMessageStartingWith("STORE_CORRUPTED");
+    assertThat(disk.get(KEY)).isEmpty();
+  }
+
+  @Test
+  void an_unencrypted_store_is_refused_and_left_unchanged() {
+    InMemoryStore old = new InMemoryStore();
+    old.commit(Map.of(Bytes.utf8("!mac-key"), Optional.of(Bytes.EMPTY)));
+
+    assertThatThrownBy(() -> open(old, KEK)).hasMessageStartingWith("STORE_UNSUPPORTED");
+    assertThat(rows(old)).hasSize(1);
+  }
+
+  @Test
+  void a_row_that_vanishes_from_an_open_store_fails_the_next_snapshot(@TempDir Path directory) {
+    StoreApplier applier =
+        new StoreApplier(TestStates.CATALOG, TestStates.CLUSTER, store, KEK::unwrap);
+    disk.commit(Map.of(State.REVISION, Optional.empty()));
+
+    assertThatThrownBy(() -> applier.writeSnapshot(directory.resolve("snapshot")))
+        .hasMessageStartingWith("STORE_CORRUPTED");
+    assertThatThrownBy(() -> SnapshotFile.verify(directory.resolve("snapshot"), KEK::unwrap))
+        .hasMessageStartingWith("SNAPSHOT_MALFORMED");
+  }
+
+  /** Forged metadata can make an engine do this although its files were intact at startup. */
+  @Test
+  void a_lookup_fails_if_the_engine_hides_replays_or_revives_a_row() {
+    Optional<Bytes> earlier = disk.get(State.REVISION);
+    store.commit(Map.of(State.REVISION, Optional.of(Rows.u64(7))));
+    for (Optional<Bytes> tampered : List.of(Optional.<Bytes>empty(), earlier)) {
+      disk.commit(Map.of(State.REVISION, tampered));
+      assertThatThrownBy(() -> store.get(State.REVISION)).hasMessageStartingWith("STORE_CORRUPTED");
+    }
+
+    store.commit(Map.of(State.REVISION, Optional.empty()));
+    disk.commit(Map.of(State.REVISION, earlier));
+
+    assertThatThrownBy(() -> store.get(State.REVISION)).hasMessageStartingWith("STORE_CORRUPTED");
+  }
+
+  @Test
+  void a_lookup_during_a_commit_does_not_pass_for_corruption() {
+    CompletableFuture<Void> commits =
+        CompletableFuture.runAsync(
+            () -> {
+              for (int i = 0; i < 5_000; i++) {
+                store.commit(Map.of(State.REVISION, Optional.of(Rows.u64(i))));
+              }
+            });
+
+    while (!commits.isDone()) {
+      assertThat(store.get(State.REVISION)).isPresent();
+    }
+    commits.join();
+  }
+
+  @Test
+  void a_store_that_outgrows_its_index_keeps_its_digest() {
+    WrappedDek wrapped = new WrappedDek(disk.get(KEY).orElseThrow());
+    try (SecretBytes key =
+        KEK.unwrap(KeyBinding.ofStoreKey(TestStates.CLUSTER), wrapped).orElseThrow()) {
+      RowIndex index = new RowIndex(/* maxBytes= */ 1024);
+      WriterRegistryStore growing = EncryptedStore.open(disk, new RowCipher(key, List.of()), index);
+      for (int i = 0; i < 200; i++) {
+        growing.commit(Map.of(Bytes.utf8("row" + i % 100), Optional.of(Rows.u64(i))));
+      }
+
+      assertThat(index.get(0)).isEmpty();
+      assertThat(growing.get(Bytes.utf8("row7"))).contains(Rows.u64(107));
+      assertThat(rows(open(disk, KEK))).isEqualTo(rows(growing));
+    }
+  }
+}

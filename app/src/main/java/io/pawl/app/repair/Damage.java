@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.repair;
+
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import java.util.Set;
+
+/**
+ * Recognizes the faults that are specific to this member's files. An authentic entry or row that
+ * cannot be decoded is not among them: every member has the same one, so no repair would help.
+ */
+public final class Damage {
+  private static final Set<Sentinel> CHECKED_AT_STARTUP =
+      Set.of(Sentinel.STORE_CORRUPTED, Sentinel.SNAPSHOT_MALFORMED, Sentinel.LOG_DAMAGED);
+
+  private static final Set<Sentinel> NEEDS_PEERS =
+      Set.of(
+          Sentinel.SNAPSHOT_FOREIGN,
+          Sentinel.LOG_ENTRY_ALTERED,
+          Sentinel.LOG_ENTRY_PLAIN,
+          Sentinel.MEMBER_LOST_DATA,
+          Sentinel.VOTE_LOST);
+
+  private Damage() {}
+
+  public static boolean isDamage(Fault fault) {
+    return isCheckedAtStartup(fault) || NEEDS_PEERS.contains(fault.sentinel());
+  }
+
+  /** Whether a restart either repairs the damage or finds it again. */
+  public static boolean isCheckedAtStartup(Fault fault) {
+    return CHECKED_AT_STARTUP.contains(fault.sentinel());
+  }
+}
