@@ -17,8 +17,8 @@ import picocli.CommandLine.Command;
 /** Runs the demo, which in turn runs commands as a user would. */
 @Command(
     description =
-        "Demonstrate nonce safety, failover and switching storage engines on a temporary"
-            + " cluster.",
+        "Demonstrate nonce safety, failover, switching storage engines and the repair of a"
+            + " tampered store on a temporary cluster.",
     footer = "pawl demo")
 final class DemoCommand extends PawlCommand {
   @Override

@@ -8,6 +8,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
+import io.pawl.app.api.ClusterApi;
 import io.pawl.app.api.ValueApi;
 import io.pawl.app.api.json.Json;
 import io.pawl.app.client.PawlClient;
@@ -28,9 +29,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A tour of a three-node cluster: replication, failover, the writer registry, key rotation and an
- * engine swap. It runs the same commands that a user would, and shows a step only after verifying
- * its result.
+ * A tour of a three-node cluster: replication, failover, the writer registry, key rotation, an
+ * engine swap and a tampered store. It runs the same commands that a user would, and shows a step
+ * only after verifying its result.
  */
 public final class Demo {
   /** The prefix of every plaintext, which must never appear on disk. */
@@ -76,6 +77,7 @@ public final class Demo {
       demo.failOver();
       demo.rotateKey();
       demo.swapEngine();
+      demo.tamper();
       demo.inspectDisks();
     }
   }
@@ -135,6 +137,30 @@ public final class Demo {
         (member, hash) ->
             transcript.add("%s: SHA-256 of all rows is %.16s...".formatted(member, hash)));
     transcript.endStep("A member switches from RocksDB to MVStore, and its state is identical.");
+  }
+
+  private void tamper() throws IOException {
+    ClusterApi.Member member;
+    try (PawlClient victim = cluster.connect("n1")) {
+      member = victim.cluster().status();
+    }
+    cluster.stop("n1");
+    try (Kek kek = new KekSource.InFile(cluster.kek()).open()) {
+      StoreTampering store =
+          StoreTampering.of(cluster.home().resolve("n1").resolve(member.id()), member);
+      store.deleteValue(NAME);
+      transcript.add("(stop n1, and delete the rows of %s from its store)".formatted(NAME));
+      Fault detection = store.verify(kek);
+      transcript.add("%s: %s".formatted(detection.sentinel(), detection.detail()));
+    }
+    cluster.start("n1");
+    transcript.add("(start n1, which rebuilds its store)");
+    cluster.awaitConvergence();
+    try (PawlClient repaired = cluster.connect("n1")) {
+      checkState(repaired.get(NAME).isPresent(), "n1 has lost %s.", NAME);
+    }
+    transcript.endStep(
+        "A row that is deleted from a store is detected, and the member repairs itself.");
   }
 
   private long latestRevision() {
