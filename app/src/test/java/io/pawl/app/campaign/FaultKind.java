@@ -1,12 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.campaign;
 
+import io.pawl.app.campaign.check.DataFiles;
 import io.pawl.app.campaign.check.LiveTokens;
 import io.pawl.app.campaign.cluster.Disk;
 import io.pawl.app.campaign.cluster.Member;
 import io.pawl.app.campaign.cluster.WallClock;
+import io.pawl.app.replica.FileDamage;
 import io.pawl.app.serve.Network;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Random;
 
 /** What can go wrong with one member. */
 enum FaultKind {
@@ -32,6 +40,8 @@ enum FaultKind {
   FAILING_DISK,
   /** The process dies, and everything that it has not synced is lost. */
   POWER_CUT,
+  /** One file gets a flipped bit or a zeroed block, or is truncated or deleted. A kill follows. */
+  CORRUPTION,
   CLOCK_AHEAD,
   CLOCK_BEHIND;
 
@@ -45,7 +55,7 @@ enum FaultKind {
    *
    * @param inMinority whether a majority of the members is unaffected
    */
-  Remedy inject(Member member, Network network, boolean inMinority) {
+  Remedy inject(Member member, Network network, boolean inMinority, Random random) {
     int index = member.index();
     return switch (this) {
       case KILL -> kill(member);
@@ -60,6 +70,7 @@ enum FaultKind {
       case FROZEN_DISK -> freeze(member.disk());
       case FAILING_DISK -> failDisk(member);
       case POWER_CUT -> cutPower(member);
+      case CORRUPTION -> corrupt(member, random);
       case CLOCK_AHEAD -> shift(member.clock(), clockError(inMinority));
       case CLOCK_BEHIND -> shift(member.clock(), clockError(inMinority).negated());
     };
@@ -67,9 +78,14 @@ enum FaultKind {
 
   boolean needsPeers() {
     return switch (this) {
-      case PARTITION, INBOUND_PARTITION, OUTBOUND_PARTITION, MUTE, RESET -> true;
+      case PARTITION, INBOUND_PARTITION, OUTBOUND_PARTITION, MUTE, RESET, CORRUPTION -> true;
       default -> false;
     };
+  }
+
+  /** Whether the data survives only if the other members have a copy of it. */
+  boolean destroysData() {
+    return this == CORRUPTION;
   }
 
   /** Whether a healthy majority must accept writes. One full disk stops them by design. */
@@ -114,6 +130,27 @@ enum FaultKind {
   private static Remedy cutPower(Member member) {
     member.service().kill();
     return failDisk(member);
+  }
+
+  /** The member keeps running meanwhile, so its scrub may get there first. */
+  private static Remedy corrupt(Member member, Random random) {
+    List<Path> files = DataFiles.list(member.data());
+    List<Path> segments = files.stream().filter(it -> it.toString().contains("/log_")).toList();
+    List<Path> targets = random.nextBoolean() && !segments.isEmpty() ? segments : files;
+    try {
+      member
+          .service()
+          .note(pick(List.of(FileDamage.values()), random).inflict(pick(targets, random), random));
+    } catch (NoSuchFileException purged) {
+      return corrupt(member, random);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return () -> kill(member).apply();
+  }
+
+  private static <T> T pick(List<T> choices, Random random) {
+    return choices.get(random.nextInt(choices.size()));
   }
 
   private static Remedy shift(WallClock clock, Duration offset) {

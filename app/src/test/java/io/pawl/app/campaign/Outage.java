@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /** The faults of one round. */
@@ -35,9 +36,11 @@ final class Outage {
 
   /** Injects all faults at once. */
   void begin(Network network) {
+    Random random = new Random(Double.doubleToLongBits(round.aim()));
     Await.inParallel(
         List.copyOf(victims.entrySet()),
-        victim -> remedies.add(victim.getValue().inject(victim.getKey(), network, isMinority())));
+        victim ->
+            remedies.add(victim.getValue().inject(victim.getKey(), network, isMinority(), random)));
   }
 
   /**
@@ -63,6 +66,10 @@ final class Outage {
   /** Ends all faults at once. */
   void end() {
     Await.inParallel(List.copyOf(remedies), FaultKind.Remedy::apply);
+  }
+
+  List<Member> corruptedMembers() {
+    return members.stream().filter(it -> victims.get(it) == FaultKind.CORRUPTION).toList();
   }
 
   private boolean isMinority() {

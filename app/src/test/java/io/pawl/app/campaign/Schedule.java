@@ -43,7 +43,10 @@ final class Schedule {
   Plan next() {
     int size = sizes.draw();
     List<TransitionKind> possible =
-        scenario.transitions().stream().filter(kind -> size > 1 || !kind.needsPeers()).toList();
+        scenario.transitions().stream()
+            .filter(kind -> size > 1 || !kind.needsPeers())
+            .filter(kind -> scenario.faults().stream().anyMatch(fault -> isSurvivable(fault, kind)))
+            .toList();
     List<Round> rounds = new ArrayList<>();
     if (possible.contains(TransitionKind.FIRST_JOIN)) {
       rounds.add(round(TransitionKind.FIRST_JOIN, size));
@@ -61,16 +64,30 @@ final class Schedule {
   }
 
   private Round round(TransitionKind transition, int size) {
-    Target target = size == 1 ? Target.ALL : targets.draw();
-    List<Round.Fault> chosen = new ArrayList<>();
-    chosen.add(new Round.Fault(faults.draw(kind -> size > 1 || !kind.needsPeers()), target));
+    FaultKind fault =
+        faults.draw(kind -> (size > 1 || !kind.needsPeers()) && isSurvivable(kind, transition));
+    Target target =
+        size == 1
+            ? Target.ALL
+            : targets.draw(
+                it -> !fault.destroysData() || it == Target.LEADER || it == Target.FOLLOWER);
+    List<Round.Fault> chosen = new ArrayList<>(List.of(new Round.Fault(fault, target)));
     boolean hasBystander =
         (target == Target.LEADER || target == Target.FOLLOWER)
             && transition != TransitionKind.FIRST_JOIN;
-    if (hasBystander && scenario.allowsBystanders() && random.nextBoolean()) {
-      chosen.add(new Round.Fault(faults.draw(), Target.BYSTANDER));
+    if (hasBystander
+        && scenario.allowsBystanders()
+        && scenario.faults().stream().anyMatch(kind -> !kind.destroysData())
+        && random.nextBoolean()) {
+      chosen.add(new Round.Fault(faults.draw(kind -> !kind.destroysData()), Target.BYSTANDER));
     }
     Duration duration = Duration.ofSeconds(1 + random.nextInt(MAX_FAULT_SECONDS));
     return new Round(transition, chosen, random.nextDouble(), duration);
+  }
+
+  /** A cluster has only one copy of its data before its first join, and during a restore. */
+  private static boolean isSurvivable(FaultKind fault, TransitionKind transition) {
+    return !fault.destroysData()
+        || (transition != TransitionKind.FIRST_JOIN && transition != TransitionKind.RESTORE);
   }
 }

@@ -21,13 +21,16 @@ import io.pawl.app.campaign.transition.Trigger;
 import io.pawl.app.serve.GoldenFiles;
 import io.pawl.domain.log.ClusterVersion;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** Takes one cluster through the rounds of its plan, and checks it after each. */
@@ -36,6 +39,7 @@ final class Trial {
   private final Figures figures;
   private final List<Workload> workloads;
   private final Map<Member, String> ids = new HashMap<>();
+  private final Set<Member> corrupted = new HashSet<>();
 
   /** Starts a cluster with one member. */
   Trial(Plan plan, Cluster cluster, Figures figures) throws IOException {
@@ -82,6 +86,8 @@ final class Trial {
     if (round.transition() == TransitionKind.RESTORE) {
       ids.clear();
     }
+    outage.corruptedMembers().forEach(ids::remove);
+    corrupted.addAll(outage.corruptedMembers());
     verify();
     figures.add(
         new Figures.Result(
@@ -111,7 +117,7 @@ final class Trial {
     cluster.members().forEach(member -> DataFiles.awaitNoLeftovers(member.data()));
   }
 
-  /** No fault loses synced data, so no member has a reason to rejoin under a new id. */
+  /** Only corruption loses synced data, so no other fault is a reason to rejoin under a new id. */
   private void verifyIdentities() {
     for (Member member : cluster.members()) {
       Response status = member.endpoint().sendUntilServed("GET", "/v1/status", "");
@@ -128,6 +134,11 @@ final class Trial {
     for (Member member : cluster.members()) {
       DataFiles.assertNoPlaintext(member.data());
       DataFiles.assertNoPlaintext(member.service().log());
+      if (!corrupted.contains(member)) {
+        assertThat(Files.readAllLines(member.service().log()))
+            .as("False alarms of %s", member)
+            .noneMatch(line -> line.contains("The scrub found damage"));
+      }
     }
   }
 

@@ -55,6 +55,7 @@ public final class Member {
             .add("--http=" + httpPort(index), "--advertise-http=" + httpAddress(index))
             .add("--join=" + httpAddress(0), "--snapshot-every=500", "--reserve=16m")
             .add("--backup-dir=" + backups(), "--backup-interval=3s", "--backup-keep=2")
+            .add("--scrub-interval=2s")
             .addAll(security.options(name(index)))
             .build();
   }
