@@ -197,6 +197,8 @@ final class CorruptionTest {
     cluster.node(2).awaitReady();
     cluster.stopAll();
     Path segment = corrupt(2, SEGMENT);
+    // An intact store would replace the entries.
+    TestDirectories.delete(cluster.node(2).memberDirectory().resolve("store-rocksdb"));
     Bytes damaged = Bytes.wrap(Files.readAllBytes(segment));
 
     cluster.start(2);
@@ -214,7 +216,7 @@ final class CorruptionTest {
   }
 
   @Test
-  void a_leader_that_reads_a_corrupt_segment_for_a_follower_steps_aside() throws IOException {
+  void a_leader_that_reads_a_corrupt_segment_for_a_follower_sends_a_snapshot() throws IOException {
     start(1);
     // Enough to evict the first segment from Ratis' cache.
     for (int i = 0; i < 40; i++) {
@@ -224,23 +226,17 @@ final class CorruptionTest {
 
     cluster.start(cluster.add("rocksdb"));
 
-    await(
-        () -> "the leader is suspended",
-        () -> cluster.member(0).notReadyReason().contains("The Raft log is corrupt."));
+    assertServesEverything(1);
   }
 
   @Test
-  void a_sole_member_with_a_corrupt_log_says_how_to_salvage_its_data() throws IOException {
+  void a_sole_member_drops_corrupt_entries_that_its_store_holds() throws IOException {
     start(1);
     cluster.stop(0);
     corrupt(0, SEGMENT);
 
     cluster.start(0);
 
-    assertThat(cluster.member(0).notReadyReason()).contains("pawl recover --force");
-    try (PawlClient pawl = cluster.client(0)) {
-      var unused = pawl.cluster().forceRecovery();
-    }
     assertServesEverything(0);
   }
 

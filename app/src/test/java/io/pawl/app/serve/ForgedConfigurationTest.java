@@ -106,10 +106,10 @@ final class ForgedConfigurationTest {
     cluster.start(0);
     first.awaitReady();
     cluster.stop(0);
+    setTerm(first, FORGED_TERM);
     for (Path segment : LogFiles.segments(first.data)) {
       Files.delete(segment);
     }
-    setTerm(first, FORGED_TERM);
 
     cluster.start(0);
 
@@ -225,6 +225,7 @@ final class ForgedConfigurationTest {
     Files.write(log.resolve("raft-meta.conf"), latestConfiguration(cluster.node(0)).toByteArray());
     if (!hasState) {
       TestDirectories.delete(stale.memberDirectory().resolve("store-mvstore"));
+      Files.delete(log.resolve("sync-mark"));
       for (Path segment : LogFiles.segments(log)) {
         Files.delete(segment);
       }
@@ -241,6 +242,7 @@ final class ForgedConfigurationTest {
     LogFiles.write(first.data, upToBootstrap.stream().map(LogEntryProto::toByteArray).toList(), 0);
     TestDirectories.delete(first.memberDirectory().resolve("store-mvstore"));
     Files.delete(logOf(first).resolve("raft-meta.conf"));
+    Files.delete(logOf(first).resolve("sync-mark"));
     setTerm(first, FORGED_TERM);
   }
 
