@@ -6,7 +6,7 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.app.campaign.check.Recovery;
 import io.pawl.app.campaign.cluster.Await;
 import io.pawl.app.campaign.cluster.Member;
-import io.pawl.app.serve.Network;
+import io.pawl.app.harness.Network;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

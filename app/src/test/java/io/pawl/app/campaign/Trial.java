@@ -18,7 +18,7 @@ import io.pawl.app.campaign.cluster.Endpoint.Response;
 import io.pawl.app.campaign.cluster.Member;
 import io.pawl.app.campaign.transition.Transition;
 import io.pawl.app.campaign.transition.Trigger;
-import io.pawl.app.serve.GoldenFiles;
+import io.pawl.app.harness.GoldenFiles;
 import io.pawl.domain.log.ClusterVersion;
 import java.io.IOException;
 import java.nio.file.Files;

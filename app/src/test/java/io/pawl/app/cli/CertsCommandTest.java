@@ -4,7 +4,7 @@ package io.pawl.app.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Iterables;
-import io.pawl.app.serve.TestHttpClient;
+import io.pawl.app.harness.TestHttpClient;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -8,7 +8,7 @@ import io.pawl.app.cli.command.Console;
 import io.pawl.app.client.ClientSettings;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.demo.LocalCluster;
-import io.pawl.app.serve.TestHttpClient;
+import io.pawl.app.harness.TestHttpClient;
 import io.pawl.ports.testkit.Deadline;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

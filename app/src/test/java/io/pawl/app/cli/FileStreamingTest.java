@@ -3,7 +3,7 @@ package io.pawl.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.serve.TestNode;
+import io.pawl.app.harness.TestNode;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;

@@ -3,8 +3,8 @@ package io.pawl.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.app.harness.TestNode;
 import io.pawl.app.replica.TestDirectories;
-import io.pawl.app.serve.TestNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

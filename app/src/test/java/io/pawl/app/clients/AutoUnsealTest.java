@@ -4,7 +4,7 @@ package io.pawl.app.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.cli.Shell;
-import io.pawl.app.serve.TestHttpClient;
+import io.pawl.app.harness.TestHttpClient;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;

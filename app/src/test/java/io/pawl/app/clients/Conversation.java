@@ -12,7 +12,7 @@ import com.google.common.base.Strings;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.app.api.json.Json;
 import io.pawl.app.api.tls.Credentials;
-import io.pawl.app.serve.TestHttpClient;
+import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.server.http.InMemoryApi.Reply;
 import java.net.URI;
 import java.net.http.HttpResponse;

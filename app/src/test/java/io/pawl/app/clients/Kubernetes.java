@@ -10,7 +10,7 @@ import io.pawl.app.api.tls.Credentials;
 import io.pawl.app.api.tls.TestCa;
 import io.pawl.app.api.tls.TlsFiles;
 import io.pawl.app.cli.Shell;
-import io.pawl.app.serve.TestHttpClient;
+import io.pawl.app.harness.TestHttpClient;
 import io.pawl.ports.testkit.Deadline;
 import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;

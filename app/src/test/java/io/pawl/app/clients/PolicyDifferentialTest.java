@@ -8,7 +8,7 @@ import io.pawl.app.api.json.Json;
 import io.pawl.app.api.tls.Credentials;
 import io.pawl.app.clients.Endpoints.Endpoint;
 import io.pawl.app.clients.Endpoints.Request;
-import io.pawl.app.serve.TestHttpClient;
+import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.server.http.vault.PolicyParser;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.PolicyName;

@@ -4,8 +4,8 @@ package io.pawl.app.console;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.serve.TestHttpClient;
-import io.pawl.app.serve.TestNode;
+import io.pawl.app.harness.TestHttpClient;
+import io.pawl.app.harness.TestNode;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.HexFormat;

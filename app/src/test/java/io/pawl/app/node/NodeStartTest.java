@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.common.hash.HashCode;
 import io.pawl.app.client.PawlClient;
+import io.pawl.app.harness.TestNode;
 import io.pawl.app.replica.TestDirectories;
-import io.pawl.app.serve.TestNode;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;

@@ -4,8 +4,8 @@ package io.pawl.app.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.pawl.app.harness.TestNode;
 import io.pawl.app.replica.TestDirectories;
-import io.pawl.app.serve.TestNode;
 import io.pawl.domain.fault.Fault;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * End-to-end tests against real nodes, and their fixtures. Start at {@link
- * io.pawl.app.serve.ReplicationTest}.
+ * End-to-end tests against real nodes, with a package per subject. Start at {@link
+ * io.pawl.app.serve.cluster.ReplicationTest}.
  */
 @NullMarked
 package io.pawl.app.serve;

@@ -3,8 +3,8 @@ package io.pawl.app.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.serve.TestCluster;
-import io.pawl.app.serve.TestNode;
+import io.pawl.app.harness.TestCluster;
+import io.pawl.app.harness.TestNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -4,7 +4,7 @@ package io.pawl.app.browser;
 import io.pawl.app.api.tls.TestCa;
 import io.pawl.app.api.tls.TlsFiles;
 import io.pawl.app.cli.Shell;
-import io.pawl.app.serve.TestHttpClient;
+import io.pawl.app.harness.TestHttpClient;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
-import io.pawl.app.serve.TestNode;
+import io.pawl.app.harness.TestNode;
 import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
 import java.net.InetAddress;

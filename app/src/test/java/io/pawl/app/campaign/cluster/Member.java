@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
 import io.pawl.app.cli.Pawl;
-import io.pawl.app.serve.Network;
+import io.pawl.app.harness.Network;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

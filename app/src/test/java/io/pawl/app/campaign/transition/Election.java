@@ -4,7 +4,7 @@ package io.pawl.app.campaign.transition;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.app.campaign.cluster.Cluster;
 import io.pawl.app.campaign.cluster.Member;
-import io.pawl.app.serve.Network;
+import io.pawl.app.harness.Network;
 import java.time.Duration;
 
 /** The leader is partitioned for a few seconds. The faults strike while the others replace it. */

@@ -8,7 +8,7 @@ import io.pawl.app.campaign.check.DataFiles;
 import io.pawl.app.campaign.cluster.Await;
 import io.pawl.app.campaign.cluster.Cluster;
 import io.pawl.app.campaign.cluster.Member;
-import io.pawl.app.serve.Network;
+import io.pawl.app.harness.Network;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

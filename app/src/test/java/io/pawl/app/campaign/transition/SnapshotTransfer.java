@@ -5,7 +5,7 @@ import io.pawl.app.campaign.cluster.Await;
 import io.pawl.app.campaign.cluster.Cluster;
 import io.pawl.app.campaign.cluster.Endpoint.Response;
 import io.pawl.app.campaign.cluster.Member;
-import io.pawl.app.serve.Network;
+import io.pawl.app.harness.Network;
 import io.pawl.domain.key.Purpose;
 import java.util.concurrent.atomic.AtomicLong;
 

@@ -4,7 +4,7 @@ package io.pawl.app.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.util.concurrent.FastThreadLocalThread;
-import io.pawl.app.serve.TestHttpClient;
+import io.pawl.app.harness.TestHttpClient;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;

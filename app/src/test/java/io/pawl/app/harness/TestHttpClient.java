@@ -1,0 +1,202 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.harness;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.app.api.AccessApi;
+import io.pawl.app.api.ClusterApi;
+import io.pawl.app.api.Level;
+import io.pawl.app.api.json.Json;
+import io.pawl.app.client.ClientSettings;
+import io.pawl.app.client.PawlClient;
+import io.pawl.ports.testkit.Deadline;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpTimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+
+/** An HTTP client for a single node. Unlike {@code PawlClient}, it never retries or fails over. */
+public final class TestHttpClient {
+  /** Stays below the ephemeral range, where a port could be taken while its node is stopped. */
+  private static final int MIN_PORT = 10_000;
+
+  /** Each of the two Surefire forks allocates ports sequentially from its own range. */
+  private static final int PORTS_PER_FORK = 10_000;
+
+  private static final int FORK = Integer.getInteger("pawl.fork", 0) % 2;
+  private static final AtomicInteger NEXT_PORT =
+      new AtomicInteger(ThreadLocalRandom.current().nextInt(PORTS_PER_FORK));
+
+  private final int port;
+  private final String url;
+  private final @Nullable SSLContext tls;
+  private final HttpClient client;
+
+  /**
+   * @param tls null to connect without TLS
+   */
+  public TestHttpClient(int port, @Nullable SSLContext tls) {
+    this.port = port;
+    this.tls = tls;
+    this.url = "%s://127.0.0.1:%s".formatted(tls == null ? "http" : "https", port);
+    HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
+    this.client = tls == null ? builder.build() : builder.sslContext(tls).build();
+  }
+
+  /** Returns an unused local port. */
+  public static int freePort() {
+    while (true) {
+      int port = MIN_PORT + FORK * PORTS_PER_FORK + NEXT_PORT.incrementAndGet() % PORTS_PER_FORK;
+      try (ServerSocket free = new ServerSocket(port)) {
+        return free.getLocalPort();
+      } catch (IOException taken) {
+        // Try another one.
+      }
+    }
+  }
+
+  public int port() {
+    return port;
+  }
+
+  public String url() {
+    return url;
+  }
+
+  /** Returns a {@link PawlClient} for the same node, which keeps trying until the deadline. */
+  public PawlClient pawlClient() {
+    ClientSettings settings = tls == null ? ClientSettings.of(url) : ClientSettings.of(url, tls);
+    return PawlClient.connect(settings.withTimeout(Deadline.TIMEOUT));
+  }
+
+  /**
+   * Sends a request once.
+   *
+   * @param headers alternating names and values
+   */
+  public HttpResponse<String> send(String method, String target, String body, String... headers) {
+    return send(method, target, body, BodyHandlers.ofString(), headers);
+  }
+
+  /** Sends a request once. If the response is a stream, closes it after the headers. */
+  public HttpResponse<?> open(String method, String target, String body, String... headers)
+      throws IOException {
+    HttpResponse<InputStream> response =
+        send(method, target, body, BodyHandlers.ofInputStream(), headers);
+    try (InputStream in = response.body()) {
+
+      if (response.headers().firstValue("Transfer-Encoding").isEmpty()) {
+        in.readAllBytes();
+      }
+    }
+    return response;
+  }
+
+  private <T> HttpResponse<T> send(
+      String method,
+      String target,
+      String body,
+      HttpResponse.BodyHandler<T> handler,
+      String... headers) {
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(URI.create(url + target))
+            .timeout(Deadline.TIMEOUT)
+            .method(method, BodyPublishers.ofString(body));
+    if (headers.length > 0) {
+      request.headers(headers);
+    }
+    try {
+      return client.send(request.build(), handler);
+    } catch (HttpTimeoutException e) {
+      throw Deadline.expired("%s responds to %s %s".formatted(url, method, target));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } catch (InterruptedException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  public HttpResponse<String> get(String target) {
+    return send("GET", target, "");
+  }
+
+  public HttpResponse<String> put(String name, String content, String... headers) {
+    return send("PUT", "/v1/values/" + name, content, headers);
+  }
+
+  /** As an operator, issues a token to a principal and lets it write under its own name. */
+  public AccessApi.CreateTokenResponse createToken(String principal) {
+    String grant = Json.write(new AccessApi.Grant(Level.WRITE, principal + "/"));
+    assertThat(send("POST", "/v1/access/" + principal, grant).statusCode()).isEqualTo(200);
+    String request =
+        Json.write(new AccessApi.CreateTokenRequest(principal, false, Optional.empty()));
+    return Json.read(
+        send("POST", "/v1/tokens", request).body(), AccessApi.CreateTokenResponse.class);
+  }
+
+  /** Returns the status that the node reports for itself. */
+  public ClusterApi.Member status() {
+    return Json.readResponse(
+        get("/v1/status").body().getBytes(StandardCharsets.UTF_8), ClusterApi.Member.class);
+  }
+
+  /** Returns the member list as this node sees it. */
+  public List<ClusterApi.Member> members() {
+    return Json.readResponse(
+            get("/v1/members").body().getBytes(StandardCharsets.UTF_8), ClusterApi.MemberList.class)
+        .members();
+  }
+
+  /** Returns why the node is not ready, or an empty string if it is ready. */
+  public String notReadyReason() {
+    try {
+      HttpResponse<String> ready = get("/readyz");
+      return ready.statusCode() == 200 ? "" : ready.body();
+    } catch (UncheckedIOException unreachable) {
+      return unreachable.toString();
+    }
+  }
+
+  /** Returns whether the node passes its liveness probe. */
+  public boolean isUp() {
+    try {
+      return get("/healthz").statusCode() == 200;
+    } catch (UncheckedIOException unreachable) {
+      return false;
+    }
+  }
+
+  public void awaitReady() {
+    Deadline.await(() -> url + " is ready: " + notReadyReason(), () -> notReadyReason().isEmpty());
+  }
+
+  public Socket connect() throws IOException {
+    Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
+    socket.setSoTimeout(Deadline.TIMEOUT_MILLIS);
+    return socket;
+  }
+
+  /** Sends a request verbatim, and returns all that the node sends until it disconnects. */
+  public String sendRaw(String request) throws IOException {
+    try (Socket socket = connect()) {
+      socket.getOutputStream().write(request.getBytes(StandardCharsets.ISO_8859_1));
+      return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    }
+  }
+}

@@ -1,0 +1,406 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.harness;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.io.MoreFiles;
+import com.google.common.net.HostAndPort;
+import io.pawl.app.Features;
+import io.pawl.app.api.tls.TlsFiles;
+import io.pawl.app.backup.BackupSchedule;
+import io.pawl.app.cli.Pawl;
+import io.pawl.app.infra.AuditDestination;
+import io.pawl.app.infra.Engines;
+import io.pawl.app.kek.KekSource;
+import io.pawl.app.node.Address;
+import io.pawl.app.node.Node;
+import io.pawl.app.node.NodeSettings;
+import io.pawl.app.node.NodeSettings.Limits;
+import io.pawl.app.node.NodeSettings.Security;
+import io.pawl.app.replica.EncryptedEngine;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.writer.NodeName;
+import io.pawl.ports.Kek;
+import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.support.SystemEntropy;
+import io.pawl.ports.testkit.Deadline;
+import io.pawl.ports.testkit.HangReport;
+import java.io.BufferedReader;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A node that runs either in this JVM, which starts faster, or as a child process, which can be
+ * killed. Tests configure it by setting its fields before each start.
+ */
+public final class TestNode implements AutoCloseable {
+  private static final int SIGTERM_EXIT_CODE = 128 + 15;
+
+  public Path data;
+  public Path kek;
+
+  /** The previous KEK during a replacement. Supported only in this JVM. */
+  public @Nullable Path oldKek;
+
+  /** Takes the place of {@link #kek} and {@link #oldKek}. Supported only in this JVM. */
+  public @Nullable KekSource kekSource;
+
+  public String engine = "rocksdb";
+  public Security security = Security.LOCAL;
+  public Limits limits = Limits.DEFAULT;
+  public @Nullable Path auditLog;
+
+  /** Supported only in this JVM. */
+  public @Nullable BackupSchedule backups;
+
+  /** Supported only in this JVM. */
+  public Optional<Long> auditLogSize = Optional.empty();
+
+  /** The value of {@code --shutdown-delay}. Supported only in this JVM. */
+  public Duration shutdownDelay = Duration.ZERO;
+
+  /** How far the wall clock is ahead. Takes effect at once. Supported only in this JVM. */
+  public volatile Duration clockError = Duration.ZERO;
+
+  /** Classes that take precedence in the child process, which makes it a different build. */
+  public List<Path> overlay = List.of();
+
+  /** The release that the child process runs; null to run the classes under test. */
+  public @Nullable Release release;
+
+  public String name = "n1";
+  public HostAndPort listen = HostAndPort.fromParts("127.0.0.1", TestHttpClient.freePort());
+
+  /** The host to bind both ports on; null for the advertised host. */
+  public @Nullable String bindHost;
+
+  /** The value of {@code --join}; empty if this node bootstraps the cluster. */
+  public List<HostAndPort> join = List.of();
+
+  /** JVM options for the child process; null to run in this JVM. */
+  public @Nullable List<String> jvmOptions;
+
+  /** The value of {@code --snapshot-every} in a child process. */
+  public int snapshotEvery = 500;
+
+  /** More arguments for {@code pawl serve} in a child process. */
+  public List<String> arguments = List.of();
+
+  /** Whether the test reads the child process's {@link #standardOutput} itself. */
+  public boolean pipesStandardOutput;
+
+  private final Path directory;
+  private final Path output;
+  private HostAndPort httpAddress = HostAndPort.fromParts("127.0.0.1", TestHttpClient.freePort());
+  private final TestHttpClient http;
+  private final Queue<Fault> halts = new ConcurrentLinkedQueue<>();
+  private @Nullable Node running;
+  private @Nullable Process process;
+
+  public TestNode(Path directory) {
+    this(directory, null);
+  }
+
+  /**
+   * @param tls the client context for requests to the node; null for plain HTTP
+   */
+  public TestNode(Path directory, @Nullable SSLContext tls) {
+    this.directory = directory;
+    data = directory.resolve("data");
+    output = directory.resolve("output");
+    kek = newKek(directory.resolve("kek"));
+    http = new TestHttpClient(httpAddress.getPort(), tls);
+  }
+
+  public static Path newKek(Path file) {
+    new KekSource.InFile(file).generate();
+    return file;
+  }
+
+  /** Starts the node, initializes a cluster if necessary, and waits until the node is ready. */
+  public TestNode start() {
+    launch();
+    initializeIfNeeded();
+    awaitReady();
+    return this;
+  }
+
+  /** Initializes a new cluster unless the node already belongs to one. */
+  public void initializeIfNeeded() {
+    Deadline.await(() -> data + " is up: " + http.notReadyReason(), http::isUp);
+    if (http.get("/v1/status").body().contains("NOT_INITIALIZED")) {
+      assertThat(http.send("POST", "/v1/cluster?from=new", "").statusCode()).isEqualTo(200);
+    }
+  }
+
+  public void awaitReady() {
+    Deadline.await(
+        () -> data + " is ready",
+        () -> {
+          assertThat(process == null || process.isAlive()).as(this::output).isTrue();
+          return http.notReadyReason().isEmpty();
+        });
+  }
+
+  /** Waits until the node has recorded that it is a member, which may be after it is ready. */
+  public void awaitAccepted() {
+    Deadline.await(() -> data + " has recorded its acceptance", this::isAccepted);
+  }
+
+  /** Waits until the node is a member, and has deleted what a repair has left behind. */
+  public void awaitSettled() {
+    awaitReady();
+    awaitAccepted();
+    Deadline.await(() -> data + " has finished its repair", this::hasOnlyCurrentFiles);
+  }
+
+  private boolean hasOnlyCurrentFiles() {
+    try {
+      return MoreFiles.listFiles(data.resolve("pawl.internal/created")).size() == 1
+          && Files.notExists(memberDirectory().resolve("corrupt-store"));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private boolean isAccepted() {
+    Path identity = data.resolve("pawl.internal/node");
+    try {
+      return Files.exists(identity) && Files.readString(identity).contains("\"accepted\":true");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Starts the node without waiting for it to become ready. */
+  public void launch() {
+    HangReport.watch(directory, this::describe);
+    if (jvmOptions != null) {
+      process = startProcess(jvmOptions);
+      return;
+    }
+    running =
+        Node.start(
+            new NodeSettings(
+                new NodeName(name),
+                data,
+                engine,
+                new Address(bound(listen), listen),
+                new Address(bound(httpAddress), httpAddress),
+                join,
+                kekSource == null ? kekFiles() : kekSource,
+                security,
+                limits,
+                auditLog == null ? null : new AuditDestination(auditLog, auditLogSize),
+                backups),
+            halts::add,
+            () -> Instant.now().plus(clockError));
+  }
+
+  public BufferedReader standardOutput() {
+    return requireNonNull(process).inputReader(StandardCharsets.UTF_8);
+  }
+
+  public long pid() {
+    return requireNonNull(process).pid();
+  }
+
+  private String describe() {
+    return String.join(
+        "\n",
+        http.notReadyReason(),
+        http.isUp() ? http.get("/v1/status").body() : "",
+        process == null ? "" : output());
+  }
+
+  private HostAndPort bound(HostAndPort advertised) {
+    return bindHost == null ? advertised : HostAndPort.fromParts(bindHost, advertised.getPort());
+  }
+
+  private KekSource kekFiles() {
+    KekSource current = new KekSource.InFile(kek);
+    return oldKek == null
+        ? current
+        : new KekSource.Replacing(current, new KekSource.InFile(oldKek));
+  }
+
+  private Process startProcess(List<String> options) {
+    ProcessBuilder builder = release == null ? fromClassPath(options) : release.launcher(options);
+    List<String> command = new ArrayList<>(builder.command());
+    command.addAll(List.of("serve", "--node", name, "--listen", bound(listen).toString()));
+    command.addAll(List.of("--advertise-listen", listen.toString()));
+    command.addAll(List.of("--data", data.toString(), "--store", engine));
+    command.addAll(List.of("--http", bound(httpAddress).toString()));
+    command.addAll(List.of("--advertise-http", httpAddress.toString()));
+    if (!join.isEmpty()) {
+      command.add("--join");
+      command.add(join.stream().map(HostAndPort::toString).collect(joining(",")));
+    }
+    command.addAll(List.of("--kek", kek.toString(), "--snapshot-every=" + snapshotEvery));
+    command.addAll(arguments);
+    if (auditLog != null) {
+      command.addAll(List.of("--audit-log", auditLog.toString()));
+    }
+    TlsFiles tls = security.tls();
+    if (tls != null) {
+      command.addAll(List.of("--operators", String.join(",", security.operators())));
+      command.addAll(List.of("--tls-cert", tls.certificate().toString()));
+      command.addAll(List.of("--tls-key", tls.key().toString()));
+      command.addAll(List.of("--tls-ca", tls.authorities().get(0).toString()));
+      command.addAll(List.of("--members-ca", String.valueOf(security.membersCa())));
+    }
+    try {
+      ProcessBuilder.Redirect log = ProcessBuilder.Redirect.appendTo(output.toFile());
+      return builder
+          .command(command)
+          .redirectError(log)
+          .redirectOutput(pipesStandardOutput ? ProcessBuilder.Redirect.PIPE : log)
+          .start();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private ProcessBuilder fromClassPath(List<String> options) {
+    List<String> command =
+        new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin/java").toString()));
+    command.addAll(
+        List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xlog:disable"));
+    // Starting JVMs is most of what the fault tests spend their time on.
+    command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
+    command.addAll(options);
+    command.addAll(List.of("-cp", classPath(), Pawl.class.getName()));
+    return new ProcessBuilder(command);
+  }
+
+  private String classPath() {
+    return Stream.concat(
+            overlay.stream().map(Path::toString), Stream.of(System.getProperty("java.class.path")))
+        .collect(joining(File.pathSeparator));
+  }
+
+  /** Waits until the child process exits by itself, and returns its exit code. */
+  public int awaitExit() {
+    int code = Deadline.join(requireNonNull(process).onExit()).exitValue();
+    process = null;
+    return code;
+  }
+
+  /** Returns everything that child processes have printed. */
+  public String output() {
+    try {
+      return Files.readString(output);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  public TestHttpClient http() {
+    return http;
+  }
+
+  public int port() {
+    return httpAddress.getPort();
+  }
+
+  /** The member's subdirectory. Restoring only this is not detected as a copied data directory. */
+  public Path memberDirectory() throws IOException {
+    try (var entries = Files.newDirectoryStream(data, name + "-*")) {
+      return entries.iterator().next();
+    }
+  }
+
+  /** Asks the running node for its cluster's id. */
+  public ClusterId clusterId() {
+    return ClusterId.parse(http.status().cluster().orElseThrow());
+  }
+
+  /** Opens the stopped node's store without authentication, as someone without the KEK can. */
+  public WriterRegistryStore openRawStore() throws IOException {
+    return Engines.named(engine).open(memberDirectory().resolve("store-" + engine));
+  }
+
+  /** Opens the stopped node's store with its KEK, so that changes are authentic. */
+  public WriterRegistryStore openStore(ClusterId cluster) throws IOException {
+    try (Kek opened = (kekSource == null ? kekFiles() : kekSource).open()) {
+      return new EncryptedEngine(
+              Engines.named(engine), Features.CATALOG, cluster, opened, new SystemEntropy())
+          .open(memberDirectory().resolve("store-" + engine));
+    }
+  }
+
+  /** The address of the client API. */
+  public HostAndPort httpAddress() {
+    return httpAddress;
+  }
+
+  /** Sets the advertised host name. Takes effect at the next start. */
+  public void setHost(String host) {
+    listen = HostAndPort.fromParts(host, listen.getPort());
+    httpAddress = HostAndPort.fromParts(host, httpAddress.getPort());
+  }
+
+  /** Stops the node gracefully, as {@code SIGTERM} does, and asserts that it had not halted. */
+  public void stop() {
+    if (running != null) {
+      running.stop(shutdownDelay);
+      running = null;
+    } else if (process != null) {
+      process.destroy();
+      assertThat(awaitExit()).as(this::output).isEqualTo(SIGTERM_EXIT_CODE);
+    }
+    HangReport.forget(directory);
+    assertThat(halts).isEmpty();
+  }
+
+  /** Waits until the node halts, stops it, and returns the cause. */
+  public Fault awaitHalt() {
+    Deadline.await(() -> data + " halts", () -> !halts.isEmpty());
+    Fault reason = halts.remove();
+    stop();
+    return reason;
+  }
+
+  /** Kills the child process with {@code SIGKILL}. Does nothing if the node runs in this JVM. */
+  public void kill() {
+    if (process != null) {
+      process.destroyForcibly().onExit().join();
+      process = null;
+    }
+  }
+
+  public boolean isRunning() {
+    return running != null || (process != null && process.isAlive());
+  }
+
+  /** Sends a signal, such as {@code STOP} or {@code CONT}, to the child process. */
+  public void signal(String name) throws IOException {
+    if (process != null) {
+      String id = Long.toString(process.pid());
+      new ProcessBuilder("kill", "-" + name, id).start().onExit().join();
+    }
+  }
+
+  @Override
+  public void close() {
+    kill();
+    stop();
+  }
+}

@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.serve.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.app.harness.TestCluster;
+import io.pawl.app.harness.TestHttpClient;
+import io.pawl.ports.testkit.Deadline;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@Tag("faults")
+final class ExpiredCertificateTest {
+  @TempDir Path directory;
+
+  @ParameterizedTest
+  @CsvSource({"false, uses BoringSSL", "true, uses the JDK"})
+  void a_member_is_not_ready_until_its_expired_ca_is_renewed(boolean selectsJdk, String logLine)
+      throws IOException {
+    List<String> options = List.of("-Dio.netty.handler.ssl.noOpenSsl=" + selectsJdk);
+    try (TestCluster cluster =
+        new TestCluster(directory, TestCluster.Kind.TLS, options, "mvstore")) {
+      TestHttpClient member = cluster.member(0);
+      assertThat(cluster.node(0).output()).contains(logLine);
+
+      cluster.memberCa().reissue(Duration.ofDays(-1));
+      Deadline.await(
+          () -> "the member reports its CA",
+          () -> member.notReadyReason().contains("The certificate of this member's CA expired"));
+      assertThat(member.status().certificateExpiry().orElseThrow()).isBefore(Instant.now());
+
+      cluster.memberCa().reissue(Duration.ofDays(1));
+      member.awaitReady();
+    }
+  }
+}

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.serve.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.app.harness.Network;
+import io.pawl.app.harness.TestCluster;
+import io.pawl.app.harness.TestHttpClient;
+import io.pawl.ports.testkit.Deadline;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The leader's heartbeats arrive, so only the leader can end its term. */
+@Tag("faults")
+final class UnreachableLeaderTest {
+  @TempDir Path directory;
+
+  @Test
+  void a_leader_that_nobody_can_connect_to_transfers_leadership() throws IOException {
+    try (TestCluster cluster =
+        new TestCluster(directory, TestCluster.Kind.NETWORK, "mvstore", "mvstore", "mvstore")) {
+      int leader = cluster.leader();
+      TestHttpClient follower = cluster.member((leader + 1) % 3);
+
+      Network.Rule firewall =
+          cluster.network().stall(flow -> flow.initiator() != leader && flow.involves(leader));
+
+      Deadline.await(
+          () -> "a follower accepts a write",
+          () -> follower.send("PUT", "/v1/values/a", "1").statusCode() == 204);
+      firewall.remove();
+      cluster.awaitReady();
+    }
+  }
+
+  @Test
+  void a_follower_that_can_open_no_connection_reports_that_it_is_not_ready() throws IOException {
+    try (TestCluster cluster =
+        new TestCluster(directory, TestCluster.Kind.NETWORK, "mvstore", "mvstore", "mvstore")) {
+      int follower = (cluster.leader() + 1) % 3;
+
+      Network.Rule firewall = cluster.network().stall(flow -> flow.initiator() == follower);
+
+      assertThat(cluster.member(follower).notReadyReason()).isNotEmpty();
+      assertThat(cluster.member(follower).get("/metrics").body()).contains("pawl_ready 0");
+      firewall.remove();
+      cluster.awaitReady();
+    }
+  }
+}

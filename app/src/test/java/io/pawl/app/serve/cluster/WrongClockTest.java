@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.serve.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.app.api.AccessApi;
+import io.pawl.app.api.json.Json;
+import io.pawl.app.harness.TestCluster;
+import io.pawl.app.harness.TestHttpClient;
+import io.pawl.app.harness.TestNode;
+import io.pawl.ports.testkit.Deadline;
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+@Execution(ExecutionMode.CONCURRENT)
+final class WrongClockTest {
+  /** Longer than the TTL of the tokens in this test. */
+  private static final Duration ERROR = Duration.ofDays(60);
+
+  @TempDir Path directory;
+
+  @Test
+  void a_single_node_refuses_requests_from_the_instant_that_its_clock_jumps() {
+    try (TestNode node = new TestNode(directory).start()) {
+      String token = createExpiringToken(node);
+
+      for (Duration jump : new Duration[] {ERROR, ERROR.negated()}) {
+        node.clockError = jump;
+        assertRefuses(node, token, "clock has jumped");
+
+        node.clockError = Duration.ZERO;
+        assertServes(node, token);
+      }
+    }
+  }
+
+  @Test
+  @Tag("faults")
+  void a_leader_whose_clock_jumps_hands_over_and_sweeps_nothing() throws IOException {
+    try (TestCluster cluster = threeMembers()) {
+      int first = cluster.leader();
+      TestNode leader = cluster.node(first);
+      String token = createExpiringToken(leader);
+
+      leader.clockError = ERROR;
+      assertRefuses(leader, token, "clock");
+      Deadline.await(() -> "another member leads", () -> cluster.leader() != first);
+      assertServes(cluster.node((first + 1) % 3), token);
+      assertServes(cluster.node((first + 2) % 3), token);
+
+      leader.clockError = Duration.ZERO;
+      assertServes(leader, token);
+    }
+  }
+
+  @Test
+  @Tag("faults")
+  void a_member_that_starts_with_a_wrong_clock_serves_once_a_majority_agrees() throws IOException {
+    try (TestCluster cluster = threeMembers()) {
+      TestNode wrong = cluster.node(2);
+      String token = createExpiringToken(wrong);
+      cluster.stop(2);
+
+      wrong.clockError = Duration.ofDays(-1);
+      cluster.start(2);
+      // Until it has compared its clock, it refuses requests with NO_LEADER instead.
+      Deadline.await(
+          () -> "the member has compared its clock",
+          () -> wrong.http().notReadyReason().contains("seconds behind"));
+      assertRefuses(wrong, token, "seconds behind");
+      assertServes(cluster.node(0), token);
+
+      cluster.node(1).clockError = wrong.clockError;
+      assertServes(wrong, token);
+      assertServes(cluster.node(1), token);
+      TestHttpClient outvoted = cluster.member(0);
+      Deadline.await(
+          () -> "the first member is outvoted",
+          () -> outvoted.notReadyReason().contains("seconds ahead"));
+    }
+  }
+
+  private TestCluster threeMembers() throws IOException {
+    return new TestCluster(directory, TestCluster.Kind.IN_PROCESS, "mvstore", "mvstore", "mvstore");
+  }
+
+  private static String createExpiringToken(TestNode node) {
+    String request = "{\"name\": \"app\", \"operator\": true, \"ttl_seconds\": 2592000}";
+    String response = node.http().send("POST", "/v1/tokens", request).body();
+    return Json.read(response, AccessApi.CreateTokenResponse.class).token();
+  }
+
+  private static void assertRefuses(TestNode node, String token, String reason) {
+    TestHttpClient http = node.http();
+    assertThat(http.put("a", "refused").body()).contains("CLOCK_UNTRUSTED", reason);
+    HttpResponse<String> read = http.send("GET", "/v1/revision", "", "X-Vault-Token", token);
+    assertThat(read.statusCode()).as(read.body()).isEqualTo(503);
+    assertThat(http.notReadyReason()).contains("clock");
+    assertThat(http.send("GET", "/metrics", "", "X-Vault-Token", token).body())
+        .contains("pawl_clock_trusted 0");
+  }
+
+  private static void assertServes(TestNode node, String token) {
+    node.awaitReady();
+    HttpResponse<String> write = node.http().put("a", "accepted", "X-Vault-Token", token);
+    assertThat(write.statusCode()).as(write.body()).isEqualTo(204);
+  }
+}

@@ -1,0 +1,228 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.serve.corruption;
+
+import static io.pawl.ports.testkit.Deadline.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.base.Ascii;
+import io.pawl.app.client.PawlClient;
+import io.pawl.app.harness.TestCluster;
+import io.pawl.app.harness.TestHttpClient;
+import io.pawl.app.replica.FileDamage;
+import io.pawl.app.replica.TestDirectories;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.WriterRegistryStore;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** The damage that {@link DiskDamageProperties} may miss in a few trials, or does not inflict. */
+@Tag("faults")
+@Execution(ExecutionMode.CONCURRENT)
+final class BitRotTest {
+  private static final int WRITES = 20;
+
+  @TempDir Path directory;
+
+  private record Place(Path segment, int offset) {
+    void flip() throws IOException {
+      TestDirectories.corrupt(segment, offset);
+    }
+  }
+
+  private TestCluster start(int size) throws IOException {
+    String[] engines = IntStream.range(0, size).mapToObj(i -> "rocksdb").toArray(String[]::new);
+    return new TestCluster(directory, TestCluster.Kind.IN_PROCESS, engines);
+  }
+
+  /** Writes through a member, and returns a place in the first of the entries in its log. */
+  private static Place write(TestCluster cluster, int member, String prefix) throws IOException {
+    cluster.node(member).awaitReady();
+    assertThat(cluster.member(member).put(prefix, "").statusCode()).isEqualTo(204);
+    assertThat(cluster.member(member).get("/v1/values/" + prefix).statusCode()).isEqualTo(200);
+    Path segment = TestDirectories.largestFile(cluster.node(member).data, "log_inprogress_.*");
+    Place place = new Place(segment, FileDamage.usedLength(segment) + 60);
+    for (int i = 0; i < WRITES; i++) {
+      assertThat(cluster.member(member).put(prefix + i, "v").statusCode()).isEqualTo(204);
+    }
+    return place;
+  }
+
+  private static void assertHasWrites(TestCluster cluster, String prefix) {
+    cluster.awaitReady();
+    for (int member = 0; member < cluster.size(); member++) {
+      for (int i = 0; i < WRITES; i++) {
+        assertThat(cluster.member(member).get("/v1/values/" + prefix + i).body()).isEqualTo("v");
+      }
+    }
+  }
+
+  /** Waits for the member to make up its mind, and checks that it is suspended. */
+  private static String awaitSuspended(TestHttpClient member) {
+    await(() -> member.notReadyReason().matches("(?s)|.*MEMBER_SUSPENDED.*"));
+    assertThat(member.notReadyReason()).contains("MEMBER_SUSPENDED");
+    return member.notReadyReason();
+  }
+
+  @Test
+  void a_single_node_does_not_take_a_flipped_bit_for_a_torn_write() throws IOException {
+    try (TestCluster cluster = start(1)) {
+      var unused = write(cluster, 0, "before");
+      Place place = write(cluster, 0, "after");
+      cluster.crashAll();
+      place.flip();
+      byte[] damaged = Files.readAllBytes(place.segment());
+
+      cluster.start(0);
+
+      assertThat(awaitSuspended(cluster.member(0)))
+          .contains("The Raft log is corrupt", "pawl recover --force");
+      try (PawlClient pawl = cluster.client(0)) {
+        var unusedCluster = pawl.cluster().forceRecovery();
+      }
+      assertHasWrites(cluster, "before");
+      cluster.node(0).awaitAccepted();
+      assertThat(place.segment()).as("the entries that were cut off").hasBinaryContent(damaged);
+    }
+  }
+
+  @Test
+  void a_member_with_a_flipped_bit_does_not_elect_a_lagging_one() throws IOException {
+    try (TestCluster cluster = start(3)) {
+      cluster.stop(2);
+      Place place = write(cluster, 1, "k");
+      cluster.crashAll();
+      place.flip();
+
+      cluster.start(2);
+      cluster.start(1);
+      var unused = awaitSuspended(cluster.member(1));
+      cluster.start(0);
+
+      assertHasWrites(cluster, "k");
+    }
+  }
+
+  @Test
+  void flipped_bits_in_applied_entries_of_every_member_do_not_cost_the_quorum() throws IOException {
+    try (TestCluster cluster = start(3)) {
+      List<Place> places =
+          List.of(write(cluster, 0, "a"), write(cluster, 1, "b"), write(cluster, 2, "c"));
+      List<String> ids =
+          IntStream.range(0, 3).mapToObj(i -> cluster.member(i).status().id()).toList();
+      cluster.stopAll();
+      for (Place place : places) {
+        Path open = place.segment();
+        // A change of leader during the shutdown closes the segment.
+        String name = open.getFileName().toString().replace("inprogress_", "") + "-.*";
+        Path segment =
+            Files.exists(open) ? open : TestDirectories.largestFile(open.resolveSibling("."), name);
+        TestDirectories.corrupt(segment, place.offset());
+      }
+
+      for (int i = 0; i < 3; i++) {
+        cluster.start(i);
+        assertThat(cluster.member(i).notReadyReason()).doesNotContain("MEMBER_SUSPENDED");
+      }
+
+      List.of("a", "b", "c").forEach(prefix -> assertHasWrites(cluster, prefix));
+      assertThat(IntStream.range(0, 3).mapToObj(i -> cluster.member(i).status().id()))
+          .containsExactlyElementsOf(ids);
+    }
+  }
+
+  @Test
+  void a_member_with_a_flipped_bit_in_its_identity_file_rejoins() throws IOException {
+    try (TestCluster cluster = start(3)) {
+      var unused = write(cluster, 2, "k");
+      cluster.stop(2);
+      TestDirectories.corrupt(cluster.node(2).data.resolve("pawl.internal/node"), 3);
+
+      cluster.start(2);
+
+      assertHasWrites(cluster, "k");
+    }
+  }
+
+  /** One bit turns a hexadecimal letter into its capital. */
+  @Test
+  void a_member_whose_cluster_id_has_changed_case_still_finishes_a_repair() throws IOException {
+    try (TestCluster cluster = start(1)) {
+      var unused = write(cluster, 0, "k");
+      cluster.node(0).awaitAccepted();
+      String id = cluster.node(0).clusterId().toString();
+      cluster.stop(0);
+      Path identity = cluster.node(0).data.resolve("pawl.internal/node");
+      Files.writeString(identity, Files.readString(identity).replace(id, Ascii.toUpperCase(id)));
+      Files.createDirectory(cluster.node(0).memberDirectory().resolve("corrupt-store"));
+
+      cluster.start(0);
+
+      cluster.node(0).awaitSettled();
+    }
+  }
+
+  @Test
+  void a_single_node_that_has_lost_its_identity_file_is_recovered_not_initialized()
+      throws IOException {
+    try (TestCluster cluster = start(1)) {
+      var unused = write(cluster, 0, "k");
+      cluster.stop(0);
+      Files.delete(cluster.node(0).data.resolve("pawl.internal/node"));
+
+      cluster.start(0);
+
+      assertThat(cluster.member(0).send("POST", "/v1/cluster?from=new", "").body())
+          .contains("ALREADY_INITIALIZED");
+      assertThat(cluster.member(0).send("POST", "/v1/cluster?from=data", "").statusCode())
+          .isEqualTo(200);
+      assertHasWrites(cluster, "k");
+    }
+  }
+
+  /** After a crash, MVStore cannot show that the KEK is right. */
+  @Test
+  void a_flipped_bit_in_the_key_of_a_snapshot_does_not_pass_for_a_wrong_kek() throws IOException {
+    try (TestCluster cluster = new TestCluster(directory, TestCluster.Kind.IN_PROCESS, "mvstore")) {
+      assertThat(cluster.member(0).send("POST", "/v1/snapshot", "").statusCode()).isEqualTo(200);
+      cluster.crashAll();
+      TestDirectories.corrupt(
+          TestDirectories.largestFile(cluster.node(0).data, "snapshot\\.[0-9_]+"), 50);
+
+      cluster.start(0);
+
+      assertThat(cluster.member(0).notReadyReason()).contains("MEMBER_SUSPENDED", "snapshot");
+    }
+  }
+
+  @Test
+  void a_denial_that_was_deleted_from_a_store_is_restored() throws IOException {
+    try (TestCluster cluster = start(1)) {
+      TestHttpClient member = cluster.member(0);
+      String[] token = {"X-Vault-Token", member.createToken("mallory").token()};
+      assertThat(member.send("DELETE", "/v1/access/mallory", "").statusCode()).isEqualTo(200);
+      String denied = member.send("GET", "/v1/values/a", "", token).body();
+      assertThat(denied).contains("pawl deny");
+      cluster.stop(0);
+      try (WriterRegistryStore store = cluster.node(0).openRawStore()) {
+        Bytes denial = Bytes.utf8("!policy|principal:mallory");
+        assertThat(store.get(denial)).isPresent();
+        store.commit(Map.of(denial, Optional.empty()));
+      }
+
+      cluster.start(0);
+
+      cluster.awaitReady();
+      assertThat(member.send("GET", "/v1/values/a", "", token).body()).isEqualTo(denied);
+    }
+  }
+}

@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.serve.keys;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.app.Features;
+import io.pawl.app.cli.offline.NonceReport;
+import io.pawl.app.client.PawlClient;
+import io.pawl.app.features.kv.state.ValueTable;
+import io.pawl.app.harness.TestCluster;
+import io.pawl.app.harness.TestHttpClient;
+import io.pawl.app.harness.TestNode;
+import io.pawl.app.kek.KekSource;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.row.Page;
+import io.pawl.domain.seal.Envelope;
+import io.pawl.ports.WriterRegistryStore;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Every member encrypts under the same key, so each needs its own registered epochs. */
+final class ConcurrentWritersTest {
+  private static final int WRITES_PER_PHASE = 20;
+
+  @TempDir Path directory;
+
+  @Test
+  void three_members_write_through_restarts_and_rotations_without_repeating_a_nonce()
+      throws IOException {
+    try (TestCluster cluster =
+        new TestCluster(directory, TestCluster.Kind.IN_PROCESS, "rocksdb", "mvstore", "rocksdb")) {
+      PawlClient operator = cluster.client(0);
+      for (int restarted = 0; restarted < cluster.size(); restarted++) {
+        writeOnAllMembers(
+            cluster,
+            "during-" + restarted,
+            () -> assertThat(operator.rotateKey(Purpose.STORAGE).key()).isPositive());
+        writeOnAllMembers(cluster, "before-" + restarted, () -> {});
+        cluster.stop(restarted);
+        cluster.start(restarted);
+        cluster.awaitReady();
+        writeOnAllMembers(cluster, "after-" + restarted, () -> {});
+      }
+      List<Path> data =
+          IntStream.range(0, cluster.size()).mapToObj(i -> cluster.node(i).data).toList();
+      ClusterId id = cluster.node(0).clusterId();
+      cluster.stopAll();
+
+      NonceReport report = NonceReport.of(data, new KekSource.InFile(cluster.node(0).kek));
+      assertThat(report.repeated()).isZero();
+      assertThat(report.envelopes()).isGreaterThanOrEqualTo(9L * cluster.size() * WRITES_PER_PHASE);
+      assertNoncesAreUniqueWithoutSalts(cluster.node(0), id);
+    }
+  }
+
+  /** Salts would hide a reused epoch from {@link NonceReport}. */
+  private static void assertNoncesAreUniqueWithoutSalts(TestNode node, ClusterId id)
+      throws IOException {
+    List<Envelope> envelopes = new ArrayList<>();
+    try (WriterRegistryStore store = node.openStore(id)) {
+      State tables = Features.CATALOG.state(store);
+      Page<ValueTable.Listed> values =
+          ValueTable.listAll(tables, Optional.empty(), Integer.MAX_VALUE);
+      assertThat(values.hasMore()).isFalse();
+      for (ValueTable.Listed value : values.items()) {
+        envelopes.add(
+            Envelope.decode(
+                    ValueTable.envelope(
+                            tables, value.name(), value.history().newest().orElseThrow())
+                        .orElseThrow())
+                .orElseThrow());
+      }
+    }
+    assertThat(envelopes)
+        .map(envelope -> List.of(envelope.dek(), envelope.nonce()))
+        .doesNotHaveDuplicates();
+    assertThat(envelopes.stream().map(envelope -> envelope.nonce().slot()).distinct()).hasSize(3);
+  }
+
+  private static void writeOnAllMembers(
+      TestCluster cluster, String phase, Runnable concurrentAction) {
+    List<CompletableFuture<Void>> writers = new ArrayList<>();
+    for (int i = 0; i < cluster.size(); i++) {
+      TestHttpClient member = cluster.member(i);
+      String prefix = phase + "/" + i + "/";
+      Runnable writer =
+          () -> {
+            for (int n = 0; n < WRITES_PER_PHASE; n++) {
+              assertThat(member.put(prefix + n, TestCluster.SECRET + n).statusCode())
+                  .isEqualTo(204);
+            }
+          };
+      writers.add(CompletableFuture.runAsync(writer, task -> new Thread(task, "writer").start()));
+    }
+    concurrentAction.run();
+    writers.forEach(CompletableFuture::join);
+  }
+}

@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.serve.load;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.util.concurrent.RateLimiter;
+import io.pawl.app.campaign.cluster.Await;
+import io.pawl.app.client.ClientSettings;
+import io.pawl.app.client.Login;
+import io.pawl.app.client.PawlClient;
+import io.pawl.app.client.VaultApiClient;
+import io.pawl.app.harness.TestCluster;
+import io.pawl.domain.machine.StateMachine;
+import io.pawl.ports.testkit.Deadline;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * One short-lived application after another on each member. Each connects, logs in, and overwrites
+ * the same values while it watches them, so the amount of live data is constant.
+ */
+final class SoakLoad implements AutoCloseable {
+  private static final int WRITES_PER_SECOND_AND_MEMBER = 20;
+  private static final int VALUES_PER_MEMBER = 20;
+  private static final int VALUE_LENGTH = 2048;
+  private static final int MISSING_NAME_LENGTH = 400;
+  private static final int FILLING_THREADS = 64;
+  private static final String ROLE = "auth/approle/role/soak";
+  private static final String POLICY =
+      "path \"secret/*\" { capabilities = [\"create\", \"read\", \"update\", \"list\"] }";
+
+  private final List<CompletableFuture<Void>> clients = new ArrayList<>();
+  private final Map<String, String> latest = new ConcurrentHashMap<>();
+  private final LongAdder logins = new LongAdder();
+  private volatile boolean closed;
+
+  SoakLoad(TestCluster cluster, PawlClient operator) {
+    Login login = createRole(operator.vaultApi());
+    for (int i = 0; i < cluster.size(); i++) {
+      ClientSettings settings =
+          ClientSettings.of(cluster.member(i).url(), cluster.memberCa().file())
+              .withTimeout(Deadline.TIMEOUT)
+              .withLogin(login);
+      String prefix = cluster.node(i).name + "/";
+      clients.add(Await.inBackground(prefix, () -> run(settings, prefix)));
+    }
+  }
+
+  private static Login createRole(VaultApiClient vault) {
+    vault.write("sys/policies/acl/soak", Map.of("policy", POLICY));
+    vault.write("sys/auth/approle", Map.of("type", "approle"));
+    vault.write(ROLE, Map.of("token_policies", "soak", "token_ttl", "1m"));
+    return Login.appRole(
+        vault.read(ROLE + "/role-id").orElseThrow().string("role_id"),
+        vault.write(ROLE + "/secret-id", Map.of()).string("secret_id"));
+  }
+
+  /**
+   * Writes as fast as possible until the retained results and changes are at their limits. Until
+   * then, the state grows by design, which would go on for hours at the normal pace and hide a
+   * leak.
+   */
+  static void fillHistory(PawlClient client) {
+    AtomicLong remaining = new AtomicLong(StateMachine.RESULT_RETENTION);
+    Await.inParallel(
+        IntStream.range(0, FILLING_THREADS).mapToObj(i -> "f/" + i).toList(),
+        name -> fill(client, name, remaining));
+  }
+
+  private static void fill(PawlClient client, String name, AtomicLong remaining) {
+    while (remaining.getAndDecrement() > 0) {
+      client.put(name, randomText(VALUE_LENGTH));
+    }
+  }
+
+  private void run(ClientSettings settings, String prefix) {
+    RateLimiter pace = RateLimiter.create(WRITES_PER_SECOND_AND_MEMBER);
+    while (!closed) {
+      try (PawlClient client = PawlClient.connect(settings);
+          Stream<PawlClient.Event> watch = client.watch(prefix)) {
+        Iterator<PawlClient.Event> events = watch.iterator();
+        for (int i = 0; i < VALUES_PER_MEMBER; i++) {
+          pace.acquire();
+          overwrite(client, prefix + i);
+          assertThat(events.next().name()).isEqualTo(prefix + i);
+          // A random name compresses poorly, so the audit log reaches its limit within minutes.
+          assertThat(client.get(randomText(MISSING_NAME_LENGTH))).isEmpty();
+        }
+      }
+      logins.increment();
+    }
+  }
+
+  private void overwrite(PawlClient client, String name) {
+    String content = randomText(VALUE_LENGTH);
+    client.put(name, content);
+    latest.put(name, content);
+    assertThat(client.get(name).orElseThrow().text()).isEqualTo(content);
+  }
+
+  private static String randomText(int length) {
+    byte[] bytes = new byte[length / 2];
+    ThreadLocalRandom.current().nextBytes(bytes);
+    return HexFormat.of().formatHex(bytes);
+  }
+
+  /** Throws the failure of any client. */
+  void assertRunning() {
+    clients.stream().filter(Future::isDone).forEach(CompletableFuture::join);
+  }
+
+  /** Asserts that every value has the content that was last acknowledged. */
+  void assertStored(PawlClient client) {
+    assertThat(latest).hasSize(clients.size() * VALUES_PER_MEMBER);
+    latest.forEach(
+        (name, content) ->
+            assertThat(client.get(name).map(PawlClient.Value::text)).as(name).contains(content));
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    clients.forEach(Deadline::join);
+  }
+
+  @Override
+  public String toString() {
+    return "%s writes, %s logins and watches".formatted(logins.sum() * VALUES_PER_MEMBER, logins);
+  }
+}

@@ -1,0 +1,153 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.serve.recovery;
+
+import static io.pawl.app.harness.TestCluster.SECRET;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.pawl.app.api.KeyApi;
+import io.pawl.app.api.json.Json;
+import io.pawl.app.client.PawlClient;
+import io.pawl.app.harness.TestCluster;
+import io.pawl.app.harness.TestCluster.Kind;
+import io.pawl.app.harness.TestHttpClient;
+import io.pawl.app.harness.TestNode;
+import io.pawl.app.replica.TestDirectories;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.testkit.Deadline;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** Restoring a backup, recovering from the loss of a quorum, and detecting diverged state. */
+@Execution(ExecutionMode.CONCURRENT)
+final class DisasterRecoveryTest {
+  @TempDir Path directory;
+  private TestCluster cluster;
+  private String ciphertext;
+
+  @BeforeEach
+  void start() throws IOException {
+    cluster = new TestCluster(directory, Kind.IN_PROCESS, "rocksdb", "mvstore", "rocksdb");
+    for (int version = 1; version <= 2; version++) {
+      assertThat(cluster.member(0).put("a", SECRET + version).statusCode()).isEqualTo(204);
+    }
+    TestHttpClient member = cluster.member(2);
+    assertThat(member.send("POST", "/v1/sys/mounts/transit", "{\"type\":\"transit\"}").statusCode())
+        .isEqualTo(204);
+    ciphertext = encrypt(member);
+  }
+
+  private static String encrypt(TestHttpClient member) {
+    return member
+        .send("POST", "/v1/transit/encrypt/k", "{\"plaintext\":\"aGk=\"}")
+        .body()
+        .replaceFirst("(?s).*(vault:v[^\"]+).*", "$1");
+  }
+
+  private void assertTransitKeyRestored(TestHttpClient member) {
+    String body = Json.write(Map.of("ciphertext", ciphertext));
+    assertThat(member.send("POST", "/v1/transit/decrypt/k", body).body()).contains("aGk=");
+    assertThat(encrypt(member)).startsWith("vault:v2:");
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    cluster.close();
+  }
+
+  private static void assertFullyRestored(PawlClient pawl) {
+    assertThat(pawl.get("a").orElseThrow().text()).isEqualTo(SECRET + 2);
+    assertThat(pawl.get("a", 1).orElseThrow().text()).isEqualTo(SECRET + 1);
+    assertThat(pawl.keys().keys())
+        .filteredOn(key -> key.origin().isEmpty())
+        .extracting(KeyApi.Key::purpose)
+        .containsExactlyInAnyOrder("storage", "raft");
+    assertThat(pawl.put("a", SECRET + 3).version()).isEqualTo(3);
+    Deadline.await(
+        () -> "no value is under a restored key", () -> pawl.keys().leftToReencrypt() == 0);
+    assertThat(pawl.get("a", 1).orElseThrow().text()).isEqualTo(SECRET + 1);
+  }
+
+  @Test
+  void restoring_a_backup_creates_a_cluster_that_is_independent_of_the_original()
+      throws IOException {
+    Path backup = directory.resolve("backup");
+    try (PawlClient old = cluster.client(0);
+        TestNode other = new TestNode(Files.createDirectories(directory.resolve("other")))) {
+      var unused = old.access().createToken("app", false, Optional.empty());
+      assertThat(old.cluster().backup(backup).length()).isEqualTo(Files.size(backup));
+      other.name = "m1";
+      other.kek = cluster.node(0).kek;
+      other.launch();
+      try (PawlClient restored = other.http().pawlClient()) {
+        assertThat(restored.cluster().init(backup, false).cluster())
+            .isNotEqualTo(old.keys().cluster());
+        assertFullyRestored(restored);
+        assertTransitKeyRestored(other.http());
+        assertThat(restored.access().tokens()).isEmpty();
+        assertThatThrownBy(restored.cluster()::init).hasMessageContaining("ALREADY_INITIALIZED");
+      }
+      assertThat(old.get("a").orElseThrow().text()).isEqualTo(SECRET + 2);
+    }
+  }
+
+  @Test
+  void a_surviving_member_recovers_into_a_new_cluster_after_the_quorum_is_lost()
+      throws IOException {
+    assertThat(cluster.member(0).send("POST", "/v1/cluster?from=data", "").body())
+        .contains("RECOVERY_REFUSED");
+    try (PawlClient pawl = cluster.member(2).pawlClient()) {
+      var unused = pawl.access().createToken("app", false, Optional.empty());
+      assertThat(pawl.access().tokens()).hasSize(1);
+    }
+    cluster.stop(0);
+    cluster.stop(1);
+    TestDirectories.delete(cluster.node(0).data);
+    cluster.start(0);
+    Deadline.await(
+        () -> "there is no leader", () -> cluster.member(2).status().leader().orElse("").isEmpty());
+
+    try (PawlClient survivor = cluster.member(2).pawlClient()) {
+      assertThatThrownBy(survivor.cluster()::recover).hasMessageContaining("RECOVERY_UNSAFE");
+      assertThat(survivor.cluster().forceRecovery().cluster()).hasSize(32);
+      assertFullyRestored(survivor);
+      assertTransitKeyRestored(cluster.member(2));
+      assertThat(survivor.access().tokens()).hasSize(1);
+      // The wiped node has been waiting for a cluster with a leader, and joins the new one.
+      cluster.awaitMembers(0, 2);
+    }
+    // This node still belongs to the old cluster, and must stay out of the new one.
+    cluster.start(1);
+    Deadline.await(
+        () -> "the old member reports no leader: " + cluster.member(1).notReadyReason(),
+        () -> cluster.member(1).notReadyReason().contains("No leader is known"));
+    assertThat(cluster.member(2).members()).hasSize(2);
+  }
+
+  @Test
+  void a_member_whose_state_has_diverged_halts() throws IOException {
+    int diverged = (cluster.leader() + 1) % 3;
+    TestNode node = cluster.node(diverged);
+    ClusterId id = node.clusterId();
+    node.stop();
+    try (WriterRegistryStore store = node.openStore(id)) {
+      store.commit(Map.of(Bytes.utf8("!revision"), Optional.of(Bytes.ofHex("0000000000000063"))));
+    }
+    node.launch();
+    assertThat(cluster.member(cluster.leader()).put("b", SECRET).statusCode()).isEqualTo(204);
+
+    assertThat(node.awaitHalt().sentinel()).isEqualTo(Sentinel.HISTORY_DIVERGED);
+  }
+}

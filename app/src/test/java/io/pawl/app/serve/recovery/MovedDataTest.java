@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.serve.recovery;
+
+import static io.pawl.app.harness.TestCluster.SECRET;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.pawl.app.api.ClusterApi;
+import io.pawl.app.cli.Output;
+import io.pawl.app.client.PawlClient;
+import io.pawl.app.harness.TestCluster;
+import io.pawl.app.harness.TestCluster.Kind;
+import io.pawl.app.replica.TestDirectories;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Every data directory of a cluster has been copied. The copy of n3 is stale, and the others have
+ * an acknowledged write that is in their logs but not in their stores.
+ */
+@Tag("faults")
+final class MovedDataTest {
+  private static final String RECOVER = "/v1/cluster?from=data";
+
+  @TempDir Path directory;
+  private TestCluster cluster;
+  private String token;
+
+  @BeforeEach
+  void copyAllDataDirectories() throws IOException {
+    cluster = new TestCluster(directory, Kind.IN_PROCESS, "rocksdb", "mvstore", "rocksdb");
+    cluster.awaitMembers(0, 1, 2);
+    cluster.stop(2);
+    try (PawlClient pawl = cluster.client(0)) {
+      token = pawl.access().createToken("admin", true, Optional.empty()).token();
+      pawl.put("late", SECRET);
+    }
+    for (int i = 0; i < 3; i++) {
+      // Copying a running node leaves out what its store has not flushed.
+      TestDirectories.copy(cluster.node(i).data, directory.resolve("copy" + i));
+      cluster.node(i).data = directory.resolve("copy" + i);
+    }
+    cluster.stopAll();
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    cluster.close();
+  }
+
+  @Test
+  void recovery_is_refused_until_it_loses_nothing_and_then_the_other_copies_join() {
+    cluster.start(2);
+    assertThat(cluster.member(2).send("POST", RECOVER, "").body())
+        .contains("RECOVERY_UNSAFE", "later writes: n1, n2");
+    cluster.start(0);
+    cluster.start(1);
+    assertThat(cluster.member(2).members())
+        .extracting(ClusterApi.Member::role)
+        .containsOnly(Optional.of("copied"));
+    assertThat(
+            cluster
+                .member(2)
+                .send("GET", "/v1/members", "", "Authorization", "Bearer " + token)
+                .statusCode())
+        .isEqualTo(200);
+    assertThat(cluster.member(2).send("POST", RECOVER, "").body())
+        .contains("RECOVERY_UNSAFE", "has a newer one");
+
+    assertThat(cluster.member(1).send("POST", RECOVER, "").statusCode()).isEqualTo(200);
+
+    assertThat(cluster.member(0).send("POST", RECOVER, "").body())
+        .as("a second recovery")
+        .containsAnyOf("ALREADY_RECOVERED", "RECOVERY_REFUSED");
+    cluster.awaitMembers(0, 1, 2);
+    assertThat(
+            cluster
+                .member(2)
+                .send("GET", "/v1/values/late", "", "Authorization", "Bearer " + token)
+                .body())
+        .isEqualTo(SECRET);
+  }
+
+  @Test
+  void after_a_forced_recovery_from_a_stale_copy_the_newer_copies_keep_their_data() {
+    for (int i = 0; i < 3; i++) {
+      cluster.start(i);
+    }
+    try (PawlClient stale = cluster.member(2).pawlClient();
+        PawlClient newer = cluster.member(0).pawlClient()) {
+      assertThatThrownBy(stale.cluster()::recover).hasMessageContaining("RECOVERY_UNSAFE");
+      assertThat(Output.of("recover", "--force", "--addr", cluster.member(2).url()).out())
+          .contains("n3 is the first member");
+      String forced = stale.keys().cluster();
+      assertThat(stale.get("late")).isEmpty();
+
+      assertThat(newer.cluster().recover().cluster()).isNotEqualTo(forced);
+
+      assertThat(newer.get("late").orElseThrow().text()).isEqualTo(SECRET);
+      cluster.awaitMembers(0, 1);
+    }
+  }
+}

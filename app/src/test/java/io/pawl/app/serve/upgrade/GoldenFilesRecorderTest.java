@@ -1,0 +1,148 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.serve.upgrade;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.app.api.Condition;
+import io.pawl.app.api.json.Json;
+import io.pawl.app.client.PawlClient;
+import io.pawl.app.client.VaultApiClient;
+import io.pawl.app.features.login.io.TestProvider;
+import io.pawl.app.features.oidc.TestOpenIdProvider;
+import io.pawl.app.harness.GoldenFiles;
+import io.pawl.app.harness.TestHttpClient;
+import io.pawl.app.harness.TestNode;
+import io.pawl.app.replica.TestDirectories;
+import io.pawl.app.state.GoldenHistories;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.testkit.Deadline;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Records the {@link GoldenFiles} of a new cluster version. Never overwrites them. */
+@Tag("golden")
+final class GoldenFilesRecorderTest {
+  @TempDir Path directory;
+
+  @Test
+  void record() throws IOException {
+    GoldenFiles golden = GoldenFiles.of(ClusterVersion.SUPPORTED.value());
+    Files.createDirectory(golden.root());
+    try (TestNode node = new TestNode(directory);
+        PawlClient pawl = node.http().pawlClient()) {
+      node.engine = "mvstore";
+      node.start();
+      assertThat(pawl.cluster().status().clusterVersion())
+          .contains(ClusterVersion.SUPPORTED.value());
+      configureSingleSignOn(pawl.vaultApi());
+      writeEveryKindOfRow(node.http(), pawl);
+      String token = node.http().createToken("app").token();
+      String ciphertext = encrypt(node.http(), pawl, golden);
+      ClusterId cluster = node.clusterId();
+      assertThat(pawl.cluster().backup(golden.backup()).length()).isPositive();
+      assertThat(pawl.cluster().takeSnapshot().index()).isPositive();
+      node.stop();
+
+      Files.move(TestDirectories.largestFile(node.data, "snapshot\\.\\d+_\\d+"), golden.snapshot());
+      // It names this machine.
+      Files.delete(TestDirectories.largestFile(node.data, "in_use\\.lock"));
+      Files.copy(node.kek, golden.kek());
+      TestDirectories.copy(node.data, golden.data());
+      try (WriterRegistryStore store = node.openStore(cluster)) {
+        Files.writeString(
+            golden.expectations(),
+            Json.write(
+                    new GoldenFiles.Expected(
+                        cluster.toString(), GoldenHistories.fingerprint(store), token, ciphertext))
+                + "\n");
+      }
+    }
+  }
+
+  private void configureSingleSignOn(VaultApiClient vault) throws IOException {
+    vault.write(
+        "sys/auth/oidc", Map.of("type", "oidc", "config", Map.of("listing_visibility", "unauth")));
+    try (TestProvider server = new TestProvider(directory)) {
+      vault.write("auth/oidc/config", new TestOpenIdProvider(server).config());
+    }
+    vault.write(
+        "auth/oidc/role/people",
+        Map.of(
+            "user_claim",
+            "sub",
+            "groups_claim",
+            "groups",
+            "allowed_redirect_uris",
+            "https://pawl.example/"));
+    vault.write("identity/group/name/team", Map.of("type", "external", "policies", "reader"));
+    String group = vault.read("identity/group/name/team").orElseThrow().string("id");
+    String method = vault.read("sys/auth/oidc").orElseThrow().string("accessor");
+    vault.write(
+        "identity/group-alias",
+        Map.of("name", "team", "mount_accessor", method, "canonical_id", group));
+  }
+
+  private static void writeEveryKindOfRow(TestHttpClient http, PawlClient pawl) {
+    pawl.put(GoldenFiles.VALUE, GoldenFiles.PLAINTEXT);
+    pawl.put(GoldenFiles.VALUE, "newer");
+    pawl.put("gone", "x");
+    pawl.delete("gone", Condition.NONE).orThrow();
+    VaultApiClient vault = pawl.vaultApi();
+    vault.write("secret/metadata/app/db", Map.of("custom_metadata", Map.of("owner", "billing")));
+    vault.write(
+        "sys/policies/acl/reader", Map.of("policy", "path \"kv/*\" { capabilities = [\"read\"] }"));
+    vault.write("sys/mounts/kv", Map.of("type", "kv"));
+    vault.write("kv/a", Map.of("key", "value"));
+    vault.write("sys/mounts/transit", Map.of("type", "transit"));
+    vault.write("transit/keys/k", Map.of());
+    vault.write("transit/keys/k/rotate", Map.of());
+    List.of("approle", "jwt", "kubernetes")
+        .forEach(type -> vault.write("sys/auth/" + type, Map.of("type", type)));
+    vault.write("auth/approle/role/web", Map.of("token_policies", "reader"));
+    vault.write("auth/approle/role/web/secret-id", Map.of());
+    vault.write("auth/jwt/role/web", Map.of("user_claim", "sub", "bound_subject", "web"));
+    vault.write(
+        "auth/kubernetes/config",
+        Map.of("kubernetes_host", "https://127.0.0.1", "token_reviewer_jwt", "x"));
+
+    long old =
+        pawl.keys().keys().stream()
+            .filter(key -> key.purpose().equals("storage"))
+            .findFirst()
+            .orElseThrow()
+            .id();
+    for (Purpose purpose : List.of(Purpose.STORAGE, Purpose.RAFT)) {
+      var unused = pawl.rotateKey(purpose);
+    }
+    Deadline.await(
+        () -> "everything is re-encrypted",
+        () -> pawl.keys().leftToReencrypt() == 0 && http.notReadyReason().isEmpty());
+    // Not through the client, which would compact the log.
+    assertThat(http.send("POST", "/v1/keys/retire?key=" + old, "").statusCode()).isEqualTo(200);
+  }
+
+  private static String encrypt(TestHttpClient http, PawlClient pawl, GoldenFiles golden)
+      throws IOException {
+    byte[] plaintext = GoldenFiles.PLAINTEXT.getBytes(UTF_8);
+    try (OutputStream file = Files.newOutputStream(golden.encryptedFile())) {
+      pawl.fileCipher("transit", "k").encrypt(new ByteArrayInputStream(plaintext), file, "");
+    }
+    String request = Json.write(Map.of("plaintext", Base64.getEncoder().encodeToString(plaintext)));
+    return http.send("POST", "/v1/transit/encrypt/k", request)
+        .body()
+        .replaceAll("(?s).*\"(vault:[^\"]+)\".*", "$1");
+  }
+}

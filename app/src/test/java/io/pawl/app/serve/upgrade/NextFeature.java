@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.serve.upgrade;
+
+import io.pawl.app.api.Api;
+import io.pawl.app.server.http.Response;
+import io.pawl.app.server.pipeline.Operation;
+import io.pawl.app.server.spi.Feature;
+import io.pawl.app.server.spi.Host;
+import io.pawl.app.server.state.Rules;
+import io.pawl.app.server.state.policy.Permission;
+import io.pawl.domain.fault.RefusalCode;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.log.StoredResult;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Slice;
+import io.pawl.domain.machine.Slices;
+import io.pawl.domain.machine.Transaction;
+import io.pawl.domain.row.Table;
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.ByteWriter;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/** The feature that only the {@link NextRelease} has. */
+public final class NextFeature implements Feature, Slice {
+  private static final int OPCODE = 0xf0;
+
+  private record Next() implements Command {
+    @Override
+    public StoredResult decide(Transaction tx) {
+      Rules.changed(tx);
+      return tx.done();
+    }
+
+    @Override
+    public void writeTo(ByteWriter out) {
+      out.u8(OPCODE);
+    }
+
+    @Override
+    public ClusterVersion since() {
+      return new ClusterVersion(4);
+    }
+  }
+
+  @Override
+  public Slice slice() {
+    return this;
+  }
+
+  @Override
+  public void install(Host host) {
+    Operation<Result.Done> next =
+        Operation.write(
+            "cluster.next",
+            Permission.OPERATOR,
+            context -> context.propose(new Next()).thenApply(Result::orThrow));
+    host.nativeRoutes()
+        .post(
+            NextRelease.ROUTE,
+            call -> next.map(done -> Response.json(new Api.WriteResponse(done.revision()))));
+  }
+
+  @Override
+  public Map<Integer, Function<ByteReader, Command>> commands(Slices all) {
+    return Map.of(OPCODE, in -> new Next());
+  }
+
+  @Override
+  public List<Table> tables(Slices all) {
+    return List.of();
+  }
+
+  @Override
+  public List<RefusalCode> refusals() {
+    return List.of();
+  }
+}

@@ -1,0 +1,255 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.serve.upgrade;
+
+import static java.util.stream.Collectors.toSet;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.common.hash.HashCode;
+import io.pawl.app.api.ClusterApi;
+import io.pawl.app.api.Condition;
+import io.pawl.app.campaign.check.DataFiles;
+import io.pawl.app.client.PawlClient;
+import io.pawl.app.client.VaultApiClient;
+import io.pawl.app.harness.Release;
+import io.pawl.app.harness.TestCluster;
+import io.pawl.app.harness.TestCluster.Kind;
+import io.pawl.app.harness.TestHttpClient;
+import io.pawl.app.harness.TestNode;
+import io.pawl.app.harness.TransitLoad;
+import io.pawl.app.harness.WriteLoad;
+import io.pawl.app.replica.TestDirectories;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.ports.testkit.Deadline;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Upgrades a cluster from the real previous release to this one, with TLS and under load. {@link
+ * RollingUpgradeTest} covers the same procedure without needing a second build.
+ */
+@Tag("upgrade")
+final class PreviousReleaseTest {
+  private static final int WRITES_PER_STEP = 50;
+  private static final String DESCRIPTION = "readable in an unencrypted store";
+  private static final Pattern SEGMENT = Pattern.compile("log_(?:inprogress_)?(\\d+)");
+
+  /** The processes are too short-lived for the optimizing compiler to pay off. */
+  private static final List<String> JVM_OPTIONS = List.of("-Xmx512m", "-XX:TieredStopAtLevel=1");
+
+  private final Release previous = Release.previous();
+  private final Release current = Release.current();
+  private final WriteLoad load = new WriteLoad();
+
+  /** What both releases have issued, and must therefore both accept. */
+  private final List<Issued> issued = new ArrayList<>();
+
+  private TestCluster cluster;
+  private PawlClient operator;
+
+  private record Issued(String token, String ciphertext) {}
+
+  @BeforeEach
+  void startPreviousRelease(@TempDir Path directory) throws IOException {
+    cluster =
+        new TestCluster(
+            directory,
+            Kind.TLS,
+            JVM_OPTIONS,
+            node -> node.release = previous,
+            "rocksdb",
+            "mvstore",
+            "rocksdb");
+    operator = cluster.client(0);
+  }
+
+  @AfterEach
+  void stop() throws IOException {
+    operator.close();
+    cluster.close();
+  }
+
+  @Test
+  void no_write_is_lost_and_a_rollback_works_until_the_cluster_version_is_raised()
+      throws IOException {
+    List<String> ids = memberIds();
+    try (load) {
+      startLoad();
+      rollFollowers(current);
+      assertThatThrownBy(() -> operator.cluster().upgrade())
+          .hasMessageContaining("UPGRADE_BLOCKED");
+      rollTheRest(current);
+
+      rollFollowers(previous);
+      assertThatThrownBy(() -> operator.cluster().upgrade())
+          .hasMessageContaining("UPGRADE_BLOCKED");
+      rollTheRest(previous);
+      killDuringConversion(0);
+      killDuringConversion(1);
+
+      rollTheRest(current);
+      assertThat(operator.cluster().upgrade())
+          .isEqualTo(new ClusterApi.Upgraded(ClusterVersion.SUPPORTED.value(), true));
+      assertRollbackIsRefused(0);
+      assertRollbackIsRefused(1);
+    }
+    for (int i = 0; i < cluster.size(); i++) {
+      try (PawlClient client = cluster.client(i)) {
+        load.assertStored(client);
+        load.assertReadable(client);
+      }
+    }
+    for (int i = 0; i < cluster.size(); i++) {
+      cluster.node(i).awaitSettled();
+      cluster.stop(i);
+      assertThat(TestDirectories.filesContaining(DESCRIPTION, cluster.node(i).data)).isEmpty();
+      cluster.start(i);
+      cluster.node(i).awaitReady();
+    }
+    assertThat(memberIds()).as("No member had to discard its data and rejoin").isEqualTo(ids);
+  }
+
+  private void startLoad() {
+    operator
+        .vaultApi()
+        .write("sys/mounts/transit", Map.of("type", "transit", "description", DESCRIPTION));
+    operator.vaultApi().write("transit/keys/key", Map.of());
+    String token = cluster.member(0).createToken("load").token();
+    for (int i = 0; i < cluster.size(); i++) {
+      load.add(cluster.client(i, token));
+    }
+    exercise(0);
+  }
+
+  /** Leaves the leader on the other release, whose snapshot the followers need to catch up. */
+  private void rollFollowers(Release release) {
+    int leader = cluster.leader();
+    for (int offset = 1; offset < cluster.size(); offset++) {
+      int follower = (leader + offset) % cluster.size();
+      cluster.stop(follower);
+      purgeLog(cluster.node(leader));
+      start(follower, release);
+    }
+  }
+
+  /** Fills the open segment, because a snapshot purges only closed ones. */
+  private void purgeLog(TestNode leader) {
+    try (PawlClient client = leader.http().pawlClient()) {
+      load.awaitWrites(WRITES_PER_STEP);
+      Set<String> before = segmentStarts(leader);
+      while (before.containsAll(segmentStarts(leader))) {
+        client.put("filler", "x".repeat(1_000_000));
+        client.deleteWithHistory("filler", Condition.NONE).orThrow();
+      }
+      Deadline.await(
+          () -> leader.name + " has purged the segments that start at " + before,
+          () -> {
+            var unused = client.cluster().takeSnapshot();
+            return Collections.disjoint(before, segmentStarts(leader));
+          });
+    }
+  }
+
+  private static Set<String> segmentStarts(TestNode node) {
+    return DataFiles.list(node.data).stream()
+        .map(file -> SEGMENT.matcher(file.getFileName().toString()))
+        .filter(Matcher::lookingAt)
+        .map(name -> name.group(1))
+        .collect(toSet());
+  }
+
+  private void rollTheRest(Release release) {
+    for (int i = 0; i < cluster.size(); i++) {
+      if (!release.equals(cluster.node(i).release)) {
+        cluster.stop(i);
+        start(i, release);
+      }
+    }
+  }
+
+  /** The old store stays until the new one has caught up. */
+  private void killDuringConversion(int member) throws IOException {
+    TestNode node = cluster.node(member);
+    Path oldStore = node.memberDirectory().resolve("corrupt-store");
+    node.awaitSettled();
+    cluster.stop(member);
+    node.release = current;
+    cluster.start(member);
+    Deadline.await(() -> node.name + " converts its store", () -> Files.exists(oldStore));
+    cluster.kill(member);
+    assertThat(oldStore).exists();
+    start(member, current);
+  }
+
+  private void start(int member, Release release) {
+    cluster.node(member).release = release;
+    cluster.start(member);
+    cluster.node(member).awaitReady();
+    exercise(member);
+  }
+
+  /** Has a member rotate the keys, issue a token and a ciphertext, and accept all earlier ones. */
+  private void exercise(int member) {
+    TestHttpClient http = cluster.member(member);
+    String plaintext = TransitLoad.plaintext("upgrade");
+    try (PawlClient client = http.pawlClient()) {
+      for (Purpose purpose : List.of(Purpose.STORAGE, Purpose.RAFT)) {
+        var unused = client.rotateKey(purpose);
+      }
+      VaultApiClient vault = client.vaultApi();
+      issued.add(
+          new Issued(
+              http.createToken("app").token(),
+              vault
+                  .query("transit/encrypt/key", Map.of("plaintext", plaintext))
+                  .string("ciphertext")));
+      for (Issued each : issued) {
+        assertThat(http.put("app/value", "", "X-Vault-Token", each.token()).statusCode())
+            .isEqualTo(204);
+        assertThat(
+                vault
+                    .query("transit/decrypt/key", Map.of("ciphertext", each.ciphertext()))
+                    .string("plaintext"))
+            .isEqualTo(plaintext);
+      }
+    }
+    load.awaitWrites(WRITES_PER_STEP);
+  }
+
+  private void assertRollbackIsRefused(int member) throws IOException {
+    TestNode node = cluster.node(member);
+    Deadline.await(
+        () -> node.name + " has applied the upgrade",
+        () ->
+            node.http().status().clusterVersion().orElseThrow()
+                == ClusterVersion.SUPPORTED.value());
+    cluster.stop(member);
+    Map<Path, HashCode> files = TestDirectories.hashes(node.data);
+
+    node.release = previous;
+    cluster.start(member);
+
+    assertThat(node.awaitExit()).isNotZero();
+    assertThat(node.output()).contains("RELEASE_TOO_OLD");
+    assertThat(TestDirectories.hashes(node.data)).isEqualTo(files);
+    start(member, current);
+  }
+
+  private List<String> memberIds() {
+    return operator.cluster().members().stream().map(ClusterApi.Member::id).sorted().toList();
+  }
+}
