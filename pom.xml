@@ -20,6 +20,7 @@
   <modules>
     <module>domain</module>
     <module>ports</module>
+    <module>ports/support</module>
     <module>ports/testkit</module>
     <module>adapters-rocksdb</module>
     <module>adapters-mvstore</module>
@@ -260,6 +261,11 @@
       <dependency>
         <groupId>io.pawl</groupId>
         <artifactId>pawl-server</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.pawl</groupId>
+        <artifactId>pawl-support</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

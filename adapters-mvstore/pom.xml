@@ -32,6 +32,10 @@
     </dependency>
     <dependency>
       <groupId>io.pawl</groupId>
+      <artifactId>pawl-support</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.pawl</groupId>
       <artifactId>pawl-testkit</artifactId>
       <scope>test</scope>
     </dependency>

@@ -28,6 +28,10 @@
     </dependency>
     <dependency>
       <groupId>io.pawl</groupId>
+      <artifactId>pawl-support</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.pawl</groupId>
       <artifactId>pawl-sealed-log</artifactId>
     </dependency>
     <dependency>

@@ -27,6 +27,10 @@
       <artifactId>pawl-ports</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.pawl</groupId>
+      <artifactId>pawl-support</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.rocksdb</groupId>
       <artifactId>rocksdbjni</artifactId>
     </dependency>

@@ -67,6 +67,10 @@
       <artifactId>pawl-server</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.pawl</groupId>
+      <artifactId>pawl-support</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.prometheus</groupId>
       <artifactId>prometheus-metrics-core</artifactId>
     </dependency>

@@ -35,6 +35,10 @@
       <groupId>io.pawl</groupId>
       <artifactId>pawl-ports</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.pawl</groupId>
+      <artifactId>pawl-support</artifactId>
+    </dependency>
   </dependencies>
 
   <profiles>

@@ -33,6 +33,10 @@
       <artifactId>pawl-ports</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.pawl</groupId>
+      <artifactId>pawl-support</artifactId>
+    </dependency>
+    <dependency>
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>kms</artifactId>
     </dependency>

@@ -32,6 +32,10 @@
       <artifactId>pawl-ports</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.pawl</groupId>
+      <artifactId>pawl-support</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>

@@ -23,6 +23,10 @@
       <groupId>io.pawl</groupId>
       <artifactId>pawl-ports</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.pawl</groupId>
+      <artifactId>pawl-support</artifactId>
+    </dependency>
     <!-- The contracts are tests, so a project that depends on the kit gets the libraries that run them. -->
     <dependency>
       <groupId>net.jqwik</groupId>

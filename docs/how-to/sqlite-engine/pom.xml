@@ -15,7 +15,7 @@
   <dependencies>
     <dependency>
       <groupId>io.pawl</groupId>
-      <artifactId>pawl-ports</artifactId>
+      <artifactId>pawl-support</artifactId>
       <version>${pawl.version}</version>
       <scope>provided</scope>
     </dependency>

@@ -1,0 +1,33 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>io.pawl</groupId>
+    <artifactId>pawl</artifactId>
+    <version>1.1.0</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>pawl-support</artifactId>
+
+  <name>Pawl :: support</name>
+  <description>File, cipher and concurrency helpers that the adapters and the application share.</description>
+
+  <dependencies>
+    <dependency>
+      <!-- A module that uses StreamingCipher declares it too. -->
+      <groupId>com.google.crypto.tink</groupId>
+      <artifactId>tink</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>com.google.guava</groupId>
+      <artifactId>guava</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.pawl</groupId>
+      <artifactId>pawl-ports</artifactId>
+    </dependency>
+  </dependencies>
+</project>
