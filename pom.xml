@@ -30,6 +30,7 @@
     <module>app/api</module>
     <module>app/server</module>
     <module>app/features</module>
+    <module>app/console</module>
     <module>app/client</module>
     <module>app/kek</module>
     <module>app</module>
@@ -208,6 +209,11 @@
       <dependency>
         <groupId>io.pawl</groupId>
         <artifactId>pawl-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.pawl</groupId>
+        <artifactId>pawl-console</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -458,6 +464,7 @@
               <include>*/src/*/java/**/*.java</include>
               <include>adapters-ratis/*/src/*/java/**/*.java</include>
               <include>app/*/src/*/java/**/*.java</include>
+              <include>app/console/*/src/*/java/**/*.java</include>
               <include>docs/getting-started/notebook/src/*/java/**/*.java</include>
               <include>docs/how-to/sqlite-engine/src/*/java/**/*.java</include>
               <include>ports/*/src/*/java/**/*.java</include>
@@ -677,7 +684,7 @@
     <profile>
       <id>browser</id>
       <modules>
-        <module>app/browser</module>
+        <module>app/console/browser</module>
       </modules>
       <properties>
         <pawl.excluded.tags/>

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Uses a node that belongs to no cluster, which must serve the console all the same. */
 final class ConsoleFilesTest {
-  private static final Path SOURCES = Path.of("src/main/resources/io/pawl/app/console");
+  private static final Path SOURCES = Path.of("console/src/main/resources/io/pawl/app/console");
 
   private static TestNode node;
   private static TestHttpClient http;

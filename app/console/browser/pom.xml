@@ -6,7 +6,7 @@
     <groupId>io.pawl</groupId>
     <artifactId>pawl</artifactId>
     <version>1.1.0</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../../../pom.xml</relativePath>
   </parent>
 
   <artifactId>pawl-browser-tests</artifactId>
