@@ -136,6 +136,7 @@
                 <copy todir="${pawl.home}">
                   <fileset dir="${project.basedir}/.." includes="LICENSE"/>
                   <fileset dir="${project.basedir}/src/main/package"/>
+                  <fileset dir="${project.basedir}/deploy" includes="monitoring/,systemd/"/>
                 </copy>
                 <java classpathref="maven.runtime.classpath" failonerror="true" fork="true" jvm="${java.home}/bin/java" sourcefile="${project.basedir}/src/build/java/release/Libraries.java">
                   <jvmarg line="-Duser.timezone=UTC -XX:TieredStopAtLevel=1"/>

@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class HelmChartTest {
   private static final String RENDER =
-      "helm get values pawl -n pawl -o yaml | helm template pawl app/chart -n pawl -f - ";
+      "helm get values pawl -n pawl -o yaml | helm template pawl app/deploy/chart -n pawl -f - ";
 
   /** Well below the defaults of the JVM's DNS cache and of gRPC's connection timeout. */
   private static final Duration RECONNECT_LIMIT = Duration.ofSeconds(15);
@@ -123,8 +123,8 @@ final class HelmChartTest {
   void the_chart_and_the_image_have_the_version_of_this_build() {
     String version = shell.run("grep -m1 -oP '(?<=<version>)[^<]+' app/pom.xml");
 
-    assertThat(Path.of("chart/Chart.yaml")).content().contains("appVersion: " + version);
-    assertThat(Path.of("Containerfile")).content().contains("ARG VERSION=" + version);
+    assertThat(Path.of("deploy/chart/Chart.yaml")).content().contains("appVersion: " + version);
+    assertThat(Path.of("deploy/Containerfile")).content().contains("ARG VERSION=" + version);
   }
 
   @Test

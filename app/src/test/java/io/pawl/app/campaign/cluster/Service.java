@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A process that is restarted when it exits, under the same rules as in Pawl's systemd unit. */
 public final class Service {
-  private static final Path UNIT = Path.of("src/main/package/systemd/pawl.service");
+  private static final Path UNIT = Path.of("deploy/systemd/pawl.service");
   private static final String PREVENT_RESTART = "RestartPreventExitStatus=";
 
   /** Shorter than the unit's delay, which would only add a constant to the recovery time. */

@@ -48,7 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("clients")
 final class MonitoringTest {
-  private static final Path MONITORING = Path.of("src/main/package/monitoring");
+  private static final Path MONITORING = Path.of("deploy/monitoring");
   private static final Pattern METRIC = Pattern.compile("\\b(pawl|jvm|process)_\\w+");
   private static final String HEAP_ALERT = "PawlHeapAlmostFull";
 

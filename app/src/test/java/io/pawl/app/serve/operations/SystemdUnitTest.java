@@ -38,8 +38,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("faults")
 final class SystemdUnitTest {
-  private static final Path PACKAGE = Path.of("src/main/package");
-
   @TempDir Path root;
 
   private final int port = TestHttpClient.freePort();
@@ -199,7 +197,7 @@ final class SystemdUnitTest {
   }
 
   private String readRelocated(String file) throws IOException {
-    return Files.readString(PACKAGE.resolve("systemd").resolve(file))
+    return Files.readString(Path.of("deploy/systemd", file))
         .replace("%C", "/var/cache")
         .replaceAll("/(opt|etc|var)/", root + "$0");
   }
@@ -207,7 +205,7 @@ final class SystemdUnitTest {
   /** Tests run before packaging, so {@code lib} has one jar that refers to the test class path. */
   private static void installDistribution(Path home) throws IOException {
     Path bin = Files.createDirectories(home.resolve("bin"));
-    Files.copy(PACKAGE.resolve("bin/pawl"), bin.resolve("pawl"), COPY_ATTRIBUTES);
+    Files.copy(Path.of("src/main/package/bin/pawl"), bin.resolve("pawl"), COPY_ATTRIBUTES);
     Manifest manifest = new Manifest();
     manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
     manifest

@@ -1,4 +1,4 @@
-{{- $image := .Values.image.repository | required "Set image.repository to an image built from app/Containerfile." }}
+{{- $image := .Values.image.repository | required "Set image.repository to an image built from app/deploy/Containerfile." }}
 {{- if not (or .Values.kekSecret .Values.config.kek) }}
   {{- fail "Set kekSecret to the name of the Secret that holds the KEK, or config.kek to the ARN of a KMS key." }}
 {{- end }}

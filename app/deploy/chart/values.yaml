@@ -1,7 +1,7 @@
 # See docs/how-to/kubernetes.md.
 
 image:
-  # Required. Where you pushed the image that app/Containerfile builds.
+  # Required. Where you pushed the image that app/deploy/Containerfile builds.
   repository: ""
   # Defaults to the chart's appVersion.
   tag: ""
