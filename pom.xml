@@ -24,7 +24,6 @@
     <module>ports/testkit</module>
     <module>adapters-rocksdb</module>
     <module>adapters-mvstore</module>
-    <module>adapters-ratis/sealed-log</module>
     <module>adapters-ratis</module>
     <module>app/replica</module>
     <module>app/api</module>
@@ -261,11 +260,6 @@
       </dependency>
       <dependency>
         <groupId>io.pawl</groupId>
-        <artifactId>pawl-sealed-log</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.pawl</groupId>
         <artifactId>pawl-server</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -297,11 +291,6 @@
       <dependency>
         <groupId>org.apache.ratis</groupId>
         <artifactId>ratis-metrics-api</artifactId>
-        <version>${ratis.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.apache.ratis</groupId>
-        <artifactId>ratis-metrics-default</artifactId>
         <version>${ratis.version}</version>
       </dependency>
       <dependency>
@@ -692,7 +681,7 @@
       </properties>
     </profile>
 
-    <!-- Runs only the throughput comparison. AES is accelerated only by the optimizing JIT compiler. -->
+    <!-- Runs only the tests that measure performance. AES is accelerated only by the optimizing JIT compiler. -->
     <profile>
       <id>throughput</id>
       <properties>

@@ -31,10 +31,6 @@
       <artifactId>pawl-support</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.pawl</groupId>
-      <artifactId>pawl-sealed-log</artifactId>
-    </dependency>
-    <dependency>
       <groupId>org.apache.ratis</groupId>
       <artifactId>ratis-grpc</artifactId>
     </dependency>

@@ -40,7 +40,6 @@ import io.pawl.domain.machine.State;
 import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.seal.NonceSequence;
 import io.pawl.domain.seal.Receipts;
-import io.pawl.domain.seal.Sealer;
 import io.pawl.domain.seal.SharedCounter;
 import io.pawl.ports.Applier;
 import io.pawl.ports.ReplicatedLog;
@@ -154,15 +153,15 @@ class ArchitectureTest {
 
   /** A sequence created any other way could repeat the nonces of one that is in use. */
   @ArchTest
-  static final ArchRule only_a_confirmed_registration_or_a_new_key_creates_a_nonce_sequence =
+  static final ArchRule only_a_confirmed_registration_creates_a_nonce_sequence =
       noClasses()
           .that()
           .doNotBelongToAnyOf(Receipts.class, SharedCounter.class, NonceSequence.class)
           .should()
           .accessTargetWhere(
               describe(
-                  "it creates a nonce sequence for an existing key",
-                  access -> createsNonceSequence(access.getTarget()) && !generatesKey(access)));
+                  "it creates a nonce sequence",
+                  access -> createsNonceSequence(access.getTarget())));
 
   /** Use cases can be tested and simulated without a network, a disk or a wire format. */
   @ArchTest
@@ -309,11 +308,6 @@ class ArchitectureTest {
   private static boolean createsNonceSequence(AccessTarget target) {
     return target.getName().equals(JavaConstructor.CONSTRUCTOR_NAME)
         && target.getOwner().isEquivalentTo(NonceSequence.class);
-  }
-
-  private static boolean generatesKey(JavaAccess<?> access) {
-    return access.getOriginOwner().isEquivalentTo(Sealer.class)
-        && access.getOrigin().getName().equals("withNewKey");
   }
 
   private static boolean isNondeterministicOrBlocking(AccessTarget target) {

@@ -3,19 +3,18 @@ package io.pawl.ports;
 
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.machine.Proposal;
-import io.pawl.domain.seal.Envelope;
 import java.util.List;
 import java.util.function.BinaryOperator;
 
 /**
- * Protects the entries of Pawl's own log.
+ * Protects the entries of the replicated log. Thread-safe.
  *
  * <p>Sealing needs a key and a registered epoch, and both come from the log. The proposals that
  * provide them therefore travel in entries of their own, which have a MAC but are not encrypted.
  * {@link #open} authenticates both kinds of entry. It must see them in log order, starting no later
  * than the first unapplied one, because an entry may carry the key of those that follow.
  */
-public interface LogCipher extends EnvelopeCipher {
+public interface LogCipher {
 
   /**
    * Returns whether {@link #seal} may be called. This is false until the first epoch has been
@@ -23,10 +22,20 @@ public interface LogCipher extends EnvelopeCipher {
    */
   boolean canSeal();
 
-  @Override
-  default int overhead() {
-    return Envelope.OVERHEAD;
-  }
+  /**
+   * Encrypts a plaintext into an envelope that is bound to {@code context}. Never blocks, because
+   * that would stall every append to the log.
+   */
+  byte[] seal(byte[] plaintext, byte[] context);
+
+  /**
+   * Decrypts an envelope. May block while its key is fetched.
+   *
+   * @throws io.pawl.domain.fault.Fault {@code INTEGRITY} if the envelope or the context fails
+   *     authentication, an {@code ENVELOPE_*} sentinel if the bytes are not an envelope, or another
+   *     sentinel if the key is unavailable
+   */
+  byte[] open(byte[] envelope, byte[] context);
 
   /**
    * Returns whether a proposal may be a prerequisite for sealing. It must then be appended with a

@@ -24,6 +24,7 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 import org.apache.ratis.io.CorruptedFileException;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -90,6 +91,11 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
   }
 
   /**
+   * How to protect a transaction's entry. Takes its data and context, and returns what to store.
+   */
+  private record Protection(BinaryOperator<byte[]> seal) {}
+
+  /**
    * @param halt halts this member. It must ignore calls during a normal shutdown
    */
   LogStateMachine(
@@ -100,7 +106,7 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
       Consumer<Fault> halt) {
     this.applier = applier;
     this.cipher = cipher;
-    this.sealedLog = SealedLog.of(this, cipher, SealedLog.Mode.REQUIRING);
+    this.sealedLog = new SealedLog(settings.group().getGroupId(), cipher, this::isClosing);
     this.halt = halt;
 
     this.storedLog = new StoredLog(settings.groupDirectory());
@@ -162,6 +168,10 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  private boolean isClosing() {
+    return division().getInfo().getLifeCycleState().isClosingOrClosed();
   }
 
   @Override
@@ -250,6 +260,9 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
     halt.accept(new Fault(Sentinel.LOG_FAILED, "Ratis closed the log."));
   }
 
+  /**
+   * Selects the key here, because a write that fails during the append leaks one of Ratis' permits.
+   */
   @Override
   public TransactionContext startTransaction(RaftClientRequest request) {
     TransactionContext transaction =
@@ -259,13 +272,21 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
             .setLogData(request.getMessage().getContent())
             .build();
     try {
-      return request.getMessage() instanceof Prerequisites entry
-          ? sealedLog.sealingWith(transaction, cipher.mac(decode(entry.content())))
-          : sealedLog.sealing(transaction);
+      BinaryOperator<byte[]> seal =
+          request.getMessage() instanceof Prerequisites entry
+              ? cipher.mac(decode(entry.content()))
+              : cipher::seal;
+      return transaction.setStateMachineContext(new Protection(seal));
     } catch (Fault noKey) {
       // Ratis would never reply if this method threw.
       return transaction.setException(noKey);
     }
+  }
+
+  @Override
+  public TransactionContext preAppendTransaction(TransactionContext transaction) {
+    Protection protection = (Protection) transaction.getStateMachineContext();
+    return sealedLog.sealing(transaction, protection.seal());
   }
 
   @Override
@@ -300,7 +321,7 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
   private ByteString decrypt(TransactionContext transaction) {
     isDecrypting = true;
     try {
-      return sealedLog.opened(transaction).getStateMachineLogEntry().getLogData();
+      return sealedLog.open(transaction);
     } finally {
       isDecrypting = false;
     }

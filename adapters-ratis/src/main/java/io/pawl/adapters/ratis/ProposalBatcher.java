@@ -39,7 +39,7 @@ final class ProposalBatcher {
   /** The weight limit of a batch. A heavier proposal is sent on its own. */
   private static final int MAX_BATCH_WEIGHT = 1 << 20;
 
-  /** Room for the framing that Ratis adds to an entry. */
+  /** Room for the envelope, and for the framing that Ratis adds to an entry. */
   private static final int MAX_ENTRY_OVERHEAD = 1 << 10;
 
   /**

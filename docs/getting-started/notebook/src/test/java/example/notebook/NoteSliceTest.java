@@ -17,9 +17,14 @@ import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.Keystore;
+import io.pawl.domain.seal.Receipts;
 import io.pawl.domain.seal.Sealer;
+import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.domain.writer.LocalEpoch;
+import io.pawl.domain.writer.NodeId;
 import io.pawl.domain.writer.NodeName;
+import io.pawl.domain.writer.Registration;
 import io.pawl.ports.Entropy;
 import io.pawl.ports.support.SystemEntropy;
 import io.pawl.ports.testkit.InMemoryKek;
@@ -105,7 +110,11 @@ final class NoteSliceTest {
     Note encrypt(String title) {
       DekId active = KeyTable.activeStorageKey(state).orElseThrow();
       KeyBinding binding = new KeyBinding(CLUSTER, active, Purpose.STORAGE);
-      Sealer sealer = Sealer.withNewKey(new Keystore(CLUSTER), binding, entropy);
+      Keystore keystore = new Keystore(CLUSTER);
+      keystore.add(binding, SecretBytes.filledBy(entropy::fill));
+      Registration writer =
+          new Registration(active, new NodeId(1), new LocalEpoch(0), entropy.incarnation());
+      Sealer sealer = new Sealer(keystore, new Receipts(CLUSTER).redeem(writer, 1), entropy);
       return new Note(title, Bytes.wrap(sealer.seal(new byte[0], Note.context(title).toArray())));
     }
 

@@ -270,26 +270,17 @@ public enum Sentinel {
   LOG_ENTRY_TOO_LARGE(
       Kind.CONFLICT,
       "The encrypted entry would exceed Ratis' size limit.",
-      "Send smaller entries, or raise raft.server.log.appender.buffer.byte-limit on all members."),
-  LOG_ENTRY_UNSUPPORTED(
-      Kind.CONFLICT,
-      "Ratis stores part of this entry outside its log, where Pawl cannot encrypt it.",
-      "Put all data in the log entry. An encrypted log does not support stateMachineData or data"
-          + " streams."),
+      "Split the change into smaller requests."),
   LOG_ENTRY_ALTERED(
       Kind.CORRUPT,
       ExitClass.INTEGRITY,
       "An encrypted log entry was modified, corrupted or moved.",
-      "A Pawl member rejoins its cluster automatically. In another application, remove the"
-          + " member from its group and add it again with an empty directory. It must not vote"
-          + " with a truncated log."),
+      "The member rejoins its cluster automatically. If it is the only member, restore a backup."),
   LOG_ENTRY_PLAIN(
       Kind.CORRUPT,
       ExitClass.INTEGRITY,
-      "The log contains an unencrypted entry, but this member requires encryption.",
-      "If the entry predates encryption, run this member in SEALING mode until it is purged."
-          + " Otherwise the log was tampered with: remove this member from its group, and add it"
-          + " again with an empty directory."),
+      "The log contains an entry that is neither encrypted nor authenticated.",
+      "The member rejoins its cluster automatically. If it is the only member, restore a backup."),
   HISTORY_DIVERGED(
       Kind.CORRUPT,
       ExitClass.HALTED,
@@ -402,13 +393,6 @@ public enum Sentinel {
       "The snapshot or backup is incomplete, corrupt or has been tampered with.",
       "Take the backup again, or get another copy of it. A Pawl member replaces its own snapshot"
           + " automatically."),
-  SNAPSHOT_PLAIN(
-      Kind.CORRUPT,
-      ExitClass.INTEGRITY,
-      "A Ratis application's snapshot is unencrypted, but this member requires encryption.",
-      "If the snapshot predates encryption, run this member in SEALING mode until it has taken a"
-          + " new one. Otherwise the file was damaged or tampered with: remove this member from its"
-          + " group, and add it again with an empty directory."),
   SNAPSHOT_VERSION_UNKNOWN(
       Kind.CORRUPT,
       ExitClass.INTEGRITY,

@@ -10,8 +10,8 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Issues each nonce of a registered epoch once. Write counts run from 1 to 2^64 - 1, after which
- * the sequence stays exhausted. Only {@link Receipts}, {@link SharedCounter} and {@link
- * Sealer#withNewKey} create instances. Thread-safe.
+ * the sequence stays exhausted. Only {@link Receipts} and {@link SharedCounter} create instances.
+ * Thread-safe.
  */
 public final class NonceSequence {
   static final long FIRST = 1;

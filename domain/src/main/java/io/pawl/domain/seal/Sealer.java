@@ -10,10 +10,6 @@ import com.google.common.primitives.Ints;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.seal.Keystore.Dek;
-import io.pawl.domain.writer.Incarnation;
-import io.pawl.domain.writer.LocalEpoch;
-import io.pawl.domain.writer.NodeId;
-import io.pawl.domain.writer.Registration;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
@@ -57,22 +53,6 @@ public final class Sealer {
   /** How many nonces the counter behind this sealer has issued, as an unsigned number. */
   public long noncesIssued() {
     return nonces.issued();
-  }
-
-  /**
-   * Generates a key, adds it to the keystore, and returns the only sealer that it will ever have.
-   * Its nonces need no registration, because no other writer can hold a sequence for this key.
-   *
-   * @throws Fault {@code KEY_CONFLICT} if the keystore already has a key with this id
-   */
-  public static Sealer withNewKey(Keystore keys, KeyBinding binding, RandomSource random) {
-    try (SecretBytes key = SecretBytes.filledBy(random::fill)) {
-      keys.add(binding, key);
-    }
-    Registration onlyWriter =
-        new Registration(binding.id(), new NodeId(1), new LocalEpoch(0), Incarnation.ABSENT);
-    return new Sealer(
-        keys, new NonceSequence(binding.cluster(), onlyWriter, NonceSequence.FIRST), random);
   }
 
   /**

@@ -8,7 +8,6 @@ import static io.pawl.domain.seal.SealFixtures.secret;
 import static io.pawl.domain.seal.SealFixtures.sequence;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.pawl.domain.fault.Fault;
@@ -133,19 +132,6 @@ class SealingTest {
   }
 
   /** The two clusters have different keys with the same id. */
-  @Test
-  void a_sealer_without_a_registration_cannot_use_an_existing_key() {
-    KeyBinding binding = new KeyBinding(SealFixtures.CLUSTER, SealFixtures.DEK, Purpose.RAFT);
-    try (Keystore keystore = new Keystore(binding.cluster())) {
-      Sealer first = Sealer.withNewKey(keystore, binding, SealFixtures.RANDOM);
-
-      assertThat(new Opener(keystore).open(first.seal(new byte[] {1}, new byte[0]), new byte[0]))
-          .containsExactly(1);
-      assertThatThrownBy(() -> Sealer.withNewKey(keystore, binding, SealFixtures.RANDOM))
-          .hasMessageStartingWith("KEY_CONFLICT");
-    }
-  }
-
   @Test
   void a_thread_can_alternate_between_sessions() {
     ClusterId otherCluster = new ClusterId(1, 3);

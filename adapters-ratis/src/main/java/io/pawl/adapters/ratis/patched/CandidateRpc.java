@@ -3,9 +3,9 @@ package io.pawl.adapters.ratis.patched;
 
 import static java.util.Objects.requireNonNull;
 
-import io.pawl.adapters.ratis.patched.reflect.Interceptor;
-import io.pawl.adapters.ratis.patched.reflect.Interceptor.Handler;
-import io.pawl.adapters.ratis.patched.reflect.Interceptor.Invocation;
+import io.pawl.adapters.ratis.internals.Interceptor;
+import io.pawl.adapters.ratis.internals.Interceptor.Handler;
+import io.pawl.adapters.ratis.internals.Interceptor.Invocation;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;

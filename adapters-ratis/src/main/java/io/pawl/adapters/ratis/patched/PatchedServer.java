@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.patched;
 
+import io.pawl.adapters.ratis.internals.Interceptor;
+import io.pawl.adapters.ratis.internals.Interceptor.Handler;
+import io.pawl.adapters.ratis.internals.Interceptor.Invocation;
 import io.pawl.adapters.ratis.patched.FollowerAcks.RatisCall;
-import io.pawl.adapters.ratis.patched.reflect.Interceptor;
-import io.pawl.adapters.ratis.patched.reflect.Interceptor.Handler;
-import io.pawl.adapters.ratis.patched.reflect.Interceptor.Invocation;
 import io.pawl.adapters.ratis.patched.reflect.ReplyExecutor;
 import java.io.IOException;
 import java.lang.reflect.Method;

@@ -189,7 +189,7 @@
 @NullMarked
 package io.pawl.adapters.ratis.patched;
 
-import io.pawl.adapters.ratis.patched.reflect.Interceptor;
+import io.pawl.adapters.ratis.internals.Interceptor;
 import io.pawl.adapters.ratis.patched.reflect.LogHook;
 import io.pawl.adapters.ratis.patched.reflect.OpenSegment;
 import io.pawl.adapters.ratis.patched.reflect.ReplyExecutor;

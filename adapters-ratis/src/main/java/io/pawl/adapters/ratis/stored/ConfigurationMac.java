@@ -4,7 +4,6 @@ package io.pawl.adapters.ratis.stored;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import com.google.common.primitives.Bytes;
-import io.pawl.ports.EnvelopeCipher;
 import io.pawl.ports.LogCipher;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -31,7 +30,7 @@ public final class ConfigurationMac {
   }
 
   /** Throws the cipher's fault if the MAC is missing or wrong. */
-  static void verify(LogEntryProto entry, RaftGroupId group, EnvelopeCipher cipher) {
+  static void verify(LogEntryProto entry, RaftGroupId group, LogCipher cipher) {
     var unused = cipher.open(of(entry), context(entry, group));
   }
 

@@ -9,7 +9,7 @@ import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.seal.MacEnvelope;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
-import io.pawl.ports.EnvelopeCipher;
+import io.pawl.ports.LogCipher;
 import java.util.Optional;
 import java.util.UUID;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -83,7 +83,7 @@ public final class StoredEntry {
    * @throws Fault {@code LOG_ENTRY_ALTERED} for an entry that a leader of this group did not seal
    *     at this term and index, or the cipher's own fault if it cannot get the key
    */
-  public Optional<Bytes> open(UUID group, EnvelopeCipher cipher) {
+  public Optional<Bytes> open(UUID group, LogCipher cipher) {
     try {
       if (entry.hasConfigurationEntry()) {
         ConfigurationMac.verify(entry, RaftGroupId.valueOf(group), cipher);
@@ -92,8 +92,7 @@ public final class StoredEntry {
       if (!SealedEntry.isSealed(entry) || SealedEntry.hasExternalData(body)) {
         throw altered("It is not authenticated.");
       }
-      LogEntryProto opened = SealedEntry.open(entry, RaftGroupId.valueOf(group), cipher);
-      return Optional.of(new StoredEntry(opened).data());
+      return Optional.of(Bytes.wrap(SealedEntry.open(entry, RaftGroupId.valueOf(group), cipher)));
     } catch (Fault fault) {
       throw SealedEntry.isAltered(fault) ? altered(fault.detail()) : fault;
     }

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.adapters.ratis.patched.reflect;
+package io.pawl.adapters.ratis.internals;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pawl.adapters.ratis.patched.reflect.Interceptor.Invocation;
+import io.pawl.adapters.ratis.internals.Interceptor.Invocation;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

@@ -3,7 +3,7 @@ package io.pawl.adapters.ratis.sealed;
 
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.ports.EnvelopeCipher;
+import io.pawl.ports.LogCipher;
 import java.nio.ByteBuffer;
 import java.util.EnumSet;
 import java.util.Set;
@@ -17,8 +17,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 
 /**
  * The format of an encrypted entry. Its {@code logData} holds an envelope, and a protobuf field
- * unknown to Ratis marks it as encrypted. A marker inside {@code logData} could collide with
- * application data.
+ * unknown to Ratis marks it as encrypted.
  *
  * <p>The associated data is {@code group 16 | term u64 | index u64 | call_id u64 | type u8 |
  * client_id}, so decryption fails if the entry is moved or one of these fields is modified.
@@ -58,28 +57,26 @@ public final class SealedEntry {
   }
 
   /**
+   * Returns the entry as it is stored.
+   *
    * @param seal takes the data and its context, and returns the envelope
    */
   static LogEntryProto seal(
       LogEntryProto plaintext, RaftGroupId group, BinaryOperator<byte[]> seal) {
     byte[] data = plaintext.getStateMachineLogEntry().getLogData().toByteArray();
-    return withData(seal.apply(data, context(plaintext, group)), MARKER, plaintext);
-  }
-
-  /** Returns the entry as the application proposed it. */
-  public static LogEntryProto open(LogEntryProto sealed, RaftGroupId group, EnvelopeCipher cipher) {
-    byte[] data = sealed.getStateMachineLogEntry().getLogData().toByteArray();
-    return withData(
-        cipher.open(data, context(sealed, group)), UnknownFieldSet.getDefaultInstance(), sealed);
-  }
-
-  private static LogEntryProto withData(byte[] data, UnknownFieldSet marker, LogEntryProto entry) {
-    return entry.toBuilder()
+    byte[] envelope = seal.apply(data, context(plaintext, group));
+    return plaintext.toBuilder()
         .setStateMachineLogEntry(
-            entry.getStateMachineLogEntry().toBuilder()
-                .setLogData(UnsafeByteOperations.unsafeWrap(data))
-                .setUnknownFields(marker))
+            plaintext.getStateMachineLogEntry().toBuilder()
+                .setLogData(UnsafeByteOperations.unsafeWrap(envelope))
+                .setUnknownFields(MARKER))
         .build();
+  }
+
+  /** Authenticates an entry, and returns its plaintext. */
+  public static byte[] open(LogEntryProto sealed, RaftGroupId group, LogCipher cipher) {
+    byte[] envelope = sealed.getStateMachineLogEntry().getLogData().toByteArray();
+    return cipher.open(envelope, context(sealed, group));
   }
 
   private static byte[] context(LogEntryProto entry, RaftGroupId group) {

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+/** Encrypts the entries of the Raft log, and binds each to its position (ADR 0053). */
 @NullMarked
 package io.pawl.adapters.ratis.sealed;
 

@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.sealed;
+
+import static java.util.Objects.requireNonNull;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.pawl.adapters.ratis.internals.Interceptor;
+import io.pawl.adapters.ratis.internals.Interceptor.Handler;
+import io.pawl.adapters.ratis.internals.Interceptor.Invocation;
+import io.pawl.domain.fault.ExitClass;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.LogCipher;
+import java.time.Duration;
+import java.util.Map;
+import java.util.function.BinaryOperator;
+import java.util.function.BooleanSupplier;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.statemachine.TransactionContext;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Encrypts entries as the leader appends them, and decrypts them as they are applied. Followers
+ * store the leader's ciphertext. Thread-safe.
+ */
+public final class SealedLog {
+  private static final Logger LOG = LoggerFactory.getLogger(SealedLog.class);
+  private static final Duration RETRY_DELAY = Duration.ofMillis(100);
+  private static final int ATTEMPTS_PER_WARNING = 100;
+
+  private final RaftGroupId group;
+  private final LogCipher cipher;
+  private final BooleanSupplier isClosing;
+
+  /**
+   * @param isClosing whether the member is shutting down, which ends any wait for a key
+   */
+  public SealedLog(RaftGroupId group, LogCipher cipher, BooleanSupplier isClosing) {
+    this.group = group;
+    this.cipher = cipher;
+    this.isClosing = isClosing;
+  }
+
+  /**
+   * Returns the transaction for Ratis to append, which seals its entry once Ratis has assigned the
+   * term and index. It fails every other call, so that no plaintext can reach the log. The original
+   * transaction keeps the plaintext for the leader to apply.
+   *
+   * @param seal takes the entry's data and its context, and returns what to store
+   */
+  public TransactionContext sealing(TransactionContext transaction, BinaryOperator<byte[]> seal) {
+    Handler initLogEntry =
+        call -> SealedEntry.seal((LogEntryProto) requireNonNull(call.proceed()), group, seal);
+    return new Interceptor<>(
+            TransactionContext.class, Map.of("initLogEntry", initLogEntry), SealedLog::reject)
+        .wrap(transaction);
+  }
+
+  private static Object reject(Invocation call) {
+    throw new IllegalStateException(
+        "Ratis called %s during an append, which could expose plaintext."
+            .formatted(call.method().getName()));
+  }
+
+  /**
+   * Returns the plaintext of a committed entry. Blocks while the KEK cannot unwrap the entry's key.
+   *
+   * @throws Fault {@code LOG_ENTRY_ALTERED} or {@code LOG_ENTRY_PLAIN} if the entry is not
+   *     authentic
+   */
+  public ByteString open(TransactionContext transaction) {
+    LogEntryProto entry = transaction.getLogEntry();
+    if (SealedEntry.isSealed(entry)) {
+      return openWhenKeyIsAvailable(entry);
+    }
+    if (transaction.getClientRequest() == null) {
+      throw new Fault(Sentinel.LOG_ENTRY_PLAIN, "");
+    }
+    // The leader applies its own entries from memory, where they are still plaintext.
+    return entry.getStateMachineLogEntry().getLogData();
+  }
+
+  private ByteString openWhenKeyIsAvailable(LogEntryProto entry) {
+    for (long attempt = 0; ; attempt++) {
+      try {
+        return UnsafeByteOperations.unsafeWrap(SealedEntry.open(entry, group, cipher));
+      } catch (Fault fault) {
+        if (SealedEntry.isAltered(fault)) {
+          throw new Fault(Sentinel.LOG_ENTRY_ALTERED, fault.detail());
+        }
+        // A failure of the KEK says nothing about the entry. The member keeps voting meanwhile.
+        if (fault.sentinel().exitClass() != ExitClass.KEK || isClosing.getAsBoolean()) {
+          throw fault;
+        }
+        if (attempt % ATTEMPTS_PER_WARNING == 0) {
+          LOG.warn(
+              "This member is waiting for the key of entry {}. {}",
+              TermIndex.valueOf(entry),
+              fault.getMessage());
+        }
+        Uninterruptibles.sleepUninterruptibly(RETRY_DELAY);
+      }
+    }
+  }
+}
