@@ -206,6 +206,18 @@
         </dependency>
         <dependency>
           <groupId>io.pawl</groupId>
+          <artifactId>pawl-server</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.pawl</groupId>
+          <artifactId>pawl-features</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.pawl</groupId>
           <artifactId>pawl-domain</artifactId>
           <type>test-jar</type>
           <scope>test</scope>
@@ -279,7 +291,7 @@
               </excludedGroups>
               <excludedTestClasses>
                 <excludedTestClass>io.pawl.domain.exploration.*</excludedTestClass>
-                <excludedTestClass>io.pawl.app.state.StateMachineProperties</excludedTestClass>
+                <excludedTestClass>io.pawl.app.features.state.StateMachineProperties</excludedTestClass>
               </excludedTestClasses>
               <jvmArgs>
                 <jvmArg>-Djqwik.tries.default=25</jvmArg>

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.base.Ascii;
 import com.google.common.base.Splitter;
 import com.google.common.io.Resources;
+import io.pawl.app.Features;
 import io.pawl.app.features.jwt.io.TestIssuer;
 import io.pawl.app.features.login.io.TestProvider;
 import io.pawl.app.features.login.state.Glob;
@@ -42,7 +43,7 @@ final class VaultDifferentialTest {
   private static final String SERVICE_ACCOUNT = "system:serviceaccount:shop:web";
 
   private static final List<String> ROUTES =
-      new ScriptedFollower().member.server.vaultRoutes().declared();
+      new ScriptedFollower(Features.ALL).member.server.vaultRoutes().declared();
   private static final Set<String> COMPARED_ROUTES = new HashSet<>();
   private static final List<Finding> FINDINGS = new ArrayList<>();
 

@@ -4,7 +4,7 @@ package io.pawl.app.fuzz;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.Features;
-import io.pawl.app.state.RowCodecs;
+import io.pawl.app.features.state.RowCodecs;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.wire.Bytes;

@@ -5,12 +5,14 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import io.pawl.app.Features;
 import io.pawl.app.api.Level;
+import io.pawl.app.features.kv.ValueFixtures;
 import io.pawl.app.features.kv.state.MarkKind;
 import io.pawl.app.features.kv.state.ValueChange;
 import io.pawl.app.features.kv.state.ValueChange.Condition;
 import io.pawl.app.features.kv.state.ValueMetadata;
 import io.pawl.app.features.kv.state.ValueName;
 import io.pawl.app.features.kv.state.Write;
+import io.pawl.app.features.state.SignOnFixtures;
 import io.pawl.app.server.AccessFixtures;
 import io.pawl.app.server.InMemoryMember;
 import io.pawl.app.server.state.mount.ValueSettings;
@@ -21,7 +23,6 @@ import io.pawl.app.server.state.token.Lifetime;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.app.server.state.token.TokenChange;
 import io.pawl.app.server.state.token.TokenSpec;
-import io.pawl.app.state.SignOnFixtures;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
@@ -130,7 +131,7 @@ public final class Samples {
         new TokenChange.Renew(CHILD.digest(), 7, 10),
         new TokenChange.Sweep(8, List.of(CHILD.digest())),
         AccessFixtures.revoke("ops"),
-        AccessFixtures.allow("app", Level.READ, "x/"),
+        ValueFixtures.allow("app", Level.READ, "x/"),
         AccessFixtures.deny("ops"),
         new PolicyChange.Delete(PolicyName.ownedBy("ops")));
   }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.replica;
 
-import io.pawl.app.state.model.ModelRun;
+import io.pawl.app.features.state.model.ModelRun;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;

@@ -7,7 +7,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import io.pawl.app.Features;
-import io.pawl.app.state.model.SystemUnderTest;
+import io.pawl.app.features.state.model.SystemUnderTest;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;

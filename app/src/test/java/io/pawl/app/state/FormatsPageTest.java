@@ -1,14 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.state;
 
-import static io.pawl.app.state.LoginFixtures.configure;
-import static io.pawl.app.state.LoginFixtures.createSecretId;
-import static io.pawl.app.state.LoginFixtures.deleteRole;
-import static io.pawl.app.state.LoginFixtures.putRole;
+import static io.pawl.app.features.kv.ValueFixtures.write;
+import static io.pawl.app.features.state.LoginFixtures.configure;
+import static io.pawl.app.features.state.LoginFixtures.createSecretId;
+import static io.pawl.app.features.state.LoginFixtures.deleteRole;
+import static io.pawl.app.features.state.LoginFixtures.putRole;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.Features;
+import io.pawl.app.features.kv.ValueFixtures;
 import io.pawl.app.features.kv.state.KvMounts;
+import io.pawl.app.features.state.SignOnFixtures;
+import io.pawl.app.features.state.TransitFixtures;
+import io.pawl.app.server.state.TestState;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.mount.MountChange;
 import io.pawl.app.server.state.policy.Policy;
@@ -68,9 +73,9 @@ class FormatsPageTest {
 
   @Test
   void the_documented_tables_are_exactly_the_stored_ones() throws IOException {
-    TestState state = TestState.bootstrapped();
+    TestState state = TestState.bootstrapped(Features.CATALOG);
     state.execute(new Register(TestState.registration(TestState.STORAGE, 1)));
-    state.write(TestState.put("a".repeat(512)), TestState.put("b".repeat(512)));
+    state.execute(write(ValueFixtures.put("a".repeat(512)), ValueFixtures.put("b".repeat(512))));
     state.execute(TestState.rotation(Purpose.RAFT, new DekId(9)));
     state.execute(new KeyChange.Retire(TestState.RAFT));
     state.execute(new KeyChange.ScheduleRotation(0));

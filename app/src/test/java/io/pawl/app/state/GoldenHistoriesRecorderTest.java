@@ -3,8 +3,9 @@ package io.pawl.app.state;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.pawl.app.state.model.ModelRun;
-import io.pawl.app.state.model.SystemUnderTest;
+import io.pawl.app.features.state.model.InMemoryMachine;
+import io.pawl.app.features.state.model.ModelRun;
+import io.pawl.app.features.state.model.SystemUnderTest;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
@@ -55,7 +56,7 @@ class GoldenHistoriesRecorderTest {
   }
 
   static final class Recorder implements SystemUnderTest {
-    private final SystemUnderTest system = new StateMachineProperties.InMemory();
+    private final SystemUnderTest system = new InMemoryMachine();
     private final List<String> steps = new ArrayList<>(List.of("start"));
 
     @Override

@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Splitter;
 import io.pawl.app.Features;
+import io.pawl.app.features.TestFeatures;
+import io.pawl.app.features.state.model.InMemoryMachine;
+import io.pawl.app.features.state.model.Tables;
 import io.pawl.app.server.Server;
-import io.pawl.app.state.model.Tables;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.Slice;
 import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
@@ -18,6 +21,7 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -31,6 +35,17 @@ class GoldenHistoriesTest {
     return GoldenHistories.frozenVersions();
   }
 
+  @Test
+  void the_histories_and_the_reference_model_run_on_the_slices_of_this_release() {
+    assertThat(slicesOf(TestFeatures.CATALOG)).isEqualTo(slicesOf(Features.CATALOG));
+  }
+
+  private static List<String> slicesOf(Catalog catalog) {
+    return catalog.slices().implementing(Slice.class).stream()
+        .map(slice -> slice.getClass().getName())
+        .toList();
+  }
+
   @ParameterizedTest
   @MethodSource("clusterVersions")
   void every_recorded_history_leads_to_the_recorded_state(int version) throws IOException {
@@ -42,11 +57,11 @@ class GoldenHistoriesTest {
     assertThat(lines).last().asString().startsWith("end ");
 
     Catalog catalog = Server.catalogOf(Features.ALL);
-    StateMachineProperties.InMemory system = new StateMachineProperties.InMemory();
+    InMemoryMachine system = new InMemoryMachine();
     for (int i = 0; i < lines.size(); i++) {
       List<String> words = Splitter.on(' ').splitToList(lines.get(i));
       switch (words.get(0)) {
-        case "start" -> system = new StateMachineProperties.InMemory();
+        case "start" -> system = new InMemoryMachine();
         case "entry" -> system.apply(decode(Bytes.ofHex(words.get(1)), catalog));
         case "restore" ->
             system.restoreFromBackup(

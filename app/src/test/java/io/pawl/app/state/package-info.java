@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Tests the state machine with every slice of the catalog. */
+/** Tests this release's state machine against its recorded histories and documented formats. */
 @NullMarked
 package io.pawl.app.state;
 

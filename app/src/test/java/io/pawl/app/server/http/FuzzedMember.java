@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.http;
 
-import static io.pawl.app.server.InMemoryMember.path;
+import static io.pawl.app.features.kv.ValueFixtures.path;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.Features;
 import io.pawl.app.api.Level;
+import io.pawl.app.features.Providers;
+import io.pawl.app.features.kv.ValueFixtures;
 import io.pawl.app.features.kv.service.Edit;
+import io.pawl.app.features.kv.service.ValueWrites;
 import io.pawl.app.features.kv.state.ValueChange.Condition;
 import io.pawl.app.features.transit.service.TransitCipher;
 import io.pawl.app.features.transit.service.TransitKeyPath;
@@ -21,6 +24,7 @@ import io.pawl.app.server.pipeline.Caller;
 import io.pawl.app.server.pipeline.MountLookups;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.pipeline.Request;
+import io.pawl.app.server.spi.Feature;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.mount.MountChange;
 import io.pawl.app.server.state.mount.MountTable;
@@ -38,6 +42,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.Stream;
 
 /** A new one-member cluster in memory, with both APIs, two tokens, two values and a transit key. */
 final class FuzzedMember {
@@ -47,6 +52,8 @@ final class FuzzedMember {
   /** The plaintext of {@code ops/a}, which the application may not read. */
   static final String SECRET = "for-operators-only";
 
+  private static final List<Feature> FEATURES =
+      Stream.concat(Stream.of(Providers.UNREACHABLE), Features.ALL.stream()).toList();
   private static final Member SELF = new Member("n1-1", "127.0.0.1:1", "127.0.0.1:2");
 
   private final VirtualTime time = new VirtualTime();
@@ -63,7 +70,12 @@ final class FuzzedMember {
     InMemoryCluster cluster = new InMemoryCluster(time, new Random(1), List.of(SELF));
     member =
         new InMemoryMember(
-            SELF, new InMemoryStore(), it -> cluster.start(SELF, it), time, new FixedEntropy());
+            FEATURES,
+            SELF,
+            new InMemoryStore(),
+            it -> cluster.start(SELF, it),
+            time,
+            new FixedEntropy());
     log = (InMemoryLog) member.replica.log();
     applier = member.replica.applier();
     time.runUntil(() -> log.leader().isPresent());
@@ -71,7 +83,7 @@ final class FuzzedMember {
     time.await(member.replica.adoptLatestKeys());
     createToken(APPLICATION_TOKEN, "app", false);
     createToken(OPERATOR_TOKEN, "ops", true);
-    commit(AccessFixtures.allow("app", Level.WRITE, "app/"));
+    commit(ValueFixtures.allow("app", Level.WRITE, "app/"));
     put("app/a", "{\"a\":{\"b\":1}}");
     put("ops/a", SECRET);
     commit(new MountChange.Add(new Mount("transit/", 0, TransitSlice.TYPE, Mount.Settings.UNSET)));
@@ -103,7 +115,7 @@ final class FuzzedMember {
   private void put(String name, String plaintext) {
     Edit.Store edit =
         new Edit.Store(path(name), Condition.NONE, "text/plain", Bytes.utf8(plaintext));
-    run(member.writes.put(edit));
+    run(member.server.require(ValueWrites.class).put(edit));
   }
 
   private <T> void run(Operation<T> operation) {

@@ -3,10 +3,7 @@ package io.pawl.app.server.http;
 
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.netty.handler.codec.http.DefaultHttpHeaders;
-import io.pawl.app.Features;
 import io.pawl.app.api.ClusterApi;
 import io.pawl.app.api.json.Json;
 import io.pawl.app.client.PawlClient;
@@ -14,18 +11,10 @@ import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.harness.TestNode;
 import io.pawl.app.kek.KekSource;
 import io.pawl.app.replica.SnapshotFile;
-import io.pawl.app.server.pipeline.Account;
-import io.pawl.app.server.pipeline.MemoryBudget;
-import io.pawl.app.server.pipeline.MemoryBudget.Lease;
-import io.pawl.app.server.pipeline.MountLookups;
-import io.pawl.app.server.pipeline.Operation;
-import io.pawl.app.server.state.policy.Permission;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Kek;
 import io.pawl.ports.testkit.Deadline;
-import io.pawl.ports.testkit.InMemoryStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
@@ -35,7 +24,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Scanner;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -199,24 +187,6 @@ final class HttpServerTest {
     assertThat(http.send("DELETE", "/v1/members/", "").statusCode()).isEqualTo(400);
     assertThat(http.send("DELETE", "/v1/members", "").body())
         .contains("\"status\":405", "GET /v1/members, POST /v1/members");
-  }
-
-  @Test
-  void a_route_that_would_write_for_a_get_is_a_bug() {
-    Routes routes = new Routes(call -> true, (call, fault) -> Response.problem(fault));
-    routes.get(
-        "/",
-        call ->
-            Operation.write("write", Permission.OPERATOR, context -> new CompletableFuture<>()));
-
-    Lease lease = new MemoryBudget(0).open(Account.anonymous(""));
-
-    assertThatThrownBy(
-            () ->
-                routes.operation(
-                    new Call("GET", "/", new DefaultHttpHeaders(), Bytes.EMPTY, lease),
-                    MountLookups.in(Features.CATALOG.state(new InMemoryStore()))))
-        .isInstanceOf(IllegalStateException.class);
   }
 
   @ParameterizedTest

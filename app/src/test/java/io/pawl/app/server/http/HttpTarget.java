@@ -85,7 +85,8 @@ public final class HttpTarget implements FuzzTarget {
     }
 
     List<HttpExchange.Reply> replies =
-        HttpExchange.run(member, client, withContentLength(text.substring(1)));
+        HttpExchange.run(
+            member.router(), member.time(), client, withContentLength(text.substring(1)));
 
     member.assertHealthy();
     for (HttpExchange.Reply reply : replies) {

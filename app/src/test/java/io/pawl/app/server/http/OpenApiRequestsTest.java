@@ -10,6 +10,7 @@ import com.google.common.collect.Sets;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.QueryStringDecoder;
+import io.pawl.app.Features;
 import io.pawl.app.server.InMemoryMember;
 import io.pawl.app.server.http.OpenApi.Endpoint;
 import io.pawl.app.server.http.v1.NativeApi;
@@ -42,7 +43,7 @@ import org.junit.jupiter.api.TestInstance;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class OpenApiRequestsTest {
   private final OpenApi description = new OpenApi();
-  private final InMemoryApi api = new InMemoryApi();
+  private final InMemoryApi api = new InMemoryApi(Features.ALL);
   private final Routes member = api.nativeRoutes();
   private final Routes standby =
       NativeApi.ofStandby(

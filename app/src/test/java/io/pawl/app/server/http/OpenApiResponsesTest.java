@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Ascii;
 import com.google.common.base.Splitter;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.app.Features;
 import io.pawl.app.server.InMemoryMember;
 import io.pawl.app.server.http.InMemoryApi.Client;
 import io.pawl.app.server.http.OpenApi.Endpoint;
@@ -44,7 +45,7 @@ final class OpenApiResponsesTest {
           "PUT /v1/cluster/backup");
 
   private final OpenApi description = new OpenApi();
-  private final InMemoryApi api = new InMemoryApi();
+  private final InMemoryApi api = new InMemoryApi(Features.ALL);
   private final Client member = api.withMemberCertificate("n1");
   private final Set<String> succeeded = new HashSet<>();
 

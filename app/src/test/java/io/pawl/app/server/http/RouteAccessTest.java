@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 import com.google.common.base.Splitter;
 import com.google.common.collect.Lists;
 import com.google.common.io.MoreFiles;
+import io.pawl.app.Features;
 import io.pawl.app.api.AccessApi;
 import io.pawl.app.api.Api;
 import io.pawl.app.api.Level;
@@ -159,7 +160,7 @@ final class RouteAccessTest {
 
   @Test
   void every_route_has_an_expectation_and_the_native_paths_are_reserved() throws IOException {
-    Server server = new ScriptedFollower().member.server;
+    Server server = new ScriptedFollower(Features.ALL).member.server;
     InitService init = new InitService(InMemoryMember.unavailable(InitService.Initializer.class));
     StandbyService standby =
         new StandbyService(() -> new Fault(Sentinel.NOT_INITIALIZED, ""), Optional::empty);

@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.features.kv;
+
+import static io.pawl.app.features.TestFeatures.KV;
+import static io.pawl.app.features.kv.ValueFixtures.path;
+import static io.pawl.app.features.kv.ValueFixtures.write;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.app.api.DiskSpace;
+import io.pawl.app.features.kv.service.Edit;
+import io.pawl.app.features.kv.service.ValueWrites;
+import io.pawl.app.features.kv.state.MarkKind;
+import io.pawl.app.features.kv.state.ValueChange.Condition;
+import io.pawl.app.features.kv.state.ValueChange.Delete;
+import io.pawl.app.features.kv.state.ValueChange.Mark;
+import io.pawl.app.features.kv.state.ValueChange.Undo;
+import io.pawl.app.features.kv.state.ValueName;
+import io.pawl.app.features.kv.state.Write;
+import io.pawl.app.server.ScriptedFollower;
+import io.pawl.app.server.pipeline.Operation;
+import io.pawl.app.server.service.cluster.DiskReserve;
+import io.pawl.app.server.state.mount.ValueSettings;
+import io.pawl.domain.log.RequestId;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.log.Result.Refused;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.wire.Bytes;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Which changes to values the leader admits while a member is below its disk reserve. */
+final class LowDiskSpaceTest {
+  private static final DiskSpace AMPLE = new DiskSpace(100, 100);
+  private static final DiskSpace LOW = new DiskSpace(50, 100);
+  private static final ValueName NAME = new ValueName("app/a");
+
+  private final ScriptedFollower cluster = new ScriptedFollower(List.of(KV));
+  private final ValueWrites writes = cluster.member.server.require(ValueWrites.class);
+  private DiskSpace space = LOW;
+  private final DiskReserve reserve = new DiskReserve("n1", () -> space);
+  private long requests;
+
+  /** Fills the history, so that another put would evict a version. */
+  @BeforeEach
+  void storeValue() {
+    for (int i = 0; i < ValueSettings.DEFAULT_VERSIONS; i++) {
+      cluster.succeed(writes.put(edit()));
+    }
+  }
+
+  private static Edit.Store edit() {
+    return new Edit.Store(path(NAME.value()), Condition.NONE, "", Bytes.EMPTY);
+  }
+
+  private Proposal byClient(Command command) {
+    return new Proposal(new RequestId(0, 7, ++requests), command);
+  }
+
+  private String outcome(Proposal proposal) {
+    return reserve
+        .admit(proposal, cluster.leader.readableState())
+        .map(result -> result instanceof Refused refused ? refused.sentinel().name() : "replayed")
+        .orElse("appended");
+  }
+
+  /** The command that an operation proposes. It is not committed. */
+  private Command commandOf(Operation<?> operation) {
+    List<Command> proposed = new ArrayList<>();
+    cluster.script.add(
+        proposal -> {
+          proposed.add(proposal.command());
+          return new Result.Done(1, 1);
+        });
+    cluster.succeed(operation);
+    return proposed.get(0);
+  }
+
+  @Test
+  void nothing_that_a_client_can_repeat_is_appended() {
+    cluster.commitElsewhere(write(new Mark(NAME, MarkKind.DESTROY, List.of(2L))));
+    List<Command> commands =
+        List.of(
+            commandOf(writes.put(edit())),
+            write(new Undo(NAME, Condition.NONE)),
+            write(new Delete(NAME, Condition.NONE, false)),
+            write(new Delete(NAME, Condition.ABSENT, true)),
+            write(new Delete(new ValueName("none"), Condition.NONE, true)),
+            write(new Mark(NAME, MarkKind.DELETE, List.of(1L))),
+            write(new Mark(NAME, MarkKind.RESTORE, List.of(1L))),
+            write(new Mark(NAME, MarkKind.DESTROY, List.of(2L, 99L))));
+
+    assertThat(commands).map(it -> outcome(byClient(it))).containsOnly("DISK_SPACE_LOW");
+    space = AMPLE;
+    assertThat(commands).map(it -> outcome(byClient(it))).containsOnly("appended");
+  }
+
+  @Test
+  void destroying_a_version_and_purging_the_value_are_appended() {
+    Proposal destroy = byClient(write(new Mark(NAME, MarkKind.DESTROY, List.of(1L))));
+
+    assertThat(outcome(destroy)).isEqualTo("appended");
+    cluster.commit(destroy);
+    assertThat(outcome(byClient(write(new Delete(NAME, Condition.NONE, true)))))
+        .isEqualTo("appended");
+  }
+
+  @Test
+  void a_purge_is_judged_at_its_own_time_because_versions_expire() {
+    ValueSettings expiring = new ValueSettings(0, false, 1000);
+    Write put = (Write) commandOf(writes.put(edit()));
+    cluster.commitElsewhere(new Write(put.at(), expiring, put.changes()));
+    long expiry = expiring.expiry(put.at());
+    Delete ifCurrent = new Delete(NAME, new Condition(cluster.leader.revision()), true);
+    Delete ifAbsent = new Delete(NAME, Condition.ABSENT, true);
+
+    assertThat(outcome(byClient(new Write(expiry + 1, List.of(ifCurrent)))))
+        .isEqualTo("DISK_SPACE_LOW");
+    assertThat(outcome(byClient(new Write(expiry - 1, List.of(ifAbsent)))))
+        .isEqualTo("DISK_SPACE_LOW");
+    assertThat(outcome(byClient(new Write(expiry + 1, List.of(ifAbsent))))).isEqualTo("appended");
+  }
+}

@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.features.kv;
+
+import static io.pawl.app.features.TestFeatures.KV;
+import static io.pawl.app.features.kv.ValueFixtures.path;
+import static io.pawl.app.server.InMemoryMember.OPERATOR;
+import static io.pawl.app.server.InMemoryMember.resultOf;
+import static io.pawl.app.server.ScriptedFollower.assertFails;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.app.features.kv.service.Edit;
+import io.pawl.app.features.kv.service.ValuePath;
+import io.pawl.app.features.kv.service.ValueReads;
+import io.pawl.app.features.kv.service.ValueWrites;
+import io.pawl.app.features.kv.state.ValueChange.Condition;
+import io.pawl.app.server.ScriptedFollower;
+import io.pawl.app.server.pipeline.Operation;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.wire.Bytes;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Retries the writes of values on a lagging follower. */
+final class RetriedWritesTest {
+  private static final ValuePath NAME = path("app/db");
+  private static final Optional<String> KEY = Optional.of("1-0123456789");
+
+  private final ScriptedFollower follower = new ScriptedFollower(List.of(KV));
+  private final ValueReads reads = follower.member.server.require(ValueReads.class);
+  private final ValueWrites writes = follower.member.server.require(ValueWrites.class);
+
+  RetriedWritesTest() {
+    follower.succeed(put("first"));
+    follower.catchUp();
+  }
+
+  @Test
+  void a_write_whose_response_is_lost_takes_effect_once() {
+    follower.loseNextResponse(() -> {});
+    assertThat(follower.succeed(put("second")).version()).isEqualTo(2);
+
+    follower.loseNextResponse(() -> {});
+    Bytes third = Bytes.utf8("third");
+    assertThat(
+            follower
+                .succeed(writes.putIfVersion(NAME, Optional.of(2L), "", third))
+                .written()
+                .version())
+        .isEqualTo(3);
+
+    follower.loseNextResponse(() -> {});
+    follower.succeed(writes.update(NAME, Optional.empty(), "", old -> old.concat(Bytes.utf8("!"))));
+    assertThat(read()).isEqualTo("third!");
+  }
+
+  @Test
+  void a_replayed_conflict_does_not_mask_a_later_attempt_that_may_have_committed() {
+    follower.script.add(
+        proposal -> {
+          follower.succeed(put("second"));
+          return follower.commit(proposal);
+        });
+    follower.script.add(follower::commit);
+    follower.loseNextResponse(() -> {});
+    follower.script.add(
+        replay -> {
+          follower.hasQuorum = false;
+          return follower.commit(replay);
+        });
+
+    assertFails(
+        follower.run(OPERATOR, writes.update(NAME, Optional.empty(), "", old -> old)),
+        Sentinel.OUTCOME_UNKNOWN);
+  }
+
+  @Test
+  void an_idempotency_key_is_scoped_to_the_value_name() {
+    ValuePath other = path("app/other");
+    Edit.Store edit = new Edit.Store(other, Condition.NONE, "", Bytes.utf8("x"));
+    var unused = resultOf(follower.run(OPERATOR, KEY, 0, () -> put("second")));
+    unused = resultOf(follower.run(OPERATOR, KEY, 0, () -> writes.put(edit)));
+
+    assertThat(follower.succeed(reads.get(other, 0)).plaintext()).contains(Bytes.utf8("x"));
+  }
+
+  private Operation<ValueWrites.Written> put(String plaintext) {
+    return writes.put(new Edit.Store(NAME, Condition.NONE, "", Bytes.utf8(plaintext)));
+  }
+
+  private String read() {
+    return follower
+        .succeed(reads.get(NAME, 0))
+        .plaintext()
+        .flatMap(Bytes::decodeUtf8)
+        .orElseThrow();
+  }
+}

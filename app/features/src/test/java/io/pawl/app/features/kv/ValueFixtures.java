@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.features.kv;
+
+import io.pawl.app.api.Level;
+import io.pawl.app.features.kv.service.ValueGrants;
+import io.pawl.app.features.kv.service.ValuePath;
+import io.pawl.app.features.kv.service.ValuePrefix;
+import io.pawl.app.features.kv.state.KvMounts;
+import io.pawl.app.features.kv.state.ValueChange;
+import io.pawl.app.features.kv.state.ValueName;
+import io.pawl.app.features.kv.state.Write;
+import io.pawl.app.server.AccessFixtures;
+import io.pawl.app.server.state.TestState;
+import io.pawl.domain.arbitrary.UnencryptedEnvelope;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.wire.Bytes;
+import java.util.List;
+
+/** Names, commands and policies for the values in the default mount. */
+public final class ValueFixtures {
+  private ValueFixtures() {}
+
+  public static ValuePath path(String name) {
+    return ValuePath.of(KvMounts.DEFAULT, name);
+  }
+
+  public static ValuePrefix prefix(String text) {
+    return new ValuePrefix(KvMounts.DEFAULT, text);
+  }
+
+  /** An unconditional put of an empty value under the {@link TestState#STORAGE} key. */
+  public static ValueChange.Put put(String name) {
+    return new ValueChange.Put(
+        new ValueName(name),
+        ValueChange.Condition.NONE,
+        "",
+        UnencryptedEnvelope.of(TestState.STORAGE, Bytes.EMPTY));
+  }
+
+  public static Write write(ValueChange... changes) {
+    return new Write(5, List.of(changes));
+  }
+
+  /** Replaces a principal's own policy with one that grants access to a prefix. */
+  public static Command allow(String principal, Level level, String prefix) {
+    return AccessFixtures.ownPolicy(principal, ValueGrants.rules(level, KvMounts.DEFAULT, prefix));
+  }
+}

@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.features.login.service;
+
+import static io.pawl.app.features.TestFeatures.APPROLE;
+import static io.pawl.app.features.TestFeatures.KV;
+import static io.pawl.app.features.TestFeatures.LOGIN;
+import static io.pawl.app.server.InMemoryMember.resultOf;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.ImmutableSortedSet;
+import io.pawl.app.features.approle.service.AppRoleService;
+import io.pawl.app.features.approle.service.AppRoleService.SecretIdRequest;
+import io.pawl.app.features.approle.state.AppRoleBinding;
+import io.pawl.app.features.login.state.LoginChange;
+import io.pawl.app.features.login.state.Role;
+import io.pawl.app.features.login.state.RoleName;
+import io.pawl.app.features.login.state.TokenSettings;
+import io.pawl.app.server.ScriptedFollower;
+import io.pawl.app.server.pipeline.Caller;
+import io.pawl.app.server.pipeline.Operation;
+import io.pawl.app.server.pipeline.Outcome;
+import io.pawl.app.server.service.access.TokenService.Issued;
+import io.pawl.app.server.state.mount.Mount;
+import io.pawl.app.server.state.mount.MountChange;
+import io.pawl.app.server.state.mount.MountTable;
+import io.pawl.app.server.state.policy.PolicyName;
+import io.pawl.app.server.state.token.Token;
+import io.pawl.app.server.state.token.TokenTable;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.State;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Exact interleavings of a login with the rest of the cluster. */
+final class LoginServiceTest {
+  private static final RoleName WEB = new RoleName("web");
+  private static final Caller ANONYMOUS =
+      new Caller("10.0.0.7", Optional.empty(), Optional.empty());
+
+  private final ScriptedFollower follower = new ScriptedFollower(List.of(KV, LOGIN, APPROLE));
+  private final AppRoleService appRoles =
+      new AppRoleService(
+          follower.member.server.require(LoginService.class),
+          follower.member.environment.entropy());
+  private final Mount mount;
+  private final String secretId;
+
+  LoginServiceTest() {
+    follower.commitElsewhere(
+        new MountChange.Add(
+            new Mount("auth/approle/", 0, AppRoleBinding.METHOD, Mount.Settings.UNSET)));
+    mount = MountTable.get(leaderState(), "auth/approle/").orElseThrow();
+    grant("old");
+    SecretIdRequest singleUse = new SecretIdRequest(0, 1, ImmutableSortedMap.of());
+    secretId = follower.succeed(appRoles.createSecretId(mount, WEB, singleUse)).secret();
+  }
+
+  private State leaderState() {
+    return follower.leader.readableState();
+  }
+
+  private void grant(String policy) {
+    TokenSettings tokens =
+        new TokenSettings(ImmutableSortedSet.of(new PolicyName(policy)), true, 0, 0, 0, 0, 0);
+    Role role = new Role(WEB, tokens, new AppRoleBinding("id", 0, 0));
+    follower.commitElsewhere(new LoginChange.PutRole(mount.id(), role));
+  }
+
+  private Issued logIn() {
+    return resultOf(follower.run(ANONYMOUS, appRoles.login(mount, "id", secretId)));
+  }
+
+  @Test
+  void a_login_whose_commit_goes_unnoticed_still_returns_its_token() {
+    follower.script.add(
+        proposal -> {
+          follower.commit(proposal).orThrow();
+          return new Result.Unknown();
+        });
+
+    Issued issued = logIn();
+
+    assertThat(TokenTable.stored(leaderState(), Token.digestOf(issued.secret())))
+        .contains(issued.token());
+  }
+
+  @Test
+  void a_login_that_races_with_a_change_to_its_role_gets_the_new_policies() {
+    follower.script.add(
+        proposal -> {
+          grant("new");
+          return follower.commit(proposal);
+        });
+
+    assertThat(logIn().token().identity().policies()).containsExactly(new PolicyName("new"));
+  }
+
+  @Test
+  void a_limited_login_is_not_verified() {
+    AtomicInteger verified = new AtomicInteger();
+    Operation<Issued> login =
+        appRoles
+            .logins()
+            .login(
+                new LoginService.Attempt(mount, "web", "forged"),
+                context -> {
+                  verified.incrementAndGet();
+                  return failedFuture(new Fault(Sentinel.LOGIN_FAILED, "It is forged."));
+                })
+            .afterBarrier();
+
+    assertThat(Stream.generate(() -> follower.run(ANONYMOUS, login)).limit(20).toList())
+        .allMatch(Outcome.Failure.class::isInstance);
+    assertThat(verified).hasValue(10);
+  }
+}

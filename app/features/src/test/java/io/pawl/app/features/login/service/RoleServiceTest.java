@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.features.login.service;
+
+import static io.pawl.app.features.TestFeatures.APPROLE;
+import static io.pawl.app.features.TestFeatures.KV;
+import static io.pawl.app.features.TestFeatures.LOGIN;
+import static io.pawl.app.server.InMemoryMember.resultOf;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.app.features.approle.state.AppRoleBinding;
+import io.pawl.app.features.login.state.LoginTable;
+import io.pawl.app.features.login.state.Role;
+import io.pawl.app.features.login.state.RoleName;
+import io.pawl.app.features.login.state.TokenSettings;
+import io.pawl.app.server.InMemoryMember;
+import io.pawl.app.server.ScriptedFollower;
+import io.pawl.app.server.pipeline.Outcome;
+import io.pawl.app.server.state.mount.Mount;
+import io.pawl.app.server.state.mount.MountChange;
+import io.pawl.app.server.state.mount.MountTable;
+import io.pawl.app.server.state.policy.Capability;
+import io.pawl.app.server.state.policy.Policy;
+import io.pawl.app.server.state.policy.PolicyChange;
+import io.pawl.app.server.state.policy.PolicyName;
+import io.pawl.app.server.state.policy.Rule;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Command;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Exact interleavings of writes by a client that may create roles, but not update them. */
+final class RoleServiceTest {
+  private static final RoleName WEB = new RoleName("web");
+
+  private final ScriptedFollower follower = new ScriptedFollower(List.of(KV, LOGIN, APPROLE));
+  private final Mount mount;
+
+  RoleServiceTest() {
+    follower.commitElsewhere(
+        new MountChange.Add(
+            new Mount("auth/approle/", 0, AppRoleBinding.METHOD, Mount.Settings.UNSET)));
+    follower.commitElsewhere(
+        new PolicyChange.Put(
+            Policy.of(
+                PolicyName.ownedBy("bob"),
+                List.of(Rule.of("auth/approle/role/*", Capability.CREATE)))));
+    mount = MountTable.get(follower.leader.readableState(), "auth/approle/").orElseThrow();
+  }
+
+  private static Role role(String roleId) {
+    return new Role(WEB, TokenSettings.DEFAULT, new AppRoleBinding(roleId, 0, 0));
+  }
+
+  private Outcome<Role> put(Role role, long seenRevision) {
+    return follower.run(
+        InMemoryMember.certificate("bob"),
+        Optional.of(seenRevision + "-abcdefgh"),
+        0,
+        () -> new RoleService().put(mount, WEB, current -> role));
+  }
+
+  @Test
+  void a_retry_that_finds_its_own_role_succeeds() {
+    follower.script.add(
+        proposal -> {
+          follower.commit(proposal).orThrow();
+          return new Result.Unknown();
+        });
+
+    assertThat(resultOf(put(role("new"), follower.leader.revision()))).isEqualTo(role("new"));
+  }
+
+  @Test
+  void an_idempotency_key_that_becomes_valid_before_apply_does_not_permit_an_update() {
+    var unused = follower.succeed(new RoleService().put(mount, WEB, current -> role("original")));
+    follower.script.add(
+        proposal -> {
+          follower.commitElsewhere(new Command.Noop());
+          return follower.commit(proposal);
+        });
+
+    assertThat(put(role("stolen"), follower.leader.revision() + 1))
+        .isInstanceOf(Outcome.Failure.class);
+    assertThat(LoginTable.role(follower.leader.readableState(), mount.id(), WEB))
+        .contains(role("original"));
+  }
+}

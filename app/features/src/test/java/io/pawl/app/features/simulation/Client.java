@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.features.simulation;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.pawl.app.server.InMemoryMember;
+import io.pawl.app.server.pipeline.Caller;
+import io.pawl.app.server.pipeline.Operation;
+import io.pawl.app.server.pipeline.Outcome;
+import io.pawl.domain.fault.Sentinel;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/**
+ * Sends each attempt to a random process, and retries under the same idempotency key while the
+ * outcome is unknown. It often times out early, so that attempts race on different members.
+ */
+record Client(World world, SimulatedCluster cluster) {
+  private static final Duration MAX_SHORT_TIMEOUT = Duration.ofMillis(300);
+
+  /** Longer than the pipeline retries. */
+  private static final Duration LONG_TIMEOUT = Duration.ofSeconds(15);
+
+  /** What a member returns when it runs out of time to retry. The attempt had no effect. */
+  private static final Set<Sentinel> TRANSIENT =
+      EnumSet.of(
+          Sentinel.NO_LEADER,
+          Sentinel.OVERLOADED,
+          Sentinel.CLOCK_UNTRUSTED,
+          Sentinel.KEY_REPLACED,
+          Sentinel.AUTHORIZATION_STALE);
+
+  /**
+   * The outcome of the last attempt.
+   *
+   * @param wasRetried whether an earlier attempt may have taken effect, or still may
+   */
+  record Response<T>(Outcome<T> outcome, boolean wasRetried) {
+    Optional<Sentinel> failure() {
+      return outcome instanceof Outcome.Failure<T> failure
+          ? Optional.of(failure.fault().sentinel())
+          : Optional.empty();
+    }
+
+    boolean failedWith(Sentinel sentinel) {
+      return failure().equals(Optional.of(sentinel));
+    }
+
+    boolean isUnavailable() {
+      return failure().filter(TRANSIENT::contains).isPresent();
+    }
+  }
+
+  /** Gives up if the member is unavailable, unless an earlier attempt is in doubt. */
+  <T> CompletableFuture<Response<T>> call(
+      Caller caller, Function<InMemoryMember, Operation<T>> operation) {
+    String key = "0-" + HexFormat.of().toHexDigits(world.random().nextLong());
+    return attempt(caller, key, operation, false);
+  }
+
+  <T> CompletableFuture<T> callAsOperator(Function<InMemoryMember, Operation<T>> operation) {
+    return callUntilAvailable(InMemoryMember.OPERATOR, operation);
+  }
+
+  /** Calls until a member is available, and expects success. */
+  <T> CompletableFuture<T> callUntilAvailable(
+      Caller caller, Function<InMemoryMember, Operation<T>> operation) {
+    return call(caller, operation)
+        .thenCompose(
+            response ->
+                response.isUnavailable()
+                    ? callUntilAvailable(caller, operation)
+                    : completedFuture(InMemoryMember.resultOf(response.outcome())));
+  }
+
+  private <T> CompletableFuture<Response<T>> attempt(
+      Caller caller,
+      String key,
+      Function<InMemoryMember, Operation<T>> operation,
+      boolean isRetry) {
+    SimulatedProcess process = world.pick(cluster.processes());
+    CompletableFuture<Optional<Response<T>>> received =
+        process
+            .serve(caller, key, operation)
+            .thenApply(outcome -> Optional.of(new Response<>(outcome, isRetry)));
+    Duration timeout = world.oneIn(4) ? LONG_TIMEOUT : world.upTo(MAX_SHORT_TIMEOUT);
+    Runnable abandon = () -> received.complete(Optional.empty());
+    world.time().schedule(timeout, abandon);
+    process.onCrash(abandon);
+    return received.thenCompose(
+        response -> {
+          if (response.isEmpty()) {
+            world.record(Event.NO_RESPONSE, process + " " + key);
+          } else if (response.get().failedWith(Sentinel.OUTCOME_UNKNOWN)) {
+            world.record(Event.OUTCOME_UNKNOWN, process + " " + key);
+          } else if (!isRetry || !response.get().isUnavailable()) {
+            return completedFuture(response.get());
+          }
+          return attempt(caller, key, operation, true);
+        });
+  }
+}

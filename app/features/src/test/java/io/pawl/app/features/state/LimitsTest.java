@@ -1,0 +1,323 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.features.state;
+
+import static java.util.Collections.nCopies;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Maps;
+import io.pawl.app.features.approle.state.AppRoleBinding;
+import io.pawl.app.features.approle.state.SecretId;
+import io.pawl.app.features.approle.state.SecretIdChange;
+import io.pawl.app.features.groups.state.Group;
+import io.pawl.app.features.jwt.state.ClaimMapping;
+import io.pawl.app.features.jwt.state.ClaimRules;
+import io.pawl.app.features.jwt.state.JwtBinding;
+import io.pawl.app.features.jwt.state.JwtConfig;
+import io.pawl.app.features.jwt.state.SigningKeys;
+import io.pawl.app.features.kubernetes.state.KubernetesBinding;
+import io.pawl.app.features.kv.state.KvMounts;
+import io.pawl.app.features.kv.state.ValueMetadata;
+import io.pawl.app.features.login.state.LoginChange;
+import io.pawl.app.features.login.state.Role;
+import io.pawl.app.features.login.state.RoleName;
+import io.pawl.app.features.login.state.TokenSettings;
+import io.pawl.app.features.oidc.state.FlowChange;
+import io.pawl.app.features.oidc.state.FlowId;
+import io.pawl.app.features.oidc.state.OidcBinding;
+import io.pawl.app.features.transit.state.KeyMaterial;
+import io.pawl.app.features.transit.state.TransitChange;
+import io.pawl.app.features.transit.state.TransitName;
+import io.pawl.app.server.state.TestState;
+import io.pawl.app.server.state.access.AccessGuard;
+import io.pawl.app.server.state.access.Premise;
+import io.pawl.app.server.state.mount.Mount;
+import io.pawl.app.server.state.mount.MountChange;
+import io.pawl.app.server.state.mount.ValueSettings;
+import io.pawl.app.server.state.policy.Identity;
+import io.pawl.app.server.state.policy.Memberships;
+import io.pawl.app.server.state.policy.PathPattern;
+import io.pawl.app.server.state.policy.Policy;
+import io.pawl.app.server.state.policy.PolicyName;
+import io.pawl.app.server.state.token.Lifetime;
+import io.pawl.app.server.state.token.Token;
+import io.pawl.app.server.state.token.TokenChange;
+import io.pawl.domain.arbitrary.UnencryptedEnvelope;
+import io.pawl.domain.fault.CoreRefusal;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.log.Refusal;
+import io.pawl.domain.log.RequestId;
+import io.pawl.domain.registry.KeyChange;
+import io.pawl.domain.wire.Bytes;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.function.LongFunction;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * The limits that constructors enforce. Decoders call them too, so a release that changed one would
+ * disagree with the others about which entries are valid.
+ */
+class LimitsTest {
+  private static final Bytes DIGEST = Token.digestOf("");
+  private static final SortedMap<String, String> NO_LABELS = ImmutableSortedMap.of();
+  private static final Token TOKEN = TestState.token(0, 0, Optional.empty());
+  private static final long NO_LIMIT = Long.MAX_VALUE;
+  private static final long LATEST_TIME = Long.MAX_VALUE / 2 - 1;
+  private static final long HOUR = 3_600_000;
+
+  private record Limit(String name, long min, long max, LongFunction<?> constructor) {
+    @Override
+    public String toString() {
+      return name;
+    }
+  }
+
+  static Stream<Limit> core() {
+    return Stream.of(
+        new Limit("cluster version", 1, 0xffff, n -> new ClusterVersion((int) n)),
+        new Limit("term", 0, NO_LIMIT, n -> new LogPosition(n, 0)),
+        new Limit("index", 0, NO_LIMIT, n -> new LogPosition(0, n)),
+        new Limit("seen revision", 0, NO_LIMIT, n -> new RequestId(n, 0, 0)),
+        new Limit("rotation period", HOUR, NO_LIMIT, n -> new KeyChange.ScheduleRotation(n)),
+        new Limit(
+            "numbers of a refusal",
+            1,
+            1,
+            n -> Refusal.of(CoreRefusal.KEY_EMPTY, new long[(int) n])));
+  }
+
+  static Stream<Limit> access() {
+    return Stream.of(
+        new Limit("principal", 1, 300, n -> new Identity(text(n), policies(0))),
+        new Limit("policies of a token", 0, 64, n -> new Identity("a", policies(n))),
+        new Limit(
+            "policy source", 0, 60 << 10, n -> new Policy(PolicyName.DEFAULT, text(n), List.of())),
+        new Limit(
+            "rules",
+            0,
+            1000,
+            n -> new Policy(PolicyName.DEFAULT, "", nCopies((int) n, Policy.DENY_ALL))),
+        new Limit("path pattern", 0, 1024, n -> new PathPattern(text(n))),
+        new Limit("mount path", 1, 127, n -> mount(text(n) + "/")),
+        new Limit("mount segments", 1, 5, n -> mount("a/".repeat((int) n))),
+        new Limit(
+            "description", 0, 512, n -> new Mount.Settings(text(n), 0, 0, ValueSettings.UNSET)),
+        new Limit("default TTL", 0, 9, n -> new Mount.Settings("", n, 9, ValueSettings.UNSET)),
+        new Limit(
+            "maximum TTL", 0, NO_LIMIT, n -> new Mount.Settings("", 0, n, ValueSettings.UNSET)),
+        new Limit("swept rows", 0, 100, n -> new MountChange.Sweep(0, nCopies((int) n, DIGEST))),
+        new Limit("swept tokens", 0, 500, n -> new TokenChange.Sweep(0, nCopies((int) n, DIGEST))),
+        new Limit("increment", 0, Lifetime.LONGEST, n -> new TokenChange.Renew(DIGEST, 0, n)),
+        new Limit("time of a renewal", 0, LATEST_TIME, n -> new TokenChange.Renew(DIGEST, n, 0)),
+        new Limit("time of a use", 0, LATEST_TIME, n -> new TokenChange.Use(DIGEST, n)));
+  }
+
+  static Stream<Limit> digests() {
+    return Stream.of(
+        new Limit("token", 32, 32, n -> Token.issue(bytes(n), TOKEN.spec(), Optional.empty(), 0)),
+        new Limit(
+            "parent", 32, 32, n -> Token.issue(DIGEST, TOKEN.spec(), Optional.of(bytes(n)), 0)),
+        new Limit("renewal", 32, 32, n -> new TokenChange.Renew(bytes(n), 0, 0)),
+        new Limit("use", 32, 32, n -> new TokenChange.Use(bytes(n), 0)),
+        new Limit("revocation", 32, 32, n -> new TokenChange.Revoke(bytes(n))),
+        new Limit("sweep", 32, 32, n -> new TokenChange.Sweep(0, List.of(bytes(n)))),
+        new Limit("guard", 32, 32, n -> new AccessGuard.ByToken(0, bytes(n), 0)),
+        new Limit("bearer", 32, 32, n -> new AccessGuard.Bearer(bytes(n), 0)),
+        new Limit("premise", 16, 16, n -> new Premise.Row(Bytes.EMPTY, Optional.of(bytes(n)))),
+        new Limit("secret ID", 32, 32, n -> new SecretId(bytes(n), 0, 0, 0, NO_LABELS)),
+        new Limit("storage key", 32, 32, n -> new SecretId.StorageKey(0, bytes(n))),
+        new Limit(
+            "destruction",
+            32,
+            32,
+            n -> new SecretIdChange.Destroy(0, LoginFixtures.WEB, bytes(n))));
+  }
+
+  static Stream<Limit> logins() {
+    return Stream.of(
+        new Limit("role name", 1, 128, n -> new RoleName(text(n))),
+        new Limit(
+            "policies of a role", 0, 63, n -> new TokenSettings(policies(n), false, 0, 0, 0, 0, 0)),
+        new Limit("token TTL", 0, 9, n -> new TokenSettings(policies(0), false, n, 9, 0, 0, 0)),
+        new Limit(
+            "token uses", 0, NO_LIMIT, n -> new TokenSettings(policies(0), false, 0, 0, 0, 0, n)),
+        new Limit("role ID", 1, 256, n -> new AppRoleBinding(text(n), 0, 0)),
+        new Limit(
+            "TTL of a role's secret IDs", 0, Lifetime.LONGEST, n -> new AppRoleBinding("a", n, 0)),
+        new Limit("uses of a role's secret IDs", 0, NO_LIMIT, n -> new AppRoleBinding("a", 0, n)),
+        new Limit(
+            "secret ID creation", 0, LATEST_TIME, n -> new SecretId(DIGEST, n, 0, 0, NO_LABELS)),
+        new Limit(
+            "secret ID TTL", 0, Lifetime.LONGEST, n -> new SecretId(DIGEST, 0, n, 0, NO_LABELS)),
+        new Limit("secret ID uses", 0, NO_LIMIT, n -> new SecretId(DIGEST, 0, 0, n, NO_LABELS)),
+        new Limit(
+            "secret ID metadata",
+            0,
+            1017,
+            n -> new SecretId(DIGEST, 0, 0, 0, ImmutableSortedMap.of("k", text(n)))),
+        new Limit(
+            "swept secret IDs",
+            0,
+            500,
+            n -> new SecretIdChange.Sweep(0, nCopies((int) n, new SecretId.StorageKey(0, DIGEST)))),
+        new Limit(
+            "user claim",
+            1,
+            NO_LIMIT,
+            n -> new JwtBinding(new ClaimRules(text(n), List.of(), "a", false, List.of()))),
+        new Limit(
+            "configuration",
+            0,
+            (64 << 10) - 7,
+            n ->
+                new LoginChange.Configure(
+                    0,
+                    new JwtConfig(new SigningKeys.Static(List.of()), text(n), ""),
+                    Optional.empty())),
+        new Limit(
+            "binding",
+            0,
+            (64 << 10) - 12,
+            n ->
+                new LoginChange.PutRole(
+                    0,
+                    new Role(
+                        LoginFixtures.WEB,
+                        TokenSettings.DEFAULT,
+                        new KubernetesBinding(List.of("a"), List.of("a"), text(n))))));
+  }
+
+  static Stream<Limit> signOn() {
+    return Stream.of(
+        new Limit(
+            "group name",
+            1,
+            256,
+            n -> new Group("1", text(n), policies(0), NO_LABELS, Optional.empty())),
+        new Limit(
+            "policies of a group",
+            0,
+            32,
+            n -> new Group("1", "a", policies(n), NO_LABELS, Optional.empty())),
+        new Limit(
+            "group metadata",
+            0,
+            2044,
+            n ->
+                new Group(
+                    "1", "a", policies(0), ImmutableSortedMap.of("k", text(n)), Optional.empty())),
+        new Limit("alias name", 1, 256, n -> SignOnFixtures.alias("1", text(n), 0)),
+        new Limit(
+            "groups of a token",
+            0,
+            64,
+            n ->
+                new Memberships(
+                    0,
+                    ImmutableSortedSet.copyOf(
+                        Iterables.transform(policies(n), PolicyName::value)))),
+        new Limit("redirect URI", 1, 500, n -> oidcBinding(List.of("https://" + text(n)), "a")),
+        new Limit(
+            "redirect URIs", 1, NO_LIMIT, n -> oidcBinding(nCopies((int) n, "https://a"), "a")),
+        new Limit("scope", 1, NO_LIMIT, n -> oidcBinding(List.of("https://a"), text(n))),
+        new Limit("flow expiry", 0, NO_LIMIT, SignOnFixtures::flow),
+        new Limit("flow ID", 16, 16, n -> new FlowId(0, bytes(n))),
+        new Limit(
+            "swept flows",
+            0,
+            500,
+            n -> new FlowChange.Sweep(nCopies((int) n, SignOnFixtures.flow(0)))));
+  }
+
+  static Stream<Limit> engines() {
+    return Stream.of(
+        new Limit("retained versions", 0, 100, n -> new ValueSettings(n, false, 0)),
+        new Limit("deletion delay", 0, Lifetime.LONGEST, n -> new ValueSettings(0, false, n)),
+        new Limit(
+            "updated versions",
+            0,
+            100,
+            n -> new ValueSettings.Update(Optional.of(n), Optional.empty(), Optional.empty())),
+        new Limit("metadata bytes", 1, 8191, n -> metadata(Map.of("k", text(n)))),
+        new Limit(
+            "metadata keys",
+            0,
+            64,
+            n ->
+                metadata(
+                    Maps.toMap(Iterables.transform(policies(n), PolicyName::value), key -> "v"))),
+        new Limit("key name", 1, 128, n -> new TransitName(0, text(n))),
+        new Limit(
+            "key material",
+            32,
+            32,
+            n ->
+                new KeyMaterial(
+                    TestState.RAFT, 0, UnencryptedEnvelope.of(TestState.STORAGE, bytes(n)))),
+        new Limit(
+            "key creation",
+            0,
+            NO_LIMIT,
+            n ->
+                new KeyMaterial(
+                    TestState.RAFT, n, UnencryptedEnvelope.of(TestState.STORAGE, bytes(32)))),
+        new Limit(
+            "automatic rotation",
+            HOUR,
+            NO_LIMIT,
+            n ->
+                new TransitChange.Create(
+                    TransitFixtures.KEY, n, TransitFixtures.material(1, TestState.STORAGE))));
+  }
+
+  @ParameterizedTest
+  @MethodSource({"core", "access", "digests", "logins", "signOn", "engines"})
+  void exactly_the_values_within_a_limit_are_accepted(Limit limit) {
+    LongFunction<?> constructor = limit.constructor();
+
+    assertThat(constructor.apply(limit.min())).isNotNull();
+    assertThatIllegalArgumentException().isThrownBy(() -> constructor.apply(limit.min() - 1));
+    if (limit.max() != NO_LIMIT) {
+      assertThat(constructor.apply(limit.max())).isNotNull();
+      assertThatIllegalArgumentException().isThrownBy(() -> constructor.apply(limit.max() + 1));
+    }
+  }
+
+  private static String text(long length) {
+    return "a".repeat((int) length);
+  }
+
+  private static Bytes bytes(long length) {
+    return Bytes.utf8(text(length));
+  }
+
+  private static SortedSet<PolicyName> policies(long count) {
+    return ImmutableSortedSet.copyOf(
+        Stream.iterate(0, i -> i + 1).limit(count).map(i -> new PolicyName("p" + i)).toList());
+  }
+
+  private static OidcBinding oidcBinding(List<String> redirectUris, String scope) {
+    return new OidcBinding(SignOnFixtures.RULES, ClaimMapping.NONE, redirectUris, List.of(scope));
+  }
+
+  private static Mount mount(String path) {
+    return new Mount(path, 0, KvMounts.V2, Mount.Settings.UNSET);
+  }
+
+  private static ValueMetadata.Update metadata(Map<String, String> custom) {
+    return new ValueMetadata.Update(
+        false,
+        new ValueSettings.Update(Optional.empty(), Optional.empty(), Optional.empty()),
+        Optional.of(ImmutableSortedMap.copyOf(custom)));
+  }
+}

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.features.state.model;
+
+import static io.pawl.app.features.TestFeatures.CATALOG;
+
+import io.pawl.app.server.state.TestState;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.registry.KeyChange;
+import io.pawl.domain.row.OrderedBytes;
+import java.util.List;
+
+/** The state machine alone, on a sorted map. */
+public final class InMemoryMachine implements SystemUnderTest {
+  private final TestState state = new TestState(CATALOG);
+
+  @Override
+  public List<Result> apply(List<Proposal> entry) {
+    return state.apply(entry);
+  }
+
+  @Override
+  public ClusterId restoreFromBackup(KeyChange.Bootstrap keys, boolean keepTokens) {
+    ClusterId origin = new ClusterId(1, 2);
+    state.restore(keys, origin, keepTokens);
+    return origin;
+  }
+
+  @Override
+  public OrderedBytes rows() {
+    return state;
+  }
+}

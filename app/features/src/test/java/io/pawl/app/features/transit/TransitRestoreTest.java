@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.features.transit;
+
+import static io.pawl.app.features.TestFeatures.TRANSIT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.app.api.json.Json;
+import io.pawl.app.server.http.InMemoryApi;
+import io.pawl.app.server.http.InMemoryApi.Client;
+import io.pawl.app.server.http.InMemoryApi.Reply;
+import io.pawl.app.server.ports.AuditRecord;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.seal.Envelope;
+import io.pawl.domain.wire.Bytes;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A backup may lack the latest epochs of a version, so a restored version only decrypts. */
+class TransitRestoreTest {
+  private static final String PLAINTEXT = "aGk=";
+
+  private final InMemoryApi api = new InMemoryApi(List.of(TRANSIT));
+  private final Client operator = api.operator;
+
+  /** A ciphertext of version 1. */
+  private final String original;
+
+  TransitRestoreTest() {
+    operator.post("sys/mounts/transit", "type", "transit").expect(204);
+    original = encrypt();
+  }
+
+  private String encrypt() {
+    return ciphertext(operator.post("transit/encrypt/k", "plaintext", PLAINTEXT));
+  }
+
+  private static String ciphertext(Reply reply) {
+    return reply.expect(200).text("data.ciphertext");
+  }
+
+  private static DekId keyOf(String ciphertext) {
+    String envelope = ciphertext.substring(ciphertext.lastIndexOf(':') + 1);
+    return Envelope.key(Bytes.wrap(Base64.getDecoder().decode(envelope))).orElseThrow();
+  }
+
+  private List<Reply> race(String endpoint, Map<String, Object> fields) {
+    return operator.race("POST", "transit/" + endpoint + "/k", Json.write(fields));
+  }
+
+  private void assertDecrypts(String ciphertext) {
+    race("decrypt", Map.of("ciphertext", ciphertext)).forEach(it -> it.expect(200, PLAINTEXT));
+  }
+
+  private void assertDoesNotEncrypt(long version) {
+    race("encrypt", Map.of("plaintext", PLAINTEXT, "key_version", version))
+        .forEach(reply -> reply.expect(400, "restored from a backup"));
+    race("rewrap", Map.of("ciphertext", original, "key_version", version))
+        .forEach(reply -> reply.expect(400, "restored from a backup"));
+    race("datakey/wrapped", Map.of("key_version", version))
+        .forEach(reply -> reply.expect(400, "restored from a backup"));
+  }
+
+  private String latestVersion() {
+    return operator.get("transit/keys/k").expect(200).text("data.latest_version");
+  }
+
+  @Test
+  void decrypting_needs_no_new_version() {
+    api.restore();
+
+    assertDecrypts(original);
+    assertThat(latestVersion()).isEqualTo("1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"encrypt", "rewrap", "datakey/plaintext"})
+  void members_that_race_to_encrypt_add_exactly_one_version(String endpoint) {
+    api.restore();
+
+    List<Reply> replies =
+        race(
+            endpoint,
+            switch (endpoint) {
+              case "encrypt" -> Map.of("plaintext", PLAINTEXT);
+              case "rewrap" -> Map.of("ciphertext", original);
+              default -> Map.of();
+            });
+
+    assertThat(replies)
+        .map(TransitRestoreTest::ciphertext)
+        .allMatch(ciphertext -> ciphertext.startsWith("vault:v2:"))
+        .map(TransitRestoreTest::keyOf)
+        .doesNotContain(keyOf(original));
+    assertThat(latestVersion()).isEqualTo("2");
+    assertThat(api.auditLog())
+        .as("the members that proposed a version")
+        .filteredOn(record -> record.outcome().equals(AuditRecord.STARTED))
+        .filteredOn(record -> record.operation().startsWith("transit."))
+        .hasSize(1 + replies.size());
+  }
+
+  @Test
+  void a_rotation_after_the_restore_counts_as_the_new_version() {
+    api.restore();
+
+    operator.post("transit/keys/k/rotate").expect(200);
+
+    assertThat(encrypt()).startsWith("vault:v2:");
+  }
+
+  @Test
+  void a_restored_version_does_not_encrypt_even_if_it_is_named() {
+    api.restore();
+
+    assertDoesNotEncrypt(1);
+  }
+
+  @Test
+  void a_restored_version_accepts_no_registration_by_hand() {
+    register(keyOf(original), 0).expect(200);
+
+    api.restore();
+
+    register(keyOf(original), 1).expect(409, "KEY_UNKNOWN");
+    register(keyOf(encrypt()), 1).expect(200);
+  }
+
+  private Reply register(DekId key, int epoch) {
+    return operator.post(
+        "writers/app", "key", key.value(), "epoch", epoch, "incarnation", "ab".repeat(16));
+  }
+
+  @Test
+  void a_second_restore_needs_another_new_version() {
+    api.restore();
+    String second = encrypt();
+
+    api.restore();
+
+    assertDoesNotEncrypt(1);
+    assertDoesNotEncrypt(2);
+    assertThat(encrypt()).startsWith("vault:v3:");
+    List.of(original, second, encrypt()).forEach(this::assertDecrypts);
+  }
+}

@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server;
+
+import io.pawl.app.server.state.policy.Identity;
+import io.pawl.app.server.state.policy.Policy;
+import io.pawl.app.server.state.policy.PolicyChange;
+import io.pawl.app.server.state.policy.PolicyName;
+import io.pawl.app.server.state.policy.Rule;
+import io.pawl.app.server.state.token.Token;
+import io.pawl.app.server.state.token.TokenChange;
+import io.pawl.app.server.state.token.TokenSpec;
+import io.pawl.domain.machine.Command;
+import java.util.List;
+import java.util.Optional;
+
+/** Commands that set up tokens and policies, for tests that write to the log directly. */
+public final class AccessFixtures {
+  private AccessFixtures() {}
+
+  /** A token that never expires, for a principal with its own policy or for an operator. */
+  public static Token token(String secret, String principal, boolean isOperator) {
+    TokenSpec spec = TokenSpec.of(Identity.named(principal, isOperator), 0);
+    return Token.issue(Token.digestOf(secret), spec, Optional.empty(), 0);
+  }
+
+  public static Command create(Token token) {
+    return new TokenChange.Create(token);
+  }
+
+  public static Command revoke(String secret) {
+    return new TokenChange.Revoke(Token.digestOf(secret));
+  }
+
+  /** Suspends a principal. */
+  public static Command deny(String principal) {
+    return ownPolicy(principal, List.of(Policy.DENY_ALL));
+  }
+
+  /** Replaces a principal's own policy. */
+  public static Command ownPolicy(String principal, List<Rule> rules) {
+    return new PolicyChange.Put(Policy.of(PolicyName.ownedBy(principal), rules));
+  }
+}

@@ -1,0 +1,216 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server;
+
+import com.google.common.reflect.Reflection;
+import io.pawl.app.api.DiskSpace;
+import io.pawl.app.api.MemberStatus;
+import io.pawl.app.replica.Replica;
+import io.pawl.app.replica.StoreApplier;
+import io.pawl.app.replica.TestStates;
+import io.pawl.app.server.pipeline.Authenticator;
+import io.pawl.app.server.pipeline.Caller;
+import io.pawl.app.server.pipeline.ClockComparison;
+import io.pawl.app.server.pipeline.Environment;
+import io.pawl.app.server.pipeline.MemoryBudget;
+import io.pawl.app.server.pipeline.MemoryBudget.Lease;
+import io.pawl.app.server.pipeline.Operation;
+import io.pawl.app.server.pipeline.Outcome;
+import io.pawl.app.server.pipeline.Pipeline;
+import io.pawl.app.server.pipeline.Request;
+import io.pawl.app.server.pipeline.TrustedClock;
+import io.pawl.app.server.ports.AuditRecord;
+import io.pawl.app.server.ports.Metrics;
+import io.pawl.app.server.ports.Peers;
+import io.pawl.app.server.service.access.AccessService;
+import io.pawl.app.server.service.access.TokenService;
+import io.pawl.app.server.service.cluster.BackupService;
+import io.pawl.app.server.service.cluster.DiskReserve;
+import io.pawl.app.server.service.cluster.InitService;
+import io.pawl.app.server.service.cluster.RestoreService;
+import io.pawl.app.server.service.keys.KeyService;
+import io.pawl.app.server.spi.Feature;
+import io.pawl.app.server.state.token.Token;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Catalog;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.registry.KeyChange;
+import io.pawl.domain.row.OrderedBytes;
+import io.pawl.ports.Applier;
+import io.pawl.ports.Entropy;
+import io.pawl.ports.Member;
+import io.pawl.ports.ReplicatedLog;
+import io.pawl.ports.Scheduler;
+import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.testkit.InMemoryKek;
+import java.net.ConnectException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * The production {@link Replica} and {@link Server} with a list of features, on ports in memory.
+ */
+public final class InMemoryMember {
+  public static final ClusterId CLUSTER = TestStates.CLUSTER;
+  public static final Caller OPERATOR = certificate("ops");
+
+  public final Replica replica;
+  public final Server server;
+  public final KeyService keys;
+  public final TokenService tokens;
+  public final AccessService access = new AccessService();
+  public final Environment environment;
+  public final Pipeline pipeline;
+  public final List<AuditRecord> auditLog = new ArrayList<>();
+  private final StoreApplier applier;
+
+  public InMemoryMember(
+      List<Feature> features,
+      Member self,
+      WriterRegistryStore store,
+      Function<Applier, ReplicatedLog> startLog,
+      Scheduler scheduler,
+      Entropy entropy) {
+    Catalog catalog = Server.catalogOf(features);
+    TrustedClock clock = new TrustedClock(scheduler);
+    clock.observe(new ClockComparison(List.of(), 0, 0), scheduler.millis());
+    Replica.Settings settings =
+        new Replica.Settings(
+            catalog,
+            CLUSTER,
+            self.name(),
+            false,
+            new InMemoryKek(1),
+            entropy,
+            clock::millis,
+            0,
+            version -> {});
+    replica = Replica.open(settings, store, context -> startLog.apply(context.applier()));
+    applier = replica.applier();
+    Environment node =
+        new Environment(
+            Optional.empty(),
+            catalog.state(OrderedBytes.EMPTY),
+            new Authenticator(true, Set.of("ops")),
+            record -> {
+              auditLog.add(record);
+              // Other requests may run before this one continues.
+              return scheduler.blocking(() -> null);
+            },
+            new NoMetrics(),
+            scheduler,
+            clock,
+            entropy);
+    Server.Platform platform =
+        new Server.Platform(
+            self,
+            unreachablePeers(),
+            () -> status(self, replica.log()),
+            new DiskReserve(self.node(), () -> new DiskSpace(Long.MAX_VALUE, 0)),
+            Optional::empty,
+            unavailable(BackupService.Spool.class),
+            new InitService(unavailable(InitService.Initializer.class)),
+            unavailable(RestoreService.Stage.class));
+    server = new Server(features, replica, node, platform);
+    keys = server.require(KeyService.class);
+    tokens = server.require(TokenService.class);
+    environment = server.environment();
+    pipeline = server.pipeline();
+  }
+
+  /** A port that needs a data directory or a network, and so fails every call. */
+  public static <T> T unavailable(Class<T> port) {
+    return Reflection.newProxy(
+        port,
+        (proxy, method, arguments) -> {
+          throw new Fault(Sentinel.STORE_UNAVAILABLE, "This member has no data directory.");
+        });
+  }
+
+  private MemberStatus status(Member self, ReplicatedLog log) {
+    return new MemberStatus(
+        self,
+        CLUSTER,
+        log.status(),
+        log.leader().map(Member::node),
+        applier.revision(),
+        "memory",
+        new MemberStatus.Versions("test", ClusterVersion.SUPPORTED, applier.clusterVersion()),
+        "memory",
+        List.of(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        new DiskSpace(Long.MAX_VALUE, 0),
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  public static Caller certificate(String name) {
+    Caller.Certificate certificate = new Caller.Certificate(name, false, Long.MAX_VALUE);
+    return new Caller("10.0.0.7", Optional.of(certificate), Optional.empty());
+  }
+
+  public static Caller token(String secret) {
+    return new Caller("10.0.0.7", Optional.empty(), Optional.of(Token.digestOf(secret)));
+  }
+
+  /** Returns the value of a success, or throws the fault of a failure. */
+  public static <T> T resultOf(Outcome<T> outcome) {
+    if (outcome instanceof Outcome.Failure<T> failure) {
+      throw failure.fault();
+    }
+    return ((Outcome.Success<T>) outcome).value();
+  }
+
+  /** Proposes the cluster's first keys. */
+  public CompletableFuture<Result> bootstrap() {
+    return replica
+        .log()
+        .propose(new Proposal(environment.entropy().requestId(applier.revision()), firstKeys()));
+  }
+
+  /** Generates the first keys of a new or restored cluster. */
+  public KeyChange.Bootstrap firstKeys() {
+    return replica.generator().bootstrap(applier.readableState());
+  }
+
+  /** Returns a lease on an unlimited budget. */
+  public Lease lease(Caller caller) {
+    return new MemoryBudget(Long.MAX_VALUE).open(pipeline.accountOf(caller));
+  }
+
+  public <T> CompletableFuture<Outcome<T>> serve(Request request, Supplier<Operation<T>> parser) {
+    return pipeline.run(request, mounts -> parser.get());
+  }
+
+  private static Peers unreachablePeers() {
+    return Reflection.newProxy(
+        Peers.class,
+        (proxy, method, arguments) ->
+            method.getName().equals("url")
+                ? ((Member) arguments[0]).clientAddress()
+                : CompletableFuture.failedFuture(new ConnectException()));
+  }
+
+  private static final class NoMetrics implements Metrics {
+    @Override
+    public void record(String operation, String outcome, long nanos) {}
+
+    @Override
+    public void recordDecryptionFailure(CiphertextSource source) {}
+
+    @Override
+    public String export(List<Sample> samples) {
+      return "";
+    }
+  }
+}

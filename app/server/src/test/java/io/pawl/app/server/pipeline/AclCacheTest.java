@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server.pipeline;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.ImmutableSortedSet;
+import io.pawl.app.server.Server;
+import io.pawl.app.server.state.policy.Acl;
+import io.pawl.app.server.state.policy.Capability;
+import io.pawl.app.server.state.policy.Identity;
+import io.pawl.app.server.state.policy.Policy;
+import io.pawl.app.server.state.policy.PolicyChange;
+import io.pawl.app.server.state.policy.PolicyName;
+import io.pawl.app.server.state.policy.Rule;
+import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.log.RequestId;
+import io.pawl.domain.machine.Catalog;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.machine.StateMachine;
+import io.pawl.domain.row.OrderedBytes;
+import io.pawl.domain.wire.Bytes;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+final class AclCacheTest {
+  private static final Catalog CATALOG = Server.catalogOf(List.of());
+  private static final PolicyName GRANTING = new PolicyName("a");
+  private static final PolicyName DENYING = new PolicyName("b");
+
+  private final Map<Bytes, Optional<Bytes>> rows = new HashMap<>();
+  private Consumer<Bytes> beforeRead = key -> {};
+  private long index;
+
+  private final OrderedBytes store =
+      new OrderedBytes() {
+        @Override
+        public Optional<Bytes> get(Bytes key) {
+          beforeRead.accept(key);
+          return rows.getOrDefault(key, Optional.empty());
+        }
+
+        @Override
+        public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
+          throw new AssertionError("Authorizing a request must not scan the store.");
+        }
+      };
+
+  /** The old grant without the old denial would permit what no version of the policies does. */
+  @Test
+  void policies_that_change_while_they_are_read_are_not_mixed() {
+    put(GRANTING, Rule.of("x", Capability.READ));
+    put(DENYING, Rule.of("x", Capability.DENY));
+    beforeRead =
+        key -> {
+          if (key.equals(Bytes.utf8("!policy|" + DENYING))) {
+            beforeRead = next -> {};
+            put(GRANTING, Rule.of("y", Capability.READ));
+            put(DENYING, Rule.of("z", Capability.DENY));
+          }
+        };
+
+    Identity identity = new Identity("app", ImmutableSortedSet.of(GRANTING, DENYING));
+    Acl acl = new AclCache().get(identity, CATALOG.state(store)).acl();
+
+    assertThat(acl.permits("x", Capability.READ)).isFalse();
+    assertThat(acl.permits("y", Capability.READ)).isTrue();
+  }
+
+  @Test
+  void an_acl_is_loaded_and_kept_although_another_policy_changes_during_every_read() {
+    put(GRANTING, Rule.of("x", Capability.READ));
+    beforeRead =
+        key -> {
+          if (key.equals(Bytes.utf8("!policy|" + GRANTING))) {
+            assertThat(index).as("changes").isLessThan(10);
+            put(DENYING, Rule.of("y" + index, Capability.DENY));
+          }
+        };
+    Identity identity = new Identity("app", ImmutableSortedSet.of(GRANTING));
+    AclCache cache = new AclCache();
+
+    Acl acl = cache.get(identity, CATALOG.state(store)).acl();
+
+    assertThat(cache.get(identity, CATALOG.state(store)).acl()).isSameAs(acl);
+  }
+
+  private void put(PolicyName name, Rule rule) {
+    State state = CATALOG.state(store);
+    Command command = new PolicyChange.Put(Policy.of(name, List.of(rule)));
+    Proposal proposal = new Proposal(new RequestId(0, 0, ++index), command);
+    StateMachine machine = new StateMachine(state);
+    machine.apply(new LogPosition(1, index), List.of(proposal));
+    rows.putAll(machine.pendingWrites());
+  }
+}

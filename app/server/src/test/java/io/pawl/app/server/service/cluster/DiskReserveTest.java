@@ -1,0 +1,229 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server.service.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.app.api.DiskSpace;
+import io.pawl.app.api.MemberStatus;
+import io.pawl.app.server.AccessFixtures;
+import io.pawl.app.server.InMemoryMember;
+import io.pawl.app.server.Notes;
+import io.pawl.app.server.NotesSlice;
+import io.pawl.app.server.NotesSlice.Purge;
+import io.pawl.app.server.ScriptedFollower;
+import io.pawl.app.server.pipeline.Operation;
+import io.pawl.app.server.service.cluster.ClusterView.Report;
+import io.pawl.app.server.state.access.AccessGuard;
+import io.pawl.app.server.state.access.Premise;
+import io.pawl.app.server.state.mount.MountChange;
+import io.pawl.app.server.state.policy.Policy;
+import io.pawl.app.server.state.policy.PolicyChange;
+import io.pawl.app.server.state.policy.PolicyName;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.log.RequestId;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.log.Result.Refused;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Guard;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.registry.KeyTable;
+import io.pawl.domain.registry.Register;
+import io.pawl.domain.writer.Incarnation;
+import io.pawl.domain.writer.LocalEpoch;
+import io.pawl.domain.writer.NodeId;
+import io.pawl.domain.writer.Registration;
+import io.pawl.ports.Member;
+import io.pawl.ports.MemberRole;
+import io.pawl.ports.ReplicatedLog;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class DiskReserveTest {
+  private static final DiskSpace AMPLE = new DiskSpace(100, 100);
+  private static final DiskSpace LOW = new DiskSpace(50, 100);
+  private static final DiskSpace EXHAUSTED = new DiskSpace(49, 100);
+  private static final Member FOLLOWER = new Member("n2-1", "a:1", "a:2");
+  private static final Command PURGE = new Purge("a");
+  private static final Command DENY = AccessFixtures.deny("app");
+
+  private final ScriptedFollower cluster = new ScriptedFollower(List.of(Notes.FEATURE));
+  private final Notes notes = cluster.member.server.require(Notes.class);
+  private DiskSpace space = LOW;
+  private final DiskReserve reserve = new DiskReserve("n1", () -> space);
+  private long requests;
+
+  @BeforeEach
+  void storeNotes() {
+    cluster.succeed(notes.put("a", ""));
+    cluster.succeed(notes.put("b", ""));
+  }
+
+  private Proposal byClient(Command command) {
+    return new Proposal(new RequestId(0, 7, ++requests), command, guard(List.of()));
+  }
+
+  private static Guard guard(List<Premise> premises) {
+    return new AccessGuard.ByPremises(0, premises, Optional.empty());
+  }
+
+  private Optional<Result> admit(Proposal proposal) {
+    return reserve.admit(proposal, cluster.leader.readableState());
+  }
+
+  private String outcome(Proposal proposal) {
+    return admit(proposal)
+        .map(result -> result instanceof Refused refused ? refused.sentinel().name() : "replayed")
+        .orElse("appended");
+  }
+
+  /** The command that an operation proposes. It is not committed. */
+  private Command commandOf(Operation<?> operation) {
+    List<Command> proposed = new ArrayList<>();
+    cluster.script.add(
+        proposal -> {
+          proposed.add(proposal.command());
+          return new Result.Done(1, 1);
+        });
+    cluster.succeed(operation);
+    return proposed.get(0);
+  }
+
+  private Command registration() {
+    return registration(KeyTable.activeStorageKey(cluster.leader.readableState()).orElseThrow());
+  }
+
+  private static Command registration(DekId key) {
+    return new Register(
+        new Registration(key, new NodeId(1), new LocalEpoch(1), new Incarnation.Present(1, 1)));
+  }
+
+  @Test
+  void a_mount_can_be_removed_and_swept_to_free_space() {
+    Command sweep = new MountChange.Sweep(0, List.of());
+
+    assertThat(List.of(new MountChange.Remove("secret/"), sweep))
+        .map(it -> outcome(byClient(it)))
+        .containsOnly("appended");
+    space = EXHAUSTED;
+    assertThat(outcome(byClient(sweep))).isEqualTo("DISK_SPACE_LOW");
+  }
+
+  @Test
+  void nothing_that_a_client_can_repeat_is_appended() {
+    List<Command> commands =
+        List.of(
+            commandOf(notes.put("a", "")),
+            commandOf(cluster.member.tokens.loginWithCertificate("")),
+            registration(),
+            new Purge("none"),
+            AccessFixtures.create(AccessFixtures.token("x", "app", false)),
+            new PolicyChange.Put(Policy.DEFAULT));
+
+    assertThat(commands).map(it -> outcome(byClient(it))).containsOnly("DISK_SPACE_LOW");
+    space = AMPLE;
+    assertThat(commands).map(it -> outcome(byClient(it))).containsOnly("appended");
+  }
+
+  @Test
+  void a_purge_that_would_be_settled_without_effect_is_not_appended() {
+    Proposal earlier = byClient(new Purge("b"));
+    cluster.commit(earlier);
+    Guard stale = guard(List.of(new Premise.Mounted("removed/", 9, NotesSlice.MOUNT.type())));
+
+    assertThat(outcome(new Proposal(earlier.id(), PURGE))).isEqualTo("replayed");
+    assertThat(outcome(new Proposal(new RequestId(999, 0, 0), PURGE))).isEqualTo("NO_LEADER");
+    assertThat(outcome(new Proposal(new RequestId(0, 0, 0), PURGE, stale)))
+        .isEqualTo("AUTHORIZATION_STALE");
+  }
+
+  @Test
+  void only_one_of_several_concurrent_purges_is_appended() {
+    Proposal first = byClient(new Purge("b"));
+    assertThat(outcome(first)).isEqualTo("appended");
+    assertThat(outcome(byClient(first.command()))).isEqualTo("NO_LEADER");
+
+    cluster.commit(first);
+    assertThat(outcome(byClient(PURGE))).isEqualTo("appended");
+    reserve.observe(List.of());
+    assertThat(outcome(byClient(PURGE))).as("while the first is in flight").isEqualTo("NO_LEADER");
+    reserve.observe(List.of());
+    assertThat(outcome(byClient(PURGE))).as("after the first was lost").isEqualTo("appended");
+  }
+
+  @Test
+  void below_the_floor_only_revocations_and_the_registrations_of_members_are_appended() {
+    cluster.commitElsewhere(AccessFixtures.create(AccessFixtures.token("x", "app", false)));
+    reserve.observe(List.of(report(EXHAUSTED)));
+
+    assertThat(outcome(byClient(PURGE))).isEqualTo("DISK_SPACE_LOW");
+    assertThat(
+            List.of(
+                byClient(DENY),
+                new Proposal(new RequestId(0, 0, 0), new Command.Noop()),
+                byClient(new PolicyChange.Delete(PolicyName.ownedBy("app"))),
+                byClient(AccessFixtures.revoke("x")),
+                new Proposal(new RequestId(0, 0, 0), registration())))
+        .map(this::outcome)
+        .containsOnly("appended");
+  }
+
+  @Test
+  void a_member_cannot_register_under_a_key_outside_the_ring() {
+    Proposal forTransit = new Proposal(new RequestId(0, 0, 0), registration(new DekId(1)));
+
+    assertThat(outcome(forTransit)).isEqualTo("DISK_SPACE_LOW");
+  }
+
+  @Test
+  void a_follower_that_is_low_on_space_stops_writes_until_it_has_been_unreachable_for_long() {
+    space = AMPLE;
+    Proposal write = byClient(registration());
+    List<Report> unreachable = List.of(new Report(FOLLOWER, Optional.empty()));
+
+    reserve.observe(List.of(report(LOW)));
+    for (int i = 0; i < DiskReserve.MAX_MISSED_SURVEYS; i++) {
+      reserve.observe(unreachable);
+    }
+    assertThat(admit(write)).get().asString().contains("n2 has 50 bytes");
+
+    reserve.observe(unreachable);
+    assertThat(admit(write)).isEmpty();
+  }
+
+  static Report report(DiskSpace disk) {
+    ReplicatedLog.Status log =
+        new ReplicatedLog.Status(MemberRole.FOLLOWER, 1, 1, 1, new LogPosition(1, 1));
+    return new Report(
+        FOLLOWER,
+        Optional.of(
+            new MemberStatus(
+                FOLLOWER,
+                InMemoryMember.CLUSTER,
+                log,
+                Optional.empty(),
+                1,
+                "",
+                new MemberStatus.Versions("", ClusterVersion.INITIAL, ClusterVersion.INITIAL),
+                "",
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                disk,
+                Optional.empty(),
+                Optional.empty())));
+  }
+
+  @ParameterizedTest(name = "{1} of {0} MiB")
+  @CsvSource({"64, 32", "4000, 512", "40000, 2000", "1000000, 4096"})
+  void the_default_reserve_scales_with_the_disk_within_bounds(long disk, long reserve) {
+    assertThat(DiskReserve.defaultFor(disk << 20)).isEqualTo(reserve << 20);
+  }
+}

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server.state.policy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.app.server.state.TestState;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.log.Result.Done;
+import io.pawl.domain.log.Result.Refused;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class PolicyTableTest {
+  private final TestState state = new TestState();
+
+  @Test
+  void a_full_table_accepts_only_changes_that_do_not_grow_it_and_suspensions() {
+    put("app", "12");
+    state.putCounter("!policy-bytes", PolicyTable.MAX_BYTES - 1);
+    Policy suspension = Policy.of(PolicyName.ownedBy("app"), List.of(Policy.DENY_ALL));
+
+    assertThat(put("app", "123")).isInstanceOf(Done.class);
+    assertThat(put("app", "1234")).isInstanceOf(Refused.class);
+    assertThat(state.execute(new PolicyChange.Put(suspension))).isInstanceOf(Done.class);
+    assertThat(put("app", "abc")).isInstanceOf(Done.class);
+    assertThat(put("other", "")).isInstanceOf(Refused.class);
+  }
+
+  @Test
+  void policies_are_listed_by_prefix_and_after_a_name() {
+    Stream.of("a", "b", "b1", "b2", "c").forEach(name -> put(name, ""));
+
+    assertThat(PolicyTable.names(state.view(), "b1").items()).containsExactly("b2", "c");
+    assertThat(PolicyTable.list(state.view(), "b", "").items())
+        .map(Policy::name)
+        .hasToString("[b, b1, b2]");
+    assertThat(PolicyTable.list(state.view(), "b", "b1").items())
+        .map(Policy::name)
+        .hasToString("[b2]");
+  }
+
+  private Result put(String name, String source) {
+    return state.execute(new PolicyChange.Put(new Policy(new PolicyName(name), source, List.of())));
+  }
+}
