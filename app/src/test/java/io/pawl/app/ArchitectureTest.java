@@ -48,6 +48,7 @@ import io.pawl.ports.WriterRegistryStore;
 import io.pawl.ports.support.GuardedStore;
 import io.pawl.ports.support.StreamingCipher;
 import io.pawl.ports.support.SystemEntropy;
+import java.io.Serializable;
 import java.time.InstantSource;
 import java.util.Random;
 import java.util.Set;
@@ -105,6 +106,7 @@ class ArchitectureTest {
               resideInAnyPackage(
                       "io.pawl.domain..",
                       "io.pawl.app..state..",
+                      "io.pawl.app.api.error",
                       "java.lang..",
                       "java.nio",
                       "java.nio.charset",
@@ -113,6 +115,7 @@ class ArchitectureTest {
                       "javax.crypto..",
                       "com.google..",
                       "org.jspecify..")
+                  .or(belongToAnyOf(Serializable.class))
                   .and(not(assignableTo(Random.class))));
 
   /** Every member must reach the same result for a command, regardless of its environment. */

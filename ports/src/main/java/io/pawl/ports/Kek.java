@@ -2,10 +2,10 @@
 package io.pawl.ports;
 
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.SecretBytes;
+import io.pawl.ports.error.KekError;
 import java.util.List;
 import java.util.Optional;
 
@@ -45,7 +45,7 @@ public interface Kek extends AutoCloseable {
     unwrapped.ifPresent(SecretBytes::close);
     if (!isSame) {
       throw new Fault(
-          Sentinel.KEK_MISMATCH, "The KEK cannot unwrap a key that it has just wrapped.");
+          KekError.KEK_MISMATCH, "The KEK cannot unwrap a key that it has just wrapped.");
     }
     return wrapped;
   }

@@ -2,8 +2,8 @@
 package io.pawl.adapters.mvstore;
 
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.error.StoreError;
 import io.pawl.ports.support.DirectoryLock;
 import io.pawl.ports.support.GuardedStore;
 import io.pawl.ports.support.ResourceStack;
@@ -41,7 +41,7 @@ public final class MvEngine implements WriterRegistryStore.Engine {
       throw MvStore.fault("open " + directory, e);
     } catch (IOException e) {
       resources.closeAfter(e);
-      throw new Fault(Sentinel.STORE_UNAVAILABLE, "Cannot open " + directory + ".", e);
+      throw new Fault(StoreError.STORE_UNAVAILABLE, "Cannot open " + directory + ".", e);
     } catch (RuntimeException e) {
       resources.closeAfter(e);
       throw e;
@@ -53,7 +53,7 @@ public final class MvEngine implements WriterRegistryStore.Engine {
     boolean isNew = verdict == ShutdownMarker.Verdict.NOT_CLOSED && Files.notExists(file);
     if (verdict != ShutdownMarker.Verdict.UNCHANGED && !isNew) {
       throw new Fault(
-          Sentinel.STORE_CORRUPTED,
+          StoreError.STORE_CORRUPTED,
           file
               + (verdict == ShutdownMarker.Verdict.CHANGED
                   ? " was modified or corrupted after it was last closed."

@@ -9,6 +9,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.error.StoreError;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.support.ShutdownMarker;
 import java.io.EOFException;
@@ -203,7 +204,7 @@ final class MvStore implements WriterRegistryStore {
     } catch (MVStoreException e) {
       throw failure("close", e);
     } catch (IOException e) {
-      throw new Fault(Sentinel.STORE_UNAVAILABLE, "Cannot record MVStore's clean shutdown.", e);
+      throw new Fault(StoreError.STORE_UNAVAILABLE, "Cannot record MVStore's clean shutdown.", e);
     }
   }
 
@@ -214,7 +215,7 @@ final class MvStore implements WriterRegistryStore {
    */
   private Fault failure(String action, MVStoreException e) {
     Fault failure = fault(action, requireNonNullElse(store.getPanicException(), e));
-    if (failure.sentinel() == Sentinel.STORE_CORRUPTED) {
+    if (failure.sentinel() == StoreError.STORE_CORRUPTED) {
       corrupted = true;
     }
     return failure;
@@ -224,7 +225,7 @@ final class MvStore implements WriterRegistryStore {
   static Fault fault(String action, MVStoreException e) {
     if (Throwables.getRootCause(e) instanceof ChecksummedFile.MismatchException mismatch) {
       return new Fault(
-          Sentinel.STORE_CORRUPTED,
+          StoreError.STORE_CORRUPTED,
           "MVStore could not %s: %s".formatted(action, mismatch.getMessage()),
           e);
     }
@@ -234,9 +235,9 @@ final class MvStore implements WriterRegistryStore {
           case DataUtils.ERROR_READING_FAILED,
               DataUtils.ERROR_WRITING_FAILED,
               DataUtils.ERROR_CLOSED ->
-              Sentinel.STORE_UNAVAILABLE;
-          case DataUtils.ERROR_UNSUPPORTED_FORMAT -> Sentinel.STORE_UNSUPPORTED;
-          default -> Sentinel.STORE_CORRUPTED;
+              StoreError.STORE_UNAVAILABLE;
+          case DataUtils.ERROR_UNSUPPORTED_FORMAT -> StoreError.STORE_UNSUPPORTED;
+          default -> StoreError.STORE_CORRUPTED;
         };
     return new Fault(sentinel, "MVStore could not " + action + ": " + e.getMessage(), e);
   }

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;
 import io.pawl.ports.WriterRegistryStore.Engine;
+import io.pawl.ports.error.StoreError;
 import io.pawl.ports.testkit.StoreContract;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -132,7 +132,8 @@ final class MvEngineTest extends StoreContract {
   private static void assertCorrupted(ThrowingCallable call) {
     assertThatThrownBy(call)
         .isInstanceOfSatisfying(
-            Fault.class, fault -> assertThat(fault.sentinel()).isEqualTo(Sentinel.STORE_CORRUPTED));
+            Fault.class,
+            fault -> assertThat(fault.sentinel()).isEqualTo(StoreError.STORE_CORRUPTED));
   }
 
   @Test

@@ -3,8 +3,8 @@ package io.pawl.adapters.ratis;
 
 import io.pawl.adapters.ratis.LogStateMachine.Prerequisites;
 import io.pawl.adapters.ratis.patched.ReadConfirmation;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
@@ -12,6 +12,7 @@ import io.pawl.domain.machine.Proposal;
 import io.pawl.ports.Applier;
 import io.pawl.ports.LogCipher;
 import io.pawl.ports.Member;
+import io.pawl.ports.error.LogError;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -111,7 +112,7 @@ final class LocalLeader implements Leader {
       throw notLeader();
     }
     if (division.getRaftConf().getPeer(RaftPeerId.valueOf(sender)) == null) {
-      throw new Fault(Sentinel.NO_LEADER, "%s is not a member.".formatted(sender));
+      throw new Fault(LogError.NO_LEADER, "%s is not a member.".formatted(sender));
     }
     relayedAtNanos.put(RaftPeerId.valueOf(sender), System.nanoTime());
   }
@@ -148,7 +149,7 @@ final class LocalLeader implements Leader {
   }
 
   private Fault notLeader() {
-    return new Fault(Sentinel.NO_LEADER, "%s is not the leader.".formatted(division.getId()));
+    return new Fault(LogError.NO_LEADER, "%s is not the leader.".formatted(division.getId()));
   }
 
   /**
@@ -162,7 +163,7 @@ final class LocalLeader implements Leader {
     } catch (Fault bug) {
       return CompletableFuture.completedFuture(
           new Result.Refused(
-              Sentinel.INPUT_MALFORMED, "The change cannot be stored. " + bug.detail()));
+              CoreError.INPUT_MALFORMED, "The change cannot be stored. " + bug.detail()));
     }
     return proposeAll(List.of(proposal)).get(0);
   }
@@ -250,7 +251,7 @@ final class LocalLeader implements Leader {
 
   private Fault cannotEncrypt() {
     return new Fault(
-        Sentinel.NO_LEADER, "%s cannot encrypt log entries yet.".formatted(division.getId()));
+        LogError.NO_LEADER, "%s cannot encrypt log entries yet.".formatted(division.getId()));
   }
 
   /**

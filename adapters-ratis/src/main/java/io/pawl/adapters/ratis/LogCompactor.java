@@ -5,11 +5,11 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.adapters.ratis.patched.reflect.OpenSegment;
 import io.pawl.adapters.ratis.stored.StoredLog;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.ports.ReplicatedLog;
+import io.pawl.ports.error.LogError;
 import io.pawl.ports.support.DurableFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -31,7 +31,7 @@ record LogCompactor(ReplicatedLog log, RaftLog entries, Path groupDirectory) {
     var unused = log.propose(NOOP).join();
     if (!log.readBarrier().join() || takeSnapshotAfter(last) <= last) {
       throw new Fault(
-          Sentinel.NO_LEADER, "No entry could be committed after entry %s.".formatted(last));
+          LogError.NO_LEADER, "No entry could be committed after entry %s.".formatted(last));
     }
     try {
       awaitPurge(last);
@@ -41,7 +41,7 @@ record LogCompactor(ReplicatedLog log, RaftLog entries, Path groupDirectory) {
       snapshots.deleteOldSnapshots();
       DurableFile.sync(snapshots.path());
     } catch (IOException e) {
-      throw new Fault(Sentinel.LOG_FAILED, "Cannot compact %s.".formatted(groupDirectory), e);
+      throw new Fault(LogError.LOG_FAILED, "Cannot compact %s.".formatted(groupDirectory), e);
     }
   }
 

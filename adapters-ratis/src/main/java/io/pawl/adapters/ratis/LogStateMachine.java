@@ -11,14 +11,16 @@ import io.pawl.adapters.ratis.patched.reflect.SnapshotReload;
 import io.pawl.adapters.ratis.sealed.SealedLog;
 import io.pawl.adapters.ratis.stored.ConfigurationMac;
 import io.pawl.adapters.ratis.stored.StoredLog;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Applier;
 import io.pawl.ports.LogCipher;
+import io.pawl.ports.error.LogError;
+import io.pawl.ports.error.StoreError;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -200,7 +202,7 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
       getLifeCycle().transition(LifeCycle.State.PAUSED);
       syncMark.onSnapshotReceived(snapshotter.acceptReceived());
     } catch (IOException e) {
-      throw new Fault(Sentinel.LOG_FAILED, "Cannot store the leader's snapshot.", e);
+      throw new Fault(LogError.LOG_FAILED, "Cannot store the leader's snapshot.", e);
     } finally {
       applyLock.unlock();
     }
@@ -216,7 +218,8 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
       halt.accept(
           e instanceof Fault fault
               ? fault
-              : new Fault(Sentinel.STORE_UNAVAILABLE, "Cannot install the leader's snapshot.", e));
+              : new Fault(
+                  StoreError.STORE_UNAVAILABLE, "Cannot install the leader's snapshot.", e));
       throw e;
     }
   }
@@ -235,7 +238,7 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
       if (latest.getTerm() > applier.applied().term()) {
         // While the log is empty, Ratis uses the term in the file name for elections.
         throw new Fault(
-            Sentinel.SNAPSHOT_MALFORMED,
+            LogError.SNAPSHOT_MALFORMED,
             "%s has been renamed to a later term.".formatted(latest.getFile().getPath()));
       }
     }
@@ -257,7 +260,7 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
   @Override
   public void close() {
     getLifeCycle().checkStateAndClose();
-    halt.accept(new Fault(Sentinel.LOG_FAILED, "Ratis closed the log."));
+    halt.accept(new Fault(LogError.LOG_FAILED, "Ratis closed the log."));
   }
 
   /**
@@ -344,7 +347,7 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
         "Cannot apply the entry at %s, so this member is halting. ".formatted(position);
     return failure instanceof Fault fault
         ? new Fault(fault.sentinel(), context + fault.detail(), fault)
-        : new Fault(Sentinel.INTERNAL_ERROR, context + failure, failure);
+        : new Fault(CoreError.INTERNAL_ERROR, context + failure, failure);
   }
 
   /**
@@ -410,12 +413,12 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
         return fault;
       }
       if (message.startsWith("Failed to bind to address")) {
-        return new Fault(Sentinel.ADDRESS_UNAVAILABLE, message + ".", failure);
+        return new Fault(LogError.ADDRESS_UNAVAILABLE, message + ".", failure);
       }
       if (cause instanceof ChecksumException || cause instanceof CorruptedFileException) {
-        return new Fault(Sentinel.LOG_DAMAGED, message, failure);
+        return new Fault(LogError.LOG_DAMAGED, message, failure);
       }
     }
-    return new Fault(Sentinel.LOG_FAILED, failure.toString(), failure);
+    return new Fault(LogError.LOG_FAILED, failure.toString(), failure);
   }
 }

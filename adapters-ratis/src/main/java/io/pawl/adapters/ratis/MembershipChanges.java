@@ -3,14 +3,15 @@ package io.pawl.adapters.ratis;
 
 import com.google.common.collect.ImmutableList;
 import io.pawl.adapters.ratis.patched.ReadConfirmation;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.writer.NodeId;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.Member;
+import io.pawl.ports.error.LogError;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.Comparator;
@@ -112,12 +113,12 @@ final class MembershipChanges {
     }
     if (wasMember) {
       throw new Fault(
-          Sentinel.MEMBER_REMOVED,
+          LogError.MEMBER_REMOVED,
           "Member %s has been removed from the cluster or replaced.".formatted(node.id()));
     }
     if (requiredVersion().isAfter(supported)) {
       throw new Fault(
-          Sentinel.RELEASE_TOO_OLD,
+          CoreError.RELEASE_TOO_OLD,
           "The cluster requires version %s, but %s supports only %s."
               .formatted(requiredVersion(), node.node(), supported));
     }
@@ -130,14 +131,14 @@ final class MembershipChanges {
         }
         if (isReachable(existing)) {
           throw new Fault(
-              Sentinel.NAME_IN_USE,
+              LogError.NAME_IN_USE,
               "%s is running at %s.".formatted(existing.getId(), existing.getAddress()));
         }
         throw startChange(current, without(current, existing.getId()));
       }
       if (NodeId.of(name).slot().equals(NodeId.of(node.name()).slot())) {
         throw new Fault(
-            Sentinel.SLOT_TAKEN,
+            CoreError.SLOT_TAKEN,
             "The node names %s and %s hash to the same slot."
                 .formatted(name.value(), node.name().value()));
       }
@@ -188,7 +189,7 @@ final class MembershipChanges {
     }
     if (remaining.isEmpty()) {
       throw new Fault(
-          Sentinel.INPUT_MALFORMED,
+          CoreError.INPUT_MALFORMED,
           "Cannot remove %s, the only member. To shut down the cluster, stop that node."
               .formatted(member));
     }
@@ -215,7 +216,7 @@ final class MembershipChanges {
    */
   private List<RaftPeer> stableMembers() {
     if (!division.getInfo().isLeader() || !division.getInfo().isLeaderReady()) {
-      throw new Fault(Sentinel.NO_LEADER, "This member is not the leader.");
+      throw new Fault(LogError.NO_LEADER, "This member is not the leader.");
     }
     RaftConfiguration members = division.getRaftConf();
     if (!pending.isDone() || !members.getPreviousPeers().isEmpty()) {
@@ -226,7 +227,7 @@ final class MembershipChanges {
 
   private static Fault changeInProgress(Collection<RaftPeer> current) {
     return new Fault(
-        Sentinel.MEMBERS_CHANGING,
+        LogError.MEMBERS_CHANGING,
         "A membership change is in progress. The current members are %s."
             .formatted(names(current, any -> true)));
   }
@@ -293,7 +294,7 @@ final class MembershipChanges {
       throw changeInProgress(current);
     }
     throw new Fault(
-        Sentinel.MEMBERS_MISSING,
+        LogError.MEMBERS_MISSING,
         "A membership change could lose the quorum while these members are unreachable: %s."
             .formatted(names(current, hasResponded.negate())));
   }
@@ -351,7 +352,7 @@ final class MembershipChanges {
   private Fault transferLeadership(List<RaftPeer> others) {
     RaftPeerId next = successorAmong(others.stream()).orElseThrow();
     pending = startTransfer(next);
-    return new Fault(Sentinel.NO_LEADER, "Leadership is being transferred to %s.".formatted(next));
+    return new Fault(LogError.NO_LEADER, "Leadership is being transferred to %s.".formatted(next));
   }
 
   /** Transfers leadership to the most up-to-date reachable candidate, if there is one. */

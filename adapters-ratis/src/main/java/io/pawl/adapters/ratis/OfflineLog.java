@@ -6,10 +6,10 @@ import io.pawl.adapters.ratis.stored.LogInspection;
 import io.pawl.adapters.ratis.stored.LogSummary;
 import io.pawl.adapters.ratis.stored.StoredLog;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.ports.Applier;
 import io.pawl.ports.LogCipher;
+import io.pawl.ports.error.LogError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -156,6 +156,6 @@ public record OfflineLog(Path directory, ClusterId cluster) {
   }
 
   private Fault failure(String action, IOException cause) {
-    return new Fault(Sentinel.LOG_FAILED, "Cannot %s in %s.".formatted(action, directory), cause);
+    return new Fault(LogError.LOG_FAILED, "Cannot %s in %s.".formatted(action, directory), cause);
   }
 }

@@ -6,6 +6,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.ports.error.LogError;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -89,7 +90,7 @@ final class ProposalBatcher {
         UnsafeByteOperations.unsafeWrap(Proposal.encode(List.of(proposal)).toArray());
     if (bytes.size() > RatisSettings.MAX_ENTRY_BYTES - MAX_ENTRY_OVERHEAD) {
       return refused(
-          Sentinel.LOG_ENTRY_TOO_LARGE, "The proposal is %s bytes long.".formatted(bytes.size()));
+          LogError.LOG_ENTRY_TOO_LARGE, "The proposal is %s bytes long.".formatted(bytes.size()));
     }
     Pending added =
         new Pending(
@@ -102,7 +103,7 @@ final class ProposalBatcher {
           queue.size() >= MAX_QUEUED_PROPOSALS || queuedBytes + bytes.size() > capacityBytes;
       // Revocations are small, and the members limit how many each principal has in flight.
       if (isFull && !proposal.command().priority().bypassesFullQueue()) {
-        return refused(Sentinel.OVERLOADED, "The proposal queue is full.");
+        return refused(LogError.OVERLOADED, "The proposal queue is full.");
       }
       queue.add(added);
       queuedBytes += bytes.size();
@@ -205,7 +206,7 @@ final class ProposalBatcher {
         NEXT_SWEEP.execute(this::sweep);
       }
     }
-    Result refused = new Result.Refused(Sentinel.NO_LEADER, "The leader is not making progress.");
+    Result refused = new Result.Refused(LogError.NO_LEADER, "The leader is not making progress.");
     sent.forEach(each -> each.result().complete(new Result.Unknown()));
     unsent.forEach(each -> each.result().complete(refused));
   }

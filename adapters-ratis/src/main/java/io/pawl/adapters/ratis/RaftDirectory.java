@@ -9,12 +9,12 @@ import io.pawl.adapters.ratis.stored.StoredEntry;
 import io.pawl.adapters.ratis.stored.StoredLog;
 import io.pawl.adapters.ratis.stored.VoteFile;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Applier;
 import io.pawl.ports.LogCipher;
+import io.pawl.ports.error.LogError;
 import io.pawl.ports.support.DurableFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -56,7 +56,7 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
               .map(latest -> SnapshotDirectory.positionOf(latest).getIndex())
               .orElse(NONE));
     } catch (IOException e) {
-      throw new Fault(Sentinel.LOG_FAILED, "Cannot read %s.".formatted(directory), e);
+      throw new Fault(LogError.LOG_FAILED, "Cannot read %s.".formatted(directory), e);
     }
   }
 
@@ -87,7 +87,7 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
       LogInspection.of(log(), held(applier), entry -> apply(entry, authenticator, applier))
           .requireComplete(snapshotIndex);
     } catch (IOException e) {
-      throw new Fault(Sentinel.LOG_FAILED, "Cannot read %s.".formatted(directory), e);
+      throw new Fault(LogError.LOG_FAILED, "Cannot read %s.".formatted(directory), e);
     }
   }
 
@@ -149,7 +149,7 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
       return history;
     } catch (IOException | UncheckedIOException e) {
       throw new Fault(
-          Sentinel.LOG_FAILED,
+          LogError.LOG_FAILED,
           "Cannot recover the log in %s: %s.".formatted(directory, e.getMessage()),
           e);
     }
@@ -160,7 +160,7 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
     // The state at index 1 may have been restored from a backup, before any configuration.
     if (held > 1 && history.newestConfiguration(Long.MAX_VALUE).isEmpty()) {
       throw new Fault(
-          Sentinel.LOG_DAMAGED, "%s is missing or corrupt.".formatted(log().configurationFile()));
+          LogError.LOG_DAMAGED, "%s is missing or corrupt.".formatted(log().configurationFile()));
     }
     Optional<LogEntryProto> applied = history.newestConfiguration(held);
     if (applied.isPresent()) {
@@ -175,7 +175,7 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
       return;
     }
     if (!isLogEmpty() || snapshotIndex != NONE) {
-      throw new Fault(Sentinel.VOTE_LOST, "%s is missing or damaged.".formatted(vote.file()));
+      throw new Fault(LogError.VOTE_LOST, "%s is missing or damaged.".formatted(vote.file()));
     }
     DurableFile.createDirectories(directory.resolve(StoredLog.SEGMENT_DIRECTORY));
     vote.write(RaftStorageMetadata.getDefault());

@@ -13,7 +13,6 @@ import io.pawl.adapters.ratis.stored.LogScrub;
 import io.pawl.adapters.ratis.stored.RequiredKeys;
 import io.pawl.adapters.ratis.stored.StoredLog;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
@@ -24,6 +23,7 @@ import io.pawl.ports.LogCipher;
 import io.pawl.ports.Member;
 import io.pawl.ports.MemberRole;
 import io.pawl.ports.ReplicatedLog;
+import io.pawl.ports.error.LogError;
 import io.pawl.ports.support.ResourceStack;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -136,7 +136,11 @@ public final class RatisLog implements ReplicatedLog {
     local = new LocalLeader(division, confirmation, cipher, settings.admission(), applier);
     remote =
         new RemoteLeader(
-            settings, this::leader, division.getInfo()::getCurrentTerm, applier::clusterVersion);
+            settings,
+            applier.catalog(),
+            this::leader,
+            division.getInfo()::getCurrentTerm,
+            applier::clusterVersion);
     barrier =
         new ReadBarrier(
             () -> route().readIndex(), stateMachine.appliedIndex(), ReadBarrier.TIMEOUT);
@@ -160,7 +164,7 @@ public final class RatisLog implements ReplicatedLog {
   private LogStateMachine stateMachineFor(RaftGroupId found, RaftGroupId expected) {
     if (!found.equals(expected)) {
       throw new Fault(
-          Sentinel.STATE_MISMATCH, "The data directory contains another cluster's log.");
+          LogError.STATE_MISMATCH, "The data directory contains another cluster's log.");
     }
     return stateMachine;
   }
@@ -328,7 +332,7 @@ public final class RatisLog implements ReplicatedLog {
       new LogScrub(new StoredLog(groupDirectory), snapshots::latestIndex, cipher, pace).run();
       snapshots.verifyLatest(pace);
     } catch (IOException e) {
-      throw new Fault(Sentinel.LOG_FAILED, "Cannot read %s.".formatted(groupDirectory), e);
+      throw new Fault(LogError.LOG_FAILED, "Cannot read %s.".formatted(groupDirectory), e);
     }
   }
 

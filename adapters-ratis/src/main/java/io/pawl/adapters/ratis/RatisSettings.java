@@ -43,7 +43,8 @@ import org.jspecify.annotations.Nullable;
  * @param tls must trust only member certificates; null disables TLS
  * @param admission called on the leader for every proposal, local or relayed, before it is queued,
  *     except for the prerequisites of sealing. If it returns a result, the proposal completes with
- *     that result and is not appended. Must neither block nor throw
+ *     that result and is not appended. A refusal must have a sentinel of the catalog or of a port,
+ *     which a follower can resolve. Must neither block nor throw
  */
 public record RatisSettings(
     Member self,

@@ -1,18 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis;
 
-import com.google.common.base.Enums;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.fault.Sentinels;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.StoredResult;
+import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 import io.pawl.ports.Member;
+import io.pawl.ports.error.KekError;
+import io.pawl.ports.error.LogError;
+import io.pawl.ports.error.StoreError;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -55,7 +60,17 @@ final class RelayProtocol {
   private static final int REFUSED = 2;
   private static final int UNKNOWN = 3;
 
-  private RelayProtocol() {}
+  private final Sentinels sentinels;
+
+  /** Creates a reader of responses, which knows the errors of the catalog and of the ports. */
+  RelayProtocol(Catalog catalog) {
+    sentinels =
+        catalog
+            .sentinels()
+            .with(LogError.values())
+            .with(StoreError.values())
+            .with(KekError.values());
+  }
 
   record RelayRequest(ClusterId cluster, String receiver, String sender, Bytes arguments) {
 
@@ -103,18 +118,18 @@ final class RelayProtocol {
    * @throws Fault if the leader refused the request
    * @throws IllegalStateException if the response is malformed, so the outcome is unknown
    */
-  static <T> T valueOf(Bytes response, Function<ByteReader, T> value) {
+  <T> T valueOf(Bytes response, Function<ByteReader, T> value) {
     if (response.startsWith(response(Bytes.EMPTY))) {
       return parseResponse(response.suffix(1), value);
     }
-    if (parseResponse(response, RelayProtocol::readResult) instanceof Result.Refused refused) {
+    if (parseResponse(response, this::readResult) instanceof Result.Refused refused) {
       throw new Fault(refused.sentinel(), refused.detail());
     }
     throw new IllegalStateException("The leader's response has neither a value nor a refusal.");
   }
 
   private static <T> T parseResponse(Bytes bytes, Function<ByteReader, T> parser) {
-    return Decoded.parse(bytes, Sentinel.INPUT_MALFORMED, parser)
+    return Decoded.parse(bytes, CoreError.INPUT_MALFORMED, parser)
         .orElse(
             malformed -> {
               throw new IllegalStateException("Malformed response. " + malformed.detail());
@@ -140,13 +155,13 @@ final class RelayProtocol {
     return writer.toBytes();
   }
 
-  static Result readResult(ByteReader reader) {
+  Result readResult(ByteReader reader) {
     int kind = reader.u8("kind");
     return switch (kind) {
       case DONE -> readDone(reader);
       case REFUSED -> new Result.Refused(readSentinel(reader), reader.string("detail"));
       case UNKNOWN -> new Result.Unknown();
-      default -> throw reader.malformed(Sentinel.INPUT_MALFORMED, "Unknown result kind %s.", kind);
+      default -> throw reader.malformed(CoreError.INPUT_MALFORMED, "Unknown result kind %s.", kind);
     };
   }
 
@@ -156,12 +171,12 @@ final class RelayProtocol {
     return StoredResult.decode(stored, Stream.empty()).orElseThrow().toResult();
   }
 
-  private static Sentinel readSentinel(ByteReader reader) {
+  private Sentinel readSentinel(ByteReader reader) {
     String name = reader.string("sentinel");
-    return Enums.getIfPresent(Sentinel.class, name)
-        .toJavaUtil()
+    return sentinels
+        .named(name)
         .orElseThrow(
-            () -> reader.malformed(Sentinel.INPUT_MALFORMED, "Unknown sentinel %s.", name));
+            () -> reader.malformed(CoreError.INPUT_MALFORMED, "Unknown sentinel %s.", name));
   }
 
   private static MethodDescriptor<Bytes, Bytes> method(String name) {

@@ -7,14 +7,15 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.pawl.adapters.ratis.RelayProtocol.Join;
 import io.pawl.adapters.ratis.RelayProtocol.RelayRequest;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
+import io.pawl.ports.error.LogError;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -134,7 +135,7 @@ final class RelayService {
     if (!request.cluster().equals(settings.cluster())
         || !request.receiver().equals(settings.self().id())) {
       throw new Fault(
-          Sentinel.NO_LEADER,
+          LogError.NO_LEADER,
           "Reached %s of cluster %s instead of %s of cluster %s."
               .formatted(
                   settings.self().id(), settings.cluster(), request.receiver(), request.cluster()));
@@ -143,7 +144,7 @@ final class RelayService {
   }
 
   private static <T> T parse(Bytes bytes, Function<ByteReader, T> parser) {
-    return Decoded.parse(bytes, Sentinel.INPUT_MALFORMED, parser).orElseThrow();
+    return Decoded.parse(bytes, CoreError.INPUT_MALFORMED, parser).orElseThrow();
   }
 
   /** Serves the requests of one call. It asks for each only after it has responded to the last. */

@@ -6,14 +6,15 @@ import io.pawl.adapters.ratis.RelayProtocol.Join;
 import io.pawl.adapters.ratis.RelayProtocol.RelayRequest;
 import io.pawl.adapters.ratis.patched.MemberTls;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Member;
+import io.pawl.ports.error.LogError;
 import java.net.ConnectException;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RemoteLeader implements Leader, AutoCloseable {
   private final RatisSettings settings;
+  private final RelayProtocol protocol;
   private final @Nullable SslContext tls;
   private final Supplier<Optional<Member>> leader;
   private final LongSupplier term;
@@ -52,10 +54,12 @@ final class RemoteLeader implements Leader, AutoCloseable {
    */
   RemoteLeader(
       RatisSettings settings,
+      Catalog catalog,
       Supplier<Optional<Member>> leader,
       LongSupplier term,
       Supplier<ClusterVersion> clusterVersion) {
     this.settings = settings;
+    this.protocol = new RelayProtocol(catalog);
     this.tls = settings.tls() == null ? null : MemberTls.clientContext(settings.tls());
     this.leader = leader;
     this.term = term;
@@ -73,7 +77,7 @@ final class RemoteLeader implements Leader, AutoCloseable {
     return call(
         RelayProtocol.PROPOSE,
         Bytes.wrap(batch.toByteArray()),
-        reader -> reader.listToEnd(RelayProtocol::readResult));
+        reader -> reader.listToEnd(protocol::readResult));
   }
 
   @Override
@@ -103,7 +107,7 @@ final class RemoteLeader implements Leader, AutoCloseable {
     return CompletableFuture.failedFuture(
         failure.getCause() instanceof Fault refusal
             ? refusal
-            : new Fault(Sentinel.NO_LEADER, "The leader did not respond.", failure));
+            : new Fault(LogError.NO_LEADER, "The leader did not respond.", failure));
   }
 
   /** Fails with a {@link Fault} only if the request was refused or never sent. */
@@ -114,11 +118,11 @@ final class RemoteLeader implements Leader, AutoCloseable {
         .flatMap(this::connect)
         .map(target -> send(target, method, arguments))
         .orElseGet(() -> CompletableFuture.failedFuture(noLeader()))
-        .thenApply(response -> RelayProtocol.valueOf(response, value));
+        .thenApply(response -> protocol.valueOf(response, value));
   }
 
   private static Fault noLeader() {
-    return new Fault(Sentinel.NO_LEADER, "No leader is currently known.");
+    return new Fault(LogError.NO_LEADER, "No leader is currently known.");
   }
 
   private CompletableFuture<Bytes> send(
@@ -135,7 +139,7 @@ final class RemoteLeader implements Leader, AutoCloseable {
               return CompletableFuture.failedFuture(
                   wasNeverSent(failure)
                       ? new Fault(
-                          Sentinel.NO_LEADER, "Cannot connect to %s.".formatted(receiver), failure)
+                          LogError.NO_LEADER, "Cannot connect to %s.".formatted(receiver), failure)
                       : failure);
             });
   }

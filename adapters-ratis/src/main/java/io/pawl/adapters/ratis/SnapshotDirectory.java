@@ -11,6 +11,8 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Applier;
+import io.pawl.ports.error.KekError;
+import io.pawl.ports.error.LogError;
 import io.pawl.ports.support.DurableFile;
 import java.io.File;
 import java.io.IOException;
@@ -50,7 +52,7 @@ final class SnapshotDirectory implements StateMachineStorage {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotDirectory.class);
   private static final int BUFFER_LENGTH = 1 << 16;
   private static final Set<Sentinel> HEADER_FAULTS =
-      Set.of(Sentinel.KEK_MISMATCH, Sentinel.SNAPSHOT_VERSION_UNKNOWN);
+      Set.of(KekError.KEK_MISMATCH, LogError.SNAPSHOT_VERSION_UNKNOWN);
 
   private final Path directory;
   private final SnapshotInbox inbox;
@@ -127,7 +129,7 @@ final class SnapshotDirectory implements StateMachineStorage {
     // A snapshot is deleted once there is a newer one.
     if (isChanged && snapshot.equals(latest)) {
       throw new Fault(
-          Sentinel.SNAPSHOT_MALFORMED, "The snapshot %s has changed on disk.".formatted(file));
+          LogError.SNAPSHOT_MALFORMED, "The snapshot %s has changed on disk.".formatted(file));
     }
   }
 
@@ -260,7 +262,7 @@ final class SnapshotDirectory implements StateMachineStorage {
     } catch (Fault fault) {
       if (HEADER_FAULTS.contains(fault.sentinel()) && hasChanged(file)) {
         throw new Fault(
-            Sentinel.SNAPSHOT_MALFORMED, "%s does not match its digest.".formatted(file), fault);
+            LogError.SNAPSHOT_MALFORMED, "%s does not match its digest.".formatted(file), fault);
       }
       throw fault;
     }
@@ -280,7 +282,7 @@ final class SnapshotDirectory implements StateMachineStorage {
     long index = applier.applied().index();
     if (index != positionOf(file).getIndex()) {
       throw new Fault(
-          Sentinel.SNAPSHOT_MALFORMED,
+          LogError.SNAPSHOT_MALFORMED,
           "%s has been renamed: it ends at entry %s.".formatted(file, index));
     }
   }

@@ -7,9 +7,9 @@ import com.google.common.util.concurrent.MoreExecutors;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.pawl.adapters.ratis.patched.ReadConfirmation;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.ports.Applier;
+import io.pawl.ports.error.LogError;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -160,7 +160,7 @@ final class Snapshotter implements AutoCloseable {
    */
   synchronized CompletableFuture<LogPosition> take() {
     if (applier.applied().index() == 0) {
-      return CompletableFuture.failedFuture(new Fault(Sentinel.SNAPSHOT_EMPTY, ""));
+      return CompletableFuture.failedFuture(new Fault(LogError.SNAPSHOT_EMPTY, ""));
     }
     requestedIndex = applier.applied().index();
     startIfIdle();
@@ -196,7 +196,7 @@ final class Snapshotter implements AutoCloseable {
         return position;
       } catch (IOException e) {
         throw new Fault(
-            Sentinel.LOG_FAILED, "Cannot write the snapshot: %s.".formatted(e.getMessage()), e);
+            LogError.LOG_FAILED, "Cannot write the snapshot: %s.".formatted(e.getMessage()), e);
       } finally {
         deleteTempFile();
       }

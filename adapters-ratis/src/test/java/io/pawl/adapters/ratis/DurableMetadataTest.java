@@ -12,7 +12,7 @@ import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import io.pawl.adapters.ratis.stored.StoredLog;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.error.LogError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +45,7 @@ final class DurableMetadataTest {
 
   private static void assertHaltsOnItsLog(TestCluster cluster) {
     await(() -> !cluster.halts().isEmpty());
-    assertThat(cluster.halts().remove().sentinel()).isEqualTo(Sentinel.LOG_FAILED);
+    assertThat(cluster.halts().remove().sentinel()).isEqualTo(LogError.LOG_FAILED);
   }
 
   @Test
@@ -109,7 +109,7 @@ final class DurableMetadataTest {
 
       assertThatThrownBy(() -> cluster.start("n1"))
           .isInstanceOfSatisfying(
-              Fault.class, fault -> assertThat(fault.sentinel()).isEqualTo(Sentinel.VOTE_LOST));
+              Fault.class, fault -> assertThat(fault.sentinel()).isEqualTo(LogError.VOTE_LOST));
     }
   }
 
@@ -123,7 +123,7 @@ final class DurableMetadataTest {
 
       assertThatThrownBy(() -> cluster.start("n1"))
           .isInstanceOfSatisfying(
-              Fault.class, fault -> assertThat(fault.sentinel()).isEqualTo(Sentinel.VOTE_LOST));
+              Fault.class, fault -> assertThat(fault.sentinel()).isEqualTo(LogError.VOTE_LOST));
     }
   }
 

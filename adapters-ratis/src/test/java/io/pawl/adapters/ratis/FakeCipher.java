@@ -3,13 +3,14 @@ package io.pawl.adapters.ratis;
 
 import com.google.common.hash.Hashing;
 import com.google.common.primitives.Bytes;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.registry.Register;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.ports.LogCipher;
+import io.pawl.ports.error.KekError;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -74,16 +75,16 @@ final class FakeCipher implements LogCipher {
   public byte[] open(byte[] envelope, byte[] context) {
     if (!hasKey) {
       failedOpens.incrementAndGet();
-      throw new Fault(Sentinel.KEK_MISMATCH, "");
+      throw new Fault(KekError.KEK_MISMATCH, "");
     }
     if (envelope.length < Envelope.OVERHEAD) {
-      throw new Fault(Sentinel.ENVELOPE_SHORT, "");
+      throw new Fault(CoreError.ENVELOPE_SHORT, "");
     }
     byte[] plaintext = masked(Arrays.copyOfRange(envelope, Envelope.OVERHEAD, envelope.length));
     if (Arrays.equals(seal(plaintext, context), envelope)) {
       return plaintext;
     }
-    throw new Fault(Sentinel.INTEGRITY, "");
+    throw new Fault(CoreError.INTEGRITY, "");
   }
 
   private static byte[] digest(byte[] plaintext, byte[] context) {

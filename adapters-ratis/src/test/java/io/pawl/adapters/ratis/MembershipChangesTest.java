@@ -6,6 +6,7 @@ import static io.pawl.ports.testkit.Deadline.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.ClusterVersion;
@@ -14,6 +15,7 @@ import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.ports.Member;
+import io.pawl.ports.error.LogError;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -80,7 +82,7 @@ final class MembershipChangesTest {
       await(
           () ->
               refusal(cluster.log(cluster.awaitLeader()), removed, true).sentinel()
-                  == Sentinel.MEMBER_REMOVED);
+                  == LogError.MEMBER_REMOVED);
       cluster.append(1);
     }
   }
@@ -92,7 +94,7 @@ final class MembershipChangesTest {
       String leader = cluster.awaitLeader();
       Member other = new Member("n2-0", "127.0.0.1:1", "http");
 
-      await(() -> refusal(cluster.log(leader), other, false).sentinel() == Sentinel.NAME_IN_USE);
+      await(() -> refusal(cluster.log(leader), other, false).sentinel() == LogError.NAME_IN_USE);
 
       assertThat(cluster.log(leader).members()).contains(member);
     }
@@ -125,11 +127,11 @@ final class MembershipChangesTest {
       Member joining = cluster.member("n2");
 
       // The node is not running, so it cannot catch up, and is not among the members.
-      assertThat(refusal(leader, joining, false).sentinel()).isEqualTo(Sentinel.MEMBERS_CHANGING);
+      assertThat(refusal(leader, joining, false).sentinel()).isEqualTo(LogError.MEMBERS_CHANGING);
       assertThat(upgrade(leader).join())
           .isInstanceOfSatisfying(
               Result.Refused.class,
-              refused -> assertThat(refused.sentinel()).isEqualTo(Sentinel.MEMBERS_CHANGING));
+              refused -> assertThat(refused.sentinel()).isEqualTo(LogError.MEMBERS_CHANGING));
 
       cluster.start("n2");
       cluster.join("n2");
@@ -139,7 +141,7 @@ final class MembershipChangesTest {
       Fault older = refusal(current, new Member("n3-0", "127.0.0.1:1", "http"), false);
       List.of("n1", "n2").forEach(name -> cluster.applier(name).resume());
 
-      assertThat(older.sentinel()).isEqualTo(Sentinel.RELEASE_TOO_OLD);
+      assertThat(older.sentinel()).isEqualTo(CoreError.RELEASE_TOO_OLD);
       assertThat(unapplied.join()).isInstanceOf(Result.Done.class);
     }
   }
@@ -177,7 +179,7 @@ final class MembershipChangesTest {
   void the_only_member_cannot_be_removed() {
     try (TestCluster cluster = TestCluster.started(directory, 1)) {
       assertFault(
-          () -> cluster.log("n1").remove(cluster.member("n1").id()), Sentinel.INPUT_MALFORMED);
+          () -> cluster.log("n1").remove(cluster.member("n1").id()), CoreError.INPUT_MALFORMED);
     }
   }
 
@@ -193,8 +195,8 @@ final class MembershipChangesTest {
             throw new AssertionError("The membership change should have been refused.");
           } catch (Fault refusal) {
             assertThat(refusal.sentinel())
-                .isIn(Sentinel.MEMBERS_CHANGING, Sentinel.MEMBERS_MISSING, Sentinel.NO_LEADER);
-            return refusal.sentinel() == Sentinel.MEMBERS_MISSING;
+                .isIn(LogError.MEMBERS_CHANGING, LogError.MEMBERS_MISSING, LogError.NO_LEADER);
+            return refusal.sentinel() == LogError.MEMBERS_MISSING;
           }
         });
   }

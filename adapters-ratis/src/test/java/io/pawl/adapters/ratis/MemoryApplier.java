@@ -2,7 +2,6 @@
 package io.pawl.adapters.ratis;
 
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.log.Result;
@@ -11,6 +10,7 @@ import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.registry.RegistrySlice;
 import io.pawl.ports.Applier;
+import io.pawl.ports.error.StoreError;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -89,7 +89,7 @@ final class MemoryApplier implements Applier {
     }
     List<Long> numbers = proposals.stream().map(proposal -> proposal.id().low()).toList();
     if (numbers.contains(poison)) {
-      throw new Fault(Sentinel.STORE_UNAVAILABLE, "The disk is full.");
+      throw new Fault(StoreError.STORE_UNAVAILABLE, "The disk is full.");
     }
     entries.add(new Applied(position, numbers));
     for (Proposal proposal : proposals) {

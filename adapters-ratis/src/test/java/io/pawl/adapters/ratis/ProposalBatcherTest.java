@@ -3,7 +3,6 @@ package io.pawl.adapters.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.StoredResult;
@@ -13,6 +12,7 @@ import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.error.LogError;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,7 +89,7 @@ final class ProposalBatcherTest {
     stalled.flush();
 
     assertThat(sent.join()).isEqualTo(new Result.Unknown());
-    assertThat(((Result.Refused) queued.join()).sentinel()).isEqualTo(Sentinel.NO_LEADER);
+    assertThat(((Result.Refused) queued.join()).sentinel()).isEqualTo(LogError.NO_LEADER);
     entries.get(0).complete();
     assertThat(entries).hasSize(1);
   }
@@ -101,7 +101,7 @@ final class ProposalBatcherTest {
     assertThat(submit(TestCluster.proposal(0)).join())
         .isInstanceOfSatisfying(
             Result.Refused.class,
-            refused -> assertThat(refused.sentinel()).isEqualTo(Sentinel.OVERLOADED));
+            refused -> assertThat(refused.sentinel()).isEqualTo(LogError.OVERLOADED));
     Command revocation = new Weighted(Priority.REVOCATION, 0);
     assertThat(submit(new Proposal(TestCluster.proposal(0).id(), revocation))).isNotDone();
   }

@@ -24,6 +24,8 @@ import io.pawl.domain.writer.NodeId;
 import io.pawl.domain.writer.Registration;
 import io.pawl.ports.Member;
 import io.pawl.ports.ReplicatedLog;
+import io.pawl.ports.error.LogError;
+import io.pawl.ports.error.StoreError;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -124,7 +126,7 @@ final class RatisLogTest {
       log.compact();
       return true;
     } catch (Fault refused) {
-      assertThat(refused.sentinel()).isEqualTo(Sentinel.NO_LEADER);
+      assertThat(refused.sentinel()).isEqualTo(LogError.NO_LEADER);
       return false;
     }
   }
@@ -245,7 +247,7 @@ final class RatisLogTest {
       await(() -> !cluster.halts().isEmpty());
       assertThat(cluster.halts())
           .singleElement()
-          .satisfies(fault -> assertThat(fault.sentinel()).isEqualTo(Sentinel.STORE_UNAVAILABLE));
+          .satisfies(fault -> assertThat(fault.sentinel()).isEqualTo(StoreError.STORE_UNAVAILABLE));
       cluster.stop("n1");
       cluster.start("n1");
       await(() -> cluster.halts().size() == 2);
@@ -260,13 +262,13 @@ final class RatisLogTest {
   void prerequisites_need_neither_a_session_nor_admission_but_everything_else_does() {
     try (TestCluster cluster = TestCluster.started(directory, 1)) {
       RatisLog log = cluster.log(cluster.awaitLeader());
-      Result full = new Result.Refused(Sentinel.DISK_SPACE_LOW, "");
+      Result full = new Result.Refused(StoreError.DISK_SPACE_LOW, "");
       cluster.cipher("n1").canSeal = false;
 
       assertThat(log.propose(TestCluster.proposal(1)).join())
           .isInstanceOfSatisfying(
               Result.Refused.class,
-              refused -> assertThat(refused.sentinel()).isEqualTo(Sentinel.NO_LEADER));
+              refused -> assertThat(refused.sentinel()).isEqualTo(LogError.NO_LEADER));
       cluster.setAdmission("n1", any -> Optional.of(full));
       assertThat(log.propose(TestCluster.proposal(2)).join()).isEqualTo(full);
       assertThat(log.propose(registration(3)).join()).isInstanceOf(Result.Done.class);
@@ -345,7 +347,7 @@ final class RatisLogTest {
       await(() -> !cluster.halts().isEmpty());
       assertThat(cluster.halts())
           .singleElement()
-          .satisfies(fault -> assertThat(fault.sentinel()).isEqualTo(Sentinel.LOG_FAILED));
+          .satisfies(fault -> assertThat(fault.sentinel()).isEqualTo(LogError.LOG_FAILED));
     }
   }
 
@@ -370,7 +372,7 @@ final class RatisLogTest {
     int port = HostAndPort.fromString(cluster.member("n1").address()).getPort();
     try (ServerSocket other = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
       assertThat(other.isBound()).isTrue();
-      assertFault(() -> cluster.start("n1"), Sentinel.ADDRESS_UNAVAILABLE);
+      assertFault(() -> cluster.start("n1"), LogError.ADDRESS_UNAVAILABLE);
     }
     cluster.start("n1");
     cluster.close();
@@ -385,7 +387,7 @@ final class RatisLogTest {
       cluster.stop("n1");
       cluster.wipe("n1");
 
-      assertFault(() -> cluster.start("n1", store), Sentinel.LOG_DAMAGED);
+      assertFault(() -> cluster.start("n1", store), LogError.LOG_DAMAGED);
       assertThat(cluster.directory("n1")).doesNotExist();
     }
   }

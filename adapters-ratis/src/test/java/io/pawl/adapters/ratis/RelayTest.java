@@ -11,14 +11,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.adapters.ratis.RelayProtocol.RelayRequest;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Member;
+import io.pawl.ports.error.LogError;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -47,7 +48,7 @@ final class RelayTest {
   void admission_control_applies_to_each_relayed_proposal_individually() {
     try (TestCluster cluster = TestCluster.started(directory, 3)) {
       RatisLog follower = cluster.log(cluster.awaitFollowers().get(0));
-      Result full = new Result.Refused(Sentinel.OVERLOADED, "The disk is full.");
+      Result full = new Result.Refused(LogError.OVERLOADED, "The disk is full.");
       for (String name : List.of("n1", "n2", "n3")) {
         cluster.setAdmission(
             name, proposal -> Optional.of(full).filter(any -> proposal.id().low() % 2 == 1));
@@ -72,7 +73,7 @@ final class RelayTest {
   /** A busy machine can cause an election or a timeout at any time. */
   private static boolean isInterrupted(Result result) {
     return result instanceof Result.Unknown
-        || (result instanceof Result.Refused refused && refused.sentinel() == Sentinel.NO_LEADER);
+        || (result instanceof Result.Refused refused && refused.sentinel() == LogError.NO_LEADER);
   }
 
   /** The socket accepts connections and never responds, like a paused process. */
@@ -82,6 +83,7 @@ final class RelayTest {
         RemoteLeader leader =
             new RemoteLeader(
                 new TestCluster(directory, 1).settings("n1", null),
+                new Catalog(List.of()),
                 () -> Optional.of(new Member("n2-1", "127.0.0.1:" + paused.getLocalPort(), "http")),
                 () -> 1,
                 () -> ClusterVersion.V2)) {
@@ -147,7 +149,8 @@ final class RelayTest {
     try {
       Bytes response =
           ClientCalls.blockingUnaryCall(channel, method, CallOptions.DEFAULT, request.encode());
-      assertThatThrownBy(() -> RelayProtocol.valueOf(response, reader -> true))
+      assertThatThrownBy(
+              () -> new RelayProtocol(new Catalog(List.of())).valueOf(response, reader -> true))
           .isInstanceOf(Fault.class)
           .hasMessageContaining(reason);
     } finally {

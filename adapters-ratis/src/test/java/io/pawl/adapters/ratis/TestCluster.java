@@ -8,7 +8,6 @@ import com.google.common.io.RecursiveDeleteOption;
 import com.google.common.net.HostAndPort;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.RequestId;
@@ -18,6 +17,7 @@ import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.Member;
 import io.pawl.ports.MemberRole;
+import io.pawl.ports.error.LogError;
 import io.pawl.ports.testkit.Deadline;
 import io.pawl.ports.testkit.HangReport;
 import java.io.IOException;
@@ -114,7 +114,7 @@ final class TestCluster implements AutoCloseable {
       outcome(log(awaitLeader()).join(member(name), ClusterVersion.INITIAL, true));
       return false;
     } catch (Fault refusal) {
-      return refusal.sentinel() == Sentinel.MEMBER_REMOVED;
+      return refusal.sentinel() == LogError.MEMBER_REMOVED;
     }
   }
 

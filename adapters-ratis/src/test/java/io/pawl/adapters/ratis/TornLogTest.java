@@ -8,7 +8,7 @@ import io.pawl.adapters.ratis.stored.LogVisitor;
 import io.pawl.adapters.ratis.stored.StoredEntry;
 import io.pawl.adapters.ratis.stored.StoredLog;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.error.LogError;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -207,6 +207,6 @@ final class TornLogTest {
   private void assertCorruptionIsReported(MemoryApplier applier) {
     assertThatThrownBy(() -> cluster.start("n1", applier))
         .isInstanceOfSatisfying(
-            Fault.class, fault -> assertThat(fault.sentinel()).isEqualTo(Sentinel.LOG_DAMAGED));
+            Fault.class, fault -> assertThat(fault.sentinel()).isEqualTo(LogError.LOG_DAMAGED));
   }
 }

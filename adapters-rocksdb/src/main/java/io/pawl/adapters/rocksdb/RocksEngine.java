@@ -3,8 +3,8 @@ package io.pawl.adapters.rocksdb;
 
 import com.google.common.collect.Sets;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.error.StoreError;
 import io.pawl.ports.support.DirectoryLock;
 import io.pawl.ports.support.GuardedStore;
 import io.pawl.ports.support.ResourceStack;
@@ -48,7 +48,8 @@ public final class RocksEngine implements WriterRegistryStore.Engine {
       ShutdownMarker marker = new ShutdownMarker(directory, MANIFEST);
       if (marker.verify() == ShutdownMarker.Verdict.CHANGED) {
         throw new Fault(
-            Sentinel.STORE_CORRUPTED, "The store in " + directory + " failed its integrity check.");
+            StoreError.STORE_CORRUPTED,
+            "The store in " + directory + " failed its integrity check.");
       }
       RocksOptions options = resources.add(new RocksOptions());
       marker.markOpen();
@@ -56,7 +57,7 @@ public final class RocksEngine implements WriterRegistryStore.Engine {
       return new GuardedStore(new RocksStore(db, options, marker, resources));
     } catch (IOException e) {
       resources.closeAfter(e);
-      throw new Fault(Sentinel.STORE_UNAVAILABLE, "Cannot open " + directory + ".", e);
+      throw new Fault(StoreError.STORE_UNAVAILABLE, "Cannot open " + directory + ".", e);
     } catch (RuntimeException e) {
       resources.closeAfter(e);
       throw e;
@@ -69,7 +70,7 @@ public final class RocksEngine implements WriterRegistryStore.Engine {
       RocksDB.loadLibrary();
     } catch (RuntimeException | UnsatisfiedLinkError e) {
       throw new Fault(
-          Sentinel.STORE_UNSUPPORTED, "Cannot load the RocksDB native library: " + e, e);
+          StoreError.STORE_UNSUPPORTED, "Cannot load the RocksDB native library: " + e, e);
     }
   }
 
@@ -78,7 +79,7 @@ public final class RocksEngine implements WriterRegistryStore.Engine {
     if (Manifest.isDamaged(directory)) {
       failure =
           new Fault(
-              Sentinel.STORE_CORRUPTED,
+              StoreError.STORE_CORRUPTED,
               "The manifest in " + directory + " is missing or corrupted.");
     } else {
       try {
@@ -87,9 +88,9 @@ public final class RocksEngine implements WriterRegistryStore.Engine {
         failure = fault("open " + directory, e);
       }
     }
-    if (failure.sentinel() == Sentinel.STORE_CORRUPTED && wasWrittenByAnotherVersion(directory)) {
+    if (failure.sentinel() == StoreError.STORE_CORRUPTED && wasWrittenByAnotherVersion(directory)) {
       throw new Fault(
-          Sentinel.STORE_UNSUPPORTED,
+          StoreError.STORE_UNSUPPORTED,
           directory + " was written by a different version of RocksDB.",
           failure);
     }
@@ -122,7 +123,7 @@ public final class RocksEngine implements WriterRegistryStore.Engine {
     @Nullable Status status = e.getStatus();
     boolean corrupted = status != null && status.getCode() == Status.Code.Corruption;
     return new Fault(
-        corrupted ? Sentinel.STORE_CORRUPTED : Sentinel.STORE_UNAVAILABLE,
+        corrupted ? StoreError.STORE_CORRUPTED : StoreError.STORE_UNAVAILABLE,
         "RocksDB could not %s: %s.".formatted(action, e.getMessage()),
         e);
   }

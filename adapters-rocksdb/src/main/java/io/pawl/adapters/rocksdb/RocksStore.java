@@ -3,9 +3,9 @@ package io.pawl.adapters.rocksdb;
 
 import com.google.common.primitives.Ints;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.error.StoreError;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.support.ShutdownMarker;
 import java.io.IOException;
@@ -112,7 +112,7 @@ final class RocksStore implements WriterRegistryStore {
           continue; // A compaction has replaced it.
         }
         throw Files.notExists(pathOf(table))
-            ? record(new Fault(Sentinel.STORE_CORRUPTED, pathOf(table) + " is missing.", e))
+            ? record(new Fault(StoreError.STORE_CORRUPTED, pathOf(table) + " is missing.", e))
             : failure("verify " + pathOf(table), e);
       }
       pace.accept(Ints.saturatedCast(table.size()));
@@ -139,7 +139,7 @@ final class RocksStore implements WriterRegistryStore {
     } catch (RocksDBException e) {
       throw failure("close", e);
     } catch (IOException e) {
-      throw new Fault(Sentinel.STORE_UNAVAILABLE, "Cannot record RocksDB's clean shutdown.", e);
+      throw new Fault(StoreError.STORE_UNAVAILABLE, "Cannot record RocksDB's clean shutdown.", e);
     }
   }
 
@@ -149,7 +149,7 @@ final class RocksStore implements WriterRegistryStore {
 
   /** Records corruption on disk, so that the next open reports it and the store is rebuilt. */
   private Fault record(Fault failure) {
-    if (failure.sentinel() == Sentinel.STORE_CORRUPTED) {
+    if (failure.sentinel() == StoreError.STORE_CORRUPTED) {
       corrupted = true;
       try {
         marker.markCorrupted();

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import com.google.common.collect.ImmutableList;
 import com.google.common.io.MoreFiles;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.error.StoreError;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -155,7 +155,7 @@ final class DamagedFileProperties {
           try (WriterRegistryStore store = new RocksEngine().open(directory)) {
             return Optional.of(rows(store));
           } catch (Fault fault) {
-            assertThat(fault.sentinel()).as(fault.detail()).isEqualTo(Sentinel.STORE_CORRUPTED);
+            assertThat(fault.sentinel()).as(fault.detail()).isEqualTo(StoreError.STORE_CORRUPTED);
             return Optional.empty();
           }
         });

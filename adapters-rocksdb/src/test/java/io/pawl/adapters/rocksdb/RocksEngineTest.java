@@ -9,6 +9,7 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;
 import io.pawl.ports.WriterRegistryStore.Engine;
+import io.pawl.ports.error.StoreError;
 import io.pawl.ports.testkit.StoreContract;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -42,13 +43,13 @@ final class RocksEngineTest extends StoreContract {
     Path options = findFile(directory, "OPTIONS-*");
     String original = Files.readString(options);
     Files.writeString(options, original.replaceAll("rocksdb_version=.*", "rocksdb_version=99.0.0"));
-    assertOpeningFails(directory, Sentinel.STORE_UNSUPPORTED);
+    assertOpeningFails(directory, StoreError.STORE_UNSUPPORTED);
 
     Files.writeString(options, original);
-    assertOpeningFails(directory, Sentinel.STORE_CORRUPTED);
+    assertOpeningFails(directory, StoreError.STORE_CORRUPTED);
 
     Files.write(options, new byte[] {(byte) 0xff});
-    assertOpeningFails(directory, Sentinel.STORE_CORRUPTED);
+    assertOpeningFails(directory, StoreError.STORE_CORRUPTED);
   }
 
   /** A link to itself cannot be opened even by root, which ignores permissions. */
@@ -64,7 +65,7 @@ final class RocksEngineTest extends StoreContract {
     Files.delete(file);
     Files.createSymbolicLink(file, file);
 
-    assertOpeningFails(directory, Sentinel.STORE_UNAVAILABLE);
+    assertOpeningFails(directory, StoreError.STORE_UNAVAILABLE);
   }
 
   private static Path findFile(Path directory, String glob) throws IOException {
@@ -85,6 +86,6 @@ final class RocksEngineTest extends StoreContract {
     Status status = new Status(code, Status.SubCode.NoSpace, "full");
 
     assertThat(RocksEngine.fault("write", new RocksDBException(status)).sentinel())
-        .isEqualTo(Sentinel.STORE_UNAVAILABLE);
+        .isEqualTo(StoreError.STORE_UNAVAILABLE);
   }
 }

@@ -6,10 +6,10 @@ import com.google.common.collect.Comparators;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.pawl.app.api.MemberStatus;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.Scheduler;
+import io.pawl.ports.error.KekError;
 import io.pawl.ports.support.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -169,7 +169,7 @@ public final class ScheduledBackups {
       source.verify(backup);
       return true;
     } catch (Fault e) {
-      if (e.sentinel() == Sentinel.KEK_UNAVAILABLE) {
+      if (e.sentinel() == KekError.KEK_UNAVAILABLE) {
         throw e;
       }
       LOG.info("The latest backup does not count, so another one is due. {}", e.detail());

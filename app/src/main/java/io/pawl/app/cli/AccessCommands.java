@@ -4,6 +4,7 @@ package io.pawl.app.cli;
 import com.google.common.base.Joiner;
 import io.pawl.app.api.AccessApi;
 import io.pawl.app.api.Level;
+import io.pawl.app.api.error.AccessError;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.PawlCommand;
@@ -15,7 +16,6 @@ import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.PolicyName;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -149,7 +149,7 @@ final class AccessCommands {
       try {
         access.deny(principal);
       } catch (Fault e) {
-        throw e.sentinel() == Sentinel.RULE_UNKNOWN
+        throw e.sentinel() == AccessError.RULE_UNKNOWN
             ? new Fault(
                 e.sentinel(), e.detail() + " For the name in a client certificate, add --force.", e)
             : e;

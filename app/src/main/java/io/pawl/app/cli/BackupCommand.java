@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli;
 
+import io.pawl.app.cli.command.CliError;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.KekOptions;
@@ -12,7 +13,6 @@ import io.pawl.app.cli.offline.BackupValues;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.server.state.mount.ValueOwner.StoredVersion;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Kek;
 import java.io.IOException;
@@ -218,16 +218,16 @@ final class BackupCommand extends ClusterCommand {
       StoredVersion found = history.get(number);
       if (found == null) {
         throw new Fault(
-            Sentinel.NOT_IN_BACKUP, "The backup has no version %s of %s.".formatted(number, name));
+            CliError.NOT_IN_BACKUP, "The backup has no version %s of %s.".formatted(number, name));
       }
       if (found.destroyed()) {
         throw new Fault(
-            Sentinel.NOT_IN_BACKUP,
+            CliError.NOT_IN_BACKUP,
             "Version %s of %s was destroyed before the backup.".formatted(number, name));
       }
       if (found.deleted() && version == null) {
         throw new Fault(
-            Sentinel.NOT_IN_BACKUP,
+            CliError.NOT_IN_BACKUP,
             "%s is deleted or has expired. To read it anyway, pass --version %s."
                 .formatted(name, number));
       }

@@ -6,10 +6,11 @@ import com.google.common.base.CharMatcher;
 import com.google.common.collect.Sets;
 import com.google.errorprone.annotations.FormatMethod;
 import io.pawl.app.api.ValueApi;
+import io.pawl.app.api.error.KvError;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.client.PawlClient;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
 import java.util.HashMap;
@@ -150,7 +151,7 @@ final class ExecCommand extends KvCommand {
       Map<String, String> variables, String start, String prefix, PawlClient pawl) {
     List<ValueApi.Version> values = pawl.list(prefix).toList();
     if (values.isEmpty()) {
-      throw new Fault(Sentinel.VALUE_UNKNOWN, "No values match prefix '%s'.".formatted(prefix));
+      throw new Fault(KvError.VALUE_UNKNOWN, "No values match prefix '%s'.".formatted(prefix));
     }
     for (ValueApi.Version value : values) {
       String variable = start + normalize(value.name().substring(prefix.lastIndexOf('/') + 1));
@@ -186,6 +187,6 @@ final class ExecCommand extends KvCommand {
 
   @FormatMethod
   private static Fault malformed(String format, Object... arguments) {
-    return new Fault(Sentinel.INPUT_MALFORMED, format.formatted(arguments));
+    return new Fault(CoreError.INPUT_MALFORMED, format.formatted(arguments));
   }
 }

@@ -10,8 +10,10 @@ import com.google.common.base.Strings;
 import com.google.common.collect.EnumMultiset;
 import com.google.common.collect.Multiset;
 import io.pawl.app.api.tls.Credentials;
+import io.pawl.app.cli.command.CliError;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
+import io.pawl.app.cli.command.ExitCode;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.cli.migrate.Finding;
 import io.pawl.app.cli.migrate.Finding.Status;
@@ -21,9 +23,7 @@ import io.pawl.app.cli.migrate.Pass.Mode;
 import io.pawl.app.cli.migrate.PolicyImport;
 import io.pawl.app.client.ClientSettings;
 import io.pawl.app.client.PawlClient;
-import io.pawl.domain.fault.ExitClass;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import java.nio.file.Path;
 import java.security.NoSuchAlgorithmException;
 import java.util.HashSet;
@@ -77,7 +77,7 @@ final class ImportCommand extends PawlCommand {
         implements IExitCodeGenerator {
       @Override
       public int getExitCode() {
-        return (succeeded ? ExitClass.OK : ExitClass.REFUSED).code();
+        return (succeeded ? ExitCode.OK : ExitCode.REFUSED).code();
       }
 
       @Override
@@ -134,9 +134,9 @@ final class ImportCommand extends PawlCommand {
           new PolicyImport(pass).run();
         }
       } catch (Fault e) {
-        throw e.sentinel() == Sentinel.OUTPUT_FAILED
+        throw e.sentinel() == CliError.OUTPUT_FAILED
             ? e
-            : new Fault(Sentinel.IMPORT_INTERRUPTED, e.detail(), e);
+            : new Fault(CliError.IMPORT_INTERRUPTED, e.detail(), e);
       }
       return found;
     }

@@ -2,7 +2,8 @@
 package io.pawl.app.cli;
 
 import com.google.common.collect.ImmutableSet;
-import com.google.common.collect.Sets;
+import io.pawl.app.api.error.AccessError;
+import io.pawl.app.api.error.KvError;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.MountPaths;
@@ -18,8 +19,7 @@ import picocli.CommandLine.Option;
 /** Base class for commands that concern the values of one KV mount. */
 abstract class KvCommand extends ClusterCommand {
   private static final ImmutableSet<Sentinel> CAUSED_BY_A_WRONG_NAME =
-      Sets.immutableEnumSet(
-          Sentinel.VALUE_UNKNOWN, Sentinel.VERSION_UNKNOWN, Sentinel.NOT_PERMITTED);
+      ImmutableSet.of(KvError.VALUE_UNKNOWN, KvError.VERSION_UNKNOWN, AccessError.NOT_PERMITTED);
 
   @Option(
       names = "--mount",

@@ -3,13 +3,13 @@ package io.pawl.app.cli;
 
 import com.google.common.collect.Iterables;
 import io.pawl.app.api.ClusterApi;
+import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
+import io.pawl.app.cli.command.ExitCode;
 import io.pawl.app.cli.command.TextTable;
 import io.pawl.app.client.PawlClient;
-import io.pawl.domain.fault.ExitClass;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.LogPosition;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -134,7 +134,7 @@ final class MemberCommands {
 
       @Override
       public int getExitCode() {
-        return (quorum ? ExitClass.OK : ExitClass.NO_QUORUM).code();
+        return (quorum ? ExitCode.OK : ExitCode.NO_QUORUM).code();
       }
 
       @Override
@@ -372,7 +372,7 @@ final class MemberCommands {
           withNewestLog(members).stream()
               .min(Comparator.comparing(member -> !member.toStatus().hasCompleteLog()))
               .orElseThrow(
-                  () -> new Fault(Sentinel.NOT_INITIALIZED, "No reachable node has data."));
+                  () -> new Fault(ClusterError.NOT_INITIALIZED, "No reachable node has data."));
       return Stream.of(
           new RecoveryPlan(
               newest.name(),

@@ -3,8 +3,8 @@ package io.pawl.app.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.pawl.app.api.error.RequestError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -41,7 +41,7 @@ final class MeteredInput extends FilterInputStream {
       return read;
     } catch (IOException e) {
       throw new Fault(
-          Sentinel.FILE_UNREADABLE, "Cannot read the input: %s.".formatted(e.getMessage()), e);
+          RequestError.FILE_UNREADABLE, "Cannot read the input: %s.".formatted(e.getMessage()), e);
     }
   }
 

@@ -2,12 +2,12 @@
 package io.pawl.app.cli;
 
 import io.pawl.app.cli.command.Console;
+import io.pawl.app.cli.command.ExitCode;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.demo.LocalCluster;
 import io.pawl.app.logging.ServerLog;
 import io.pawl.app.node.Node;
-import io.pawl.domain.fault.ExitClass;
 import io.pawl.domain.fault.Fault;
 import io.pawl.ports.support.ResourceStack;
 import java.io.IOException;
@@ -62,8 +62,8 @@ final class NodeCommands {
     LOG.error("{}", reason.getMessage());
     closeLog();
     // Service managers restart a node after a disk error, which often passes, but not after a halt.
-    boolean isDiskError = reason.sentinel().exitClass() == ExitClass.DISK;
-    Runtime.getRuntime().halt((isDiskError ? ExitClass.DISK : ExitClass.HALTED).code());
+    boolean isDiskError = ExitCode.of(reason.sentinel()) == ExitCode.DISK;
+    Runtime.getRuntime().halt((isDiskError ? ExitCode.DISK : ExitCode.HALTED).code());
   }
 
   @Command(

@@ -8,6 +8,7 @@ import com.google.common.collect.ImmutableTable;
 import com.google.common.collect.Maps;
 import io.pawl.adapters.ratis.RatisLog;
 import io.pawl.app.Release;
+import io.pawl.app.api.error.RequestError;
 import io.pawl.app.cli.admin.ApiCommand;
 import io.pawl.app.cli.admin.AuthCommands;
 import io.pawl.app.cli.admin.GroupCommands;
@@ -16,7 +17,9 @@ import io.pawl.app.cli.admin.PolicyCommands;
 import io.pawl.app.cli.admin.RoleCommands;
 import io.pawl.app.cli.admin.TransitCommands;
 import io.pawl.app.cli.certs.CertsCommand;
+import io.pawl.app.cli.command.CliError;
 import io.pawl.app.cli.command.Console;
+import io.pawl.app.cli.command.ExitCode;
 import io.pawl.app.cli.command.OptionHints;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.cli.login.LoginCommand;
@@ -24,7 +27,7 @@ import io.pawl.app.cli.login.LogoutCommand;
 import io.pawl.app.cli.login.StatusCommand;
 import io.pawl.app.cli.offline.CheckNoncesCommand;
 import io.pawl.app.cli.offline.InspectCommand;
-import io.pawl.domain.fault.ExitClass;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import java.io.FileNotFoundException;
@@ -181,7 +184,7 @@ public final class Pawl extends PawlCommand {
       return execute(console, args);
     } catch (Fault outputFailure) {
       return isClosedPipe(outputFailure)
-          ? ExitClass.CLOSED_PIPE.code()
+          ? ExitCode.CLOSED_PIPE.code()
           : fail(console, outputFailure, false);
     }
   }
@@ -194,11 +197,11 @@ public final class Pawl extends PawlCommand {
       CommandLine commandLine = parsed.get(parsed.size() - 1);
       if (commandLine.isUsageHelpRequested()) {
         console.print(help(commandLine));
-        return ExitClass.OK.code();
+        return ExitCode.OK.code();
       }
       if (commandLine.isVersionHelpRequested()) {
         console.print("pawl " + Release.version());
-        return ExitClass.OK.code();
+        return ExitCode.OK.code();
       }
       PawlCommand command = commandLine.getCommand();
       json = command.isJson();
@@ -207,19 +210,19 @@ public final class Pawl extends PawlCommand {
       String command = e.getCommandLine().getCommandSpec().qualifiedName();
       String problem = CharMatcher.is('.').trimTrailingFrom(String.valueOf(e.getMessage()));
       console.warn("%s. See %s --help.".formatted(problem, command));
-      return ExitClass.USAGE.code();
+      return ExitCode.USAGE.code();
     } catch (Fault e) {
-      if (e.sentinel() == Sentinel.OUTPUT_FAILED) {
+      if (e.sentinel() == CliError.OUTPUT_FAILED) {
         throw e;
       }
       return fail(console, e, json);
     } catch (IOException e) {
       // The messages of other exceptions can be just a path.
       String problem = e instanceof FileNotFoundException ? e.getMessage() : e.toString();
-      return fail(console, new Fault(Sentinel.FILE_UNREADABLE, problem + ".", e), json);
+      return fail(console, new Fault(RequestError.FILE_UNREADABLE, problem + ".", e), json);
     } catch (RuntimeException | Error e) {
       e.printStackTrace(new PrintStream(console.err(), true, StandardCharsets.UTF_8));
-      return fail(console, new Fault(Sentinel.INTERNAL_ERROR, e + ".", e), json);
+      return fail(console, new Fault(CoreError.INTERNAL_ERROR, e + ".", e), json);
     }
   }
 
@@ -284,7 +287,7 @@ public final class Pawl extends PawlCommand {
     } else {
       console.warn(OptionHints.append(String.valueOf(failure.getMessage()), sentinel));
     }
-    return sentinel.exitClass().code();
+    return ExitCode.of(sentinel).code();
   }
 
   /** Returns whether the reader closed the pipe early, as in {@code pawl list | head -1}. */

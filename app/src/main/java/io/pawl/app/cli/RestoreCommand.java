@@ -3,11 +3,13 @@ package io.pawl.app.cli;
 
 import io.pawl.app.api.ClusterApi;
 import io.pawl.app.api.MemberStatus;
+import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.client.ClusterAdmin;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.replica.SnapshotFile;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
@@ -142,7 +144,9 @@ final class RestoreCommand extends ClusterCommand {
       return prepared;
     } catch (Fault e) {
       Sentinel reason =
-          e.sentinel() == Sentinel.OUTCOME_UNKNOWN ? Sentinel.RESTORE_INTERRUPTED : e.sentinel();
+          e.sentinel() == CoreError.OUTCOME_UNKNOWN
+              ? ClusterError.RESTORE_INTERRUPTED
+              : e.sentinel();
       throw new Fault(reason, "Nothing was restored. " + e.detail(), e);
     }
   }

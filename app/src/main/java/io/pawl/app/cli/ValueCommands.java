@@ -4,6 +4,7 @@ package io.pawl.app.cli;
 import com.google.common.collect.Streams;
 import io.pawl.app.api.Condition;
 import io.pawl.app.api.ValueApi;
+import io.pawl.app.api.error.KvError;
 import io.pawl.app.api.json.Json;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.ValueInput;
@@ -11,7 +12,6 @@ import io.pawl.app.cli.command.ValueOutput;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.client.WriteResult;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -102,7 +102,7 @@ final class ValueCommands {
                   newest ->
                       "%s is at version %s, not %s.".formatted(name, newest.version(), expected))
               .orElse("%s does not exist, but version %s was expected.".formatted(name, expected));
-      return new Fault(Sentinel.VERSION_MISMATCH, detail);
+      return new Fault(KvError.VERSION_MISMATCH, detail);
     }
   }
 
@@ -183,7 +183,7 @@ final class ValueCommands {
                   .orElseThrow(
                       () ->
                           new Fault(
-                              Sentinel.VERSION_UNKNOWN,
+                              KvError.VERSION_UNKNOWN,
                               "%s has no version %s.".formatted(reference.name(), version)));
       Bytes content = reference.select(value);
       output.write(console, content.toArray());
@@ -239,7 +239,7 @@ final class ValueCommands {
     Stream<Version> runOnValue(PawlClient pawl, Console console) {
       List<ValueApi.Version> versions = pawl.history(name);
       if (versions.isEmpty()) {
-        throw new Fault(Sentinel.VALUE_UNKNOWN, name + " does not exist.");
+        throw new Fault(KvError.VALUE_UNKNOWN, name + " does not exist.");
       }
       return versions.stream().map(Version::of);
     }

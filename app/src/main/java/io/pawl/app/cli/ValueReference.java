@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli;
 
+import io.pawl.app.api.error.KvError;
+import io.pawl.app.cli.command.CliError;
 import io.pawl.app.client.PawlClient;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 
 /**
@@ -27,12 +28,12 @@ record ValueReference(String name, String field) {
   }
 
   Fault noSuchValue() {
-    return new Fault(Sentinel.VALUE_UNKNOWN, name + " does not exist.");
+    return new Fault(KvError.VALUE_UNKNOWN, name + " does not exist.");
   }
 
   private Fault noSuchField() {
     return new Fault(
-        Sentinel.FIELD_UNKNOWN,
+        CliError.FIELD_UNKNOWN,
         "%s#%s does not exist: the value is not a JSON object with that field."
             .formatted(name, field));
   }

@@ -4,11 +4,12 @@ package io.pawl.app.infra;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import io.pawl.app.api.DiskSpace;
+import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.server.service.cluster.BackupService;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.error.LogError;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.SeekableByteChannel;
@@ -49,7 +50,7 @@ public final class BackupSpool implements BackupService.Spool {
     if (isForOperator) {
       lock.lock();
     } else if (!lock.tryLock()) {
-      throw new Fault(Sentinel.OVERLOADED, "This member is busy with another backup.");
+      throw new Fault(LogError.OVERLOADED, "This member is busy with another backup.");
     }
     try {
       return replace(isForOperator);
@@ -60,7 +61,7 @@ public final class BackupSpool implements BackupService.Spool {
 
   private BackupService.Backup replace(boolean isForOperator) {
     if (current.isPresent() && isHeldByOperator && !isForOperator) {
-      throw new Fault(Sentinel.OVERLOADED, "An operator is downloading a backup from this member.");
+      throw new Fault(LogError.OVERLOADED, "An operator is downloading a backup from this member.");
     }
     isHeldByOperator = isForOperator;
     current = Optional.empty();
@@ -96,7 +97,7 @@ public final class BackupSpool implements BackupService.Spool {
   private void requireCurrent(String id) {
     if (!current.equals(Optional.of(id))) {
       throw new Fault(
-          Sentinel.BACKUP_UNKNOWN,
+          ClusterError.BACKUP_UNKNOWN,
           "This backup has been downloaded, has expired, or was replaced by a newer one.");
     }
   }

@@ -2,7 +2,7 @@
 package io.pawl.app.infra;
 
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.error.StoreError;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -11,6 +11,6 @@ public final class DiskFaults {
   private DiskFaults() {}
 
   public static Fault unavailable(Path file, IOException cause) {
-    return new Fault(Sentinel.STORE_UNAVAILABLE, "%s: %s.".formatted(file, cause), cause);
+    return new Fault(StoreError.STORE_UNAVAILABLE, "%s: %s.".formatted(file, cause), cause);
   }
 }

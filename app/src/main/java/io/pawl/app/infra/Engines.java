@@ -3,8 +3,8 @@ package io.pawl.app.infra;
 
 import com.google.common.collect.ImmutableList;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.WriterRegistryStore.Engine;
+import io.pawl.ports.error.StoreError;
 import java.util.List;
 import java.util.ServiceLoader;
 
@@ -20,7 +20,7 @@ public final class Engines {
         .orElseThrow(
             () ->
                 new Fault(
-                    Sentinel.STORE_UNSUPPORTED,
+                    StoreError.STORE_UNSUPPORTED,
                     "Unknown storage engine '%s'. Available: %s."
                         .formatted(name, String.join(", ", names()))));
   }

@@ -9,11 +9,11 @@ import static java.util.stream.Collectors.joining;
 import com.google.common.util.concurrent.Futures;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.pawl.app.api.error.RequestError;
 import io.pawl.app.api.json.Json;
 import io.pawl.app.server.ports.AuditLog;
 import io.pawl.app.server.ports.AuditRecord;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -234,12 +234,12 @@ public final class FileAuditLog implements AuditLog, AutoCloseable {
 
   private Fault failure(IOException cause) {
     return new Fault(
-        Sentinel.AUDIT_FAILED, "Cannot write to %s: %s.".formatted(destination, cause), cause);
+        RequestError.AUDIT_FAILED, "Cannot write to %s: %s.".formatted(destination, cause), cause);
   }
 
   private Fault stall() {
     return new Fault(
-        Sentinel.AUDIT_FAILED,
+        RequestError.AUDIT_FAILED,
         "A write to %s has not completed within %s seconds."
             .formatted(destination, WRITE_TIMEOUT.toSeconds()));
   }

@@ -2,8 +2,8 @@
 package io.pawl.app.infra;
 
 import com.google.common.io.MoreFiles;
+import io.pawl.app.api.error.ClusterError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.support.DurableFile;
 import java.io.IOException;
@@ -38,7 +38,7 @@ public final class FileSystemChecks {
       Files.delete(file);
     } catch (IOException e) {
       throw new Fault(
-          Sentinel.FILESYSTEM_UNSUPPORTED,
+          ClusterError.FILESYSTEM_UNSUPPORTED,
           "A test write in %s failed: %s.".formatted(existing, e),
           e);
     }
@@ -82,7 +82,7 @@ public final class FileSystemChecks {
 
   public static void requireNotLink(Path path) {
     if (Files.isSymbolicLink(path)) {
-      throw new Fault(Sentinel.SYMLINK_FOUND, "%s is a symbolic link.".formatted(path));
+      throw new Fault(ClusterError.SYMLINK_FOUND, "%s is a symbolic link.".formatted(path));
     }
   }
 }

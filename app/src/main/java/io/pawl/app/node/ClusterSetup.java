@@ -5,6 +5,7 @@ import io.pawl.app.Features;
 import io.pawl.app.api.ClusterApi;
 import io.pawl.app.api.MemberStatus;
 import io.pawl.app.api.MemberStatus.Origin;
+import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.repair.Damage;
 import io.pawl.app.replica.RaftCipher;
 import io.pawl.app.replica.StoreApplier;
@@ -18,6 +19,9 @@ import io.pawl.domain.machine.State;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.error.KekError;
+import io.pawl.ports.error.LogError;
+import io.pawl.ports.error.StoreError;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -36,7 +40,7 @@ record ClusterSetup(NodeResources node, Supervisor supervisor, FirstMembers firs
 
   /** A recovery ignores such a store. A wrong KEK is still reported, because the replay fails. */
   private static final Set<Sentinel> UNUSABLE_STORE =
-      Set.of(Sentinel.SNAPSHOT_EMPTY, Sentinel.STORE_UNSUPPORTED, Sentinel.KEK_MISMATCH);
+      Set.of(LogError.SNAPSHOT_EMPTY, StoreError.STORE_UNSUPPORTED, KekError.KEK_MISMATCH);
 
   @Override
   public ClusterId initialize() {
@@ -62,7 +66,7 @@ record ClusterSetup(NodeResources node, Supervisor supervisor, FirstMembers firs
       MemberIdentity previous =
           node.directory()
               .identity()
-              .orElseThrow(() -> new Fault(Sentinel.NOT_INITIALIZED, "This node has no data."))
+              .orElseThrow(() -> new Fault(ClusterError.NOT_INITIALIZED, "This node has no data."))
               .original();
       Survey survey = surveyLostCluster();
       Optional<Origin> origin = Optional.empty();
@@ -89,7 +93,7 @@ record ClusterSetup(NodeResources node, Supervisor supervisor, FirstMembers firs
     Optional<RunningMember> replica = supervisor.replica();
     if (replica.isPresent() && replica.get().log().readBarrier().join()) {
       // Knowing of a leader is not enough: a member remembers a dead one for about a second.
-      throw new Fault(Sentinel.RECOVERY_REFUSED, "A quorum has just confirmed the leader.");
+      throw new Fault(ClusterError.RECOVERY_REFUSED, "A quorum has just confirmed the leader.");
     }
     Survey survey =
         supervisor
@@ -132,7 +136,7 @@ record ClusterSetup(NodeResources node, Supervisor supervisor, FirstMembers firs
     if (!others.isEmpty()) {
       MemberStatus other = others.get(0);
       throw new Fault(
-          Sentinel.ALREADY_INITIALIZED,
+          ClusterError.ALREADY_INITIALIZED,
           "%s belongs to cluster %s.".formatted(other.member().clientAddress(), other.cluster()));
     }
   }
@@ -141,7 +145,7 @@ record ClusterSetup(NodeResources node, Supervisor supervisor, FirstMembers firs
     Optional<MemberIdentity> existing = node.directory().identity();
     if (existing.isPresent()) {
       throw new Fault(
-          Sentinel.ALREADY_INITIALIZED,
+          ClusterError.ALREADY_INITIALIZED,
           "This node belongs to cluster %s.".formatted(existing.get().cluster()));
     }
   }
@@ -191,7 +195,7 @@ record ClusterSetup(NodeResources node, Supervisor supervisor, FirstMembers firs
       authorization.accept(state);
       if (SuccessionSlice.successor(state).isPresent()) {
         throw new Fault(
-            Sentinel.ALREADY_RECOVERED,
+            ClusterError.ALREADY_RECOVERED,
             "A restore has replaced this cluster, and its successor may be running. If that is lost, use `pawl init --from` with the backup or the saved state.");
       }
       var unused = replay.writeSnapshot(directory.source());

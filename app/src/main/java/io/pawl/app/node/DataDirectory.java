@@ -5,6 +5,7 @@ import static io.pawl.app.node.MemberFiles.deleteTree;
 
 import com.google.common.io.MoreFiles;
 import io.pawl.adapters.ratis.OfflineLog;
+import io.pawl.app.api.error.RequestError;
 import io.pawl.app.api.json.Json;
 import io.pawl.app.infra.CopyMarker;
 import io.pawl.app.infra.DiskFaults;
@@ -12,10 +13,10 @@ import io.pawl.app.infra.FileSystemChecks;
 import io.pawl.app.infra.VersionMarker;
 import io.pawl.app.server.state.succession.Successor;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Member;
+import io.pawl.ports.error.LogError;
 import io.pawl.ports.support.DirectoryLock;
 import io.pawl.ports.support.DurableFile;
 import java.io.IOException;
@@ -120,7 +121,7 @@ final class DataDirectory implements AutoCloseable {
     MemberIdentity stored = found.get();
     if (!settings.self(stored.id()).name().equals(settings.name())) {
       throw new Fault(
-          Sentinel.STATE_MISMATCH,
+          LogError.STATE_MISMATCH,
           "%s belongs to %s, not to %s.".formatted(root, stored.id(), settings.name().value()));
     }
     requireNoLinks(stored);
@@ -149,7 +150,8 @@ final class DataDirectory implements AutoCloseable {
     }
     if (malformed.isPresent()) {
       throw new Fault(
-          Sentinel.FILE_UNREADABLE, "%s is corrupt. %s".formatted(file, malformed.get().detail()));
+          RequestError.FILE_UNREADABLE,
+          "%s is corrupt. %s".formatted(file, malformed.get().detail()));
     }
     return stored;
   }

@@ -11,7 +11,6 @@ import io.pawl.app.infra.DiskFaults;
 import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.replica.UnwrappedKeys;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.State;
@@ -19,6 +18,7 @@ import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.error.StoreError;
 import io.pawl.ports.support.OwnerOnly;
 import java.io.IOException;
 import java.nio.channels.Channels;
@@ -60,7 +60,7 @@ record FirstMembers(NodeResources node) {
       if (space.isBelowReserve()) {
         backup.truncate(0);
         throw new Fault(
-            Sentinel.DISK_SPACE_LOW,
+            StoreError.DISK_SPACE_LOW,
             "The backup does not fit: this node has %s bytes of free disk space and reserves %s."
                 .formatted(space.free(), space.reserve()));
       }

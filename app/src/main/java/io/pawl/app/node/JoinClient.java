@@ -4,6 +4,8 @@ package io.pawl.app.node;
 import com.google.common.base.Throwables;
 import io.pawl.app.api.ClusterApi;
 import io.pawl.app.api.MemberStatus;
+import io.pawl.app.api.error.ClusterError;
+import io.pawl.app.api.error.RequestError;
 import io.pawl.app.replica.UnwrappedKeys;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Kind.Retry;
@@ -12,6 +14,7 @@ import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.ports.Member;
+import io.pawl.ports.error.LogError;
 import java.net.ConnectException;
 import java.net.http.HttpTimeoutException;
 import java.util.ArrayList;
@@ -28,7 +31,7 @@ record JoinClient(NodeResources node) {
 
   /** Anyone may read why a join fails, and would mistake these details for this node's own. */
   private static final Set<Sentinel> ABOUT_OTHER_NODE =
-      Set.of(Sentinel.MEMBER_SUSPENDED, Sentinel.AUDIT_FAILED);
+      Set.of(ClusterError.MEMBER_SUSPENDED, RequestError.AUDIT_FAILED);
 
   /** Responses from a running member that cannot tell yet who belongs to the cluster. */
   private static final Set<Retry> UNDECIDED = Set.of(Retry.SHORTLY, Retry.WITH_BACKOFF);
@@ -161,26 +164,26 @@ record JoinClient(NodeResources node) {
     members.addAll(formerPeers(suspended));
     Set<String> addresses = node.addressesOf(members);
     Fault last =
-        new Fault(Sentinel.NO_LEADER, "No leader is reachable through %s.".formatted(addresses));
+        new Fault(LogError.NO_LEADER, "No leader is reachable through %s.".formatted(addresses));
     for (String address : addresses) {
       try {
         return node.peers().join(address, request).join().acknowledged();
       } catch (CompletionException e) {
         if (Throwables.getRootCause(e) instanceof Fault refusal) {
-          if (refusal.sentinel() == Sentinel.MEMBER_REMOVED && hasMajority(replica, request)) {
+          if (refusal.sentinel() == LogError.MEMBER_REMOVED && hasMajority(replica, request)) {
             throw new Fault(
-                Sentinel.NO_LEADER,
+                LogError.NO_LEADER,
                 "%s reports that this member was removed, but a majority does not confirm it."
                     .formatted(address));
           }
           if (!isSpecificToNode(refusal.sentinel())) {
             throw refusal;
           }
-          if (last.sentinel() != Sentinel.STATE_MISMATCH) {
+          if (last.sentinel() != LogError.STATE_MISMATCH) {
             last =
                 ABOUT_OTHER_NODE.contains(refusal.sentinel())
                     ? new Fault(
-                        Sentinel.NO_LEADER,
+                        LogError.NO_LEADER,
                         "%s failed with %s.".formatted(address, refusal.sentinel()))
                     : refusal;
           }
@@ -194,8 +197,8 @@ record JoinClient(NodeResources node) {
   private static boolean isSpecificToNode(Sentinel refusal) {
     return switch (refusal.kind().retry()) {
       case ELSEWHERE, ONCE_RESOLVED -> true;
-      case SHORTLY -> refusal != Sentinel.MEMBERS_CHANGING;
-      case NEVER -> refusal == Sentinel.STATE_MISMATCH;
+      case SHORTLY -> refusal != LogError.MEMBERS_CHANGING;
+      case NEVER -> refusal == LogError.STATE_MISMATCH;
       case IMMEDIATELY, WITH_BACKOFF -> false;
     };
   }

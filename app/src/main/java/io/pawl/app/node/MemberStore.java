@@ -4,6 +4,7 @@ package io.pawl.app.node;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.adapters.ratis.OfflineLog;
 import io.pawl.app.Features;
+import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.repair.Damage;
 import io.pawl.app.replica.EncryptedEngine;
 import io.pawl.app.replica.KeyGenerator;
@@ -11,11 +12,13 @@ import io.pawl.app.replica.RaftCipher;
 import io.pawl.app.replica.SnapshotFile;
 import io.pawl.app.replica.UnwrappedKeys;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.error.KekError;
+import io.pawl.ports.error.LogError;
+import io.pawl.ports.error.StoreError;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,18 +39,15 @@ record MemberStore(NodeResources node, MemberIdentity member) {
     try {
       return node.openStore(member);
     } catch (Fault fault) {
-      switch (fault.sentinel()) {
-        case STORE_UNSUPPORTED -> {
-          return convert(fault);
-        }
-        case KEK_MISMATCH -> {
-          if (requireKekUnlessEmpty()) {
-            // The store's key is damaged, or is from a KEK replacement that was abandoned.
-            throw new Fault(Sentinel.STORE_CORRUPTED, fault.detail(), fault);
-          }
-        }
-        case STORE_CORRUPTED -> requireKekUnlessEmpty();
-        default -> {}
+      if (fault.sentinel() == StoreError.STORE_UNSUPPORTED) {
+        return convert(fault);
+      }
+      if (fault.sentinel() == KekError.KEK_MISMATCH && requireKekUnlessEmpty()) {
+        // The store's key is damaged, or is from a KEK replacement that was abandoned.
+        throw new Fault(StoreError.STORE_CORRUPTED, fault.detail(), fault);
+      }
+      if (fault.sentinel() == StoreError.STORE_CORRUPTED) {
+        requireKekUnlessEmpty();
       }
       throw fault;
     }
@@ -65,14 +65,14 @@ record MemberStore(NodeResources node, MemberIdentity member) {
       log.markSynced(applied == 0 ? -1 : applied); // An empty store reports index 0.
       if (!log.summarize().isIntact()) {
         throw new Fault(
-            Sentinel.LOG_DAMAGED,
+            LogError.LOG_DAMAGED,
             "The store has entry %s, but the log in %s is damaged."
                 .formatted(applied, log.directory()));
       }
     } catch (Fault fault) {
       // A member with peers rejoins instead.
       throw Damage.isDamage(fault) && log.summarize().members().size() <= 1
-          ? new Fault(Sentinel.STORE_NOT_CONVERTIBLE, fault.detail(), fault)
+          ? new Fault(ClusterError.STORE_NOT_CONVERTIBLE, fault.detail(), fault)
           : fault;
     }
     LOG.info("Encrypting the store, by rebuilding it from the snapshot and the log.");
@@ -85,7 +85,7 @@ record MemberStore(NodeResources node, MemberIdentity member) {
     try (WriterRegistryStore raw = node.directory().filesOf(member).openStore(node.engine())) {
       return EncryptedEngine.appliedIfUnencrypted(raw);
     } catch (Fault fault) {
-      if (Damage.isDamage(fault) || fault.sentinel() == Sentinel.STORE_UNSUPPORTED) {
+      if (Damage.isDamage(fault) || fault.sentinel() == StoreError.STORE_UNSUPPORTED) {
         return Optional.empty();
       }
       throw fault;
@@ -101,7 +101,7 @@ record MemberStore(NodeResources node, MemberIdentity member) {
     long applied = unencryptedPosition().map(LogPosition::index).orElse(0L);
     if (applied > recovered) {
       throw new Fault(
-          Sentinel.STORE_NOT_CONVERTIBLE,
+          ClusterError.STORE_NOT_CONVERTIBLE,
           "The store has entry %s, but the other files end at entry %s."
               .formatted(applied, recovered));
     }

@@ -5,10 +5,15 @@ import static java.util.stream.Collectors.joining;
 
 import io.pawl.app.api.ClusterApi;
 import io.pawl.app.api.MemberStatus;
+import io.pawl.app.api.error.AccessError;
+import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.server.http.Router;
 import io.pawl.app.server.state.succession.Successor;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.error.KekError;
+import io.pawl.ports.error.LogError;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -109,7 +114,7 @@ final class Membership implements AutoCloseable {
     try {
       peer = client.chooseCluster(peers, suspended);
     } catch (Fault fault) {
-      if (fault.sentinel() != Sentinel.KEK_UNAVAILABLE) {
+      if (fault.sentinel() != KekError.KEK_UNAVAILABLE) {
         throw fault;
       }
       supervisor.setJoinProgress("Waiting for the KEK. " + fault.detail());
@@ -156,12 +161,12 @@ final class Membership implements AutoCloseable {
     } catch (Fault refusal) {
       onRefusal(replica, self, refusal);
       // During a membership change, the leader is waiting to hear from the others. Poll again soon.
-      return self.accepted() && refusal.sentinel() != Sentinel.MEMBERS_CHANGING;
+      return self.accepted() && refusal.sentinel() != LogError.MEMBERS_CHANGING;
     }
     nameAttempts = 0;
     if (replica.log().status().last().index() < acknowledged) {
       String detail = "The log ends before acknowledged entry %s.".formatted(acknowledged);
-      replica.failure().complete(new Fault(Sentinel.MEMBER_LOST_DATA, detail));
+      replica.failure().complete(new Fault(ClusterError.MEMBER_LOST_DATA, detail));
       return false;
     }
     supervisor.onAccepted(replica);
@@ -173,18 +178,22 @@ final class Membership implements AutoCloseable {
   /** Rethrows a refusal that no retry can overcome. */
   private void onRefusal(RunningMember replica, MemberIdentity self, Fault refusal) {
     supervisor.setJoinProgress(
-        refusal.sentinel() == Sentinel.MEMBERS_CHANGING
+        refusal.sentinel() == LogError.MEMBERS_CHANGING
             ? "Waiting for the leader to add this node."
             : String.valueOf(refusal.getMessage()));
-    switch (refusal.sentinel()) {
-      case MEMBER_REMOVED, RELEASE_TOO_OLD, SLOT_TAKEN, NOT_PERMITTED -> throw refusal;
-      case NAME_IN_USE -> {
-        if (++nameAttempts > MAX_NAME_ATTEMPTS) {
-          throw refusal;
-        }
-      }
-      case STATE_MISMATCH -> leaveIfReplaced(replica, self);
-      default -> {}
+    Sentinel reason = refusal.sentinel();
+    if (reason.isAnyOf(
+        LogError.MEMBER_REMOVED,
+        CoreError.RELEASE_TOO_OLD,
+        CoreError.SLOT_TAKEN,
+        AccessError.NOT_PERMITTED)) {
+      throw refusal;
+    }
+    if (reason == LogError.NAME_IN_USE && ++nameAttempts > MAX_NAME_ATTEMPTS) {
+      throw refusal;
+    }
+    if (reason == LogError.STATE_MISMATCH) {
+      leaveIfReplaced(replica, self);
     }
   }
 
@@ -198,7 +207,7 @@ final class Membership implements AutoCloseable {
     if (replaced.isPresent()) {
       if (self.accepted() && !replaced.get().nodes().contains(replica.self().node())) {
         throw new Fault(
-            Sentinel.MEMBER_REMOVED,
+            LogError.MEMBER_REMOVED,
             "%s was removed before the cluster was restored.".formatted(self.id()));
       }
       supervisor.retire(replica);
@@ -215,7 +224,7 @@ final class Membership implements AutoCloseable {
       halt.accept(
           reason instanceof Fault fault
               ? fault
-              : new Fault(Sentinel.INTERNAL_ERROR, reason.toString(), reason));
+              : new Fault(CoreError.INTERNAL_ERROR, reason.toString(), reason));
     }
   }
 

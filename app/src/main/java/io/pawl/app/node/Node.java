@@ -3,6 +3,7 @@ package io.pawl.app.node;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.app.Features;
+import io.pawl.app.api.error.RequestError;
 import io.pawl.app.api.tls.Credentials;
 import io.pawl.app.api.tls.TlsFiles;
 import io.pawl.app.backup.ScheduledBackups;
@@ -19,8 +20,8 @@ import io.pawl.app.server.pipeline.Environment;
 import io.pawl.app.server.pipeline.TrustedClock;
 import io.pawl.app.server.ports.AuditLog;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.row.OrderedBytes;
+import io.pawl.ports.error.KekError;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.support.SystemEntropy;
 import java.net.InetSocketAddress;
@@ -82,13 +83,13 @@ public final class Node implements AutoCloseable {
         && !settings.isLoopbackOnly()
         && !settings.security().insecure()) {
       throw new Fault(
-          Sentinel.TLS_REQUIRED,
+          RequestError.TLS_REQUIRED,
           "%s would listen on a non-loopback address without TLS."
               .formatted(settings.name().value()));
     }
     if (settings.kek() instanceof KekSource.Unconfigured) {
       throw new Fault(
-          Sentinel.KEK_REQUIRED,
+          KekError.KEK_REQUIRED,
           "No KEK is configured. For a new cluster, generate one with `pawl kek generate FILE`.");
     }
     PrometheusMetrics metrics = new PrometheusMetrics();
@@ -177,13 +178,13 @@ public final class Node implements AutoCloseable {
     Credentials credentials = Credentials.of(files.withAuthorities(membersCa));
     if (!credentials.name().equals(settings.name())) {
       throw new Fault(
-          Sentinel.CERTIFICATE_UNUSABLE,
+          RequestError.CERTIFICATE_UNUSABLE,
           "The certificate was issued to %s, but this node is %s."
               .formatted(credentials.name().value(), settings.name().value()));
     }
     if (credentials.sharesCaWith(Credentials.of(files))) {
       throw new Fault(
-          Sentinel.CERTIFICATE_UNUSABLE,
+          RequestError.CERTIFICATE_UNUSABLE,
           "--members-ca and --tls-ca share a CA, so any client could join the cluster and read"
               + " everything. Use a separate CA for members.");
     }

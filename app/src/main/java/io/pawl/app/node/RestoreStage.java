@@ -4,6 +4,7 @@ package io.pawl.app.node;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
 import com.google.common.io.MoreFiles;
+import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.infra.DiskFaults;
 import io.pawl.app.replica.SnapshotFile;
 import io.pawl.app.server.service.cluster.RestoreService;
@@ -12,7 +13,6 @@ import io.pawl.app.server.state.succession.Succession;
 import io.pawl.app.server.state.succession.SuccessionSlice;
 import io.pawl.app.server.state.succession.Successor;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.RequestId;
@@ -133,7 +133,7 @@ final class RestoreStage implements RestoreService.Stage {
 
   private static Fault interrupted() {
     return new Fault(
-        Sentinel.RESTORE_INTERRUPTED,
+        ClusterError.RESTORE_INTERRUPTED,
         "This member has restarted, or has received another backup since.");
   }
 

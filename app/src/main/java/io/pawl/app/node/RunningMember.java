@@ -28,7 +28,6 @@ import io.pawl.app.server.service.cluster.StatusService;
 import io.pawl.app.server.state.succession.SuccessionSlice;
 import io.pawl.app.server.state.succession.Successor;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.registry.KeyTable;
@@ -36,6 +35,7 @@ import io.pawl.ports.Member;
 import io.pawl.ports.MemberRole;
 import io.pawl.ports.ReplicatedLog;
 import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.error.LogError;
 import io.pawl.ports.support.ResourceStack;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -315,7 +315,7 @@ final class RunningMember implements AutoCloseable {
     public void verify(Path file) {
       if (!SnapshotFile.verify(file, node.kek()::unwrap).cluster().equals(identity.clusterId())) {
         throw new Fault(
-            Sentinel.SNAPSHOT_FOREIGN, "%s is not of the current cluster.".formatted(file));
+            LogError.SNAPSHOT_FOREIGN, "%s is not of the current cluster.".formatted(file));
       }
     }
   }

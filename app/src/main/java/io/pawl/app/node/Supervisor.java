@@ -5,6 +5,7 @@ import static io.pawl.app.repair.Damage.isDamage;
 
 import io.pawl.adapters.ratis.OfflineLog;
 import io.pawl.app.api.MemberStatus;
+import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.console.ConsoleFiles;
 import io.pawl.app.repair.Damage;
 import io.pawl.app.repair.RepairLimits;
@@ -16,7 +17,9 @@ import io.pawl.app.server.service.cluster.InitService;
 import io.pawl.app.server.service.cluster.StandbyService;
 import io.pawl.app.server.state.succession.Successor;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.error.KekError;
+import io.pawl.ports.error.LogError;
+import io.pawl.ports.error.StoreError;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -122,11 +125,11 @@ final class Supervisor implements AutoCloseable {
     SuspendedMember member = suspended;
     if (member == null) {
       return directory.identity().filter(it -> it.accepted() || it.bootstrapper()).isPresent()
-          ? new Fault(Sentinel.MEMBER_SUSPENDED, "This member is restarting.")
-          : new Fault(Sentinel.NOT_INITIALIZED, joinProgress);
+          ? new Fault(ClusterError.MEMBER_SUSPENDED, "This member is restarting.")
+          : new Fault(ClusterError.NOT_INITIALIZED, joinProgress);
     }
     return new Fault(
-        Sentinel.MEMBER_SUSPENDED,
+        ClusterError.MEMBER_SUSPENDED,
         hasGivenUp()
             ? "This member's data keeps being damaged. Replace its disk, and restart the node."
             : (member.reason() + " " + joinProgress).strip());
@@ -282,11 +285,11 @@ final class Supervisor implements AutoCloseable {
     RunningMember started;
     try {
       if (log.isErased()) {
-        throw new Fault(Sentinel.LOG_DAMAGED, "%s is missing or empty.".formatted(log.directory()));
+        throw new Fault(LogError.LOG_DAMAGED, "%s is missing or empty.".formatted(log.directory()));
       }
       started = RunningMember.open(self, node, init, restores, () -> joinProgress);
     } catch (Fault fault) {
-      if (fault.sentinel() == Sentinel.KEK_UNAVAILABLE) {
+      if (fault.sentinel() == KekError.KEK_UNAVAILABLE) {
         awaitKek(fault);
         return;
       }
@@ -294,7 +297,7 @@ final class Supervisor implements AutoCloseable {
       if (!isDamage(fault)) {
         throw fault;
       }
-      repair(self, fault, fault.sentinel() == Sentinel.STORE_CORRUPTED);
+      repair(self, fault, fault.sentinel() == StoreError.STORE_CORRUPTED);
       return;
     }
     replica = started;
@@ -317,7 +320,7 @@ final class Supervisor implements AutoCloseable {
 
   private void onFailure(RunningMember failed, Fault fault) {
     try {
-      if (isDamage(fault) || fault.sentinel() == Sentinel.KEK_UNAVAILABLE) {
+      if (isDamage(fault) || fault.sentinel() == KekError.KEK_UNAVAILABLE) {
         stepAside(failed, fault);
       } else if (failed.equals(replica)) {
         onFatal.accept(fault);
@@ -352,7 +355,7 @@ final class Supervisor implements AutoCloseable {
    * @param mayRestart whether a restart could repair the damage
    */
   private void repair(MemberIdentity self, Fault damage, boolean mayRestart) {
-    boolean isStore = damage.sentinel() == Sentinel.STORE_CORRUPTED;
+    boolean isStore = damage.sentinel() == StoreError.STORE_CORRUPTED;
     if (mayRestart
         && (!isStore || directory.logOf(self).canRebuildStore())
         && repairs.tryLocalRepair()) {

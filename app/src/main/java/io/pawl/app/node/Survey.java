@@ -5,9 +5,9 @@ import static java.util.stream.Collectors.joining;
 
 import com.google.errorprone.annotations.FormatMethod;
 import io.pawl.app.api.MemberStatus;
+import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.server.service.cluster.ClusterView.Report;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.ports.Member;
 import java.util.Comparator;
@@ -81,7 +81,7 @@ record Survey(MemberStatus self, List<Member> members, List<MemberStatus> others
   void requireNotRecovered() {
     Optional<String> recovery = earlierRecovery(self, others);
     if (recovery.isPresent()) {
-      throw new Fault(Sentinel.ALREADY_RECOVERED, recovery.get());
+      throw new Fault(ClusterError.ALREADY_RECOVERED, recovery.get());
     }
   }
 
@@ -148,7 +148,7 @@ record Survey(MemberStatus self, List<Member> members, List<MemberStatus> others
 
   @FormatMethod
   private static Fault unsafe(String format, Object... arguments) {
-    return new Fault(Sentinel.RECOVERY_UNSAFE, String.format(format, arguments));
+    return new Fault(ClusterError.RECOVERY_UNSAFE, String.format(format, arguments));
   }
 
   /**
@@ -164,7 +164,8 @@ record Survey(MemberStatus self, List<Member> members, List<MemberStatus> others
     if (2 * running.size() > members.size() && hasCandidate) {
       String names = running.stream().map(it -> it.member().node()).collect(joining(", "));
       throw new Fault(
-          Sentinel.RECOVERY_REFUSED, "A majority of the members is running: %s.".formatted(names));
+          ClusterError.RECOVERY_REFUSED,
+          "A majority of the members is running: %s.".formatted(names));
     }
   }
 

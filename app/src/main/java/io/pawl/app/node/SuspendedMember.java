@@ -9,6 +9,7 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.ports.MemberRole;
 import io.pawl.ports.ReplicatedLog;
+import io.pawl.ports.error.LogError;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -41,7 +42,7 @@ record SuspendedMember(
   private static SuspendedMember withCompleteLog(
       NodeResources node, MemberIdentity identity, LogSummary log, String reason) {
     if (!log.isIntact()) {
-      return withDamage(node, identity, log, Sentinel.LOG_DAMAGED);
+      return withDamage(node, identity, log, LogError.LOG_DAMAGED);
     }
     return new SuspendedMember(
         node,
@@ -54,7 +55,7 @@ record SuspendedMember(
   /** Suspends a member that cannot repair itself from its own files. */
   static SuspendedMember damaged(NodeResources node, MemberIdentity identity, Sentinel damage) {
     LogSummary log = node.directory().logOf(identity).summarize();
-    return damage == Sentinel.VOTE_LOST
+    return damage == LogError.VOTE_LOST
         ? withCompleteLog(node, identity, log, damage.description())
         : withDamage(node, identity, log, damage);
   }

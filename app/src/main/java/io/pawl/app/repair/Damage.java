@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.repair;
 
+import io.pawl.app.api.error.ClusterError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.error.LogError;
+import io.pawl.ports.error.StoreError;
 import java.util.Set;
 
 /**
@@ -11,15 +14,15 @@ import java.util.Set;
  */
 public final class Damage {
   private static final Set<Sentinel> CHECKED_AT_STARTUP =
-      Set.of(Sentinel.STORE_CORRUPTED, Sentinel.SNAPSHOT_MALFORMED, Sentinel.LOG_DAMAGED);
+      Set.of(StoreError.STORE_CORRUPTED, LogError.SNAPSHOT_MALFORMED, LogError.LOG_DAMAGED);
 
   private static final Set<Sentinel> NEEDS_PEERS =
       Set.of(
-          Sentinel.SNAPSHOT_FOREIGN,
-          Sentinel.LOG_ENTRY_ALTERED,
-          Sentinel.LOG_ENTRY_PLAIN,
-          Sentinel.MEMBER_LOST_DATA,
-          Sentinel.VOTE_LOST);
+          LogError.SNAPSHOT_FOREIGN,
+          LogError.LOG_ENTRY_ALTERED,
+          LogError.LOG_ENTRY_PLAIN,
+          ClusterError.MEMBER_LOST_DATA,
+          LogError.VOTE_LOST);
 
   private Damage() {}
 

@@ -5,17 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.adapters.ratis.RelayProtocol.Join;
 import io.pawl.adapters.ratis.RelayProtocol.RelayRequest;
+import io.pawl.app.Features;
 import io.pawl.app.fuzz.Errors;
 import io.pawl.app.fuzz.FuzzTarget;
 import io.pawl.app.fuzz.Samples;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 import io.pawl.ports.Member;
+import io.pawl.ports.error.LogError;
 import io.pawl.ports.testkit.InMemoryStore;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +25,8 @@ import java.util.function.Function;
 
 /** The messages that members exchange with the leader. Whatever decodes must round-trip. */
 public final class RelayTarget implements FuzzTarget {
+  private final RelayProtocol protocol = new RelayProtocol(Features.CATALOG);
+
   @Override
   public List<Bytes> seeds() {
     Bytes join =
@@ -31,7 +35,7 @@ public final class RelayTarget implements FuzzTarget {
     return List.of(
         new RelayRequest(Samples.CLUSTER, "n1-1", "n2-2", join).encode(),
         RelayProtocol.response(results),
-        RelayProtocol.refusal(new Fault(Sentinel.NO_LEADER, "")));
+        RelayProtocol.refusal(new Fault(LogError.NO_LEADER, "")));
   }
 
   @Override
@@ -39,8 +43,7 @@ public final class RelayTarget implements FuzzTarget {
     decode(input, RelayRequest::read, RelayRequest::encode)
         .ifPresent(request -> decode(request.arguments(), Join::read, Join::encode));
     try {
-      List<Result> results =
-          RelayProtocol.valueOf(input, in -> in.listToEnd(RelayProtocol::readResult));
+      List<Result> results = protocol.valueOf(input, in -> in.listToEnd(protocol::readResult));
       assertThat(RelayProtocol.response(RelayProtocol.encode(results))).isEqualTo(input);
     } catch (Fault refusal) {
       assertThat(refusal.sentinel()).isNotNull();
@@ -52,7 +55,7 @@ public final class RelayTarget implements FuzzTarget {
   private static <T> Optional<T> decode(
       Bytes bytes, Function<ByteReader, T> decoder, Function<T, Bytes> encoder) {
     Optional<T> decoded =
-        Errors.unlessRejected(Decoded.parse(bytes, Sentinel.INPUT_MALFORMED, decoder));
+        Errors.unlessRejected(Decoded.parse(bytes, CoreError.INPUT_MALFORMED, decoder));
     decoded.map(encoder).ifPresent(encoded -> assertThat(encoded).isEqualTo(bytes));
     return decoded;
   }

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.io.MoreFiles;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.Scheduler;
+import io.pawl.ports.error.LogError;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -196,7 +196,7 @@ final class ScheduledBackupsTest {
     @Override
     public void verify(Path file) {
       if (!Deadline.join(verification) || file.toFile().length() == 0) {
-        throw new Fault(Sentinel.SNAPSHOT_MALFORMED, "");
+        throw new Fault(LogError.SNAPSHOT_MALFORMED, "");
       }
     }
   }

@@ -4,10 +4,11 @@ package io.pawl.app.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Splitter;
+import io.pawl.app.api.Problems;
+import io.pawl.app.cli.command.CliError;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
-import io.pawl.domain.fault.ExitClass;
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.app.cli.command.ExitCode;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -101,7 +102,7 @@ final class PawlTest {
   @Test
   void error_messages_mention_only_commands_that_exist() {
     assertThat(
-            Arrays.stream(Sentinel.values())
+            Problems.SENTINELS.with(CliError.values()).stream()
                 .flatMap(error -> COMMAND_REFERENCE.matcher(error.remedy()).results())
                 .map(command -> command.group(1)))
         .isNotEmpty()
@@ -135,7 +136,7 @@ final class PawlTest {
     assertThat(json.out()).startsWith("{\"schema\":\"pawl.error/1\",\"sentinel\":\"NO_LEADER\",");
     assertThat(json.err()).isEmpty();
 
-    assertThat(List.of(text.code(), json.code())).containsOnly(ExitClass.NO_QUORUM.code());
+    assertThat(List.of(text.code(), json.code())).containsOnly(ExitCode.NO_QUORUM.code());
   }
 
   @Test
@@ -150,14 +151,14 @@ final class PawlTest {
     ByteArrayOutputStream err = new ByteArrayOutputStream();
 
     assertThat(Pawl.run(withFailingOutput("No space left on device", err), "--help"))
-        .isEqualTo(ExitClass.UNKNOWN_OUTCOME.code());
+        .isEqualTo(ExitCode.UNKNOWN_OUTCOME.code());
     assertThat(err.toString(StandardCharsets.UTF_8))
         .startsWith("OUTPUT_FAILED: ")
         .contains("No space left on device");
 
     err.reset();
     assertThat(Pawl.run(withFailingOutput("Broken pipe", err), "--help"))
-        .isEqualTo(ExitClass.CLOSED_PIPE.code());
+        .isEqualTo(ExitCode.CLOSED_PIPE.code());
     assertThat(err.size()).isZero();
   }
 

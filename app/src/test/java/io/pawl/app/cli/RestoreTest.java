@@ -9,7 +9,7 @@ import io.pawl.app.client.ClientSettings;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.harness.TestNode;
 import io.pawl.app.replica.TestDirectories;
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.error.StoreError;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -142,7 +142,7 @@ final class RestoreTest {
                     node.http().url())
                 .err())
         .contains("STORE_UNAVAILABLE");
-    assertThat(node.awaitHalt().sentinel()).isEqualTo(Sentinel.STORE_UNAVAILABLE);
+    assertThat(node.awaitHalt().sentinel()).isEqualTo(StoreError.STORE_UNAVAILABLE);
     Files.delete(obstacle);
     Files.delete(node.memberDirectory().resolve("store-mvstore/pawl.closed"));
 

@@ -2,8 +2,8 @@
 package io.pawl.app.fuzz;
 
 import com.google.common.base.Preconditions;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Decoded;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -32,7 +32,7 @@ public final class Errors {
   }
 
   public static void assertNamed(Fault fault) {
-    if (fault.sentinel() == Sentinel.INTERNAL_ERROR) {
+    if (fault.sentinel() == CoreError.INTERNAL_ERROR) {
       throw new AssertionError("The input triggers a bug.", fault);
     }
     // Few of the JDK's messages end with a period.

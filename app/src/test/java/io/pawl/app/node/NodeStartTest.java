@@ -11,9 +11,11 @@ import io.pawl.app.harness.TestNode;
 import io.pawl.app.replica.TestDirectories;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.error.KekError;
+import io.pawl.ports.error.LogError;
+import io.pawl.ports.error.StoreError;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -104,7 +106,7 @@ final class NodeStartTest {
       occupant.bind(new InetSocketAddress(node.listen.getPort()));
       node.http().send("POST", "/v1/cluster?from=new", "");
 
-      assertThat(node.awaitHalt().sentinel()).isEqualTo(Sentinel.ADDRESS_UNAVAILABLE);
+      assertThat(node.awaitHalt().sentinel()).isEqualTo(LogError.ADDRESS_UNAVAILABLE);
     }
 
     node.launch();
@@ -154,7 +156,7 @@ final class NodeStartTest {
     }
     Map<Path, HashCode> before = TestDirectories.hashes(store);
 
-    assertSuspended(Sentinel.SNAPSHOT_MALFORMED.description());
+    assertSuspended(LogError.SNAPSHOT_MALFORMED.description());
 
     assertThat(TestDirectories.hashes(store)).isEqualTo(before);
   }
@@ -229,7 +231,7 @@ final class NodeStartTest {
     Fault startFailure = startFailure();
     node.kek = originalKek;
 
-    assertThat(startFailure.sentinel()).isEqualTo(Sentinel.KEK_MISMATCH);
+    assertThat(startFailure.sentinel()).isEqualTo(KekError.KEK_MISMATCH);
     assertThat(startFailure.detail()).contains("Cannot unwrap key");
     assertThat(TestDirectories.hashes(node.memberDirectory().resolve("log"))).isEqualTo(before);
     node.start();
@@ -245,7 +247,7 @@ final class NodeStartTest {
       second.join = List.of(node.httpAddress());
       second.launch();
 
-      assertThat(second.awaitHalt().sentinel()).isEqualTo(Sentinel.KEK_MISMATCH);
+      assertThat(second.awaitHalt().sentinel()).isEqualTo(KekError.KEK_MISMATCH);
     }
     assertThat(node.http().get("/v1/members").body()).doesNotContain("\"n2\"");
   }
@@ -284,10 +286,10 @@ final class NodeStartTest {
     try (TestNode second = new TestNode(Files.createDirectories(directory.resolve("second")))) {
       second.data = node.data;
       assertThat(catchThrowableOfType(Fault.class, second::launch).sentinel())
-          .isEqualTo(Sentinel.STORE_LOCKED);
+          .isEqualTo(StoreError.STORE_LOCKED);
     }
     node.stop();
     node.name = "n2";
-    assertThat(startFailure().sentinel()).isEqualTo(Sentinel.STATE_MISMATCH);
+    assertThat(startFailure().sentinel()).isEqualTo(LogError.STATE_MISMATCH);
   }
 }

@@ -8,11 +8,12 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.pawl.app.cli.offline.BackupCheck;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.seal.KeyWrap;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.error.KekError;
+import io.pawl.ports.error.LogError;
 import io.pawl.ports.support.StreamingCipher;
 import io.pawl.ports.testkit.InMemoryStore;
 import java.io.ByteArrayOutputStream;
@@ -129,9 +130,9 @@ class SnapshotTamperingProperties {
       assertThat(catchThrowableOfType(Fault.class, reader))
           .extracting(Fault::sentinel)
           .isIn(
-              Sentinel.SNAPSHOT_MALFORMED,
-              Sentinel.SNAPSHOT_VERSION_UNKNOWN,
-              Sentinel.KEK_MISMATCH);
+              LogError.SNAPSHOT_MALFORMED,
+              LogError.SNAPSHOT_VERSION_UNKNOWN,
+              KekError.KEK_MISMATCH);
     }
     assertThat(rows(store)).isEqualTo(before);
   }

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.pawl.app.replica.Replica;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.log.RequestId;
@@ -19,6 +18,7 @@ import io.pawl.domain.registry.RegistrySlice;
 import io.pawl.domain.seal.Sealer;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Entropy;
+import io.pawl.ports.error.LogError;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -68,7 +68,7 @@ record Notebook(Replica replica, Entropy entropy) {
 
   private State currentState() {
     if (!replica.log().readBarrier().join()) {
-      throw new Fault(Sentinel.NO_LEADER, "This member could not catch up with a leader.");
+      throw new Fault(LogError.NO_LEADER, "This member could not catch up with a leader.");
     }
     return replica.state();
   }
@@ -76,6 +76,6 @@ record Notebook(Replica replica, Entropy entropy) {
   private static KeyRing keyRing(State state) {
     return KeyTable.ring(state)
         .orElseThrow(
-            () -> new Fault(Sentinel.NO_LEADER, "No leader has committed the first keys yet."));
+            () -> new Fault(LogError.NO_LEADER, "No leader has committed the first keys yet."));
   }
 }

@@ -4,6 +4,7 @@ package example.notebook;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.error.LogError;
 import java.time.Duration;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
@@ -36,7 +37,7 @@ final class Retries {
 
   private static boolean isTransient(Sentinel sentinel) {
     // All members run in this process, so one that seems to be missing is only slow.
-    if (sentinel == Sentinel.MEMBERS_MISSING) {
+    if (sentinel == LogError.MEMBERS_MISSING) {
       return true;
     }
     return switch (sentinel.kind().retry()) {

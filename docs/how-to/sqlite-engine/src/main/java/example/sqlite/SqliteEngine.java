@@ -2,8 +2,8 @@
 package example.sqlite;
 
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.error.StoreError;
 import io.pawl.ports.support.DirectoryLock;
 import io.pawl.ports.support.GuardedStore;
 import io.pawl.ports.support.ResourceStack;
@@ -30,7 +30,7 @@ public final class SqliteEngine implements WriterRegistryStore.Engine {
       // SQLite recovers from a crash by itself, but its pages have no checksums.
       ShutdownMarker marker = new ShutdownMarker(directory, FILE);
       if (marker.verify() == ShutdownMarker.Verdict.CHANGED) {
-        throw new Fault(Sentinel.STORE_CORRUPTED, file + " was modified or corrupted.");
+        throw new Fault(StoreError.STORE_CORRUPTED, file + " was modified or corrupted.");
       }
       marker.markOpen();
       return new GuardedStore(new SqliteStore(file, marker, resources));

@@ -2,9 +2,9 @@
 package example.sqlite;
 
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.error.StoreError;
 import io.pawl.ports.support.DurableFile;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.support.ShutdownMarker;
@@ -149,7 +149,7 @@ final class SqliteStore implements WriterRegistryStore {
 
   static Fault fault(String action, Path file, Exception cause) {
     return new Fault(
-        isCorruption(cause) ? Sentinel.STORE_CORRUPTED : Sentinel.STORE_UNAVAILABLE,
+        isCorruption(cause) ? StoreError.STORE_CORRUPTED : StoreError.STORE_UNAVAILABLE,
         "Cannot %s %s: %s.".formatted(action, file, cause.getMessage()),
         cause);
   }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.key;
 
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
@@ -53,14 +53,14 @@ public final class KeyRingCodec {
   }
 
   public static Decoded<KeyRing> decode(Bytes value) {
-    return Decoded.parse(value, Sentinel.KEY_RING_MALFORMED, KeyRingCodec::read);
+    return Decoded.parse(value, CoreError.KEY_RING_MALFORMED, KeyRingCodec::read);
   }
 
   /** Reads only the id of the active storage key from an encoded ring. */
   public static DekId activeStorage(Bytes value) {
     return Decoded.parse(
             value.prefix(5),
-            Sentinel.KEY_RING_MALFORMED,
+            CoreError.KEY_RING_MALFORMED,
             in -> {
               in.bytes(1, "version");
               return new DekId(in.u32("active_storage"));
@@ -71,7 +71,7 @@ public final class KeyRingCodec {
   private static KeyRing read(ByteReader in) {
     int version = in.u8("version");
     in.require(
-        version == VERSION, Sentinel.KEY_RING_VERSION_UNKNOWN, "Unknown version %02x.", version);
+        version == VERSION, CoreError.KEY_RING_VERSION_UNKNOWN, "Unknown version %02x.", version);
     return new KeyRing(
         new DekId(in.u32("active_storage")),
         new DekId(in.u32("active_raft")),

@@ -3,8 +3,8 @@ package io.pawl.domain.log;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 
@@ -59,7 +59,7 @@ public record ClusterVersion(int value) {
   public void requireSupported(String subject) {
     if (isAfter(SUPPORTED)) {
       throw new Fault(
-          Sentinel.RELEASE_TOO_OLD,
+          CoreError.RELEASE_TOO_OLD,
           "%s requires cluster version %s, but this release supports only %s."
               .formatted(subject, this, SUPPORTED));
     }

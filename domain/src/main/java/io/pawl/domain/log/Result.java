@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.log;
 
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.ByteWriter;
@@ -71,6 +72,6 @@ public sealed interface Result {
     }
     throw this instanceof Refused refused
         ? new Fault(refused.sentinel(), refused.detail())
-        : new Fault(Sentinel.OUTCOME_UNKNOWN, "No member responded in time.");
+        : new Fault(CoreError.OUTCOME_UNKNOWN, "No member responded in time.");
   }
 }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.log;
 
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.RefusalCode;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.Bytes;
@@ -37,7 +37,7 @@ public sealed interface StoredResult permits Done, Refusal {
 
   /** Decodes a result. A refusal whose code is not among the known ones is malformed. */
   static Decoded<StoredResult> decode(Bytes bytes, Stream<? extends RefusalCode> known) {
-    return Decoded.parse(bytes, Sentinel.STORED_VALUE_MALFORMED, in -> read(in, known));
+    return Decoded.parse(bytes, CoreError.STORED_VALUE_MALFORMED, in -> read(in, known));
   }
 
   private static StoredResult read(ByteReader in, Stream<? extends RefusalCode> known) {
@@ -49,7 +49,7 @@ public sealed interface StoredResult permits Done, Refusal {
       case 4 -> readRegistered(in, Advanced::new);
       case 5 -> readRegistered(in, Replayed::new);
       default ->
-          throw in.malformed(Sentinel.STORED_VALUE_MALFORMED, "Unknown result kind %s.", kind);
+          throw in.malformed(CoreError.STORED_VALUE_MALFORMED, "Unknown result kind %s.", kind);
     };
   }
 

@@ -3,8 +3,10 @@ package io.pawl.domain.machine;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.RefusalCode;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.fault.Sentinels;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.row.Table;
@@ -26,6 +28,7 @@ import java.util.stream.Stream;
  */
 public final class Catalog {
   private final Slices slices;
+  private final Sentinels sentinels;
   private final Map<Integer, Function<ByteReader, Command>> commands = new HashMap<>();
   private final Map<Integer, Function<ByteReader, Guard>> guards = new HashMap<>();
   private final NavigableMap<Bytes, Table> tables = new TreeMap<>();
@@ -33,11 +36,12 @@ public final class Catalog {
   /**
    * Combines slices with the state machine's own.
    *
-   * @throws IllegalArgumentException if two claim the same opcode, guard, refusal code or row
+   * @throws IllegalArgumentException if two claim the same opcode, guard, refusal code, sentinel
+   *     name or row
    */
   public Catalog(List<Slice> contents) {
     slices = new Slices(Stream.concat(Stream.of(new MachineSlice()), contents.stream()).toList());
-    Map<Integer, RefusalCode> refusals = new HashMap<>();
+    Map<Integer, RefusalCode> refusals = new TreeMap<>();
     for (Slice slice : slices.implementing(Slice.class)) {
       slice
           .commands(slices)
@@ -47,6 +51,9 @@ public final class Catalog {
       slice.tables(slices).forEach(this::claim);
       slice.validate(slices);
     }
+    sentinels =
+        Sentinels.CORE.with(
+            refusals.values().stream().map(it -> it.format().sentinel()).toArray(Sentinel[]::new));
   }
 
   private static <T> void claim(String what, Map<Integer, T> claimed, int code, T value) {
@@ -72,6 +79,11 @@ public final class Catalog {
     return slices;
   }
 
+  /** The errors with which this state machine can refuse a proposal. */
+  public Sentinels sentinels() {
+    return sentinels;
+  }
+
   /** Presents rows as the state of this catalog's state machine. */
   public State state(OrderedBytes rows) {
     return new State(rows, slices);
@@ -91,20 +103,20 @@ public final class Catalog {
 
   /** The inverse of {@link Proposal#encode}. */
   public Decoded<List<Proposal>> decodeEntry(Bytes entry) {
-    return Decoded.parse(entry, Sentinel.ENTRY_MALFORMED, in -> in.listToEnd(this::readProposal));
+    return Decoded.parse(entry, CoreError.ENTRY_MALFORMED, in -> in.listToEnd(this::readProposal));
   }
 
   /** The inverse of {@link Command#encode}. */
   public Decoded<Command> decodeCommand(Bytes command) {
     return Decoded.parse(
         command,
-        Sentinel.ENTRY_MALFORMED,
-        in -> dispatch(in, "opcode", commands, Sentinel.ENTRY_OPCODE_UNKNOWN));
+        CoreError.ENTRY_MALFORMED,
+        in -> dispatch(in, "opcode", commands, CoreError.ENTRY_OPCODE_UNKNOWN));
   }
 
   private Proposal readProposal(ByteReader in) {
     RequestId id = RequestId.read(in);
-    Guard guard = dispatch(in, "guard", guards, Sentinel.ENTRY_MALFORMED);
+    Guard guard = dispatch(in, "guard", guards, CoreError.ENTRY_MALFORMED);
     return new Proposal(id, decodeCommand(in.blob("command")).orElseThrow(), guard);
   }
 

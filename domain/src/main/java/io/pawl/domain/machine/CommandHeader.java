@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.machine;
 
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 
@@ -18,7 +18,7 @@ public final class CommandHeader {
     int version = in.u8("version");
     in.require(
         version == 1 || version == 2,
-        Sentinel.ENTRY_VERSION_UNKNOWN,
+        CoreError.ENTRY_VERSION_UNKNOWN,
         "Unknown version %02x.",
         version);
     return version;
@@ -27,7 +27,7 @@ public final class CommandHeader {
   public static ByteReader requireVersion2(ByteReader in) {
     in.require(
         readVersion(in) == 2,
-        Sentinel.ENTRY_VERSION_UNKNOWN,
+        CoreError.ENTRY_VERSION_UNKNOWN,
         "This command does not exist in version 1.");
     return in;
   }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.machine;
 
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.log.RequestId;
@@ -103,7 +103,7 @@ public final class StateMachine {
   public static Optional<Result> resultWithoutDeciding(State state, Proposal proposal) {
     return proposal.guard().holdsIn(state)
         ? gate(state, proposal).or(() -> earlierResult(state, proposal.id()))
-        : Optional.of(new Refused(Sentinel.AUTHORIZATION_STALE, ""));
+        : Optional.of(new Refused(CoreError.AUTHORIZATION_STALE, ""));
   }
 
   /** Refuses a proposal whose command or guard is newer than the cluster version. */
@@ -114,7 +114,7 @@ public final class StateMachine {
     }
     return Optional.of(
         new Refused(
-            Sentinel.UPGRADE_REQUIRED,
+            CoreError.UPGRADE_REQUIRED,
             "The request needs cluster version %s, but the cluster is at %s."
                 .formatted(needed, state.clusterVersion())));
   }
@@ -128,14 +128,14 @@ public final class StateMachine {
     if (id.seenRevision() > revision) {
       return Optional.of(
           new Refused(
-              Sentinel.INPUT_MALFORMED,
+              CoreError.INPUT_MALFORMED,
               "The idempotency key refers to revision %s, but the latest is %s."
                   .formatted(id.seenRevision(), revision)));
     }
     if (id.seenRevision() < revision - RESULT_RETENTION) {
       return Optional.of(
           new Refused(
-              Sentinel.REQUEST_FORGOTTEN,
+              CoreError.REQUEST_FORGOTTEN,
               "Results from revision %s are no longer retained.".formatted(id.seenRevision())));
     }
     return ResultTable.get(state, id);
@@ -168,7 +168,7 @@ public final class StateMachine {
         decision.result() instanceof Done done
             ? done
             : ResultTable.decode(decision.result().encode(), state.slices());
-    if (result instanceof Refused refused && refused.sentinel() == Sentinel.KEY_REPLACED) {
+    if (result instanceof Refused refused && refused.sentinel() == CoreError.KEY_REPLACED) {
       // Not remembered: the member encrypts again under the new key, and retries with this id.
       return result;
     }

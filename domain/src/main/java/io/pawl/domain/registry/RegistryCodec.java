@@ -3,7 +3,7 @@ package io.pawl.domain.registry;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.WrappedDek;
@@ -62,7 +62,7 @@ final class RegistryCodec {
 
   static DekId readDekId(ByteReader in) {
     long dek = in.u32("dek_id");
-    in.require(!DekId.isReserved(dek), Sentinel.KEY_ID_RESERVED, "The command uses key id 0.");
+    in.require(!DekId.isReserved(dek), CoreError.KEY_ID_RESERVED, "The command uses key id 0.");
     return new DekId(dek);
   }
 
@@ -83,7 +83,7 @@ final class RegistryCodec {
     DekId dek = readDekId(in);
     long node = in.u64("node_id");
     in.require(
-        !NodeId.isReserved(node), Sentinel.NODE_ID_RESERVED, "The registration uses node id 0.");
+        !NodeId.isReserved(node), CoreError.NODE_ID_RESERVED, "The registration uses node id 0.");
     return new Registration(
         dek,
         new NodeId(node),

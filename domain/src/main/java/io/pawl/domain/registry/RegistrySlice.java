@@ -3,9 +3,9 @@ package io.pawl.domain.registry;
 
 import static io.pawl.domain.machine.CommandHeader.requireVersion2;
 
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.CoreRefusal;
 import io.pawl.domain.fault.RefusalCode;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
@@ -74,7 +74,7 @@ public final class RegistrySlice implements Slice {
     if (in.u8("opcode") == Rotate.OPCODE && readRotateOrRewrap(in) instanceof Rotate rotation) {
       return rotation;
     }
-    throw in.malformed(Sentinel.ENTRY_MALFORMED, "Expected a rotation.");
+    throw in.malformed(CoreError.ENTRY_MALFORMED, "Expected a rotation.");
   }
 
   private static Command readRotateOrRewrap(ByteReader in) {
@@ -89,7 +89,7 @@ public final class RegistrySlice implements Slice {
             .filter(candidate -> candidate.subtag == subtag)
             .findFirst()
             .orElseThrow(
-                () -> in.malformed(Sentinel.ENTRY_SUBTAG_UNKNOWN, "Unknown kind %02x.", subtag));
+                () -> in.malformed(CoreError.ENTRY_SUBTAG_UNKNOWN, "Unknown kind %02x.", subtag));
     DekId id = RegistryCodec.readDekId(in);
     Purpose purpose = Purpose.ofCode(in.u8("purpose"));
     WrappedKey key = new WrappedKey(id, new WrappedDek(in.blob("wrapped")));

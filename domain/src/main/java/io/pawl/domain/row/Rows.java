@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.row;
 
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
@@ -19,7 +19,7 @@ public final class Rows {
 
   /** A malformed row means that the store is corrupt. It is never treated as a missing row. */
   public static <T> T parse(Bytes row, Function<ByteReader, T> parser) {
-    return Decoded.parse(row, Sentinel.STORED_VALUE_MALFORMED, parser).orElseThrow();
+    return Decoded.parse(row, CoreError.STORED_VALUE_MALFORMED, parser).orElseThrow();
   }
 
   public static String string(Bytes utf8) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.seal;
 
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
@@ -57,14 +57,14 @@ public record Envelope(DekId dek, Salt salt, Nonce nonce, Bytes ciphertext) {
   public static Decoded<DekId> key(Bytes envelope) {
     int length = envelope.length();
     return Decoded.parse(
-        envelope.prefix(PREFIX_LENGTH), Sentinel.ENVELOPE_SHORT, in -> readKey(in, length));
+        envelope.prefix(PREFIX_LENGTH), CoreError.ENVELOPE_SHORT, in -> readKey(in, length));
   }
 
   /** Parses an envelope without authenticating it. */
   public static Decoded<Envelope> decode(Bytes envelope) {
     return Decoded.parse(
         envelope,
-        Sentinel.ENVELOPE_SHORT,
+        CoreError.ENVELOPE_SHORT,
         in ->
             new Envelope(
                 readKey(in, envelope.length()),
@@ -77,11 +77,11 @@ public record Envelope(DekId dek, Salt salt, Nonce nonce, Bytes ciphertext) {
     in.require(length >= OVERHEAD, "Got %s bytes, expected at least %s.", length, OVERHEAD);
     int version = in.u8("version");
     in.require(
-        version == VERSION, Sentinel.ENVELOPE_VERSION_UNKNOWN, "Unknown version %s.", version);
+        version == VERSION, CoreError.ENVELOPE_VERSION_UNKNOWN, "Unknown version %s.", version);
     int flag = in.u8("flag");
-    in.require(flag == NO_FLAG, Sentinel.ENVELOPE_FLAG_UNKNOWN, "Unknown flag %s.", flag);
+    in.require(flag == NO_FLAG, CoreError.ENVELOPE_FLAG_UNKNOWN, "Unknown flag %s.", flag);
     long id = in.u32("key_id");
-    in.require(!DekId.isReserved(id), Sentinel.KEY_UNKNOWN, "Key id 0 is reserved.");
+    in.require(!DekId.isReserved(id), CoreError.KEY_UNKNOWN, "Key id 0 is reserved.");
     return new DekId(id);
   }
 

@@ -3,8 +3,8 @@ package io.pawl.domain.seal;
 
 import static com.google.common.base.Preconditions.checkState;
 
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
 import java.util.Map;
@@ -42,7 +42,7 @@ public final class Keystore implements AutoCloseable {
     checkState(!closed, "The keystore is closed.");
     Dek key = keys.get(id);
     if (key == null) {
-      throw new Fault(Sentinel.KEY_UNKNOWN, "Key %s is not loaded.".formatted(id));
+      throw new Fault(CoreError.KEY_UNKNOWN, "Key %s is not loaded.".formatted(id));
     }
     return key;
   }
@@ -69,7 +69,7 @@ public final class Keystore implements AutoCloseable {
       }
       if (isSameKey || existing.binding().id().equals(binding.id())) {
         throw new Fault(
-            Sentinel.KEY_CONFLICT,
+            CoreError.KEY_CONFLICT,
             "Key %s conflicts with key %s.".formatted(binding.id(), existing.binding().id()));
       }
     }

@@ -4,8 +4,8 @@ package io.pawl.domain.seal;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import com.google.common.hash.Hashing;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.seal.Keystore.Dek;
 import io.pawl.domain.wire.ByteWriter;
@@ -50,7 +50,7 @@ public record MacEnvelope(DekId dek, Bytes tag, Bytes content) {
   public static Decoded<MacEnvelope> decode(Bytes bytes) {
     return Decoded.parse(
         bytes,
-        Sentinel.INTEGRITY,
+        CoreError.INTEGRITY,
         in -> {
           in.require((byte) in.u8("version") == VERSION, "Not a MAC envelope.");
           return new MacEnvelope(
@@ -68,7 +68,7 @@ public record MacEnvelope(DekId dek, Bytes tag, Bytes content) {
    */
   public void verify(Keystore keys, byte[] context) {
     if (!MessageDigest.isEqual(tag.toArray(), tag(keys.get(dek), content, context))) {
-      throw new Fault(Sentinel.INTEGRITY, "Authentication failed under key %s.".formatted(dek));
+      throw new Fault(CoreError.INTEGRITY, "Authentication failed under key %s.".formatted(dek));
     }
   }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.seal;
 
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
@@ -23,7 +23,7 @@ public record Nonce(NodeSlot slot, LocalEpoch epoch, long counter) {
   public static final int LENGTH = XaesGcm.NONCE_LENGTH;
 
   public static Decoded<Nonce> decode(Bytes bytes) {
-    return Decoded.parse(bytes, Sentinel.NONCE_SIZE, Nonce::read);
+    return Decoded.parse(bytes, CoreError.NONCE_SIZE, Nonce::read);
   }
 
   static Nonce read(ByteReader in) {

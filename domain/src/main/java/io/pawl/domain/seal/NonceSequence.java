@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.seal;
 
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.writer.Registration;
@@ -51,7 +51,7 @@ public final class NonceSequence {
     long count = next.getAndUpdate(last -> last == EXHAUSTED ? EXHAUSTED : last + 1);
     if (count == EXHAUSTED) {
       throw new Fault(
-          Sentinel.WRITE_COUNT_EXHAUSTED, "No nonce is left for %s.".formatted(registration));
+          CoreError.WRITE_COUNT_EXHAUSTED, "No nonce is left for %s.".formatted(registration));
     }
     return new Nonce(registration.node().slot(), registration.epoch(), count);
   }

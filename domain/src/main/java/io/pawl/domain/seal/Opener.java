@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.seal;
 
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.seal.Keystore.Dek;
 import io.pawl.domain.wire.Bytes;
 import java.security.GeneralSecurityException;
@@ -38,7 +38,7 @@ public final class Opener {
           .doFinal(envelope, Envelope.HEADER_LENGTH, envelope.length - Envelope.HEADER_LENGTH);
     } catch (AEADBadTagException altered) {
       throw new Fault(
-          Sentinel.INTEGRITY, "Authentication failed under key %s.".formatted(parts.dek()));
+          CoreError.INTEGRITY, "Authentication failed under key %s.".formatted(parts.dek()));
     } catch (GeneralSecurityException e) {
       throw XaesGcm.bug(e);
     } finally {

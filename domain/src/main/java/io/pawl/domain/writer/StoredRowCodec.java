@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.writer;
 
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
@@ -38,7 +38,7 @@ public final class StoredRowCodec {
   }
 
   public static Decoded<WriterKey> decodeKey(Bytes key) {
-    return Decoded.parse(key, Sentinel.REGISTRY_KEY_MALFORMED, StoredRowCodec::readKey);
+    return Decoded.parse(key, CoreError.REGISTRY_KEY_MALFORMED, StoredRowCodec::readKey);
   }
 
   private static WriterKey readKey(ByteReader in) {
@@ -66,7 +66,7 @@ public final class StoredRowCodec {
   public static Decoded<StoredRow> decode(Bytes key, Bytes value) {
     return Decoded.parse(
         value,
-        Sentinel.REGISTRY_ROW_MALFORMED,
+        CoreError.REGISTRY_ROW_MALFORMED,
         in -> new StoredRow(decodeKey(key).orElseThrow(), readValue(in)));
   }
 

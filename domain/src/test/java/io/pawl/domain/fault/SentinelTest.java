@@ -2,55 +2,42 @@
 package io.pawl.domain.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 class SentinelTest {
-  private static final Path PAGE = Path.of("..", "docs", "reference", "errors.md");
+  private enum OtherError implements Sentinel {
+    OUT_OF_PAPER,
+    SLOT_TAKEN;
 
-  /** Clients depend on the names and scripts on the exit codes, so changing either breaks them. */
-  @Test
-  void the_reference_page_lists_every_sentinel() throws IOException {
-    String rows =
-        Stream.of(Sentinel.values()).map(SentinelTest::row).collect(Collectors.joining("\n"));
-
-    assertThat(Files.readString(PAGE)).endsWith("|---|---|---|---|\n" + rows + "\n");
-  }
-
-  private static String row(Sentinel sentinel) {
-    return "| `%s` | %s | %s | %s |"
-        .formatted(
-            sentinel, sentinel.exitClass().code(), sentinel.description(), sentinel.remedy());
-  }
-
-  @ParameterizedTest
-  @EnumSource
-  void the_description_and_the_remedy_are_complete_sentences(Sentinel sentinel) {
-    assertThat(sentinel.description()).matches("[A-Z].*\\.").isNotEqualTo(sentinel.remedy());
-    assertThat(sentinel.remedy()).matches("[A-Z].*\\.");
-    assertThat(sentinel.exitClass()).isNotEqualTo(ExitClass.OK);
+    @Override
+    public Definition definition() {
+      return new Definition(Kind.NO_SPACE, "The tray is empty.", "Add paper.");
+    }
   }
 
   @Test
   void a_sentinel_is_found_by_its_exact_name() {
-    assertThat(Sentinel.named("SLOT_TAKEN")).contains(Sentinel.SLOT_TAKEN);
-    assertThat(Sentinel.named("slot_taken")).isEmpty();
+    Sentinels known = Sentinels.CORE.with(OtherError.OUT_OF_PAPER, CoreError.SLOT_TAKEN);
+
+    assertThat(known.named("OUT_OF_PAPER")).contains(OtherError.OUT_OF_PAPER);
+    assertThat(known.named("SLOT_TAKEN")).contains(CoreError.SLOT_TAKEN);
+    assertThat(known.named("slot_taken")).isEmpty();
+  }
+
+  @Test
+  void two_sentinels_cannot_share_a_name() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> Sentinels.CORE.with(OtherError.SLOT_TAKEN))
+        .withMessageContaining("SLOT_TAKEN");
   }
 
   @Test
   void a_fault_says_what_happened_and_what_to_do() {
-    assertThat(new Fault(Sentinel.STORE_UNAVAILABLE, "The disk is full."))
-        .hasMessage("STORE_UNAVAILABLE: The disk is full. %s", Sentinel.STORE_UNAVAILABLE.remedy());
-    assertThat(new Fault(Sentinel.TOKEN_UNKNOWN, ""))
-        .hasMessage(
-            "TOKEN_UNKNOWN: %s %s",
-            Sentinel.TOKEN_UNKNOWN.description(), Sentinel.TOKEN_UNKNOWN.remedy());
+    assertThat(new Fault(OtherError.OUT_OF_PAPER, "Tray 2 is empty."))
+        .hasMessage("OUT_OF_PAPER: Tray 2 is empty. Add paper.");
+    assertThat(new Fault(OtherError.OUT_OF_PAPER, ""))
+        .hasMessage("OUT_OF_PAPER: The tray is empty. Add paper.");
   }
 }

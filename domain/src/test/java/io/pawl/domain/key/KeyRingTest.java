@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 import java.util.List;
@@ -138,7 +138,7 @@ class KeyRingTest {
 
     assertThat(KeyRingCodec.decode(Bytes.wrap(bytes)))
         .isEqualTo(
-            new Decoded.Malformed<>(Sentinel.KEY_RING_VERSION_UNKNOWN, "Unknown version 02."));
+            new Decoded.Malformed<>(CoreError.KEY_RING_VERSION_UNKNOWN, "Unknown version 02."));
   }
 
   @Test

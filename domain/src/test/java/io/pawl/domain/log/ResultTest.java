@@ -4,8 +4,8 @@ package io.pawl.domain.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import org.junit.jupiter.api.Test;
 
 class ResultTest {
@@ -19,9 +19,9 @@ class ResultTest {
 
   @Test
   void a_refusal_is_thrown_with_its_sentinel_and_detail() {
-    assertThatThrownBy(new Result.Refused(Sentinel.POLICIES_FULL, "The detail.")::orThrow)
+    assertThatThrownBy(new Result.Refused(CoreError.KEY_RING_FULL, "The detail.")::orThrow)
         .isInstanceOf(Fault.class)
-        .hasFieldOrPropertyWithValue("sentinel", Sentinel.POLICIES_FULL)
+        .hasFieldOrPropertyWithValue("sentinel", CoreError.KEY_RING_FULL)
         .hasMessageContaining("The detail.");
   }
 
@@ -29,6 +29,6 @@ class ResultTest {
   void an_unknown_outcome_is_thrown_as_such() {
     assertThatThrownBy(new Result.Unknown()::orThrow)
         .isInstanceOf(Fault.class)
-        .hasFieldOrPropertyWithValue("sentinel", Sentinel.OUTCOME_UNKNOWN);
+        .hasFieldOrPropertyWithValue("sentinel", CoreError.OUTCOME_UNKNOWN);
   }
 }

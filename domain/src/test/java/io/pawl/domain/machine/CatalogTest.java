@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.RefusalCode;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.Refusal;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.log.Result;
@@ -144,6 +144,6 @@ class CatalogTest {
   }
 
   private static RefusalCode refusal(int code) {
-    return () -> new RefusalCode.Format(code, 0, 1, Sentinel.INPUT_MALFORMED, "%d is too high.");
+    return () -> new RefusalCode.Format(code, 0, 1, CoreError.INPUT_MALFORMED, "%d is too high.");
   }
 }

@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import java.util.concurrent.CompletableFuture;
@@ -38,7 +38,7 @@ class KeystoreTest {
   private void assertConflict(KeyBinding binding, int fill) {
     Fault fault = catchThrowableOfType(Fault.class, () -> keys.add(binding, secret(fill)));
 
-    assertThat(fault.sentinel()).isEqualTo(Sentinel.KEY_CONFLICT);
+    assertThat(fault.sentinel()).isEqualTo(CoreError.KEY_CONFLICT);
   }
 
   @Test

@@ -4,8 +4,8 @@ package io.pawl.domain.seal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.writer.LocalEpoch;
 import io.pawl.domain.writer.NodeSlot;
 import java.util.List;
@@ -38,7 +38,7 @@ class NonceSequenceTest {
         .containsExactlyElementsOf(LongStream.range(-remaining, 0).boxed().toList());
     for (int i = 0; i < 3; i++) {
       assertThat(catchThrowableOfType(Fault.class, nonces::next).sentinel())
-          .isEqualTo(Sentinel.WRITE_COUNT_EXHAUSTED);
+          .isEqualTo(CoreError.WRITE_COUNT_EXHAUSTED);
     }
   }
 

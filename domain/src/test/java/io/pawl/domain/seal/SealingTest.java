@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
@@ -76,11 +77,11 @@ class SealingTest {
       errorOf(Arrays.copyOf(envelope, i), CONTEXT);
     }
     for (int i = 0; i < CONTEXT.length; i++) {
-      assertThat(errorOf(envelope, withBitFlipped(CONTEXT, i))).isEqualTo(Sentinel.INTEGRITY);
-      assertThat(errorOf(envelope, Arrays.copyOf(CONTEXT, i))).isEqualTo(Sentinel.INTEGRITY);
+      assertThat(errorOf(envelope, withBitFlipped(CONTEXT, i))).isEqualTo(CoreError.INTEGRITY);
+      assertThat(errorOf(envelope, Arrays.copyOf(CONTEXT, i))).isEqualTo(CoreError.INTEGRITY);
     }
-    assertThat(errorOf(Arrays.copyOf(envelope, 99), CONTEXT)).isEqualTo(Sentinel.INTEGRITY);
-    assertThat(errorOf(envelope, Arrays.copyOf(CONTEXT, 4))).isEqualTo(Sentinel.INTEGRITY);
+    assertThat(errorOf(Arrays.copyOf(envelope, 99), CONTEXT)).isEqualTo(CoreError.INTEGRITY);
+    assertThat(errorOf(envelope, Arrays.copyOf(CONTEXT, 4))).isEqualTo(CoreError.INTEGRITY);
   }
 
   private static byte[] withBitFlipped(byte[] bytes, int index) {
@@ -92,17 +93,17 @@ class SealingTest {
   @Test
   void a_malformed_envelope_is_reported_with_its_first_error() {
     byte[] envelope = new byte[Envelope.OVERHEAD];
-    assertFirstError(new byte[0], Sentinel.ENVELOPE_SHORT);
-    assertFirstError(Arrays.copyOf(envelope, 45), Sentinel.ENVELOPE_SHORT);
+    assertFirstError(new byte[0], CoreError.ENVELOPE_SHORT);
+    assertFirstError(Arrays.copyOf(envelope, 45), CoreError.ENVELOPE_SHORT);
     envelope[0] = 1;
-    assertFirstError(envelope, Sentinel.ENVELOPE_VERSION_UNKNOWN);
+    assertFirstError(envelope, CoreError.ENVELOPE_VERSION_UNKNOWN);
     envelope[0] = 2;
     envelope[1] = 1;
-    assertFirstError(envelope, Sentinel.ENVELOPE_FLAG_UNKNOWN);
+    assertFirstError(envelope, CoreError.ENVELOPE_FLAG_UNKNOWN);
     envelope[1] = 0;
-    assertFirstError(envelope, Sentinel.KEY_UNKNOWN);
+    assertFirstError(envelope, CoreError.KEY_UNKNOWN);
     envelope[5] = 7;
-    assertThat(errorOf(envelope, CONTEXT)).isEqualTo(Sentinel.INTEGRITY);
+    assertThat(errorOf(envelope, CONTEXT)).isEqualTo(CoreError.INTEGRITY);
     assertThat(Envelope.key(Bytes.copyOf(envelope))).isEqualTo(new Decoded.Value<>(DEK));
     assertThat(decode(envelope).bytes()).isEqualTo(Bytes.copyOf(envelope));
   }
@@ -125,7 +126,7 @@ class SealingTest {
 
     for (Keystore wrong : List.of(otherCluster, other)) {
       assertThat(errorOf(() -> new Opener(wrong).open(envelope, CONTEXT)))
-          .isEqualTo(Sentinel.INTEGRITY);
+          .isEqualTo(CoreError.INTEGRITY);
     }
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new Sealer(otherCluster, sequence(), SealFixtures.RANDOM));
@@ -148,7 +149,7 @@ class SealingTest {
       assertThat(decode(theirs).nonce()).isEqualTo(nonce(5 + round));
       assertThat(opener.open(ours, CONTEXT)).isEqualTo(PLAINTEXT);
       assertThat(new Opener(otherKeys).open(theirs, CONTEXT)).isEqualTo(PLAINTEXT);
-      assertThat(errorOf(theirs, CONTEXT)).isEqualTo(Sentinel.INTEGRITY);
+      assertThat(errorOf(theirs, CONTEXT)).isEqualTo(CoreError.INTEGRITY);
     }
   }
 
@@ -174,7 +175,7 @@ class SealingTest {
     assertThat(decode(last.seal(PLAINTEXT, CONTEXT)).nonce()).isEqualTo(nonce(-1));
     for (int i = 0; i < 3; i++) {
       assertThat(errorOf(() -> last.seal(PLAINTEXT, CONTEXT)))
-          .isEqualTo(Sentinel.WRITE_COUNT_EXHAUSTED);
+          .isEqualTo(CoreError.WRITE_COUNT_EXHAUSTED);
     }
   }
 

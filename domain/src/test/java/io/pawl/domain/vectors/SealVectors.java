@@ -3,7 +3,7 @@ package io.pawl.domain.vectors;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.WrappedDek;
@@ -71,8 +71,8 @@ final class SealVectors {
     VectorsTest.assertMalformed(
         Envelope.decode(vector.bytes("envelope")),
         vector.bytes("envelope").length() < Envelope.OVERHEAD
-            ? Sentinel.ENVELOPE_SHORT
-            : Sentinel.ENVELOPE_VERSION_UNKNOWN);
+            ? CoreError.ENVELOPE_SHORT
+            : CoreError.ENVELOPE_VERSION_UNKNOWN);
   }
 
   private static SecretBytes secret(Vector vector, String field) {

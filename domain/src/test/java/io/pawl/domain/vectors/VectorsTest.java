@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Sets;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
@@ -264,7 +265,7 @@ class VectorsTest {
           StoredRowCodec.decode(
               StoredRowCodec.encodeKey(incoming.rowKey()), vector.bytes("existing_row"));
       if (vector.text("name").equals("malformed-row")) {
-        assertMalformed(decoded, Sentinel.REGISTRY_ROW_MALFORMED);
+        assertMalformed(decoded, CoreError.REGISTRY_ROW_MALFORMED);
         return;
       }
       stored = Optional.of(decoded.orElseThrow().row());
@@ -296,11 +297,11 @@ class VectorsTest {
     assertMalformed(
         decoded,
         switch (vector.text("expected_error")) {
-          case "ErrFSMWireMalformed" -> Sentinel.ENTRY_MALFORMED;
-          case "ErrFSMWireVersion" -> Sentinel.ENTRY_VERSION_UNKNOWN;
-          case "ErrFSMWireSubtag" -> Sentinel.ENTRY_SUBTAG_UNKNOWN;
-          case "ErrRegistryKeyMalformed" -> Sentinel.REGISTRY_KEY_MALFORMED;
-          case "ErrRegistryValueMalformed" -> Sentinel.REGISTRY_ROW_MALFORMED;
+          case "ErrFSMWireMalformed" -> CoreError.ENTRY_MALFORMED;
+          case "ErrFSMWireVersion" -> CoreError.ENTRY_VERSION_UNKNOWN;
+          case "ErrFSMWireSubtag" -> CoreError.ENTRY_SUBTAG_UNKNOWN;
+          case "ErrRegistryKeyMalformed" -> CoreError.REGISTRY_KEY_MALFORMED;
+          case "ErrRegistryValueMalformed" -> CoreError.REGISTRY_ROW_MALFORMED;
           default -> throw new IllegalArgumentException("Unknown error in " + vector);
         });
   }
@@ -311,7 +312,7 @@ class VectorsTest {
         vector.text("kind").equals("entry")
             ? CATALOG.decodeCommand(bytes)
             : StoredRowCodec.decode(vector.bytes("key"), bytes),
-        Sentinel.valueOf(vector.text("sentinel")));
+        CoreError.valueOf(vector.text("sentinel")));
   }
 
   static void assertMalformed(Decoded<?> decoded, Sentinel sentinel) {

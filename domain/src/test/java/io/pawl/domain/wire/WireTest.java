@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
@@ -27,7 +27,7 @@ class WireTest {
             .toBytes();
     assertThat(bytes.toHex()).isEqualTo("f1" + "f203" + "f4050607" + "f8090a0b0c0d0e0f" + "aabb");
 
-    ByteReader in = new ByteReader(bytes, Sentinel.ENTRY_MALFORMED);
+    ByteReader in = new ByteReader(bytes, CoreError.ENTRY_MALFORMED);
     assertThat(in.u8("a")).isEqualTo(0xf1);
     assertThat(in.u16("b")).isEqualTo(0xf203);
     assertThat(in.u32("c")).isEqualTo(0xf405_0607L);
@@ -66,7 +66,7 @@ class WireTest {
         new ByteWriter().flag(true).flag(false).string("\ufffd").string("").string("é").toBytes();
     assertThat(bytes.toHex()).isEqualTo("01" + "00" + "0003efbfbd" + "0000" + "0002c3a9");
 
-    ByteReader in = new ByteReader(bytes, Sentinel.ENTRY_MALFORMED);
+    ByteReader in = new ByteReader(bytes, CoreError.ENTRY_MALFORMED);
     assertThat(in.list(2, element -> element.flag("flag"))).containsExactly(true, false);
     assertThat(in.listToEnd(element -> element.string("string")))
         .containsExactly("\ufffd", "", "é");
@@ -93,9 +93,9 @@ class WireTest {
 
   private static void assertMalformed(
       String hex, Function<ByteReader, Object> parser, String detail) {
-    Decoded<Object> decoded = Decoded.parse(Bytes.ofHex(hex), Sentinel.ENTRY_MALFORMED, parser);
+    Decoded<Object> decoded = Decoded.parse(Bytes.ofHex(hex), CoreError.ENTRY_MALFORMED, parser);
 
-    assertThat(decoded).isEqualTo(new Decoded.Malformed<>(Sentinel.ENTRY_MALFORMED, detail));
+    assertThat(decoded).isEqualTo(new Decoded.Malformed<>(CoreError.ENTRY_MALFORMED, detail));
     assertThatExceptionOfType(Fault.class)
         .isThrownBy(decoded::orElseThrow)
         .withMessageStartingWith("ENTRY_MALFORMED: ")
@@ -109,7 +109,7 @@ class WireTest {
             () ->
                 Decoded.parse(
                     Bytes.EMPTY,
-                    Sentinel.ENTRY_MALFORMED,
+                    CoreError.ENTRY_MALFORMED,
                     in -> {
                       throw new IllegalStateException("a bug");
                     }));

@@ -4,6 +4,7 @@ package io.pawl.domain.writer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
@@ -26,7 +27,7 @@ class StoredRowCodecTest {
     corrupt[index] ^= 1;
 
     assertThat(errorOf(StoredRowCodec.decodeKey(Bytes.copyOf(corrupt))))
-        .isEqualTo(Sentinel.REGISTRY_KEY_MALFORMED);
+        .isEqualTo(CoreError.REGISTRY_KEY_MALFORMED);
   }
 
   @Test
@@ -35,7 +36,7 @@ class StoredRowCodecTest {
     WriterRow row = new WriterRow(new NodeId(0xabce), epoch, epoch, Incarnation.ABSENT);
 
     assertThat(errorOf(StoredRowCodec.decode(KEY, StoredRowCodec.encodeValue(row))))
-        .isEqualTo(Sentinel.REGISTRY_ROW_MALFORMED);
+        .isEqualTo(CoreError.REGISTRY_ROW_MALFORMED);
   }
 
   private static Sentinel errorOf(Decoded<?> decoded) {

@@ -3,7 +3,7 @@ package io.pawl.adapters.ratis.patched;
 
 import com.google.common.base.Throwables;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.error.LogError;
 import java.nio.file.Path;
 import org.apache.ratis.protocol.exceptions.ChecksumException;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
@@ -29,7 +29,7 @@ record ReplicationSource(StateMachine stateMachine) {
   }
 
   private Fault report(String detail) {
-    Fault corruption = new Fault(Sentinel.SNAPSHOT_MALFORMED, detail);
+    Fault corruption = new Fault(LogError.SNAPSHOT_MALFORMED, detail);
     stateMachine.event().notifyLogFailed(corruption, null);
     return corruption;
   }

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.sealed;
 
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.LogCipher;
 import java.nio.ByteBuffer;
-import java.util.EnumSet;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -32,12 +32,12 @@ public final class SealedEntry {
   private static final int FIXED_CONTEXT_LENGTH = 16 + 3 * Long.BYTES + 1;
 
   private static final Set<Sentinel> INTEGRITY_ERRORS =
-      EnumSet.of(
-          Sentinel.INTEGRITY,
-          Sentinel.KEY_UNKNOWN,
-          Sentinel.ENVELOPE_SHORT,
-          Sentinel.ENVELOPE_VERSION_UNKNOWN,
-          Sentinel.ENVELOPE_FLAG_UNKNOWN);
+      Set.of(
+          CoreError.INTEGRITY,
+          CoreError.KEY_UNKNOWN,
+          CoreError.ENVELOPE_SHORT,
+          CoreError.ENVELOPE_VERSION_UNKNOWN,
+          CoreError.ENVELOPE_FLAG_UNKNOWN);
 
   private SealedEntry() {}
 

@@ -7,10 +7,10 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.adapters.ratis.internals.Interceptor;
 import io.pawl.adapters.ratis.internals.Interceptor.Handler;
 import io.pawl.adapters.ratis.internals.Interceptor.Invocation;
-import io.pawl.domain.fault.ExitClass;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.LogCipher;
+import io.pawl.ports.error.KekError;
+import io.pawl.ports.error.LogError;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.BinaryOperator;
@@ -79,7 +79,7 @@ public final class SealedLog {
       return openWhenKeyIsAvailable(entry);
     }
     if (transaction.getClientRequest() == null) {
-      throw new Fault(Sentinel.LOG_ENTRY_PLAIN, "");
+      throw new Fault(LogError.LOG_ENTRY_PLAIN, "");
     }
     // The leader applies its own entries from memory, where they are still plaintext.
     return entry.getStateMachineLogEntry().getLogData();
@@ -91,10 +91,10 @@ public final class SealedLog {
         return UnsafeByteOperations.unsafeWrap(SealedEntry.open(entry, group, cipher));
       } catch (Fault fault) {
         if (SealedEntry.isAltered(fault)) {
-          throw new Fault(Sentinel.LOG_ENTRY_ALTERED, fault.detail());
+          throw new Fault(LogError.LOG_ENTRY_ALTERED, fault.detail());
         }
         // A failure of the KEK says nothing about the entry. The member keeps voting meanwhile.
-        if (fault.sentinel().exitClass() != ExitClass.KEK || isClosing.getAsBoolean()) {
+        if (!(fault.sentinel() instanceof KekError) || isClosing.getAsBoolean()) {
           throw fault;
         }
         if (attempt % ATTEMPTS_PER_WARNING == 0) {

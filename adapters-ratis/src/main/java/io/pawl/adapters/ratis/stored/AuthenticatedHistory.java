@@ -2,7 +2,7 @@
 package io.pawl.adapters.ratis.stored;
 
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.error.LogError;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -79,7 +79,7 @@ public final class AuthenticatedHistory {
     if ((loadedLast != null && loadedLast.compareTo(last) > 0)
         || (loaded != null && !terms.containsKey(loaded))) {
       throw new Fault(
-          Sentinel.LOG_ENTRY_ALTERED,
+          LogError.LOG_ENTRY_ALTERED,
           "Ratis read entries that were not authenticated. Its log ends at %s, with configuration %s."
               .formatted(loadedLast, loaded));
     }

@@ -3,9 +3,9 @@ package io.pawl.adapters.ratis.stored;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.LogCipher;
+import io.pawl.ports.error.LogError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Optional;
@@ -59,7 +59,7 @@ public final class LogAuthenticator {
       }
       return history;
     } catch (InvalidProtocolBufferException e) {
-      throw new Fault(Sentinel.LOG_DAMAGED, "%s is corrupt.".formatted(log.configurationFile()), e);
+      throw new Fault(LogError.LOG_DAMAGED, "%s is corrupt.".formatted(log.configurationFile()), e);
     }
   }
 }

@@ -12,8 +12,8 @@ import com.google.common.primitives.Longs;
 import io.pawl.adapters.ratis.stored.SegmentReader.End;
 import io.pawl.adapters.ratis.stored.SegmentReader.State;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.error.LogError;
 import io.pawl.ports.support.DurableFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -182,7 +182,7 @@ public final class LogInspection {
 
   private Fault damaged(String finding) {
     String place = latestFlaw.isEmpty() ? "See %s.".formatted(log.directory()) : latestFlaw;
-    return new Fault(Sentinel.LOG_DAMAGED, finding + " " + place);
+    return new Fault(LogError.LOG_DAMAGED, finding + " " + place);
   }
 
   /**

@@ -2,8 +2,8 @@
 package io.pawl.adapters.ratis.stored;
 
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.LogCipher;
+import io.pawl.ports.error.LogError;
 import java.io.IOException;
 import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
@@ -32,7 +32,7 @@ public record LogScrub(
     verifyEntries();
     verifyConfiguration();
     if (!log.voteFile().isIntact()) {
-      throw new Fault(Sentinel.VOTE_LOST, "%s is damaged.".formatted(log.voteFile().file()));
+      throw new Fault(LogError.VOTE_LOST, "%s is damaged.".formatted(log.voteFile().file()));
     }
   }
 
@@ -66,7 +66,7 @@ public record LogScrub(
   }
 
   private static Fault damaged(String detail) {
-    return new Fault(Sentinel.LOG_DAMAGED, detail);
+    return new Fault(LogError.LOG_DAMAGED, detail);
   }
 
   private static final class Entries implements LogVisitor {

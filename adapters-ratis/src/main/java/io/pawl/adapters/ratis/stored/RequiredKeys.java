@@ -2,8 +2,8 @@
 package io.pawl.adapters.ratis.stored;
 
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
+import io.pawl.ports.error.LogError;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.Set;
@@ -21,7 +21,7 @@ public final class RequiredKeys implements LogVisitor {
       log.readConfiguration().ifPresent(required::entry);
       return required.keys;
     } catch (IOException e) {
-      throw new Fault(Sentinel.LOG_FAILED, "Cannot read %s.".formatted(log.directory()), e);
+      throw new Fault(LogError.LOG_FAILED, "Cannot read %s.".formatted(log.directory()), e);
     }
   }
 
@@ -32,6 +32,6 @@ public final class RequiredKeys implements LogVisitor {
 
   @Override
   public void damaged(long offset, String reason) {
-    throw new Fault(Sentinel.LOG_DAMAGED, "At offset %s: %s".formatted(offset, reason));
+    throw new Fault(LogError.LOG_DAMAGED, "At offset %s: %s".formatted(offset, reason));
   }
 }

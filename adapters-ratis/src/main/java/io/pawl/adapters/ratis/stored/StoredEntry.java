@@ -3,13 +3,13 @@ package io.pawl.adapters.ratis.stored;
 
 import io.pawl.adapters.ratis.sealed.SealedEntry;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.seal.MacEnvelope;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 import io.pawl.ports.LogCipher;
+import io.pawl.ports.error.LogError;
 import java.util.Optional;
 import java.util.UUID;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -100,6 +100,6 @@ public final class StoredEntry {
 
   private Fault altered(String reason) {
     return new Fault(
-        Sentinel.LOG_ENTRY_ALTERED, "Entry %s is not authentic. %s".formatted(index(), reason));
+        LogError.LOG_ENTRY_ALTERED, "Entry %s is not authentic. %s".formatted(index(), reason));
   }
 }

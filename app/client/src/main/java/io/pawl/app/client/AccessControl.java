@@ -6,8 +6,8 @@ import static com.google.common.base.Preconditions.checkArgument;
 import io.pawl.app.api.AccessApi;
 import io.pawl.app.api.Api;
 import io.pawl.app.api.Level;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -106,7 +106,7 @@ public final class AccessControl {
     try {
       write(Call.of("DELETE", Call.path(RULES, principal) + "?force=true"));
     } catch (Fault e) {
-      if (e.sentinel() != Sentinel.INPUT_MALFORMED) {
+      if (e.sentinel() != CoreError.INPUT_MALFORMED) {
         throw e;
       }
       // Release 1.0 rejects the parameter, and denies any name without it.

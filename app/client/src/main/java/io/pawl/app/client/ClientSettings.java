@@ -5,9 +5,9 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
+import io.pawl.app.api.error.RequestError;
 import io.pawl.app.api.tls.Credentials;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -126,7 +126,7 @@ public record ClientSettings(
 
   private static void checkTls(boolean condition, URI member, String problem) {
     if (!condition) {
-      throw new Fault(Sentinel.TLS_REQUIRED, "%s %s.".formatted(member, problem));
+      throw new Fault(RequestError.TLS_REQUIRED, "%s %s.".formatted(member, problem));
     }
   }
 

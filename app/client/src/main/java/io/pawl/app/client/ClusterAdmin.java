@@ -7,9 +7,10 @@ import com.google.errorprone.annotations.CheckReturnValue;
 import io.pawl.app.api.Api;
 import io.pawl.app.api.ClusterApi;
 import io.pawl.app.api.KeyApi;
+import io.pawl.app.api.error.ClusterError;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Kind;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.log.LogPosition;
 import java.io.IOException;
@@ -82,7 +83,9 @@ public final class ClusterAdmin {
             .filter(member -> member.name().equals(name))
             .findFirst()
             .orElseThrow(
-                () -> new Fault(Sentinel.MEMBER_UNKNOWN, "No member is named %s.".formatted(name)));
+                () ->
+                    new Fault(
+                        ClusterError.MEMBER_UNKNOWN, "No member is named %s.".formatted(name)));
     var unused =
         transport.read(Api.WriteResponse.class, Call.of("DELETE", "/v1/members/" + removed.id()));
   }
@@ -161,7 +164,7 @@ public final class ClusterAdmin {
               Api.WriteResponse.class,
               transport.sendWithoutFailover(Call.of("POST", Call.path(RESTORE, cluster))));
     } catch (Fault e) {
-      if (e.sentinel() != Sentinel.OUTCOME_UNKNOWN) {
+      if (e.sentinel() != CoreError.OUTCOME_UNKNOWN) {
         throw e;
       }
       transport.await(
@@ -203,7 +206,7 @@ public final class ClusterAdmin {
     } catch (Fault e) {
       if (e.sentinel().kind().retry() == Kind.Retry.NEVER) {
         throw new Fault(
-            Sentinel.OUTCOME_UNKNOWN,
+            CoreError.OUTCOME_UNKNOWN,
             "The progress of the restore is not visible. " + e.detail(),
             e);
       }

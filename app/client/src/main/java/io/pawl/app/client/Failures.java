@@ -2,8 +2,11 @@
 package io.pawl.app.client;
 
 import com.google.common.base.Throwables;
+import io.pawl.app.api.error.AccessError;
+import io.pawl.app.api.error.RequestError;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.error.LogError;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -38,16 +41,16 @@ final class Failures {
       Throwable reason = cause(failure, CertificateException.class).orElse(tls.get());
       return new Fault(
           tls.get() instanceof SSLHandshakeException
-              ? Sentinel.NOT_AUTHENTICATED
-              : Sentinel.TLS_REQUIRED,
+              ? AccessError.NOT_AUTHENTICATED
+              : RequestError.TLS_REQUIRED,
           "%s: %s".formatted(member, reason.getMessage()),
           failure);
     }
     if (failure instanceof ConnectException || failure instanceof HttpConnectTimeoutException) {
-      return new Fault(Sentinel.NO_LEADER, "Cannot connect to %s.".formatted(member), failure);
+      return new Fault(LogError.NO_LEADER, "Cannot connect to %s.".formatted(member), failure);
     }
     return new Fault(
-        isRead ? Sentinel.NO_LEADER : Sentinel.OUTCOME_UNKNOWN,
+        isRead ? LogError.NO_LEADER : CoreError.OUTCOME_UNKNOWN,
         "No response from %s: %s.".formatted(member, failure.getMessage()),
         failure);
   }
@@ -58,8 +61,8 @@ final class Failures {
 
   /** Returns whether retrying is futile until someone fixes the certificates or addresses. */
   static boolean isPermanent(Fault failure) {
-    return failure.sentinel() == Sentinel.NOT_AUTHENTICATED
-        || failure.sentinel() == Sentinel.TLS_REQUIRED;
+    return failure.sentinel() == AccessError.NOT_AUTHENTICATED
+        || failure.sentinel() == RequestError.TLS_REQUIRED;
   }
 
   /**

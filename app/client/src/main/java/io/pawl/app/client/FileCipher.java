@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.client;
 
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.seal.SecretAccess;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
@@ -86,11 +86,11 @@ public final class FileCipher {
   private String wrappedKey(String header) {
     Matcher fields = HEADER.matcher(header);
     if (!fields.matches()) {
-      throw new Fault(Sentinel.INPUT_MALFORMED, "Not a file from `pawl encrypt` (bad header).");
+      throw new Fault(CoreError.INPUT_MALFORMED, "Not a file from `pawl encrypt` (bad header).");
     }
     if (!fields.group(1).equals(transit.key())) {
       throw new Fault(
-          Sentinel.INPUT_MALFORMED,
+          CoreError.INPUT_MALFORMED,
           "The file's header specifies key '%s', not '%s'."
               .formatted(fields.group(1), transit.key()));
     }
@@ -104,13 +104,13 @@ public final class FileCipher {
       throw unreadable.getCause();
     } catch (IOException notAuthentic) {
       // Not kept as the cause, because its message dumps the state of the stream.
-      throw new Fault(Sentinel.INTEGRITY, "The file is truncated or failed authentication.");
+      throw new Fault(CoreError.INTEGRITY, "The file is truncated or failed authentication.");
     }
   }
 
   private static StreamingCipher cipher(byte[] dataKey, String associatedData) {
     if (dataKey.length != SecretBytes.LENGTH) {
-      throw new Fault(Sentinel.INTEGRITY, "The file's header does not contain a data key.");
+      throw new Fault(CoreError.INTEGRITY, "The file's header does not contain a data key.");
     }
     try (SecretBytes secret = SecretBytes.copyOf(dataKey, SecretAccess.granted())) {
       return new StreamingCipher(secret, Bytes.utf8(associatedData));

@@ -5,10 +5,12 @@ import static com.google.common.base.Preconditions.checkState;
 
 import com.google.common.primitives.Longs;
 import io.pawl.app.api.Problems;
+import io.pawl.app.api.error.RequestError;
 import io.pawl.app.api.json.Json;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Kind;
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.error.LogError;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -116,7 +118,7 @@ final class HttpTransport implements AutoCloseable {
         return attempt(call, member, Math.max(1, deadline - System.nanoTime()));
       } catch (IOException e) {
         Fault failure = Failures.of(member, e, /* isRead= */ false);
-        if (failure.sentinel() != Sentinel.NO_LEADER || !backOff(attempt, deadline)) {
+        if (failure.sentinel() != LogError.NO_LEADER || !backOff(attempt, deadline)) {
           throw failure;
         }
       }
@@ -141,7 +143,7 @@ final class HttpTransport implements AutoCloseable {
         return attempt(call, member, settings.bulkTimeout().toNanos());
       } catch (IOException e) {
         Fault failure = Failures.of(member, e, call.isRead());
-        if (failure.sentinel() != Sentinel.NO_LEADER || !backOff(attempt, deadline)) {
+        if (failure.sentinel() != LogError.NO_LEADER || !backOff(attempt, deadline)) {
           throw failure;
         }
       }
@@ -166,7 +168,7 @@ final class HttpTransport implements AutoCloseable {
     long deadline = System.nanoTime() + timeout.toNanos();
     for (int attempt = 0; !condition.getAsBoolean(); attempt++) {
       if (!backOff(attempt, deadline)) {
-        throw new Fault(Sentinel.OUTCOME_UNKNOWN, detail);
+        throw new Fault(CoreError.OUTCOME_UNKNOWN, detail);
       }
     }
   }
@@ -206,7 +208,7 @@ final class HttpTransport implements AutoCloseable {
         boolean isSameCluster = endpoints.update(response.headers());
         if (isSameCluster && mayHaveCommitted && INCONCLUSIVE.contains(response.statusCode())) {
           throw new Fault(
-              Sentinel.OUTCOME_UNKNOWN,
+              CoreError.OUTCOME_UNKNOWN,
               "The response was lost, and a retry was refused.",
               Problems.fromResponse(response));
         }
@@ -217,12 +219,12 @@ final class HttpTransport implements AutoCloseable {
             isSameCluster
                 ? Problems.fromResponse(response)
                 : new Fault(
-                    Sentinel.NO_LEADER, "%s now belongs to a different cluster.".formatted(member));
+                    LogError.NO_LEADER, "%s now belongs to a different cluster.".formatted(member));
         reported = Optional.of(failure);
       } catch (IOException e) {
         failure =
             observed == null && Failures.serverRequiresTls(member, e)
-                ? new Fault(Sentinel.TLS_REQUIRED, "%s requires TLS.".formatted(member), e)
+                ? new Fault(RequestError.TLS_REQUIRED, "%s requires TLS.".formatted(member), e)
                 : Failures.of(member, e, isRead);
       }
       mayHaveCommitted |=
@@ -232,7 +234,7 @@ final class HttpTransport implements AutoCloseable {
       permanentFailures = Failures.isPermanent(failure) ? permanentFailures + 1 : 0;
       if (permanentFailures == endpoints.count() || !backOff(attempt, deadline)) {
         throw mayHaveCommitted
-            ? new Fault(Sentinel.OUTCOME_UNKNOWN, reported.orElse(failure).detail(), failure)
+            ? new Fault(CoreError.OUTCOME_UNKNOWN, reported.orElse(failure).detail(), failure)
             : failure;
       }
       endpoints.failOver(member);
@@ -269,7 +271,7 @@ final class HttpTransport implements AutoCloseable {
       return response;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new Fault(Sentinel.OUTCOME_UNKNOWN, "The request was interrupted.", e);
+      throw new Fault(CoreError.OUTCOME_UNKNOWN, "The request was interrupted.", e);
     }
   }
 

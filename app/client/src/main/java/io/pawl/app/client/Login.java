@@ -2,8 +2,8 @@
 package io.pawl.app.client;
 
 import com.google.common.base.CharMatcher;
+import io.pawl.app.api.error.RequestError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,7 +66,9 @@ public final class Login {
       return Files.readString(file).strip();
     } catch (IOException e) {
       throw new Fault(
-          Sentinel.FILE_UNREADABLE, "Cannot read the service account token %s.".formatted(file), e);
+          RequestError.FILE_UNREADABLE,
+          "Cannot read the service account token %s.".formatted(file),
+          e);
     }
   }
 }

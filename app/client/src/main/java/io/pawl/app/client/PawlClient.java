@@ -10,10 +10,11 @@ import io.pawl.app.api.Condition;
 import io.pawl.app.api.KeyApi;
 import io.pawl.app.api.Problems;
 import io.pawl.app.api.ValueApi;
+import io.pawl.app.api.error.KvError;
 import io.pawl.app.api.json.Json;
 import io.pawl.app.client.WriteResult.Written;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.wire.Bytes;
@@ -362,10 +363,10 @@ public final class PawlClient implements AutoCloseable {
       return true;
     }
     Fault problem = Problems.fromResponse(response);
-    return switch (problem.sentinel()) {
-      case VALUE_UNKNOWN, VERSION_UNKNOWN -> false;
-      default -> throw problem;
-    };
+    if (problem.sentinel().isAnyOf(KvError.VALUE_UNKNOWN, KvError.VERSION_UNKNOWN)) {
+      return false;
+    }
+    throw problem;
   }
 
   private WriteResult write(Call call, Function<HttpResponse<byte[]>, Written> parse) {
@@ -374,11 +375,11 @@ public final class PawlClient implements AutoCloseable {
       return parse.apply(response);
     }
     Fault problem = Problems.fromResponse(response);
-    return switch (problem.sentinel()) {
-      case VERSION_MISMATCH -> new WriteResult.Conflict(problem.detail());
-      case REQUEST_FORGOTTEN ->
-          throw new Fault(Sentinel.OUTCOME_UNKNOWN, problem.detail(), problem);
-      default -> throw problem;
-    };
+    if (problem.sentinel() == KvError.VERSION_MISMATCH) {
+      return new WriteResult.Conflict(problem.detail());
+    }
+    throw problem.sentinel() == CoreError.REQUEST_FORGOTTEN
+        ? new Fault(CoreError.OUTCOME_UNKNOWN, problem.detail(), problem)
+        : problem;
   }
 }

@@ -3,9 +3,10 @@ package io.pawl.app.client;
 
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.pawl.app.api.error.RequestError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Kind;
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.error.LogError;
 import java.lang.System.Logger.Level;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -86,7 +87,7 @@ final class Session implements AutoCloseable {
 
   private Lease awaitLogin() {
     if (!Uninterruptibles.tryLockUninterruptibly(lock, timeout)) {
-      throw new Fault(Sentinel.NO_LEADER, "The login did not complete in time.");
+      throw new Fault(LogError.NO_LEADER, "The login did not complete in time.");
     }
     try {
       Lease lease = current.get();
@@ -151,7 +152,7 @@ final class Session implements AutoCloseable {
   /** An unexpected response usually comes from a load balancer that has no healthy member. */
   private static boolean isTransient(Fault fault) {
     return fault.sentinel().kind().retry() != Kind.Retry.NEVER
-        || fault.sentinel() == Sentinel.REQUEST_MALFORMED;
+        || fault.sentinel() == RequestError.REQUEST_MALFORMED;
   }
 
   /** Stops renewing the token, which stays valid until it expires. */

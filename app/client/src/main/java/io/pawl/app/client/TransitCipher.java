@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.client;
 
+import io.pawl.app.api.error.AccessError;
+import io.pawl.app.api.error.RequestError;
+import io.pawl.app.api.error.TransitError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import java.net.http.HttpResponse;
 import java.util.Map;
@@ -61,17 +63,16 @@ public final class TransitCipher {
     try {
       return HttpTransport.parse(OutputResponse.class, response).data();
     } catch (Fault e) {
-      throw switch (e.sentinel()) {
-        case REQUEST_MALFORMED ->
-            new Fault(
-                Sentinel.MOUNT_UNKNOWN,
-                "%s is not a transit mount. If the path is unused, create one there."
-                    .formatted(mount),
-                e);
-        case TRANSIT_KEY_UNKNOWN ->
-            new Fault(e.sentinel(), "%skeys/%s does not exist.".formatted(mount, key), e);
-        default -> e;
-      };
+      if (e.sentinel() == RequestError.REQUEST_MALFORMED) {
+        throw new Fault(
+            AccessError.MOUNT_UNKNOWN,
+            "%s is not a transit mount. If the path is unused, create one there.".formatted(mount),
+            e);
+      }
+      if (e.sentinel() == TransitError.TRANSIT_KEY_UNKNOWN) {
+        throw new Fault(e.sentinel(), "%skeys/%s does not exist.".formatted(mount, key), e);
+      }
+      throw e;
     }
   }
 }

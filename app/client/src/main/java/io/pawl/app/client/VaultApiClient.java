@@ -6,7 +6,10 @@ import static java.util.stream.Collectors.joining;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.app.api.Api;
 import io.pawl.app.api.Problems;
+import io.pawl.app.api.error.AccessError;
+import io.pawl.app.api.error.RequestError;
 import io.pawl.app.api.json.Json;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
@@ -174,9 +177,9 @@ public final class VaultApiClient {
 
   private static Sentinel sentinelOf(int status) {
     if (status == 403) {
-      return Sentinel.NOT_PERMITTED;
+      return AccessError.NOT_PERMITTED;
     }
-    return status / 100 == 4 ? Sentinel.INPUT_MALFORMED : Sentinel.REQUEST_MALFORMED;
+    return status / 100 == 4 ? CoreError.INPUT_MALFORMED : RequestError.REQUEST_MALFORMED;
   }
 
   private static boolean hasType(HttpResponse<?> response, String mediaType) {

@@ -2,8 +2,8 @@
 package io.pawl.app.client;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.app.api.error.KvError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 
 /** The result of a conditional write. A write that fails for any other reason throws. */
 public sealed interface WriteResult {
@@ -33,7 +33,7 @@ public sealed interface WriteResult {
   record Conflict(String detail) implements WriteResult {
     @Override
     public Written orThrow() {
-      throw new Fault(Sentinel.VERSION_MISMATCH, detail);
+      throw new Fault(KvError.VERSION_MISMATCH, detail);
     }
   }
 }

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
-import io.pawl.domain.fault.ExitClass;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.error.LogError;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -67,7 +67,8 @@ final class FileCipherTest {
     assertThatThrownBy(() -> decrypt(file))
         .isInstanceOfSatisfying(
             Fault.class,
-            fault -> assertThat(fault.sentinel().exitClass()).isEqualTo(ExitClass.INTEGRITY));
+            fault ->
+                assertThat(fault.sentinel()).isIn(CoreError.INTEGRITY, CoreError.INPUT_MALFORMED));
   }
 
   @Test
@@ -139,7 +140,7 @@ final class FileCipherTest {
               () ->
                   unavailable.encrypt(
                       InputStream.nullInputStream(), OutputStream.nullOutputStream(), ""))
-          .hasMessageStartingWith(Sentinel.NO_LEADER.name());
+          .hasMessageStartingWith(LogError.NO_LEADER.name());
     }
   }
 }

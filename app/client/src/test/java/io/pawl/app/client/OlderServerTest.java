@@ -4,7 +4,7 @@ package io.pawl.app.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.fault.CoreError;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
@@ -38,7 +38,7 @@ class OlderServerTest {
     if (request.getRequestURI().getQuery() == null) {
       ScriptedMember.json(request, 200, "{\"revision\": 1}");
     } else {
-      ScriptedMember.problem(request, 400, Sentinel.INPUT_MALFORMED);
+      ScriptedMember.problem(request, 400, CoreError.INPUT_MALFORMED);
     }
   }
 }

@@ -8,13 +8,18 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import com.sun.net.httpserver.HttpExchange;
 import io.pawl.app.api.Condition;
 import io.pawl.app.api.ValueApi;
+import io.pawl.app.api.error.AccessError;
+import io.pawl.app.api.error.ClusterError;
+import io.pawl.app.api.error.KvError;
+import io.pawl.app.api.error.RequestError;
 import io.pawl.app.api.tls.Credentials;
 import io.pawl.app.api.tls.TestCa;
 import io.pawl.app.client.PawlClient.Value;
 import io.pawl.app.client.WriteResult.Written;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.error.LogError;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.SocketException;
@@ -106,7 +111,7 @@ class PawlClientTest {
   void a_read_that_gets_no_response_fails_definitively() {
     try (ScriptedMember member = ScriptedMember.start(ScriptedMember::disconnect);
         PawlClient pawl = connect(member.address())) {
-      assertFault(() -> pawl.get(NAME)).hasMessageContaining(Sentinel.NO_LEADER.name());
+      assertFault(() -> pawl.get(NAME)).hasMessageContaining(LogError.NO_LEADER.name());
     }
   }
 
@@ -115,7 +120,7 @@ class PawlClientTest {
     try (ScriptedMember killed = ScriptedMember.start(ScriptedMember::disconnect);
         ScriptedMember other =
             ScriptedMember.start(
-                request -> ScriptedMember.problem(request, 401, Sentinel.TOKEN_UNKNOWN));
+                request -> ScriptedMember.problem(request, 401, AccessError.TOKEN_UNKNOWN));
         PawlClient pawl = PawlClient.connect(killed.address() + "," + other.address())) {
       assertFault(() -> pawl.put(NAME, "a")).hasMessageStartingWith("OUTCOME_UNKNOWN");
     }
@@ -128,7 +133,7 @@ class PawlClientTest {
       port = free.getLocalPort();
     }
     try (PawlClient pawl = connect("http://127.0.0.1:" + port)) {
-      assertFault(() -> pawl.put(NAME, "a")).hasMessageContaining(Sentinel.NO_LEADER.name());
+      assertFault(() -> pawl.put(NAME, "a")).hasMessageContaining(LogError.NO_LEADER.name());
     }
   }
 
@@ -139,7 +144,7 @@ class PawlClientTest {
         ScriptedMember.start(
             request -> {
               Uninterruptibles.sleepUninterruptibly(timeout.multipliedBy(10));
-              ScriptedMember.problem(request, 409, Sentinel.RECOVERY_UNSAFE);
+              ScriptedMember.problem(request, 409, ClusterError.RECOVERY_UNSAFE);
             })) {
       ClientSettings defaults = ClientSettings.of(slow.address());
       ClientSettings settings =
@@ -171,7 +176,7 @@ class PawlClientTest {
                 request -> {
                   assertThat(request.getRequestHeaders().get("If-Match"))
                       .isIn(null, List.of("\"9\""));
-                  ScriptedMember.problem(request, 412, Sentinel.VERSION_MISMATCH);
+                  ScriptedMember.problem(request, 412, KvError.VERSION_MISMATCH);
                 });
         PawlClient pawl = PawlClient.connect(member.address())) {
       assertThat(pawl.delete(NAME, new Condition(9)))
@@ -184,7 +189,7 @@ class PawlClientTest {
   void every_denied_request_throws() {
     try (ScriptedMember member =
             ScriptedMember.start(
-                request -> ScriptedMember.problem(request, 403, Sentinel.NOT_PERMITTED));
+                request -> ScriptedMember.problem(request, 403, AccessError.NOT_PERMITTED));
         PawlClient pawl = PawlClient.connect(member.address())) {
       List<ThrowingCallable> calls =
           List.of(
@@ -203,7 +208,7 @@ class PawlClientTest {
   void a_forgotten_write_has_an_unknown_outcome() {
     try (ScriptedMember member =
             ScriptedMember.start(
-                request -> ScriptedMember.problem(request, 409, Sentinel.REQUEST_FORGOTTEN));
+                request -> ScriptedMember.problem(request, 409, CoreError.REQUEST_FORGOTTEN));
         PawlClient pawl = PawlClient.connect(member.address())) {
       assertFault(() -> pawl.put(NAME, "a")).hasMessageStartingWith("OUTCOME_UNKNOWN");
     }
@@ -242,7 +247,7 @@ class PawlClientTest {
             ScriptedMember.start(
                 request -> {
                   assertThat(request.getRequestURI().getPath()).isEqualTo("/v1/values/" + name);
-                  ScriptedMember.problem(request, 404, Sentinel.VALUE_UNKNOWN);
+                  ScriptedMember.problem(request, 404, KvError.VALUE_UNKNOWN);
                 });
         PawlClient pawl = PawlClient.connect(member.address())) {
       assertThat(pawl.get(name)).isEmpty();
@@ -303,7 +308,7 @@ class PawlClientTest {
                   } else if (request.getRequestURI().getQuery().endsWith("from=0")) {
                     ScriptedMember.json(request, 200, "half");
                   } else {
-                    ScriptedMember.problem(request, 403, Sentinel.NOT_PERMITTED);
+                    ScriptedMember.problem(request, 403, AccessError.NOT_PERMITTED);
                   }
                 });
         PawlClient pawl = PawlClient.connect(member.address())) {
@@ -319,7 +324,7 @@ class PawlClientTest {
         .hasSize(3);
     for (String other : List.of("http://10.0.0.1:1", "http://localhost.example:1")) {
       assertFault(() -> ClientSettings.of(other))
-          .hasMessageContaining(Sentinel.TLS_REQUIRED.name())
+          .hasMessageContaining(RequestError.TLS_REQUIRED.name())
           .hasMessageNotContaining("--");
       assertThat(ClientSettings.insecure(other).members()).hasSize(1);
     }
@@ -358,7 +363,7 @@ class PawlClientTest {
         assertThat(pawl.put(NAME, "a")).isEqualTo(new Written(18, 1));
       }
       try (PawlClient pawl = PawlClient.connect(member.address().replace("https", "http"))) {
-        assertFault(() -> pawl.get(NAME)).hasMessageContaining(Sentinel.TLS_REQUIRED.name());
+        assertFault(() -> pawl.get(NAME)).hasMessageContaining(RequestError.TLS_REQUIRED.name());
       }
     }
   }

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
+import io.pawl.app.api.error.AccessError;
+import io.pawl.app.api.error.KvError;
 import io.pawl.app.api.json.Json;
 import io.pawl.app.client.ScriptedMember.Script;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Sentinel;
 import java.io.IOException;
 import java.util.Collections;
@@ -77,9 +80,9 @@ final class SessionTest {
       throws InterruptedException {
     respondWith(
         lease("a", 1),
-        problem(500, Sentinel.INTERNAL_ERROR),
+        problem(500, CoreError.INTERNAL_ERROR),
         lease("a", 1),
-        problem(400, Sentinel.TOKEN_NOT_RENEWABLE),
+        problem(400, AccessError.TOKEN_NOT_RENEWABLE),
         lease("b", 1),
         lease("b", 0),
         lease("c", 3600));
@@ -95,7 +98,7 @@ final class SessionTest {
   @Test
   void concurrent_requests_share_one_login() {
     respondWith(lease("a", 3600));
-    responses.addAll(Collections.nCopies(4, problem(404, Sentinel.VALUE_UNKNOWN)));
+    responses.addAll(Collections.nCopies(4, problem(404, KvError.VALUE_UNKNOWN)));
 
     Stream.generate(
             () ->
@@ -119,7 +122,7 @@ final class SessionTest {
   }
 
   private void assertOneMoreLogin(String path, ThrowingCallable call) {
-    Script rejection = problem(401, Sentinel.TOKEN_UNKNOWN);
+    Script rejection = problem(401, AccessError.TOKEN_UNKNOWN);
     respondWith(lease("a", 3600), rejection, lease("b", 3600), rejection);
 
     assertThatThrownBy(call).hasMessageStartingWith("TOKEN_UNKNOWN");

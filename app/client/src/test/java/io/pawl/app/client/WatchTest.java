@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
+import io.pawl.app.api.error.KvError;
 import io.pawl.app.client.PawlClient.Event;
-import io.pawl.domain.fault.Sentinel;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.IntStream;
@@ -118,10 +118,10 @@ class WatchTest {
   void a_watch_fails_if_its_start_revision_is_no_longer_retained() {
     try (ScriptedMember member =
             ScriptedMember.start(
-                request -> ScriptedMember.problem(request, 410, Sentinel.CHANGES_FORGOTTEN));
+                request -> ScriptedMember.problem(request, 410, KvError.CHANGES_FORGOTTEN));
         PawlClient pawl = PawlClient.connect(member.address());
         Stream<Event> changes = pawl.watch("", 1)) {
-      assertThatThrownBy(changes::toList).hasMessageContaining(Sentinel.CHANGES_FORGOTTEN.name());
+      assertThatThrownBy(changes::toList).hasMessageContaining(KvError.CHANGES_FORGOTTEN.name());
     }
   }
 }

@@ -8,13 +8,13 @@ import com.google.common.collect.Maps;
 import com.google.common.hash.Hashing;
 import com.google.common.io.Files;
 import com.google.common.io.Resources;
+import io.pawl.app.api.error.RequestError;
 import io.pawl.app.server.http.Call;
 import io.pawl.app.server.http.Response;
 import io.pawl.app.server.http.Routes;
 import io.pawl.app.server.http.SessionCookie;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.state.policy.Permission;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -151,7 +151,7 @@ public final class ConsoleFiles {
   private static Operation<Response> asset(Call call) {
     Asset asset = ASSETS.get(call.wildcard());
     if (asset == null) {
-      return Routes.refuse(Sentinel.REQUEST_MALFORMED, "The console has no such file.");
+      return Routes.refuse(RequestError.REQUEST_MALFORMED, "The console has no such file.");
     }
     boolean isCached = call.header("If-None-Match").equals(Optional.of(asset.etag()));
     Response response = isCached ? Response.of(304) : asset.toResponse();

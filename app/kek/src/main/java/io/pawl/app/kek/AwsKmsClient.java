@@ -9,8 +9,8 @@ import com.google.common.io.ByteStreams;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.pawl.app.api.tls.Credentials;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.error.KekError;
 import java.io.InputStream;
 import java.net.URI;
 import java.time.Duration;
@@ -174,7 +174,7 @@ final class AwsKmsClient implements AutoCloseable {
   }
 
   private Fault unavailable(String problem) {
-    return new Fault(Sentinel.KEK_UNAVAILABLE, "Cannot use %s: %s.".formatted(arn, problem));
+    return new Fault(KekError.KEK_UNAVAILABLE, "Cannot use %s: %s.".formatted(arn, problem));
   }
 
   @Override

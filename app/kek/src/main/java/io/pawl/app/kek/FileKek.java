@@ -2,7 +2,6 @@
 package io.pawl.app.kek;
 
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.KeyWrap;
@@ -10,6 +9,7 @@ import io.pawl.domain.seal.SecretAccess;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Kek;
+import io.pawl.ports.error.KekError;
 import io.pawl.ports.support.DurableFile;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -38,7 +38,7 @@ record FileKek(SecretBytes kek) implements Kek {
             : bytes[SecretBytes.LENGTH] == '\n'
                 ? "a newline after the 32-byte key"
                 : "more than 32 bytes";
-    throw new Fault(Sentinel.KEK_MALFORMED, "%s has %s.".formatted(file, problem));
+    throw new Fault(KekError.KEK_MALFORMED, "%s has %s.".formatted(file, problem));
   }
 
   static void generate(Path file) {
@@ -47,10 +47,10 @@ record FileKek(SecretBytes kek) implements Kek {
     try {
       DurableFile.create(file, Bytes.copyOf(key));
     } catch (FileAlreadyExistsException e) {
-      throw new Fault(Sentinel.KEK_EXISTS, "Refusing to overwrite %s.".formatted(file), e);
+      throw new Fault(KekError.KEK_EXISTS, "Refusing to overwrite %s.".formatted(file), e);
     } catch (IOException e) {
       throw new Fault(
-          Sentinel.KEK_UNAVAILABLE,
+          KekError.KEK_UNAVAILABLE,
           "Cannot create %s: %s.".formatted(file, PrivateFile.reason(e)),
           e);
     } finally {

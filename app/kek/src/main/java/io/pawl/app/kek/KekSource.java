@@ -6,9 +6,9 @@ import static com.google.common.base.Preconditions.checkArgument;
 import com.google.common.base.CharMatcher;
 import io.pawl.app.api.tls.Credentials;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.Kek;
 import io.pawl.ports.KekReplacement;
+import io.pawl.ports.error.KekError;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,7 +42,7 @@ public sealed interface KekSource {
   record Unconfigured() implements KekSource {
     @Override
     public Kek open() {
-      throw new Fault(Sentinel.KEK_REQUIRED, "No KEK is configured.");
+      throw new Fault(KekError.KEK_REQUIRED, "No KEK is configured.");
     }
 
     @Override

@@ -9,7 +9,7 @@ import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.pawl.app.api.json.Json;
 import io.pawl.app.api.tls.Credentials;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.error.KekError;
 import java.io.ByteArrayOutputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -129,7 +129,7 @@ final class KeyServiceClient implements AutoCloseable {
   }
 
   static Fault unavailable(Object subject, String problem) {
-    return new Fault(Sentinel.KEK_UNAVAILABLE, "%s %s.".formatted(subject, problem));
+    return new Fault(KekError.KEK_UNAVAILABLE, "%s %s.".formatted(subject, problem));
   }
 
   /** Even an insecure file is a transient failure, because an agent may be about to replace it. */
@@ -140,7 +140,7 @@ final class KeyServiceClient implements AutoCloseable {
           new PrivateFile(tokenFile)
               .read(MAX_TOKEN_BYTES, bytes -> new String(bytes, UTF_8).strip());
     } catch (Fault e) {
-      throw new Fault(Sentinel.KEK_UNAVAILABLE, e.detail(), e);
+      throw new Fault(KekError.KEK_UNAVAILABLE, e.detail(), e);
     }
     if (!token.matches("[!-~]+")) {
       throw unavailable(tokenFile, "does not contain a token");

@@ -2,7 +2,7 @@
 package io.pawl.app.kek;
 
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.error.KekError;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
@@ -37,7 +37,7 @@ public interface Pin {
     Arrays.fill(chars.array(), '\0');
     if (length == 0 || bytes.length > MAX_LENGTH) {
       throw new Fault(
-          Sentinel.KEK_UNAVAILABLE,
+          KekError.KEK_UNAVAILABLE,
           "%s must contain a PIN of 1 to %s bytes on a single line.".formatted(file, MAX_LENGTH));
     }
     return pin;

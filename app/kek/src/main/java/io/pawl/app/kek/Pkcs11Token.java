@@ -3,7 +3,7 @@ package io.pawl.app.kek;
 
 import com.google.common.base.Throwables;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.error.KekError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,16 +36,16 @@ record Pkcs11Token(Location location, Provider provider, SecretKey key) {
     Provider provider = provider(location);
     Key key = key(location, pin, provider);
     if (key == null) {
-      throw new Fault(Sentinel.KEK_UNAVAILABLE, "Key not found: %s.".formatted(location));
+      throw new Fault(KekError.KEK_UNAVAILABLE, "Key not found: %s.".formatted(location));
     }
     if (!(key instanceof SecretKey secret)
         || !key.getAlgorithm().equals("AES")
         || !HAS_256_BITS.matcher(key.toString()).find()) {
-      throw new Fault(Sentinel.KEK_MALFORMED, "Not an AES-256 key: %s.".formatted(location));
+      throw new Fault(KekError.KEK_MALFORMED, "Not an AES-256 key: %s.".formatted(location));
     }
     if (exposesKeyMaterial(key) || EXPORTABLE.matcher(key.toString()).find()) {
       throw new Fault(
-          Sentinel.KEK_INSECURE, "Key can be exported from its token: %s.".formatted(location));
+          KekError.KEK_INSECURE, "Key can be exported from its token: %s.".formatted(location));
     }
     return new Pkcs11Token(location, provider, secret);
   }
@@ -53,12 +53,12 @@ record Pkcs11Token(Location location, Provider provider, SecretKey key) {
   private static Provider provider(Location location) {
     if (!Files.isRegularFile(location.library())) {
       throw new Fault(
-          Sentinel.KEK_UNAVAILABLE, "PKCS#11 library not found: %s.".formatted(location.library()));
+          KekError.KEK_UNAVAILABLE, "PKCS#11 library not found: %s.".formatted(location.library()));
     }
     Provider unconfigured = Security.getProvider("SunPKCS11");
     if (unconfigured == null) {
       throw new Fault(
-          Sentinel.KEK_UNAVAILABLE, "This Java runtime lacks the jdk.crypto.cryptoki module.");
+          KekError.KEK_UNAVAILABLE, "This Java runtime lacks the jdk.crypto.cryptoki module.");
     }
     try {
       return unconfigured.configure(configuration(location));
@@ -97,7 +97,7 @@ record Pkcs11Token(Location location, Provider provider, SecretKey key) {
   static Fault unavailable(Location location, Exception e) {
     Throwable root = Throwables.getRootCause(e);
     String reason = root.getMessage() == null ? root.getClass().getSimpleName() : root.getMessage();
-    return new Fault(Sentinel.KEK_UNAVAILABLE, "%s: %s.".formatted(location, reason), e);
+    return new Fault(KekError.KEK_UNAVAILABLE, "%s: %s.".formatted(location, reason), e);
   }
 
   /** Where a key is. Its string form is for use in messages. */

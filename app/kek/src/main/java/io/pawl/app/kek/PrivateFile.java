@@ -4,7 +4,7 @@ package io.pawl.app.kek;
 import static java.util.Objects.requireNonNull;
 
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.error.KekError;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -73,7 +73,7 @@ final class PrivateFile {
       return reader.apply(bytes);
     } catch (IOException e) {
       throw new Fault(
-          Sentinel.KEK_UNAVAILABLE, "Cannot read %s: %s.".formatted(path, reason(e)), e);
+          KekError.KEK_UNAVAILABLE, "Cannot read %s: %s.".formatted(path, reason(e)), e);
     } finally {
       Arrays.fill(bytes, (byte) 0);
     }
@@ -106,7 +106,7 @@ final class PrivateFile {
   }
 
   private Fault insecure(String problem) {
-    return new Fault(Sentinel.KEK_INSECURE, "%s %s.".formatted(path, problem));
+    return new Fault(KekError.KEK_INSECURE, "%s %s.".formatted(path, problem));
   }
 
   /** Uses a direct buffer, because the JDK would leave a copy of a heap buffer in its own cache. */

@@ -6,13 +6,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.hash.Hashing;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.SecretAccess;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Kek;
+import io.pawl.ports.error.KekError;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -69,7 +69,7 @@ final class TransitKek implements Kek {
         KeyServiceClient.read(post("encrypt", fields), Encrypted.class).data().ciphertext();
     // An older service ignores the field, which would let an attacker move wrapped keys.
     if (!checksAssociatedData && decrypt(ciphertext, PROBE).isPresent()) {
-      throw new Fault(Sentinel.KEK_INSECURE, "%s ignores associated data.".formatted(keyUrl));
+      throw new Fault(KekError.KEK_INSECURE, "%s ignores associated data.".formatted(keyUrl));
     }
     checksAssociatedData = true;
     return new WrappedDek(Bytes.utf8(ciphertext));

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.Kek;
+import io.pawl.ports.error.KekError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +54,7 @@ final class KekFileValidationTest {
       throws IOException {
     Path file = TestFiles.withMode(files.file("kek", 32), mode);
 
-    assertRejected(file, Sentinel.KEK_INSECURE, "has mode " + expected);
+    assertRejected(file, KekError.KEK_INSECURE, "has mode " + expected);
   }
 
   @ParameterizedTest
@@ -66,7 +67,7 @@ final class KekFileValidationTest {
     "1000000, has more than 32 bytes"
   })
   void a_file_of_the_wrong_size_is_malformed(int length, String expected) throws IOException {
-    assertRejected(files.file("kek", length), Sentinel.KEK_MALFORMED, expected);
+    assertRejected(files.file("kek", length), KekError.KEK_MALFORMED, expected);
   }
 
   @Test
@@ -74,11 +75,11 @@ final class KekFileValidationTest {
     byte[] bytes = new byte[33];
     Arrays.fill(bytes, (byte) 'k');
     assertRejected(
-        files.file("more", bytes.clone()), Sentinel.KEK_MALFORMED, "has more than 32 bytes");
+        files.file("more", bytes.clone()), KekError.KEK_MALFORMED, "has more than 32 bytes");
 
     bytes[32] = '\n';
     assertRejected(
-        files.file("kek", bytes), Sentinel.KEK_MALFORMED, "has a newline after the 32-byte key");
+        files.file("kek", bytes), KekError.KEK_MALFORMED, "has a newline after the 32-byte key");
   }
 
   @Test
@@ -101,24 +102,24 @@ final class KekFileValidationTest {
     Path dangling =
         Files.createSymbolicLink(directory.resolve("dangling"), directory.resolve("no"));
 
-    assertRejected(link, Sentinel.KEK_INSECURE, "has mode 0644");
-    assertRejected(dangling, Sentinel.KEK_UNAVAILABLE, "no such file");
+    assertRejected(link, KekError.KEK_INSECURE, "has mode 0644");
+    assertRejected(dangling, KekError.KEK_UNAVAILABLE, "no such file");
   }
 
   @Test
   void pipes_directories_and_devices_are_rejected_without_blocking() throws IOException {
     Path inner = Files.createDirectory(directory.resolve("directory"));
     for (Path file : List.of(files.pipe("pipe"), inner, Path.of("/dev/zero"))) {
-      assertRejected(file, Sentinel.KEK_INSECURE, "is not a regular file");
+      assertRejected(file, KekError.KEK_INSECURE, "is not a regular file");
     }
   }
 
   @Test
   void a_missing_file_is_unavailable() throws IOException {
-    assertRejected(directory.resolve("kek"), Sentinel.KEK_UNAVAILABLE, "no such file");
+    assertRejected(directory.resolve("kek"), KekError.KEK_UNAVAILABLE, "no such file");
     assertRejected(
-        directory.resolve("no").resolve("kek"), Sentinel.KEK_UNAVAILABLE, "no such file");
-    assertRejected(files.file("file", 32).resolve("kek"), Sentinel.KEK_UNAVAILABLE, "Cannot read");
+        directory.resolve("no").resolve("kek"), KekError.KEK_UNAVAILABLE, "no such file");
+    assertRejected(files.file("file", 32).resolve("kek"), KekError.KEK_UNAVAILABLE, "Cannot read");
   }
 
   @Test
@@ -127,14 +128,14 @@ final class KekFileValidationTest {
     // Root can read any ordinary file, but not a write-only setting of the kernel.
     Path file = Files.isReadable(writeOnly) ? Path.of("/proc/sys/vm/drop_caches") : writeOnly;
 
-    assertRejected(file, Sentinel.KEK_UNAVAILABLE, "permission denied");
+    assertRejected(file, KekError.KEK_UNAVAILABLE, "permission denied");
   }
 
   @Test
   void opening_an_unconfigured_kek_fails_with_kek_required() {
     Fault fault = catchThrowableOfType(Fault.class, () -> new KekSource.Unconfigured().open());
 
-    assertThat(fault.sentinel()).isEqualTo(Sentinel.KEK_REQUIRED);
+    assertThat(fault.sentinel()).isEqualTo(KekError.KEK_REQUIRED);
   }
 
   /**

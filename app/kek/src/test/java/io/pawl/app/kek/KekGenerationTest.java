@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.error.KekError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -57,7 +58,7 @@ final class KekGenerationTest {
     Path inside = Files.createDirectory(directory.resolve("directory"));
 
     for (Path existing : new Path[] {file, link, inside, files.pipe("pipe"), Path.of("/")}) {
-      assertThat(failureOf(existing)).isEqualTo(Sentinel.KEK_EXISTS);
+      assertThat(failureOf(existing)).isEqualTo(KekError.KEK_EXISTS);
     }
 
     assertThat(Files.readAllBytes(file)).isEqualTo(bytes);
@@ -80,7 +81,7 @@ final class KekGenerationTest {
               }
             });
 
-    assertThat(failures).hasSize(31).containsOnly(Sentinel.KEK_EXISTS);
+    assertThat(failures).hasSize(31).containsOnly(KekError.KEK_EXISTS);
     assertThat(new TestFiles(directory).names()).containsExactly("kek");
     new KekSource.InFile(file).open().close();
   }
@@ -88,7 +89,7 @@ final class KekGenerationTest {
   @Test
   void generating_a_kek_in_a_missing_directory_fails() throws IOException {
     assertThat(failureOf(directory.resolve("no").resolve("kek")))
-        .isEqualTo(Sentinel.KEK_UNAVAILABLE);
+        .isEqualTo(KekError.KEK_UNAVAILABLE);
     assertThat(new TestFiles(directory).names()).isEmpty();
   }
 

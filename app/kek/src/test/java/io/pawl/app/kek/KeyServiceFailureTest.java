@@ -8,13 +8,13 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import com.google.common.base.Throwables;
 import com.sun.net.httpserver.HttpServer;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Kek;
+import io.pawl.ports.error.KekError;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -116,7 +116,7 @@ final class KeyServiceFailureTest {
 
     try (SecretBytes dek = SecretBytes.filledBy(bytes -> {})) {
       assertThat(catchThrowableOfType(Fault.class, () -> kek.wrap(BINDING, dek)).sentinel())
-          .isEqualTo(Sentinel.KEK_INSECURE);
+          .isEqualTo(KekError.KEK_INSECURE);
     }
   }
 
@@ -158,7 +158,7 @@ final class KeyServiceFailureTest {
   private void assertUnavailable(String detail) {
     Fault fault = catchThrowableOfType(Fault.class, () -> kek.unwrap(BINDING, WRAPPED));
 
-    assertThat(fault.sentinel()).isEqualTo(Sentinel.KEK_UNAVAILABLE);
+    assertThat(fault.sentinel()).isEqualTo(KekError.KEK_UNAVAILABLE);
     assertThat(fault.detail()).contains(detail);
     assertThat(Throwables.getStackTraceAsString(fault)).doesNotContain("s3cret");
   }

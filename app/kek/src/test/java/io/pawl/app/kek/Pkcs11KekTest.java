@@ -16,6 +16,7 @@ import io.pawl.domain.seal.SecretAccess;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Kek;
+import io.pawl.ports.error.KekError;
 import io.pawl.ports.testkit.KekContract;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -94,19 +95,19 @@ final class Pkcs11KekTest implements KekContract {
 
   @Test
   void an_extractable_key_is_insecure() {
-    assertRejected(Sentinel.KEK_INSECURE, () -> TOKEN.source("wrappable").open());
-    assertRejected(Sentinel.KEK_INSECURE, () -> TOKEN.source("readable").open());
+    assertRejected(KekError.KEK_INSECURE, () -> TOKEN.source("wrappable").open());
+    assertRejected(KekError.KEK_INSECURE, () -> TOKEN.source("readable").open());
   }
 
   @Test
   void a_key_of_the_wrong_size_is_malformed() {
-    assertRejected(Sentinel.KEK_MALFORMED, () -> TOKEN.source("short").open());
-    assertRejected(Sentinel.KEK_MALFORMED, () -> TOKEN.source("middle").open());
+    assertRejected(KekError.KEK_MALFORMED, () -> TOKEN.source("short").open());
+    assertRejected(KekError.KEK_MALFORMED, () -> TOKEN.source("middle").open());
   }
 
   @Test
   void a_missing_key_is_unavailable() {
-    assertRejected(Sentinel.KEK_UNAVAILABLE, () -> TOKEN.source("missing").open());
+    assertRejected(KekError.KEK_UNAVAILABLE, () -> TOKEN.source("missing").open());
   }
 
   @Test
@@ -115,7 +116,7 @@ final class Pkcs11KekTest implements KekContract {
       KekSource source =
           new KekSource.InToken(SoftToken.LIBRARY, slot, "kek", Pin.of(SoftToken.PIN));
 
-      assertRejected(Sentinel.KEK_UNAVAILABLE, source::open);
+      assertRejected(KekError.KEK_UNAVAILABLE, source::open);
     }
   }
 
@@ -124,7 +125,7 @@ final class Pkcs11KekTest implements KekContract {
     String wrong = "7-wrong-PIN-7";
     TOKEN.logOut();
 
-    assertRejected(Sentinel.KEK_UNAVAILABLE, () -> TOKEN.source("kek", Pin.of(wrong)).open());
+    assertRejected(KekError.KEK_UNAVAILABLE, () -> TOKEN.source("kek", Pin.of(wrong)).open());
   }
 
   @Test
@@ -151,7 +152,7 @@ final class Pkcs11KekTest implements KekContract {
               () -> kek.wrap(BINDING, dek), () -> kek.unwrap(BINDING, wrapped))) {
         Fault fault = catchThrowableOfType(Fault.class, call);
 
-        assertThat(fault.sentinel()).isEqualTo(Sentinel.KEK_UNAVAILABLE);
+        assertThat(fault.sentinel()).isEqualTo(KekError.KEK_UNAVAILABLE);
       }
     }
   }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.error.KekError;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -56,14 +57,14 @@ final class Pkcs11SettingsTest {
         .containsExactly('1', '2', '3', '4');
     assertThat(Pin.inFile(files.file("bare", "12 4".getBytes(StandardCharsets.UTF_8))).read())
         .containsExactly('1', '2', ' ', '4');
-    assertPinRejected(files.file("none", 0), Sentinel.KEK_UNAVAILABLE);
+    assertPinRejected(files.file("none", 0), KekError.KEK_UNAVAILABLE);
     assertPinRejected(
-        files.file("line", "\n".getBytes(StandardCharsets.UTF_8)), Sentinel.KEK_UNAVAILABLE);
-    assertPinRejected(files.file("long", 1000), Sentinel.KEK_UNAVAILABLE);
-    assertPinRejected(directory.resolve("missing"), Sentinel.KEK_UNAVAILABLE);
+        files.file("line", "\n".getBytes(StandardCharsets.UTF_8)), KekError.KEK_UNAVAILABLE);
+    assertPinRejected(files.file("long", 1000), KekError.KEK_UNAVAILABLE);
+    assertPinRejected(directory.resolve("missing"), KekError.KEK_UNAVAILABLE);
     assertPinRejected(
-        TestFiles.withMode(files.file("open", 4), "rw-r--r--"), Sentinel.KEK_INSECURE);
-    assertPinRejected(files.pipe("pipe"), Sentinel.KEK_INSECURE);
+        TestFiles.withMode(files.file("open", 4), "rw-r--r--"), KekError.KEK_INSECURE);
+    assertPinRejected(files.pipe("pipe"), KekError.KEK_INSECURE);
   }
 
   private static void assertPinRejected(Path file, Sentinel sentinel) {
@@ -86,7 +87,7 @@ final class Pkcs11SettingsTest {
   private static void assertUnavailable(Path library, String detail) {
     Fault fault = catchThrowableOfType(Fault.class, () -> source(library, 0, "kek").open());
 
-    assertThat(fault.sentinel()).isEqualTo(Sentinel.KEK_UNAVAILABLE);
+    assertThat(fault.sentinel()).isEqualTo(KekError.KEK_UNAVAILABLE);
     assertThat(fault.detail()).contains(detail).hasLineCount(1).doesNotContain(PIN);
   }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.error.KekError;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -74,7 +74,7 @@ final class PrivateFileTest {
               return opened;
             });
 
-    assertThat(fault.sentinel()).isEqualTo(Sentinel.KEK_INSECURE);
+    assertThat(fault.sentinel()).isEqualTo(KekError.KEK_INSECURE);
     assertThat(fault.detail()).contains("changed while it was being read");
   }
 
@@ -91,7 +91,7 @@ final class PrivateFileTest {
               return open(Files.createSymbolicLink(path, other));
             });
 
-    assertThat(fault.sentinel()).isEqualTo(Sentinel.KEK_UNAVAILABLE);
+    assertThat(fault.sentinel()).isEqualTo(KekError.KEK_UNAVAILABLE);
     assertThat(fault.detail()).contains(file.toString());
   }
 

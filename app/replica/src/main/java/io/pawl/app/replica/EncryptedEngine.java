@@ -2,7 +2,6 @@
 package io.pawl.app.replica;
 
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.log.LogPosition;
@@ -15,6 +14,8 @@ import io.pawl.ports.Entropy;
 import io.pawl.ports.Kek;
 import io.pawl.ports.WriterRegistryStore;
 import io.pawl.ports.WriterRegistryStore.Engine;
+import io.pawl.ports.error.KekError;
+import io.pawl.ports.error.StoreError;
 import io.pawl.ports.support.ResourceStack;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -72,7 +73,7 @@ public record EncryptedEngine(
     try (SecretBytes key =
         kek.unwrap(binding(), wrapped)
             .orElseThrow(
-                () -> new Fault(Sentinel.KEK_MISMATCH, "Cannot unwrap the store's key."))) {
+                () -> new Fault(KekError.KEK_MISMATCH, "Cannot unwrap the store's key."))) {
       EncryptedStore store = EncryptedStore.open(raw, cipher(key), new RowIndex());
       return kek.all().get(0).canUnwrap(binding(), wrapped) ? store : withNewKey(store::rekey);
     }
@@ -80,12 +81,12 @@ public record EncryptedEngine(
 
   private EncryptedStore create(WriterRegistryStore raw) {
     if (raw.get(UNENCRYPTED_MARKER).isPresent()) {
-      throw new Fault(Sentinel.STORE_UNSUPPORTED, "The store is from Pawl 1.1 or earlier.");
+      throw new Fault(StoreError.STORE_UNSUPPORTED, "The store is from Pawl 1.1 or earlier.");
     }
     raw.scan(
         Bytes.EMPTY,
         (key, row) -> {
-          throw new Fault(Sentinel.STORE_CORRUPTED, "The store has rows, but no key.");
+          throw new Fault(StoreError.STORE_CORRUPTED, "The store has rows, but no key.");
         });
     return withNewKey((cipher, wrapped) -> EncryptedStore.create(raw, cipher, wrapped));
   }

@@ -3,11 +3,11 @@ package io.pawl.app.replica;
 
 import com.google.common.collect.Maps;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.row.Rows;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.error.StoreError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -122,7 +122,7 @@ public final class EncryptedStore implements WriterRegistryStore {
       Optional<Bytes> storedRow = store.get(storedKey);
       if (!matchesIndex(storedKey, storedRow)) {
         throw new Fault(
-            Sentinel.STORE_CORRUPTED, "A row of the store is missing, or is not the latest one.");
+            StoreError.STORE_CORRUPTED, "A row of the store is missing, or is not the latest one.");
       }
       return storedRow;
     }
@@ -246,7 +246,7 @@ public final class EncryptedStore implements WriterRegistryStore {
       visitUnsorted();
       if (from.isEmpty() && !isStopped && !expectedSum.equals(OptionalLong.of(sum))) {
         throw new Fault(
-            Sentinel.STORE_CORRUPTED,
+            StoreError.STORE_CORRUPTED,
             "The store does not match its digest: rows were deleted, or replaced with older ones.");
       }
     }

@@ -2,9 +2,9 @@
 package io.pawl.app.replica;
 
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.error.StoreError;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -40,7 +40,7 @@ public final class MonitoredStore implements WriterRegistryStore {
   /** Describes a recent I/O error. It does not imply corruption: the files may be intact. */
   public Optional<String> problem() {
     return failingUntil - nanoClock.getAsLong() > 0
-        ? Optional.of(Sentinel.STORE_UNAVAILABLE.description())
+        ? Optional.of(StoreError.STORE_UNAVAILABLE.description())
         : Optional.empty();
   }
 
@@ -87,9 +87,9 @@ public final class MonitoredStore implements WriterRegistryStore {
   }
 
   private Fault observe(Fault fault) {
-    if (fault.sentinel() == Sentinel.STORE_CORRUPTED) {
+    if (fault.sentinel() == StoreError.STORE_CORRUPTED) {
       onCorruption.accept(fault);
-    } else if (fault.sentinel() == Sentinel.STORE_UNAVAILABLE) {
+    } else if (fault.sentinel() == StoreError.STORE_UNAVAILABLE) {
       failingUntil = nanoClock.getAsLong() + IO_ERROR_TTL.toNanos();
     }
     return fault;

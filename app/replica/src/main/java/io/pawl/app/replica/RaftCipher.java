@@ -3,8 +3,8 @@ package io.pawl.app.replica;
 
 import static com.google.common.base.Preconditions.checkState;
 
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.Purpose;
@@ -24,6 +24,7 @@ import io.pawl.domain.seal.Opener;
 import io.pawl.domain.seal.Sealer;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.LogCipher;
+import io.pawl.ports.error.LogError;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -161,7 +162,7 @@ public final class RaftCipher implements LogCipher {
         .or(() -> bootstrapIn(entry).flatMap(RaftCipher::raftKeyIn))
         .map(this::load)
         .map(this::macUnder)
-        .orElseThrow(() -> new Fault(Sentinel.NO_LEADER, "The leader has no raft key yet."));
+        .orElseThrow(() -> new Fault(LogError.NO_LEADER, "The leader has no raft key yet."));
   }
 
   private BinaryOperator<byte[]> macUnder(DekId key) {
@@ -214,7 +215,7 @@ public final class RaftCipher implements LogCipher {
           raftKey(id)
               .map(this::load)
               .orElseThrow(
-                  () -> new Fault(Sentinel.INTEGRITY, "Key %s is not a raft key.".formatted(id)));
+                  () -> new Fault(CoreError.INTEGRITY, "Key %s is not a raft key.".formatted(id)));
     }
   }
 

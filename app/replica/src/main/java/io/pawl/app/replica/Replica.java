@@ -6,7 +6,6 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.common.base.Throwables;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
@@ -26,6 +25,7 @@ import io.pawl.ports.LogCipher;
 import io.pawl.ports.MemberRole;
 import io.pawl.ports.ReplicatedLog;
 import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.error.LogError;
 import io.pawl.ports.support.ResourceStack;
 import java.time.Duration;
 import java.util.Optional;
@@ -164,7 +164,7 @@ public final class Replica implements AutoCloseable {
       adoptLatestKeys().join();
     } catch (RuntimeException e) {
       Throwable cause = Throwables.getRootCause(e);
-      boolean isRoutine = cause instanceof Fault fault && fault.sentinel() == Sentinel.NO_LEADER;
+      boolean isRoutine = cause instanceof Fault fault && fault.sentinel() == LogError.NO_LEADER;
       if (!isRoutine) {
         LOG.warn("Cannot start using the cluster's latest keys. The node will retry.", e);
       }

@@ -9,10 +9,10 @@ import com.google.crypto.tink.DeterministicAead;
 import com.google.crypto.tink.subtle.AesSiv;
 import com.google.crypto.tink.subtle.Hkdf;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.seal.SecretAccess;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.error.StoreError;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
@@ -127,7 +127,7 @@ final class RowCipher {
       return Bytes.wrap(aead.decryptDeterministically(ciphertext.toArray(), context.toArray()));
     } catch (GeneralSecurityException e) {
       // The key is left out, because it may be the digest of a credential, or untrusted input.
-      throw new Fault(Sentinel.STORE_CORRUPTED, "A row of the store failed authentication.", e);
+      throw new Fault(StoreError.STORE_CORRUPTED, "A row of the store failed authentication.", e);
     }
   }
 

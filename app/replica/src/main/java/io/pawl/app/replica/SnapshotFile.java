@@ -5,7 +5,6 @@ import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
 import com.google.common.hash.HashingInputStream;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
@@ -15,6 +14,8 @@ import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.error.LogError;
+import io.pawl.ports.error.StoreError;
 import io.pawl.ports.support.DurableFile;
 import io.pawl.ports.support.OwnerOnly;
 import io.pawl.ports.support.StreamingCipher;
@@ -149,7 +150,7 @@ public final class SnapshotFile {
       }
     } catch (IOException e) {
       throw new Fault(
-          Sentinel.SNAPSHOT_MALFORMED,
+          LogError.SNAPSHOT_MALFORMED,
           "%s failed authentication: it was truncated, corrupted or modified.".formatted(file),
           e);
     }
@@ -229,12 +230,12 @@ public final class SnapshotFile {
 
   private static KeyRing requireRing(Optional<Bytes> row) {
     return row.map(ring -> KeyRingCodec.decode(ring).orElseThrow())
-        .orElseThrow(() -> new Fault(Sentinel.SNAPSHOT_EMPTY, "The cluster has no keys yet."));
+        .orElseThrow(() -> new Fault(LogError.SNAPSHOT_EMPTY, "The cluster has no keys yet."));
   }
 
   private static Fault failure(Path file, String action, Exception cause) {
     return new Fault(
-        Sentinel.STORE_UNAVAILABLE, "%s could not be %s.".formatted(file, action), cause);
+        StoreError.STORE_UNAVAILABLE, "%s could not be %s.".formatted(file, action), cause);
   }
 
   /** An output stream that fails rather than use up the reserved disk space. */

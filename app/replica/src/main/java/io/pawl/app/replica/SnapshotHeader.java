@@ -2,7 +2,6 @@
 package io.pawl.app.replica;
 
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
@@ -15,6 +14,8 @@ import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
+import io.pawl.ports.error.KekError;
+import io.pawl.ports.error.LogError;
 import io.pawl.ports.support.StreamingCipher;
 import java.io.IOException;
 import java.io.InputStream;
@@ -45,7 +46,7 @@ record SnapshotHeader(ClusterId cluster, DekId key, WrappedDek wrapped) {
   /** Decodes the header at the start of a stream, and may read beyond it. */
   static SnapshotHeader read(Path file, InputStream in) throws IOException {
     Bytes start = Bytes.wrap(in.readNBytes(READ_AHEAD));
-    return Decoded.parse(start, Sentinel.SNAPSHOT_MALFORMED, SnapshotHeader::parse)
+    return Decoded.parse(start, LogError.SNAPSHOT_MALFORMED, SnapshotHeader::parse)
         .orElse(
             malformed -> {
               throw new Fault(malformed.sentinel(), file + ": " + malformed.detail());
@@ -58,7 +59,7 @@ record SnapshotHeader(ClusterId cluster, DekId key, WrappedDek wrapped) {
     int version = in.u8("version");
     in.require(
         version == VERSION,
-        Sentinel.SNAPSHOT_VERSION_UNKNOWN,
+        LogError.SNAPSHOT_VERSION_UNKNOWN,
         "Unsupported format version %s.",
         version);
     SnapshotHeader header =
@@ -89,7 +90,7 @@ record SnapshotHeader(ClusterId cluster, DekId key, WrappedDek wrapped) {
             .orElseThrow(
                 () ->
                     new Fault(
-                        Sentinel.KEK_MISMATCH,
+                        KekError.KEK_MISMATCH,
                         "Cannot unwrap key %s of %s. It needs another KEK, or its header is corrupt."
                             .formatted(key, file)))) {
       return new StreamingCipher(secret, encode());

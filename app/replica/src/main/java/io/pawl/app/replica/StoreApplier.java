@@ -6,7 +6,6 @@ import static java.util.Objects.requireNonNull;
 import com.google.common.hash.HashCode;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
@@ -22,6 +21,7 @@ import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Applier;
 import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.error.LogError;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -191,13 +191,13 @@ public final class StoreApplier implements Applier {
     SnapshotFile snapshot = SnapshotFile.verify(file, snapshotKeys);
     if (!snapshot.cluster().equals(cluster)) {
       throw new Fault(
-          Sentinel.SNAPSHOT_FOREIGN,
+          LogError.SNAPSHOT_FOREIGN,
           "%s belongs to cluster %s, not %s.".formatted(file, snapshot.cluster(), cluster));
     }
     // The header alone vouches for its key, and can be copied from an earlier snapshot.
     if (KeyTable.isRetired(stored, snapshot.key())) {
       throw new Fault(
-          Sentinel.SNAPSHOT_MALFORMED,
+          LogError.SNAPSHOT_MALFORMED,
           "%s is encrypted under key %s, which has been retired.".formatted(file, snapshot.key()));
     }
     return snapshot;
@@ -286,7 +286,7 @@ public final class StoreApplier implements Applier {
 
     private void requireNoInstallationSince(long before) {
       if (before % 2 != 0 || installations.get() != before) {
-        throw new Fault(Sentinel.NO_LEADER, "This member is installing a snapshot.");
+        throw new Fault(LogError.NO_LEADER, "This member is installing a snapshot.");
       }
     }
   }

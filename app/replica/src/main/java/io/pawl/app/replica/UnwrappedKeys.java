@@ -2,7 +2,6 @@
 package io.pawl.app.replica;
 
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.RingKey;
 import io.pawl.domain.key.WrappedDek;
@@ -10,6 +9,7 @@ import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.ports.Kek;
+import io.pawl.ports.error.KekError;
 import java.util.List;
 import java.util.Optional;
 
@@ -115,7 +115,7 @@ public final class UnwrappedKeys implements AutoCloseable {
   SecretBytes unwrap(RingKey key) {
     return kek.unwrap(binding(key), key.wrapped())
         .orElseThrow(
-            () -> new Fault(Sentinel.KEK_MISMATCH, "Cannot unwrap key %s.".formatted(key.id())));
+            () -> new Fault(KekError.KEK_MISMATCH, "Cannot unwrap key %s.".formatted(key.id())));
   }
 
   KeyBinding binding(RingKey key) {

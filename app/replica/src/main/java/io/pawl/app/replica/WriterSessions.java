@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.replica;
 
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
@@ -23,6 +24,7 @@ import io.pawl.domain.writer.WriterKey;
 import io.pawl.domain.writer.WriterRow;
 import io.pawl.ports.Entropy;
 import io.pawl.ports.ReplicatedLog;
+import io.pawl.ports.error.LogError;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -45,7 +47,7 @@ public final class WriterSessions {
 
   /** Refusals after which a retry with a later epoch or a fallback name can succeed. */
   private static final Set<Sentinel> LOST_RACES =
-      Set.of(Sentinel.SLOT_TAKEN, Sentinel.EPOCH_ROLLBACK, Sentinel.WRITER_CLONED);
+      Set.of(CoreError.SLOT_TAKEN, CoreError.EPOCH_ROLLBACK, CoreError.WRITER_CLONED);
 
   private final NodeName writer;
   private final Keystore keys;
@@ -197,7 +199,7 @@ public final class WriterSessions {
       }
     }
     throw new Fault(
-        Sentinel.SLOT_TAKEN,
+        CoreError.SLOT_TAKEN,
         "The slots of %s and all its fallback names are taken.".formatted(writer.value()));
   }
 
@@ -205,7 +207,7 @@ public final class WriterSessions {
     int last = row.map(existing -> existing.lastEpoch().value()).orElse(-1);
     if (last == LocalEpoch.MAX) {
       throw new Fault(
-          Sentinel.EPOCH_EXHAUSTED,
+          CoreError.EPOCH_EXHAUSTED,
           "No epoch is left under this key: %s.".formatted(row.orElseThrow()));
     }
     return new LocalEpoch(last + 1);
@@ -225,6 +227,6 @@ public final class WriterSessions {
   }
 
   private static Fault unavailable() {
-    return new Fault(Sentinel.NO_LEADER, "This member could not register an epoch.");
+    return new Fault(LogError.NO_LEADER, "This member could not register an epoch.");
   }
 }

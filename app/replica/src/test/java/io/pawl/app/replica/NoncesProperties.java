@@ -4,8 +4,8 @@ package io.pawl.app.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.type;
 
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.Purpose;
@@ -16,6 +16,7 @@ import io.pawl.domain.seal.Sealer;
 import io.pawl.domain.writer.NodeId;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.Entropy;
+import io.pawl.ports.error.LogError;
 import io.pawl.ports.support.SystemEntropy;
 import io.pawl.ports.testkit.InMemoryKek;
 import java.util.HashMap;
@@ -124,7 +125,7 @@ final class NoncesProperties {
         assertThat(e.getCause())
             .asInstanceOf(type(Fault.class))
             .extracting(Fault::sentinel)
-            .isIn(Sentinel.NO_LEADER, Sentinel.WRITER_CLONED, Sentinel.EPOCH_ROLLBACK);
+            .isIn(LogError.NO_LEADER, CoreError.WRITER_CLONED, CoreError.EPOCH_ROLLBACK);
       }
     }
 

@@ -5,6 +5,7 @@ import static io.pawl.app.replica.TestStates.CATALOG;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
@@ -35,6 +36,7 @@ import io.pawl.domain.writer.NodeId;
 import io.pawl.domain.writer.Registration;
 import io.pawl.ports.Entropy;
 import io.pawl.ports.Kek;
+import io.pawl.ports.error.KekError;
 import io.pawl.ports.support.SystemEntropy;
 import io.pawl.ports.testkit.InMemoryKek;
 import java.util.HashSet;
@@ -90,7 +92,7 @@ final class RaftCipherTest {
     RaftCipher empty = new RaftCipher(CATALOG, keys(kek), Optional::empty, id -> false);
 
     empty.open(mac(ring, bootstrap), CONTEXT);
-    assertFault(() -> empty.open(underNext, CONTEXT), Sentinel.INTEGRITY);
+    assertFault(() -> empty.open(underNext, CONTEXT), CoreError.INTEGRITY);
     empty.open(mac(ring, rotate(next, Purpose.RAFT)), CONTEXT);
 
     assertThat(empty.open(underNext, CONTEXT)).isEqualTo(encode(register(next)));
@@ -154,7 +156,7 @@ final class RaftCipherTest {
     keys.keystore().remove(leaked.id());
     cipher.open(rotation, CONTEXT);
 
-    assertFault(() -> cipher.open(forged, CONTEXT), Sentinel.INTEGRITY);
+    assertFault(() -> cipher.open(forged, CONTEXT), CoreError.INTEGRITY);
     assertThat(keys.keystore().contains(leaked.id())).isFalse();
   }
 
@@ -165,7 +167,7 @@ final class RaftCipherTest {
     wiped.offer(new KeyChange.Bootstrap(NOW, storage, newKey(kek, 3, Purpose.RAFT), List.of()));
     byte[] mac = wiped.macConfiguration(CONTEXT);
 
-    assertFault(() -> cipher(keys(kek), ring).open(mac, CONTEXT), Sentinel.INTEGRITY);
+    assertFault(() -> cipher(keys(kek), ring).open(mac, CONTEXT), CoreError.INTEGRITY);
   }
 
   @Test
@@ -173,7 +175,7 @@ final class RaftCipherTest {
     byte[] entry = mac(ring, bootstrap);
     RaftCipher cipher = cipher(keys(kek), ring);
 
-    assertFault(() -> cipher.open(entry, new byte[] {1, 2, 4}), Sentinel.INTEGRITY);
+    assertFault(() -> cipher.open(entry, new byte[] {1, 2, 4}), CoreError.INTEGRITY);
     for (int bit = 0; bit < Byte.SIZE * entry.length; bit++) {
       byte[] altered = entry.clone();
       altered[bit / Byte.SIZE] ^= (byte) (1 << bit % Byte.SIZE);
@@ -190,7 +192,7 @@ final class RaftCipherTest {
         new Sealer(keys.keystore(), new Receipts(CLUSTER).redeem(writer(storage), 1), entropy);
     byte[] forged = sealer.seal(encode(bootstrap), CONTEXT);
 
-    assertFault(() -> cipher(keys, ring).open(forged, CONTEXT), Sentinel.INTEGRITY);
+    assertFault(() -> cipher(keys, ring).open(forged, CONTEXT), CoreError.INTEGRITY);
   }
 
   @Test
@@ -198,8 +200,8 @@ final class RaftCipherTest {
     UnwrappedKeys keys = keys(new InMemoryKek(2));
     RaftCipher empty = new RaftCipher(CATALOG, keys, Optional::empty, id -> false);
 
-    assertFault(() -> empty.open(mac(ring, bootstrap), CONTEXT), Sentinel.KEK_MISMATCH);
-    assertThat(keys.problem()).map(Fault::sentinel).contains(Sentinel.KEK_MISMATCH);
+    assertFault(() -> empty.open(mac(ring, bootstrap), CONTEXT), KekError.KEK_MISMATCH);
+    assertThat(keys.problem()).map(Fault::sentinel).contains(KekError.KEK_MISMATCH);
   }
 
   @Test
@@ -211,14 +213,14 @@ final class RaftCipherTest {
               @Override
               public Optional<SecretBytes> unwrap(KeyBinding binding, WrappedDek wrapped) {
                 if (calls.incrementAndGet() == 1) {
-                  throw new Fault(Sentinel.KEK_UNAVAILABLE, "");
+                  throw new Fault(KekError.KEK_UNAVAILABLE, "");
                 }
                 return super.unwrap(binding, wrapped);
               }
             });
 
-    assertFault(() -> keys.load(ring), Sentinel.KEK_UNAVAILABLE);
-    assertFault(() -> keys.load(ring), Sentinel.KEK_UNAVAILABLE);
+    assertFault(() -> keys.load(ring), KekError.KEK_UNAVAILABLE);
+    assertFault(() -> keys.load(ring), KekError.KEK_UNAVAILABLE);
     assertThat(calls).hasValue(1);
     keys.refresh(ring);
     assertThat(keys.problem()).isEmpty();

@@ -5,7 +5,6 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
@@ -19,6 +18,7 @@ import io.pawl.ports.Applier;
 import io.pawl.ports.Member;
 import io.pawl.ports.MemberRole;
 import io.pawl.ports.ReplicatedLog;
+import io.pawl.ports.error.LogError;
 import io.pawl.ports.testkit.InMemoryStore;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -94,7 +94,7 @@ public class ScriptedLog implements ReplicatedLog {
   @Override
   public CompletableFuture<Result> propose(Proposal proposal) {
     if (!hasQuorum) {
-      return completedFuture(new Refused(Sentinel.NO_LEADER, ""));
+      return completedFuture(new Refused(LogError.NO_LEADER, ""));
     }
     return completedFuture(script.isEmpty() ? commit(proposal) : script.remove().apply(proposal));
   }
@@ -127,7 +127,7 @@ public class ScriptedLog implements ReplicatedLog {
   @Override
   public CompletableFuture<Void> remove(String id) {
     hasQuorum = false;
-    return failedFuture(new Fault(Sentinel.MEMBERS_CHANGING, ""));
+    return failedFuture(new Fault(LogError.MEMBERS_CHANGING, ""));
   }
 
   @Override

@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
@@ -152,7 +152,7 @@ final class StoreApplierTest {
 
   private static void assertTooOld(Runnable action) {
     assertThat(catchThrowableOfType(Fault.class, action::run).sentinel())
-        .isEqualTo(Sentinel.RELEASE_TOO_OLD);
+        .isEqualTo(CoreError.RELEASE_TOO_OLD);
   }
 
   @Test

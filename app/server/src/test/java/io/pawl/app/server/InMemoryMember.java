@@ -31,7 +31,6 @@ import io.pawl.app.server.service.keys.KeyService;
 import io.pawl.app.server.spi.Feature;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
@@ -45,6 +44,7 @@ import io.pawl.ports.Member;
 import io.pawl.ports.ReplicatedLog;
 import io.pawl.ports.Scheduler;
 import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.error.StoreError;
 import io.pawl.ports.testkit.InMemoryKek;
 import java.net.ConnectException;
 import java.util.ArrayList;
@@ -131,7 +131,7 @@ public final class InMemoryMember {
     return Reflection.newProxy(
         port,
         (proxy, method, arguments) -> {
-          throw new Fault(Sentinel.STORE_UNAVAILABLE, "This member has no data directory.");
+          throw new Fault(StoreError.STORE_UNAVAILABLE, "This member has no data directory.");
         });
   }
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.admin;
 
+import io.pawl.app.api.error.AccessError;
 import io.pawl.app.cli.command.MountPaths;
 import io.pawl.app.cli.command.PawlCommand;
-import io.pawl.domain.fault.Sentinel;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -27,7 +27,7 @@ public final class AuthCommands extends PawlCommand {
     private final String prefix;
 
     NamedMethod(String prefix) {
-      super(Sentinel.LOGIN_METHOD_UNKNOWN);
+      super(AccessError.LOGIN_METHOD_UNKNOWN);
       this.prefix = prefix;
     }
 

@@ -2,6 +2,8 @@
 package io.pawl.app.cli.admin;
 
 import com.google.common.base.Ascii;
+import io.pawl.app.api.error.AccessError;
+import io.pawl.app.api.error.GroupError;
 import io.pawl.app.cli.admin.Results.Changed;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
@@ -12,7 +14,6 @@ import io.pawl.app.client.PawlClient;
 import io.pawl.app.client.VaultApiClient;
 import io.pawl.app.client.VaultApiClient.Data;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,7 +41,7 @@ public final class GroupCommands extends PawlCommand {
     private String name = "";
 
     NamedGroup() {
-      super(Sentinel.GROUP_UNKNOWN);
+      super(GroupError.GROUP_UNKNOWN);
     }
 
     @Override
@@ -140,7 +141,8 @@ public final class GroupCommands extends PawlCommand {
       String path = MountPaths.loginMethod(method) + "/";
       String accessor = api.read("sys/auth").orElse(Data.EMPTY).object(path).string("accessor");
       if (accessor.isEmpty()) {
-        throw new Fault(Sentinel.LOGIN_METHOD_UNKNOWN, "auth/%s does not exist.".formatted(path));
+        throw new Fault(
+            AccessError.LOGIN_METHOD_UNKNOWN, "auth/%s does not exist.".formatted(path));
       }
       Data old = api.read(group.path()).orElse(Data.EMPTY).object("alias");
       boolean isUnchanged =

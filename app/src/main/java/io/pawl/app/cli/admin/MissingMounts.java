@@ -2,10 +2,11 @@
 package io.pawl.app.cli.admin;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.app.api.error.AccessError;
+import io.pawl.app.api.error.RequestError;
 import io.pawl.app.client.VaultApiClient;
 import io.pawl.app.client.VaultApiClient.Data;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import java.util.List;
 import java.util.Map;
 
@@ -26,7 +27,7 @@ final class MissingMounts {
     try {
       return api.write(path, fields);
     } catch (Fault e) {
-      if (e.sentinel() == Sentinel.REQUEST_MALFORMED) {
+      if (e.sentinel() == RequestError.REQUEST_MALFORMED) {
         requireMount(api, path);
       }
       throw e;
@@ -38,9 +39,9 @@ final class MissingMounts {
     try {
       var unused = api.read("sys/internal/ui/mounts/" + path);
     } catch (Fault e) {
-      throw e.sentinel() == Sentinel.NOT_PERMITTED
+      throw e.sentinel() == AccessError.NOT_PERMITTED
           ? new Fault(
-              Sentinel.MOUNT_UNKNOWN, "No mount or login method serves %s.".formatted(path), e)
+              AccessError.MOUNT_UNKNOWN, "No mount or login method serves %s.".formatted(path), e)
           : e;
     }
   }

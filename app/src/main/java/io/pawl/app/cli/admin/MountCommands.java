@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.admin;
 
+import io.pawl.app.api.error.AccessError;
 import io.pawl.app.cli.command.MountPaths;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.client.VaultApiClient;
 import io.pawl.app.client.VaultApiClient.Data;
-import io.pawl.domain.fault.Sentinel;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -29,7 +29,7 @@ public final class MountCommands extends PawlCommand {
     private final String prefix;
 
     NamedMount(String prefix) {
-      super(Sentinel.MOUNT_UNKNOWN);
+      super(AccessError.MOUNT_UNKNOWN);
       this.prefix = prefix;
     }
 

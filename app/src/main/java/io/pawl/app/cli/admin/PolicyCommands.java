@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.admin;
 
+import io.pawl.app.api.error.AccessError;
 import io.pawl.app.cli.admin.Results.Changed;
 import io.pawl.app.cli.admin.Results.Names;
 import io.pawl.app.cli.admin.Results.Text;
@@ -9,7 +10,6 @@ import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.cli.command.ValueInput;
 import io.pawl.app.client.PawlClient;
-import io.pawl.domain.fault.Sentinel;
 import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -34,7 +34,7 @@ public final class PolicyCommands extends PawlCommand {
     private String name = "";
 
     NamedPolicy() {
-      super(Sentinel.POLICY_UNKNOWN);
+      super(AccessError.POLICY_UNKNOWN);
     }
 
     @Override

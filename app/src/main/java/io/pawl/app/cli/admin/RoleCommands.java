@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.admin;
 
+import io.pawl.app.api.error.LoginError;
 import io.pawl.app.cli.admin.Results.Names;
 import io.pawl.app.cli.admin.Results.Text;
 import io.pawl.app.cli.command.ClusterCommand;
@@ -9,8 +10,8 @@ import io.pawl.app.cli.command.MountPaths;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.client.VaultApiClient.Data;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -38,7 +39,7 @@ public final class RoleCommands extends PawlCommand {
     private String name = "";
 
     NamedRole() {
-      super(Sentinel.ROLE_UNKNOWN);
+      super(LoginError.ROLE_UNKNOWN);
     }
 
     @Override
@@ -47,7 +48,7 @@ public final class RoleCommands extends PawlCommand {
       int slash = role.lastIndexOf('/');
       if (slash < 0) {
         throw new Fault(
-            Sentinel.INPUT_MALFORMED,
+            CoreError.INPUT_MALFORMED,
             "Name the role with its login method, as in approle/%s.".formatted(role));
       }
       return "auth/%s/role/%s".formatted(role.substring(0, slash), role.substring(slash + 1));

@@ -2,6 +2,7 @@
 package io.pawl.app.cli.admin;
 
 import io.pawl.app.api.ValueApi;
+import io.pawl.app.api.error.TransitError;
 import io.pawl.app.cli.admin.Results.Names;
 import io.pawl.app.cli.admin.Results.Text;
 import io.pawl.app.cli.command.ClusterCommand;
@@ -12,7 +13,6 @@ import io.pawl.app.cli.command.ValueInput;
 import io.pawl.app.cli.command.ValueOutput;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.client.VaultApiClient.Data;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import java.util.Base64;
 import java.util.Map;
@@ -59,7 +59,7 @@ public final class TransitCommands extends PawlCommand {
     @Mixin private final MountOption mount = new MountOption();
 
     NamedKey() {
-      super(Sentinel.TRANSIT_KEY_UNKNOWN);
+      super(TransitError.TRANSIT_KEY_UNKNOWN);
     }
 
     @Override

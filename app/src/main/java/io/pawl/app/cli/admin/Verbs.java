@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.admin;
 
+import io.pawl.app.api.error.AccessError;
+import io.pawl.app.api.error.RequestError;
 import io.pawl.app.cli.admin.Results.Changed;
 import io.pawl.app.cli.admin.Results.Description;
 import io.pawl.app.cli.command.ClusterCommand;
@@ -8,7 +10,6 @@ import io.pawl.app.cli.command.Console;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.client.VaultApiClient;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
@@ -95,7 +96,8 @@ final class Verbs {
         var unused = resource.read(api);
       } catch (Fault e) {
         // In these cases, a deletion can succeed although a read cannot.
-        if (e.sentinel() != Sentinel.NOT_PERMITTED && e.sentinel() != Sentinel.AUDIT_FAILED) {
+        if (e.sentinel() != AccessError.NOT_PERMITTED
+            && e.sentinel() != RequestError.AUDIT_FAILED) {
           throw e;
         }
       }

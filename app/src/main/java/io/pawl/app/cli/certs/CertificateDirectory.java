@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.certs;
 
+import io.pawl.app.api.error.RequestError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.support.DurableFile;
 import java.io.IOException;
@@ -76,7 +76,7 @@ record CertificateDirectory(Path directory) {
     boolean isNew = !Files.exists(file);
     if (isNew && Files.exists(directory.resolve(key))) {
       throw new Fault(
-          Sentinel.CERTIFICATE_UNUSABLE,
+          RequestError.CERTIFICATE_UNUSABLE,
           "%s exists, but %s does not. Restore the certificate, or move the key elsewhere."
               .formatted(directory.resolve(key), file));
     }
@@ -94,7 +94,7 @@ record CertificateDirectory(Path directory) {
           issued.getNotAfter().toInstant().toEpochMilli());
     } catch (GeneralSecurityException e) {
       throw new Fault(
-          Sentinel.CERTIFICATE_UNUSABLE,
+          RequestError.CERTIFICATE_UNUSABLE,
           "%s cannot be verified with %s.pem in the same directory. Move it and its key elsewhere."
               .formatted(file, ca),
           e);
@@ -144,7 +144,7 @@ record CertificateDirectory(Path directory) {
     String output = new String(keytool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     if (keytool.onExit().join().exitValue() != 0) {
       throw new Fault(
-          Sentinel.CERTIFICATE_UNUSABLE,
+          RequestError.CERTIFICATE_UNUSABLE,
           "keytool failed for %s: %s".formatted(directory, output.strip()));
     }
   }

@@ -4,7 +4,6 @@ package io.pawl.app.cli.command;
 import com.google.common.base.CharMatcher;
 import io.pawl.app.api.json.Json;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -47,7 +46,7 @@ public record Console(InputStream in, OutputStream out, OutputStream err, Option
       out.flush();
     } catch (IOException e) {
       throw new Fault(
-          Sentinel.OUTPUT_FAILED,
+          CliError.OUTPUT_FAILED,
           "Cannot write to standard output: %s.".formatted(e.getMessage()),
           e);
     }

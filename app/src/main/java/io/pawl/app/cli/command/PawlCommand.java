@@ -7,7 +7,6 @@ import com.google.common.base.CharMatcher;
 import com.google.common.net.HostAndPort;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.app.kek.KekSource;
-import io.pawl.domain.fault.ExitClass;
 import java.io.IOException;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -95,7 +94,7 @@ public abstract class PawlCommand {
   /** Runs the command, prints its results, and returns the exit code. */
   public final int execute(Console console) throws IOException {
     try (Stream<? extends Record> results = run(console)) {
-      return results.mapToInt(result -> print(console, result)).max().orElse(ExitClass.OK.code());
+      return results.mapToInt(result -> print(console, result)).max().orElse(ExitCode.OK.code());
     }
   }
 
@@ -118,7 +117,7 @@ public abstract class PawlCommand {
     }
     return result instanceof IExitCodeGenerator generator
         ? generator.getExitCode()
-        : ExitClass.OK.code();
+        : ExitCode.OK.code();
   }
 
   public final boolean isJson() {

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.command;
 
+import io.pawl.app.api.error.RequestError;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -44,7 +45,7 @@ public final class ValueInput {
   public static String readText(@Nullable Path file, Console console) {
     return Bytes.wrap(read(file, console, MAX_TEXT_LENGTH))
         .decodeUtf8()
-        .orElseThrow(() -> new Fault(Sentinel.INPUT_MALFORMED, "The input is not UTF-8 text."));
+        .orElseThrow(() -> new Fault(CoreError.INPUT_MALFORMED, "The input is not UTF-8 text."));
   }
 
   /** Reads {@code file}, or standard input if it is null. */
@@ -53,11 +54,11 @@ public final class ValueInput {
       byte[] bytes = source.readNBytes(maxLength);
       if (source.read() >= 0) {
         throw new Fault(
-            Sentinel.VALUE_TOO_LARGE, "The input exceeds %s bytes.".formatted(maxLength));
+            RequestError.VALUE_TOO_LARGE, "The input exceeds %s bytes.".formatted(maxLength));
       }
       return bytes;
     } catch (IOException e) {
-      throw new Fault(Sentinel.FILE_UNREADABLE, e.getMessage() + ".", e);
+      throw new Fault(RequestError.FILE_UNREADABLE, e.getMessage() + ".", e);
     }
   }
 }

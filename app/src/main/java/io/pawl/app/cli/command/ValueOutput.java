@@ -2,7 +2,6 @@
 package io.pawl.app.cli.command;
 
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.support.DurableFile;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -62,13 +61,13 @@ public final class ValueOutput {
         writeAtomically(
             Files.exists(file) ? file.toRealPath() : file, content, StandardCopyOption.ATOMIC_MOVE);
       } else if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-        throw new Fault(Sentinel.FILE_EXISTS, "%s already exists.".formatted(file));
+        throw new Fault(CliError.FILE_EXISTS, "%s already exists.".formatted(file));
       } else {
         writeAtomically(file, content);
       }
     } catch (IOException e) {
       Path target = file == null ? STANDARD_OUTPUT : file;
-      throw new Fault(Sentinel.OUTPUT_FAILED, "%s: %s.".formatted(target, e), e);
+      throw new Fault(CliError.OUTPUT_FAILED, "%s: %s.".formatted(target, e), e);
     }
   }
 

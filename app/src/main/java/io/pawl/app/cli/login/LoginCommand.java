@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.login;
 
+import io.pawl.app.api.error.LoginError;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.MountPaths;
@@ -9,8 +10,8 @@ import io.pawl.app.cli.command.ValueInput;
 import io.pawl.app.client.Login;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.client.VaultApiClient;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -149,8 +150,8 @@ public final class LoginCommand extends ClusterCommand {
       return api.oidcCallback("auth/" + methodPath() + "/oidc/callback", parameters)
           .string("client_token");
     } catch (Fault e) {
-      throw e.sentinel() == Sentinel.OUTCOME_UNKNOWN
-          ? new Fault(Sentinel.LOGIN_FAILED, "The response was lost. Run `pawl login` again.", e)
+      throw e.sentinel() == CoreError.OUTCOME_UNKNOWN
+          ? new Fault(LoginError.LOGIN_FAILED, "The response was lost. Run `pawl login` again.", e)
           : e;
     }
   }

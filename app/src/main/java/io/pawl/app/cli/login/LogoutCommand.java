@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.login;
 
+import io.pawl.app.api.error.AccessError;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.SavedToken;
@@ -45,9 +46,9 @@ public final class LogoutCommand extends ClusterCommand {
                         "No token is saved for this address. Use the same --addr as for `pawl login`."));
     Optional<Sentinel> refusal = revoke(token);
     saved.delete(token);
-    if (refusal.equals(Optional.of(Sentinel.NOT_PERMITTED))) {
+    if (refusal.equals(Optional.of(AccessError.NOT_PERMITTED))) {
       throw new Fault(
-          Sentinel.NOT_PERMITTED,
+          AccessError.NOT_PERMITTED,
           "The token was deleted here, but may not revoke itself. Ask an operator to revoke it.");
     }
     return Stream.of(new LoggedOut(refusal.isEmpty()));
@@ -59,7 +60,7 @@ public final class LogoutCommand extends ClusterCommand {
       pawl.vaultApi().write("auth/token/revoke-self", Map.of());
       return Optional.empty();
     } catch (Fault e) {
-      if (e.sentinel() == Sentinel.NOT_PERMITTED || e.sentinel() == Sentinel.TOKEN_UNKNOWN) {
+      if (e.sentinel() == AccessError.NOT_PERMITTED || e.sentinel() == AccessError.TOKEN_UNKNOWN) {
         return Optional.of(e.sentinel());
       }
       throw new Fault(

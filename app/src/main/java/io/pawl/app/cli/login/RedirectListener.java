@@ -10,8 +10,9 @@ import com.google.common.net.InetAddresses;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.netty.handler.codec.http.QueryStringDecoder;
+import io.pawl.app.api.error.LoginError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.error.LogError;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
@@ -49,7 +50,7 @@ final class RedirectListener implements AutoCloseable {
     } catch (IOException e) {
       close();
       throw new Fault(
-          Sentinel.ADDRESS_UNAVAILABLE,
+          LogError.ADDRESS_UNAVAILABLE,
           "Cannot listen on port %s. Another login may be waiting there.".formatted(port),
           e);
     }
@@ -73,7 +74,7 @@ final class RedirectListener implements AutoCloseable {
         redirect.completeOnTimeout(Map.of(), timeout.toMillis(), TimeUnit.MILLISECONDS).join();
     if (received.isEmpty()) {
       throw new Fault(
-          Sentinel.LOGIN_FAILED, "Timed out waiting for the browser. Run `pawl login` again.");
+          LoginError.LOGIN_FAILED, "Timed out waiting for the browser. Run `pawl login` again.");
     }
     if (received.containsKey("error")) {
       String reason =
@@ -81,7 +82,7 @@ final class RedirectListener implements AutoCloseable {
               .skipNulls()
               .join(received.get("error"), received.get("error_description"));
       throw new Fault(
-          Sentinel.LOGIN_FAILED,
+          LoginError.LOGIN_FAILED,
           "The provider refused the login: %s."
               .formatted(CharMatcher.javaIsoControl().replaceFrom(reason, '?')));
     }

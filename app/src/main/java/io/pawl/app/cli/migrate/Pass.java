@@ -1,9 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.migrate;
 
+import io.pawl.app.api.error.AccessError;
+import io.pawl.app.api.error.RequestError;
+import io.pawl.app.cli.command.CliError;
 import io.pawl.app.cli.migrate.Finding.Status;
 import io.pawl.app.client.VaultApiClient;
 import io.pawl.app.client.VaultApiClient.Data;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Kind;
 import io.pawl.domain.fault.Sentinel;
@@ -32,7 +36,7 @@ public record Pass(
     return vault
         .read(path)
         .orElseThrow(
-            () -> new Fault(Sentinel.INPUT_MALFORMED, "Vault lists it, but does not return it."));
+            () -> new Fault(CoreError.INPUT_MALFORMED, "Vault lists it, but does not return it."));
   }
 
   /** Runs {@code copy} if the status and the mode call for it, and reports the outcome. */
@@ -62,11 +66,13 @@ public record Pass(
    * A failed TLS handshake or an unexpected response, as from a sealed Vault, affects all paths.
    */
   private static boolean isRefusal(Fault fault) {
-    return switch (fault.sentinel()) {
-      case REQUEST_MALFORMED, TLS_REQUIRED, OUTPUT_FAILED -> false;
-      case NOT_AUTHENTICATED -> !(fault.getCause() instanceof IOException);
-      default -> fault.sentinel().kind().retry() == Kind.Retry.NEVER;
-    };
+    Sentinel error = fault.sentinel();
+    if (error == AccessError.NOT_AUTHENTICATED) {
+      return !(fault.getCause() instanceof IOException);
+    }
+    return error.kind().retry() == Kind.Retry.NEVER
+        && !error.isAnyOf(
+            RequestError.REQUEST_MALFORMED, RequestError.TLS_REQUIRED, CliError.OUTPUT_FAILED);
   }
 
   void report(Status status, String path, String detail) {

@@ -2,14 +2,15 @@
 package io.pawl.app.cli.offline;
 
 import io.pawl.app.Features;
+import io.pawl.app.cli.command.CliError;
 import io.pawl.app.replica.SnapshotFile;
 import io.pawl.app.replica.UnwrappedKeys;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.mount.MountTable;
 import io.pawl.app.server.state.mount.ValueOwner;
 import io.pawl.app.server.state.mount.ValueOwner.StoredVersion;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.row.OrderedBytes;
@@ -63,7 +64,7 @@ public final class BackupValues {
       }
     }
     throw new Fault(
-        Sentinel.NOT_IN_BACKUP,
+        CliError.NOT_IN_BACKUP,
         "The backup has no KV mount at %s. Available for --mount: %s."
             .formatted(path, mounts.stream().map(Mount::path).toList()));
   }
@@ -87,7 +88,7 @@ public final class BackupValues {
     forEach(name::equals, version -> history.put(version.number(), version));
     if (history.isEmpty()) {
       throw new Fault(
-          Sentinel.NOT_IN_BACKUP,
+          CliError.NOT_IN_BACKUP,
           "The backup has no value %s in the mount %s.".formatted(name, mount.path()));
     }
     return history;
@@ -101,7 +102,7 @@ public final class BackupValues {
             .orElseThrow(
                 () ->
                     new Fault(
-                        Sentinel.STORED_VALUE_MALFORMED,
+                        CoreError.STORED_VALUE_MALFORMED,
                         "The ciphertext of %s is missing.".formatted(version.name())));
     try (UnwrappedKeys keys = new UnwrappedKeys(kek, new Keystore(backup.cluster()))) {
       keys.load(KeyTable.ring(state).orElseThrow());

@@ -2,10 +2,12 @@
 package io.pawl.app.cli.offline;
 
 import io.pawl.adapters.ratis.stored.StoredLog;
+import io.pawl.app.api.error.RequestError;
 import io.pawl.app.kek.KekSource;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.seal.Envelope;
+import io.pawl.ports.error.KekError;
+import io.pawl.ports.error.StoreError;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -68,9 +70,9 @@ record EnvelopeSearch(
         }
       }
     } catch (IOException | UncheckedIOException e) {
-      problems.add(new Problem(Sentinel.FILE_UNREADABLE.name(), "%s: %s.".formatted(path, e)));
+      problems.add(new Problem(RequestError.FILE_UNREADABLE.name(), "%s: %s.".formatted(path, e)));
     } catch (Fault e) {
-      if (e.sentinel() == Sentinel.KEK_REQUIRED || e.sentinel() == Sentinel.KEK_UNAVAILABLE) {
+      if (e.sentinel() == KekError.KEK_REQUIRED || e.sentinel() == KekError.KEK_UNAVAILABLE) {
         // This says nothing about the file, and every other encrypted file would repeat it.
         throw e;
       }
@@ -97,7 +99,7 @@ record EnvelopeSearch(
       } catch (OverlappingFileLockException e) {
         // The lock is held by a server in this JVM.
       }
-      throw new Fault(Sentinel.STORE_LOCKED, "%s is locked by a running server.".formatted(lock));
+      throw new Fault(StoreError.STORE_LOCKED, "%s is locked by a running server.".formatted(lock));
     }
   }
 

@@ -2,12 +2,12 @@
 package io.pawl.app.cli.offline;
 
 import com.google.common.base.CharMatcher;
+import io.pawl.app.api.error.RequestError;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.KekOptions;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.kek.KekSource;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -59,7 +59,7 @@ public final class InspectCommand extends PawlCommand {
         throw StoredFile.unrecognized(file);
       }
     } catch (IOException | UncheckedIOException e) {
-      throw new Fault(Sentinel.FILE_UNREADABLE, e + ".", e);
+      throw new Fault(RequestError.FILE_UNREADABLE, e + ".", e);
     }
   }
 }

@@ -2,9 +2,11 @@
 package io.pawl.app.cli.offline;
 
 import com.google.common.hash.Hashing;
+import io.pawl.app.api.error.RequestError;
+import io.pawl.app.cli.command.CliError;
+import io.pawl.app.cli.command.ExitCode;
 import io.pawl.app.cli.command.TextTable;
 import io.pawl.app.kek.KekSource;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.wire.Bytes;
@@ -87,13 +89,13 @@ public record NonceReport(
     if (digests.isEmpty() && problems.isEmpty()) {
       problems.add(
           new Problem(
-              Sentinel.FILE_UNREADABLE.name(),
+              RequestError.FILE_UNREADABLE.name(),
               "No ciphertexts were found in %s.".formatted(paths)));
     }
     if (!repeated.isEmpty()) {
       problems.add(
           new Problem(
-              Sentinel.NONCE_REPEATED.name(), "Reused nonces: %s.".formatted(repeated.size())));
+              CliError.NONCE_REPEATED.name(), "Reused nonces: %s.".formatted(repeated.size())));
     }
     return new NonceReport(
         digests.size(),
@@ -136,7 +138,7 @@ public record NonceReport(
 
   @Override
   public int getExitCode() {
-    return repeated > 0 ? Sentinel.NONCE_REPEATED.exitClass().code() : Problem.exitCode(problems);
+    return repeated > 0 ? ExitCode.of(CliError.NONCE_REPEATED).code() : Problem.exitCode(problems);
   }
 
   @Override

@@ -6,18 +6,19 @@ import io.pawl.adapters.ratis.stored.LogVisitor;
 import io.pawl.adapters.ratis.stored.StoredEntry;
 import io.pawl.adapters.ratis.stored.StoredLog;
 import io.pawl.app.Features;
+import io.pawl.app.api.error.RequestError;
 import io.pawl.app.kek.KekSource;
 import io.pawl.app.replica.RaftCipher;
 import io.pawl.app.replica.SnapshotFile;
 import io.pawl.app.replica.UnwrappedKeys;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.KeyRingCodec;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Kek;
+import io.pawl.ports.error.KekError;
 import io.pawl.ports.support.ResourceStack;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -48,7 +49,7 @@ final class OfflineKeys implements AutoCloseable {
 
   Kek kekFor(Path file) {
     if (source instanceof KekSource.Unconfigured) {
-      throw new Fault(Sentinel.KEK_REQUIRED, "%s is encrypted.".formatted(file));
+      throw new Fault(KekError.KEK_REQUIRED, "%s is encrypted.".formatted(file));
     }
     if (kek == null) {
       kek = closeables.add(source.open());
@@ -65,7 +66,7 @@ final class OfflineKeys implements AutoCloseable {
       Path file = segment.toRealPath();
       if (!file.toString().matches(SEGMENT_PATH)) {
         throw new Fault(
-            Sentinel.FILE_UNREADABLE,
+            RequestError.FILE_UNREADABLE,
             "%s is a segment of Pawl's log, and can be decrypted only in the directory of that log."
                 .formatted(segment));
       }
@@ -116,7 +117,7 @@ final class OfflineKeys implements AutoCloseable {
 
   /** Entries would otherwise look forged, for lack of a key that was skipped. */
   private static void rethrowIfOutage(Fault fault) {
-    if (fault.sentinel() == Sentinel.KEK_UNAVAILABLE) {
+    if (fault.sentinel() == KekError.KEK_UNAVAILABLE) {
       throw fault;
     }
   }

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.offline;
 
+import io.pawl.app.api.Problems;
+import io.pawl.app.cli.command.CliError;
+import io.pawl.app.cli.command.ExitCode;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import java.util.List;
@@ -11,7 +14,7 @@ public record Problem(String sentinel, String detail) {
   /** Returns the highest exit code among the problems, or 0 if there are none. */
   static int exitCode(List<Problem> problems) {
     return problems.stream()
-        .mapToInt(problem -> Sentinel.valueOf(problem.sentinel).exitClass().code())
+        .mapToInt(problem -> ExitCode.of(problem.error()).code())
         .max()
         .orElse(0);
   }
@@ -19,6 +22,10 @@ public record Problem(String sentinel, String detail) {
   /** Returns the full error message, including the sentinel's meaning and remedy. */
   @Override
   public String toString() {
-    return String.valueOf(new Fault(Sentinel.valueOf(sentinel), detail).getMessage());
+    return String.valueOf(new Fault(error(), detail).getMessage());
+  }
+
+  private Sentinel error() {
+    return Problems.SENTINELS.named(sentinel).orElseGet(() -> CliError.valueOf(sentinel));
   }
 }

@@ -6,13 +6,14 @@ import io.pawl.adapters.ratis.stored.LogVisitor;
 import io.pawl.adapters.ratis.stored.StoredEntry;
 import io.pawl.adapters.ratis.stored.StoredLog;
 import io.pawl.app.Features;
+import io.pawl.app.api.error.RequestError;
 import io.pawl.app.replica.SnapshotFile;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.registry.EnvelopeOwner;
 import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.error.LogError;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -68,7 +69,7 @@ final class StoredFile {
     }
     if (prefix.startsWith(StoredLog.SEGMENT_HEADER)) {
       throw new Fault(
-          Sentinel.FILE_UNREADABLE,
+          RequestError.FILE_UNREADABLE,
           "%s is a log segment that has been renamed. Restore its original file name."
               .formatted(file));
     } else if (prefix.startsWith(SnapshotFile.MAGIC)
@@ -84,7 +85,7 @@ final class StoredFile {
   /** The failure for a file that the user has named, but {@link #read} does not recognize. */
   static Fault unrecognized(Path file) {
     return new Fault(
-        Sentinel.FILE_UNREADABLE,
+        RequestError.FILE_UNREADABLE,
         "%s is not a snapshot, a backup or a log segment.".formatted(file));
   }
 
@@ -126,7 +127,7 @@ final class StoredFile {
 
     @Override
     public void damaged(long offset, String reason) {
-      throw new Fault(Sentinel.LOG_DAMAGED, "%s, at offset %s: %s".formatted(file, offset, reason));
+      throw new Fault(LogError.LOG_DAMAGED, "%s, at offset %s: %s".formatted(file, offset, reason));
     }
   }
 }

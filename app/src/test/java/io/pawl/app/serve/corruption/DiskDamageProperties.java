@@ -4,12 +4,12 @@ package io.pawl.app.serve.corruption;
 import static io.pawl.ports.testkit.Deadline.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.replica.FileDamage;
 import io.pawl.app.replica.TestDirectories;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -146,7 +146,8 @@ final class DiskDamageProperties {
   private static boolean isReadyOrSuspended(TestHttpClient member) {
     String reason = member.notReadyReason();
     return reason.isEmpty()
-        || (reason.contains(Sentinel.MEMBER_SUSPENDED.name()) && reason.contains("pawl recover"));
+        || (reason.contains(ClusterError.MEMBER_SUSPENDED.name())
+            && reason.contains("pawl recover"));
   }
 
   private TestCluster cluster(String... engines) throws IOException {

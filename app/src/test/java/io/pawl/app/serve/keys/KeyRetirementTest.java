@@ -9,11 +9,13 @@ import io.pawl.adapters.ratis.stored.StoredEntry;
 import io.pawl.adapters.ratis.stored.StoredLog;
 import io.pawl.app.api.ClusterApi;
 import io.pawl.app.api.KeyApi;
+import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.api.json.Json;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.harness.LogFiles;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.replica.TestDirectories;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
@@ -63,15 +65,15 @@ final class KeyRetirementTest {
   @Test
   void members_restart_rebuild_lag_and_join_without_the_first_keys() throws IOException {
     List<String> ids = memberIds();
-    assertRefused(raft, Sentinel.KEY_ACTIVE, "pawl rotate --purpose raft");
+    assertRefused(raft, CoreError.KEY_ACTIVE, "pawl rotate --purpose raft");
     cluster.stop(2);
     rotateBoth();
-    assertRefused(storage, Sentinel.KEY_IN_LOG, "n3 is unreachable.");
+    assertRefused(storage, ClusterError.KEY_IN_LOG, "n3 is unreachable.");
     cluster.start(2);
     cluster.awaitReady();
     assertRefused(
         raft,
-        Sentinel.KEY_IN_LOG,
+        ClusterError.KEY_IN_LOG,
         "n1 still needs",
         "n2 still needs",
         "n3 still needs",

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.app.api.KeyApi;
+import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.api.json.Json;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.harness.TestCluster;
@@ -13,7 +14,6 @@ import io.pawl.app.harness.TestCluster.Kind;
 import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.harness.TestNode;
 import io.pawl.app.replica.TestDirectories;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;
@@ -148,6 +148,6 @@ final class DisasterRecoveryTest {
     node.launch();
     assertThat(cluster.member(cluster.leader()).put("b", SECRET).statusCode()).isEqualTo(204);
 
-    assertThat(node.awaitHalt().sentinel()).isEqualTo(Sentinel.HISTORY_DIVERGED);
+    assertThat(node.awaitHalt().sentinel()).isEqualTo(ClusterError.HISTORY_DIVERGED);
   }
 }

@@ -22,8 +22,9 @@ import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.harness.TestNode;
 import io.pawl.app.replica.SnapshotFile;
 import io.pawl.app.replica.TestDirectories;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.ClusterVersion;
+import io.pawl.ports.error.LogError;
+import io.pawl.ports.error.StoreError;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -115,7 +116,7 @@ final class LiveRestoreTest {
       }
       cluster.start(2);
 
-      assertThat(cluster.node(2).awaitHalt().sentinel()).isEqualTo(Sentinel.MEMBER_REMOVED);
+      assertThat(cluster.node(2).awaitHalt().sentinel()).isEqualTo(LogError.MEMBER_REMOVED);
     }
   }
 
@@ -150,7 +151,7 @@ final class LiveRestoreTest {
       Path obstacle =
           Files.createDirectories(first.resolveSibling("pawl.internal/node.pawl-tmp/obstacle"));
       cluster.member(0).send("POST", "/v1/cluster/restore/" + prepared, "");
-      assertThat(cluster.node(0).awaitHalt().sentinel()).isEqualTo(Sentinel.STORE_UNAVAILABLE);
+      assertThat(cluster.node(0).awaitHalt().sentinel()).isEqualTo(StoreError.STORE_UNAVAILABLE);
       for (int i = 1; i < 3; i++) {
         TestHttpClient member = cluster.member(i);
         Deadline.await(() -> member.notReadyReason().contains("Waiting for member n1"));

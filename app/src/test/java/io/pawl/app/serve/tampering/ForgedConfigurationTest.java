@@ -11,9 +11,9 @@ import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestCluster.Kind;
 import io.pawl.app.harness.TestNode;
 import io.pawl.app.replica.TestDirectories;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.Purpose;
 import io.pawl.ports.MemberRole;
+import io.pawl.ports.error.LogError;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -188,11 +188,11 @@ final class ForgedConfigurationTest {
       pawl.cluster().removeMember("n3");
       pawl.cluster().removeMember("n2");
     }
-    assertThat(cluster.node(1).awaitHalt().sentinel()).isEqualTo(Sentinel.MEMBER_REMOVED);
+    assertThat(cluster.node(1).awaitHalt().sentinel()).isEqualTo(LogError.MEMBER_REMOVED);
 
     cluster.start(2);
 
-    assertThat(cluster.node(2).awaitHalt().sentinel()).isEqualTo(Sentinel.MEMBER_REMOVED);
+    assertThat(cluster.node(2).awaitHalt().sentinel()).isEqualTo(LogError.MEMBER_REMOVED);
   }
 
   @Test
@@ -206,7 +206,7 @@ final class ForgedConfigurationTest {
 
     cluster.start(2);
 
-    assertThat(cluster.node(2).awaitHalt().sentinel()).isEqualTo(Sentinel.MEMBER_REMOVED);
+    assertThat(cluster.node(2).awaitHalt().sentinel()).isEqualTo(LogError.MEMBER_REMOVED);
   }
 
   /** The configuration reaches the disk with the first chunk, and the keys with the last. */

@@ -28,6 +28,8 @@ import io.pawl.domain.seal.Keystore;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Kek;
 import io.pawl.ports.Member;
+import io.pawl.ports.error.KekError;
+import io.pawl.ports.error.LogError;
 import io.pawl.ports.testkit.InMemoryStore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -109,9 +111,9 @@ final class LogTamperingProperties {
     LogFiles.write(copy, tamper(Attack.PLANT_TOKEN, original.size() - 1, original.size()), 0);
     EmptyMember member = new EmptyMember();
 
-    assertThat(member.refusalOf(copy)).contains(Sentinel.LOG_ENTRY_ALTERED);
+    assertThat(member.refusalOf(copy)).contains(LogError.LOG_ENTRY_ALTERED);
     assertThat(catchThrowableOfType(Fault.class, () -> member.replay(copy)).sentinel())
-        .isEqualTo(Sentinel.LOG_ENTRY_ALTERED);
+        .isEqualTo(LogError.LOG_ENTRY_ALTERED);
     assertThat(TokenTable.stored(Features.CATALOG.state(member.store), Token.digestOf("evil")))
         .isEmpty();
   }
@@ -131,7 +133,7 @@ final class LogTamperingProperties {
     if (refusal.isPresent()) {
       // Without a store, an edited key in the bootstrap cannot be told from a wrong KEK.
       assertThat(refusal.get())
-          .isIn(Sentinel.LOG_ENTRY_ALTERED, Sentinel.LOG_DAMAGED, Sentinel.KEK_MISMATCH);
+          .isIn(LogError.LOG_ENTRY_ALTERED, LogError.LOG_DAMAGED, KekError.KEK_MISMATCH);
       assertThat(contents(copy)).isEqualTo(before);
       return;
     }

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.api.ClusterApi;
+import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.api.json.Json;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.harness.TestHttpClient;
@@ -12,7 +13,6 @@ import io.pawl.app.harness.TestNode;
 import io.pawl.app.kek.KekSource;
 import io.pawl.app.replica.SnapshotFile;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.Kek;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
@@ -294,7 +294,7 @@ final class HttpServerTest {
         try {
           var unused = pawl.cluster().backup(file);
         } catch (Fault refusal) {
-          assertThat(refusal.sentinel()).isEqualTo(Sentinel.BACKUP_UNKNOWN);
+          assertThat(refusal.sentinel()).isEqualTo(ClusterError.BACKUP_UNKNOWN);
           continue;
         }
         try (Kek kek = new KekSource.InFile(node.kek).open()) {

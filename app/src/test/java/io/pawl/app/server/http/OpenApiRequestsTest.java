@@ -11,6 +11,7 @@ import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.pawl.app.Features;
+import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.server.InMemoryMember;
 import io.pawl.app.server.http.OpenApi.Endpoint;
 import io.pawl.app.server.http.v1.NativeApi;
@@ -20,7 +21,6 @@ import io.pawl.app.server.pipeline.MountLookups;
 import io.pawl.app.server.service.cluster.InitService;
 import io.pawl.app.server.service.cluster.StandbyService;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import io.swagger.v3.parser.OpenAPIV3Parser;
 import io.swagger.v3.parser.core.models.ParseOptions;
@@ -47,7 +47,7 @@ final class OpenApiRequestsTest {
   private final Routes member = api.nativeRoutes();
   private final Routes standby =
       NativeApi.ofStandby(
-          new StandbyService(() -> new Fault(Sentinel.NOT_INITIALIZED, ""), Optional::empty),
+          new StandbyService(() -> new Fault(ClusterError.NOT_INITIALIZED, ""), Optional::empty),
           new InitService(InMemoryMember.unavailable(InitService.Initializer.class)));
 
   OpenApiRequestsTest() throws IOException {}

@@ -13,6 +13,7 @@ import io.pawl.app.Features;
 import io.pawl.app.api.AccessApi;
 import io.pawl.app.api.Api;
 import io.pawl.app.api.Level;
+import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.api.json.Json;
 import io.pawl.app.api.tls.Credentials;
 import io.pawl.app.api.tls.TestCa;
@@ -30,7 +31,6 @@ import io.pawl.app.server.service.access.ReservedPaths;
 import io.pawl.app.server.service.cluster.InitService;
 import io.pawl.app.server.service.cluster.StandbyService;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -163,7 +163,7 @@ final class RouteAccessTest {
     Server server = new ScriptedFollower(Features.ALL).member.server;
     InitService init = new InitService(InMemoryMember.unavailable(InitService.Initializer.class));
     StandbyService standby =
-        new StandbyService(() -> new Fault(Sentinel.NOT_INITIALIZED, ""), Optional::empty);
+        new StandbyService(() -> new Fault(ClusterError.NOT_INITIALIZED, ""), Optional::empty);
     Set<String> declared = new HashSet<>();
     declared.addAll(ConsoleFiles.routes().declared());
     declared.addAll(server.nativeRoutes().declared());

@@ -3,7 +3,7 @@ package io.pawl.ports.support;
 
 import com.google.common.collect.Sets;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.error.StoreError;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -73,7 +73,7 @@ public final class DirectoryLock implements AutoCloseable {
   }
 
   private static Fault locked(Path directory, String holder) {
-    return new Fault(Sentinel.STORE_LOCKED, "%s is locked by %s.".formatted(directory, holder));
+    return new Fault(StoreError.STORE_LOCKED, "%s is locked by %s.".formatted(directory, holder));
   }
 
   /** Releases the lock. */

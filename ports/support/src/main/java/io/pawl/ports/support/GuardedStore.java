@@ -2,9 +2,9 @@
 package io.pawl.ports.support;
 
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.error.StoreError;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.ReadWriteLock;
@@ -95,7 +95,7 @@ public final class GuardedStore implements WriterRegistryStore {
 
   private void requireOpen() {
     if (closed) {
-      throw new Fault(Sentinel.STORE_CLOSED, "The node is stopping.");
+      throw new Fault(StoreError.STORE_CLOSED, "The node is stopping.");
     }
   }
 }

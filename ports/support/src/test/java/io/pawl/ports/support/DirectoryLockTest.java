@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.error.StoreError;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -76,7 +76,7 @@ final class DirectoryLockTest {
     assertThatThrownBy(() -> DirectoryLock.acquire(path, NAME))
         .isInstanceOfSatisfying(
             Fault.class,
-            refused -> assertThat(refused.sentinel()).isEqualTo(Sentinel.STORE_LOCKED));
+            refused -> assertThat(refused.sentinel()).isEqualTo(StoreError.STORE_LOCKED));
   }
 
   @Test

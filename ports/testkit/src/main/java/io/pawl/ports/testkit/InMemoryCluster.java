@@ -4,7 +4,7 @@ package io.pawl.ports.testkit;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.common.collect.Lists;
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.log.Result;
@@ -12,6 +12,7 @@ import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.ports.Applier;
 import io.pawl.ports.Member;
+import io.pawl.ports.error.LogError;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -112,7 +113,7 @@ public final class InMemoryCluster {
   CompletableFuture<Result> append(Proposal proposal) {
     if (proposal.command() instanceof Command.Upgrade upgrade) {
       if (!Set.copyOf(upgrade.members()).equals(Set.copyOf(Lists.transform(members, Member::id)))) {
-        return completedFuture(new Result.Refused(Sentinel.MEMBERS_CHANGING, ""));
+        return completedFuture(new Result.Refused(LogError.MEMBERS_CHANGING, ""));
       }
       version = version.max(upgrade.target());
     }
@@ -134,10 +135,10 @@ public final class InMemoryCluster {
   Result join(Member node, ClusterVersion supported, boolean wasMember) {
     if (!members.contains(node)) {
       if (wasMember) {
-        return new Result.Refused(Sentinel.MEMBER_REMOVED, node.id());
+        return new Result.Refused(LogError.MEMBER_REMOVED, node.id());
       }
       if (version.isAfter(supported)) {
-        return new Result.Refused(Sentinel.RELEASE_TOO_OLD, node.id());
+        return new Result.Refused(CoreError.RELEASE_TOO_OLD, node.id());
       }
       members.add(node);
       checkLeader();

@@ -3,7 +3,6 @@ package io.pawl.ports.testkit;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
@@ -13,6 +12,7 @@ import io.pawl.ports.Applier;
 import io.pawl.ports.Member;
 import io.pawl.ports.MemberRole;
 import io.pawl.ports.ReplicatedLog;
+import io.pawl.ports.error.LogError;
 import io.pawl.ports.testkit.InMemoryCluster.Appended;
 import io.pawl.ports.testkit.InMemoryCluster.Entry;
 import java.time.Duration;
@@ -37,7 +37,7 @@ public final class InMemoryLog implements ReplicatedLog {
   /** Longer than the timeout, so that a proposal can commit after its sender has given up. */
   private static final Duration MAX_CONGESTED_LATENCY = TIMEOUT.multipliedBy(2);
 
-  private static final Result NO_LEADER = new Result.Refused(Sentinel.NO_LEADER, "");
+  private static final Result NO_LEADER = new Result.Refused(LogError.NO_LEADER, "");
 
   private final InMemoryCluster cluster;
   private final Member self;

@@ -3,6 +3,7 @@ package io.pawl.ports.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.ClusterVersion;
@@ -13,6 +14,7 @@ import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.registry.KeyChange;
 import io.pawl.ports.Member;
 import io.pawl.ports.ReplicatedLog;
+import io.pawl.ports.error.LogError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -189,7 +191,7 @@ public abstract class ReplicatedLogContract {
     cluster.await(
         () ->
             refusalOf(relay.join(removed, ClusterVersion.INITIAL, true))
-                .equals(Optional.of(Sentinel.MEMBER_REMOVED)));
+                .equals(Optional.of(LogError.MEMBER_REMOVED)));
   }
 
   @Test
@@ -201,12 +203,12 @@ public abstract class ReplicatedLogContract {
     BooleanSupplier refusesOlder =
         () ->
             refusalOf(relay.join(older, ClusterVersion.INITIAL, false))
-                .equals(Optional.of(Sentinel.RELEASE_TOO_OLD));
+                .equals(Optional.of(CoreError.RELEASE_TOO_OLD));
 
     cluster.await(
         () ->
             await(relay.propose(upgrade(1, ids.subList(0, 2)))) instanceof Result.Refused refused
-                && refused.sentinel() == Sentinel.MEMBERS_CHANGING);
+                && refused.sentinel() == LogError.MEMBERS_CHANGING);
     cluster.await(() -> await(relay.propose(upgrade(2, ids))) instanceof Result.Done);
 
     assertThat(linearizableRead(leader)).containsOnly(2L);
@@ -241,7 +243,7 @@ public abstract class ReplicatedLogContract {
     assertThat(await(log.propose(proposal(number))))
         .isInstanceOfSatisfying(
             Result.Refused.class,
-            refused -> assertThat(refused.sentinel()).isEqualTo(Sentinel.NO_LEADER));
+            refused -> assertThat(refused.sentinel()).isEqualTo(LogError.NO_LEADER));
   }
 
   /** Retries until the proposal is acknowledged, so the log may contain it more than once. */

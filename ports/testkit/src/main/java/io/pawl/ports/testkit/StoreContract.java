@@ -12,9 +12,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.error.StoreError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -138,10 +138,10 @@ public abstract class StoreContract extends StoreFilesContract {
       store.close();
       store.close();
 
-      assertFault(Sentinel.STORE_CLOSED, "get() after close()", () -> store.get(bytes("a")));
-      assertFault(Sentinel.STORE_CLOSED, "scan() after close()", () -> rows(store));
-      assertFault(Sentinel.STORE_CLOSED, "commit() after close()", () -> put(store, "a", "2"));
-      assertFault(Sentinel.STORE_CLOSED, "sync() after close()", store::sync);
+      assertFault(StoreError.STORE_CLOSED, "get() after close()", () -> store.get(bytes("a")));
+      assertFault(StoreError.STORE_CLOSED, "scan() after close()", () -> rows(store));
+      assertFault(StoreError.STORE_CLOSED, "commit() after close()", () -> put(store, "a", "2"));
+      assertFault(StoreError.STORE_CLOSED, "sync() after close()", store::sync);
       assertThatThrownBy(() -> Deadline.join(reader))
           .as("a read that was running during close()")
           .hasCauseInstanceOf(Fault.class)

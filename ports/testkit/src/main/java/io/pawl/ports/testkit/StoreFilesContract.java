@@ -11,9 +11,9 @@ import static org.assertj.core.api.Assertions.fail;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.error.StoreError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -107,11 +107,11 @@ abstract class StoreFilesContract extends EngineFixture {
     try (StoreProcess process = StoreProcess.start(getClass(), directory)) {
       process.awaitSync();
       assertFault(
-          Sentinel.STORE_LOCKED, "Opening a store that another process has open", this::open);
+          StoreError.STORE_LOCKED, "Opening a store that another process has open", this::open);
     }
     Path other = Files.createDirectory(directory.resolve("other"));
     try (WriterRegistryStore store = engine().open(other)) {
-      assertFault(Sentinel.STORE_LOCKED, "Opening a store twice", () -> engine().open(other));
+      assertFault(StoreError.STORE_LOCKED, "Opening a store twice", () -> engine().open(other));
       assertThat(rows(store)).isEmpty();
     }
   }
@@ -197,7 +197,7 @@ abstract class StoreFilesContract extends EngineFixture {
       if (survivesCrashes()) {
         fail("The store did not recover from " + crash + ". " + fault.detail(), fault);
       }
-      assertSentinel(Sentinel.STORE_CORRUPTED, "Opening the store after " + crash, fault);
+      assertSentinel(StoreError.STORE_CORRUPTED, "Opening the store after " + crash, fault);
       return false;
     }
   }
@@ -231,9 +231,9 @@ abstract class StoreFilesContract extends EngineFixture {
     try (WriterRegistryStore store = engine().open(copy)) {
       assertRows(damage + ", which the store did not report", rows(store), expected);
     } catch (RuntimeException e) {
-      assertSentinel(Sentinel.STORE_CORRUPTED, "After " + damage + ", the store", e);
+      assertSentinel(StoreError.STORE_CORRUPTED, "After " + damage + ", the store", e);
       assertFault(
-          Sentinel.STORE_CORRUPTED,
+          StoreError.STORE_CORRUPTED,
           "The store reported corruption after " + damage + ". Opening it again",
           () -> engine().open(copy));
     }

@@ -6,6 +6,7 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;
 import io.pawl.ports.WriterRegistryStore.Engine;
+import io.pawl.ports.error.StoreError;
 import io.pawl.ports.support.DurableFile;
 import io.pawl.ports.support.GuardedStore;
 import java.io.IOException;
@@ -228,7 +229,7 @@ final class BrokenStores {
         @Override
         public Optional<Bytes> get(Bytes key) {
           if (Thread.currentThread().isInterrupted()) {
-            throw new Fault(Sentinel.STORE_UNAVAILABLE, "The thread was interrupted.");
+            throw new Fault(StoreError.STORE_UNAVAILABLE, "The thread was interrupted.");
           }
           return super.get(key);
         }
@@ -280,7 +281,7 @@ final class BrokenStores {
       try {
         return super.open(directory);
       } catch (Fault locked) {
-        return emptyStoreIf(Sentinel.STORE_LOCKED, locked);
+        return emptyStoreIf(StoreError.STORE_LOCKED, locked);
       }
     }
   }
@@ -323,7 +324,7 @@ final class BrokenStores {
       try {
         return super.open(directory);
       } catch (Fault corrupted) {
-        return emptyStoreIf(Sentinel.STORE_CORRUPTED, corrupted);
+        return emptyStoreIf(StoreError.STORE_CORRUPTED, corrupted);
       }
     }
   }
@@ -338,7 +339,7 @@ final class BrokenStores {
         return super.open(directory);
       } catch (Fault corrupted) {
         if (reported) {
-          return emptyStoreIf(Sentinel.STORE_CORRUPTED, corrupted);
+          return emptyStoreIf(StoreError.STORE_CORRUPTED, corrupted);
         }
         reported = true;
         throw corrupted;

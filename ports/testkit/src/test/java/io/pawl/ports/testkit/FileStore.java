@@ -8,9 +8,9 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import com.google.common.base.Splitter;
 import com.google.common.hash.Hashing;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.error.StoreError;
 import io.pawl.ports.support.DirectoryLock;
 import io.pawl.ports.support.DurableFile;
 import io.pawl.ports.support.GuardedStore;
@@ -77,7 +77,7 @@ final class FileStore extends ForwardingStore {
     }
     String[] content = Files.readString(file, ISO_8859_1).split("\n", 2);
     if (content.length < 2 || !content[0].equals(checksum(content[1]))) {
-      throw new Fault(Sentinel.STORE_CORRUPTED, "Checksum mismatch in " + file + ".");
+      throw new Fault(StoreError.STORE_CORRUPTED, "Checksum mismatch in " + file + ".");
     }
     Splitter.on('\n')
         .omitEmptyStrings()

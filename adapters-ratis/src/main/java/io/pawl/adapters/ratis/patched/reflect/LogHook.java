@@ -3,7 +3,7 @@ package io.pawl.adapters.ratis.patched.reflect;
 
 import io.pawl.adapters.ratis.stored.StoredLog;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.error.LogError;
 import io.pawl.ports.support.ResourceStack;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -117,7 +117,7 @@ public final class LogHook {
         vote.getTerm() < authenticTerm && (last != null || authentic.getIndex() > 1);
     if (isRolledBack || vote.getTerm() > authenticTerm + MAX_TERMS_WITHOUT_ENTRY) {
       throw new Fault(
-          Sentinel.VOTE_LOST,
+          LogError.VOTE_LOST,
           "The stored term %s is corrupt: the last entry is from term %s."
               .formatted(vote.getTerm(), authenticTerm));
     }

@@ -8,8 +8,8 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.google.common.base.Utf8;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
@@ -156,6 +156,6 @@ final class JsonReader {
   }
 
   static Fault malformed(String detail) {
-    return new Fault(Sentinel.INPUT_MALFORMED, "JSON: " + detail);
+    return new Fault(CoreError.INPUT_MALFORMED, "JSON: " + detail);
   }
 }

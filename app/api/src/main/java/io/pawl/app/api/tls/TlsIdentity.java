@@ -7,8 +7,8 @@ import com.google.common.hash.HashCode;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import com.google.common.primitives.Bytes;
+import io.pawl.app.api.error.RequestError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.writer.NodeName;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -97,7 +97,7 @@ public record TlsIdentity(
   }
 
   private static Fault unusable(Path file, String reason) {
-    return new Fault(Sentinel.CERTIFICATE_UNUSABLE, "%s %s.".formatted(file, reason));
+    return new Fault(RequestError.CERTIFICATE_UNUSABLE, "%s %s.".formatted(file, reason));
   }
 
   static List<X509Certificate> certificates(Path file) {

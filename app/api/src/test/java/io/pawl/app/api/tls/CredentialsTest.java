@@ -9,7 +9,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsExchange;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.app.api.error.RequestError;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -92,7 +92,7 @@ class CredentialsTest {
 
   private static void assertRejected(TlsFiles files, Path unusable, String reason) {
     assertThatThrownBy(() -> Credentials.of(files))
-        .hasMessageStartingWith(Sentinel.CERTIFICATE_UNUSABLE.name())
+        .hasMessageStartingWith(RequestError.CERTIFICATE_UNUSABLE.name())
         .hasMessageContaining(unusable + " " + reason);
   }
 

@@ -15,7 +15,7 @@ import io.pawl.app.features.kv.service.ValueWrites;
 import io.pawl.app.features.kv.state.ValueChange.Condition;
 import io.pawl.app.server.ScriptedFollower;
 import io.pawl.app.server.pipeline.Operation;
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
 import java.util.Optional;
@@ -71,7 +71,7 @@ final class RetriedWritesTest {
 
     assertFails(
         follower.run(OPERATOR, writes.update(NAME, Optional.empty(), "", old -> old)),
-        Sentinel.OUTCOME_UNKNOWN);
+        CoreError.OUTCOME_UNKNOWN);
   }
 
   @Test

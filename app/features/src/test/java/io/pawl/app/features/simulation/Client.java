@@ -3,13 +3,15 @@ package io.pawl.app.features.simulation;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.pawl.app.api.error.RequestError;
 import io.pawl.app.server.InMemoryMember;
 import io.pawl.app.server.pipeline.Caller;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.pipeline.Outcome;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.error.LogError;
 import java.time.Duration;
-import java.util.EnumSet;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.Set;
@@ -28,12 +30,12 @@ record Client(World world, SimulatedCluster cluster) {
 
   /** What a member returns when it runs out of time to retry. The attempt had no effect. */
   private static final Set<Sentinel> TRANSIENT =
-      EnumSet.of(
-          Sentinel.NO_LEADER,
-          Sentinel.OVERLOADED,
-          Sentinel.CLOCK_UNTRUSTED,
-          Sentinel.KEY_REPLACED,
-          Sentinel.AUTHORIZATION_STALE);
+      Set.of(
+          LogError.NO_LEADER,
+          LogError.OVERLOADED,
+          RequestError.CLOCK_UNTRUSTED,
+          CoreError.KEY_REPLACED,
+          CoreError.AUTHORIZATION_STALE);
 
   /**
    * The outcome of the last attempt.
@@ -96,7 +98,7 @@ record Client(World world, SimulatedCluster cluster) {
         response -> {
           if (response.isEmpty()) {
             world.record(Event.NO_RESPONSE, process + " " + key);
-          } else if (response.get().failedWith(Sentinel.OUTCOME_UNKNOWN)) {
+          } else if (response.get().failedWith(CoreError.OUTCOME_UNKNOWN)) {
             world.record(Event.OUTCOME_UNKNOWN, process + " " + key);
           } else if (!isRetry || !response.get().isUnavailable()) {
             return completedFuture(response.get());

@@ -3,6 +3,8 @@ package io.pawl.app.features.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Proposal;
@@ -10,15 +12,24 @@ import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.seal.Nonce;
 import io.pawl.ports.Member;
+import io.pawl.ports.error.LogError;
 import io.pawl.ports.testkit.InMemoryCluster;
 import io.pawl.ports.testkit.InMemoryStore;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /** The running processes of three members. Observes everything that they propose. */
 final class SimulatedCluster {
+  private static final Map<Sentinel, Event> REFUSALS =
+      Map.of(
+          LogError.NO_LEADER, Event.PROPOSAL_WITHOUT_LEADER,
+          CoreError.AUTHORIZATION_STALE, Event.STALE_AUTHORIZATION_REJECTED,
+          CoreError.KEY_REPLACED, Event.STALE_KEY_REJECTED,
+          CoreError.WRITER_CLONED, Event.CLONE_REJECTED);
+
   private static final List<Member> MEMBERS =
       Stream.of("n1", "n2", "n3").map(name -> new Member(name + "-1", name, name)).toList();
 
@@ -92,15 +103,7 @@ final class SimulatedCluster {
       boolean isReplay = done.revision() <= revisionBefore;
       world.record(isReplay ? Event.PROPOSAL_DEDUPLICATED : Event.PROPOSAL_APPLIED, detail);
     } else if (result instanceof Result.Refused refused) {
-      Event event =
-          switch (refused.sentinel()) {
-            case NO_LEADER -> Event.PROPOSAL_WITHOUT_LEADER;
-            case AUTHORIZATION_STALE -> Event.STALE_AUTHORIZATION_REJECTED;
-            case KEY_REPLACED -> Event.STALE_KEY_REJECTED;
-            case WRITER_CLONED -> Event.CLONE_REJECTED;
-            default -> Event.PROPOSAL_REFUSED;
-          };
-      world.record(event, detail);
+      world.record(REFUSALS.getOrDefault(refused.sentinel(), Event.PROPOSAL_REFUSED), detail);
     } else {
       world.record(Event.PROPOSAL_IN_DOUBT, detail);
     }

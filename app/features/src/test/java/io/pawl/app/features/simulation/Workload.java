@@ -3,6 +3,8 @@ package io.pawl.app.features.simulation;
 
 import static io.pawl.app.features.kv.ValueFixtures.path;
 
+import io.pawl.app.api.error.AccessError;
+import io.pawl.app.api.error.KvError;
 import io.pawl.app.features.kv.service.Edit;
 import io.pawl.app.features.kv.service.ValuePath;
 import io.pawl.app.features.kv.service.ValueReads;
@@ -19,7 +21,6 @@ import io.pawl.app.features.simulation.Call.Version;
 import io.pawl.app.server.InMemoryMember;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.state.mount.ValueSettings;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -136,14 +137,17 @@ final class Workload {
       return Status.UNAVAILABLE;
     }
     boolean isInDoubt = response.wasRetried() && invocation.kind() != Kind.GET;
-    return switch (response.failure().get()) {
+    if (response.failedWith(KvError.VERSION_MISMATCH)) {
       // Final even after a retry: a write must never conflict with its own earlier attempt.
-      case VERSION_MISMATCH -> Status.CONFLICTED;
-      case VALUE_UNKNOWN -> isInDoubt ? Status.IN_DOUBT : Status.NOT_FOUND;
-      case TOKEN_UNKNOWN, NOT_PERMITTED -> isInDoubt ? Status.IN_DOUBT : Status.DENIED;
-
-      default -> throw new AssertionError(invocation + " failed unexpectedly: " + response);
-    };
+      return Status.CONFLICTED;
+    }
+    if (response.failedWith(KvError.VALUE_UNKNOWN)) {
+      return isInDoubt ? Status.IN_DOUBT : Status.NOT_FOUND;
+    }
+    if (response.failure().get().isAnyOf(AccessError.TOKEN_UNKNOWN, AccessError.NOT_PERMITTED)) {
+      return isInDoubt ? Status.IN_DOUBT : Status.DENIED;
+    }
+    throw new AssertionError(invocation + " failed unexpectedly: " + response);
   }
 
   /** Reads back every version of every value. Call it only after the cluster has settled. */
@@ -161,7 +165,7 @@ final class Workload {
             .time()
             .await(
                 client.call(InMemoryMember.OPERATOR, it -> reads(it).history(path(name.value()))));
-    if (response.failedWith(Sentinel.VALUE_UNKNOWN)) {
+    if (response.failedWith(KvError.VALUE_UNKNOWN)) {
       return List.of();
     }
     return InMemoryMember.resultOf(response.outcome()).versions().stream()

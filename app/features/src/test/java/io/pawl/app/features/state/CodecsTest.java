@@ -16,8 +16,8 @@ import io.pawl.app.server.state.TestState;
 import io.pawl.app.server.state.access.AccessGuard;
 import io.pawl.app.server.state.access.Premise;
 import io.pawl.domain.arbitrary.UnencryptedEnvelope;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.machine.Command;
@@ -197,7 +197,7 @@ class CodecsTest {
     "03 01 00000000 0000000000000001 0001, KEY_ID_RESERVED",
     "03 01 00000001 0000000000000000 0001, NODE_ID_RESERVED"
   })
-  void a_reserved_id_is_reported_with_its_own_sentinel(String hex, Sentinel expected) {
+  void a_reserved_id_is_reported_with_its_own_sentinel(String hex, CoreError expected) {
     assertThatThrownBy(() -> CATALOG.decodeCommand(Bytes.ofHex(hex.replace(" ", ""))).orElseThrow())
         .hasMessageStartingWith(expected.name());
   }

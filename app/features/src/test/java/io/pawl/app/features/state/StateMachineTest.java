@@ -7,6 +7,7 @@ import static io.pawl.app.features.kv.ValueFixtures.write;
 import static io.pawl.domain.machine.StateMachine.RESULT_RETENTION;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.app.api.error.KvError;
 import io.pawl.app.features.kv.state.ChangeTable;
 import io.pawl.app.features.kv.state.ChangeTable.ChangeSet;
 import io.pawl.app.features.kv.state.ChangedValue;
@@ -20,7 +21,6 @@ import io.pawl.app.server.state.policy.PolicyChange;
 import io.pawl.app.server.state.policy.PolicyName;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.app.server.state.token.TokenChange;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.log.LogPosition;
@@ -117,7 +117,7 @@ class StateMachineTest {
     assertThat(
             state.execute(
                 write(new ValueChange.Delete(new ValueName("a"), new Condition(1), false))))
-        .isEqualTo(new Refused(Sentinel.VERSION_MISMATCH, "a has ETag \"2\", not \"1\"."));
+        .isEqualTo(new Refused(KvError.VERSION_MISMATCH, "a has ETag \"2\", not \"1\"."));
   }
 
   @Test

@@ -40,9 +40,9 @@ import io.pawl.app.server.state.policy.PolicyChange;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.app.server.state.token.TokenChange;
 import io.pawl.domain.arbitrary.UnencryptedEnvelope;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Kind;
 import io.pawl.domain.fault.RefusalCode;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.KeyRingCodec;
@@ -270,7 +270,7 @@ class StoredResultTest {
   void no_stored_refusal_invites_a_retry() {
     assertThat(codes().map(code -> code.format().sentinel()))
         .filteredOn(sentinel -> sentinel.kind().retry() != Kind.Retry.NEVER)
-        .containsOnly(Sentinel.KEY_REPLACED);
+        .containsOnly(CoreError.KEY_REPLACED);
   }
 
   @Test

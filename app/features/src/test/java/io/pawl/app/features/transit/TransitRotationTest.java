@@ -5,6 +5,7 @@ import static io.pawl.app.features.TestFeatures.TRANSIT;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.app.api.error.TransitError;
 import io.pawl.app.features.transit.service.TransitCipher;
 import io.pawl.app.features.transit.service.TransitRotation;
 import io.pawl.app.features.transit.state.KeyMaterial;
@@ -12,7 +13,6 @@ import io.pawl.app.features.transit.state.TransitChange;
 import io.pawl.app.features.transit.state.TransitKey;
 import io.pawl.app.features.transit.state.TransitName;
 import io.pawl.app.server.ScriptedFollower;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Refused;
@@ -42,7 +42,7 @@ final class TransitRotationTest {
     Function<Command, CompletableFuture<Result>> refuse =
         command -> {
           tried.add(((TransitChange) command).name());
-          return completedFuture(new Refused(Sentinel.TRANSIT_KEYS_FULL, ""));
+          return completedFuture(new Refused(TransitError.TRANSIT_KEYS_FULL, ""));
         };
 
     new TransitRotation(

@@ -10,11 +10,12 @@ import com.google.common.base.Splitter;
 import com.google.common.primitives.Longs;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.QueryStringDecoder;
+import io.pawl.app.api.error.RequestError;
 import io.pawl.app.api.json.Json;
 import io.pawl.app.server.pipeline.MemoryBudget.Lease;
 import io.pawl.app.server.state.mount.Mount;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
 import java.util.Optional;
@@ -122,7 +123,7 @@ public final class Call {
     if (decoded.indexOf('\uFFFD') >= 0
         && CharMatcher.is('\uFFFD').countIn(decoded)
             >= Splitter.on("%EF%BF%BD").splitToList(Ascii.toUpperCase(encoded)).size()) {
-      throw new Fault(Sentinel.NAME_MALFORMED, "The name is not valid UTF-8.");
+      throw new Fault(RequestError.NAME_MALFORMED, "The name is not valid UTF-8.");
     }
     return decoded;
   }
@@ -132,7 +133,7 @@ public final class Call {
     try {
       return decoder.get();
     } catch (IllegalArgumentException e) {
-      throw new Fault(Sentinel.INPUT_MALFORMED, "The URL has an invalid percent-encoding.");
+      throw new Fault(CoreError.INPUT_MALFORMED, "The URL has an invalid percent-encoding.");
     }
   }
 

@@ -24,8 +24,8 @@ import io.netty.handler.codec.http.LastHttpContent;
 import io.pawl.app.server.http.ConnectionLimiter.Phase;
 import io.pawl.app.server.pipeline.Caller;
 import io.pawl.app.server.pipeline.MemoryBudget.Lease;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -157,7 +157,7 @@ final class Exchange {
     keepsAlive = false;
     if (incoming != null) {
       String detail = "The request is not valid HTTP/1.1, or its headers are too long.";
-      refuse(incoming.head(), new Fault(Sentinel.INPUT_MALFORMED, detail));
+      refuse(incoming.head(), new Fault(CoreError.INPUT_MALFORMED, detail));
     } else {
       completeIfDone();
     }

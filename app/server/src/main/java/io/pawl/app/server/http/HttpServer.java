@@ -29,7 +29,7 @@ import io.pawl.app.api.tls.Credentials;
 import io.pawl.app.server.http.HttpConnection.Transport;
 import io.pawl.app.server.pipeline.Account;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.error.LogError;
 import io.pawl.ports.support.ResourceStack;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -128,7 +128,7 @@ public final class HttpServer implements AutoCloseable {
     } catch (Exception e) {
       // Netty rethrows the checked exception from bind without declaring it.
       throw new Fault(
-          Sentinel.ADDRESS_UNAVAILABLE,
+          LogError.ADDRESS_UNAVAILABLE,
           "Cannot serve HTTP on %s: %s.".formatted(address, e.getMessage()),
           e);
     }

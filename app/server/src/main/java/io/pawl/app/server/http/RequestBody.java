@@ -2,9 +2,9 @@
 package io.pawl.app.server.http;
 
 import io.netty.buffer.ByteBuf;
+import io.pawl.app.api.error.RequestError;
 import io.pawl.app.server.pipeline.MemoryBudget.Lease;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import java.util.Arrays;
 
@@ -28,7 +28,7 @@ final class RequestBody {
 
   void ensureCapacity(long required) {
     if (required > MAX_BYTES) {
-      throw new Fault(Sentinel.VALUE_TOO_LARGE, "The request body exceeds 2 MiB.");
+      throw new Fault(RequestError.VALUE_TOO_LARGE, "The request body exceeds 2 MiB.");
     }
     if (required > bytes.length) {
       int capacity = Math.max((int) required, Math.min(MAX_BYTES, 2 * bytes.length));

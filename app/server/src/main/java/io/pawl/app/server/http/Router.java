@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.http;
 
+import io.pawl.app.api.error.RequestError;
 import io.pawl.app.server.pipeline.Caller;
 import io.pawl.app.server.pipeline.MemoryBudget.Lease;
 import io.pawl.app.server.pipeline.MountLookup;
@@ -9,7 +10,6 @@ import io.pawl.app.server.pipeline.Outcome;
 import io.pawl.app.server.pipeline.Pipeline;
 import io.pawl.app.server.pipeline.Request;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -90,7 +90,7 @@ public record Router(
   private Operation<Response> operation(Routes api, Call call, MountLookup mounts) {
     return origins
         .violation(call)
-        .map(violation -> Routes.refuse(Sentinel.ORIGIN_REFUSED, violation))
+        .map(violation -> Routes.refuse(RequestError.ORIGIN_REFUSED, violation))
         .orElseGet(() -> api.operation(call, mounts));
   }
 

@@ -6,6 +6,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.common.base.Joiner;
 import com.google.common.collect.Iterables;
+import io.pawl.app.api.error.RequestError;
 import io.pawl.app.server.pipeline.MountLookup;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.state.policy.Permission;
@@ -35,7 +36,8 @@ public final class Routes {
   private final BiFunction<Call, Fault, Response> errorFormat;
   private final List<Route> table = new ArrayList<>();
   private UnaryOperator<Call> preparation = call -> call;
-  private Handler fallback = call -> refuse(Sentinel.REQUEST_MALFORMED, "There is no such path.");
+  private Handler fallback =
+      call -> refuse(RequestError.REQUEST_MALFORMED, "There is no such path.");
 
   /** Parses a request and selects its operation. It must have no side effects. */
   @FunctionalInterface
@@ -156,7 +158,7 @@ public final class Routes {
     return Operation.refused(
         isMounted ? Permission.AUTHENTICATED : Permission.PUBLIC,
         new Fault(
-            Sentinel.METHOD_UNKNOWN,
+            RequestError.METHOD_UNKNOWN,
             "Supported: %s.".formatted(Joiner.on(", ").join(alternatives))));
   }
 }

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.pipeline;
 
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Kind.Retry;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Done;
@@ -54,7 +54,7 @@ final class Attempts {
     } else if (result instanceof Refused refused
         && refused.sentinel().kind().retry() != Retry.NEVER) {
       // Such a refusal is not stored, so it says nothing about earlier attempts with the same id.
-      if (refused.sentinel() == Sentinel.REQUEST_FORGOTTEN && !mayHaveTakenEffect()) {
+      if (refused.sentinel() == CoreError.REQUEST_FORGOTTEN && !mayHaveTakenEffect()) {
         // This member lagged so far behind that the revision in its key was already too old.
         generatedKey = null;
       }

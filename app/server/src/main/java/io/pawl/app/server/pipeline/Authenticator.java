@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.pipeline;
 
+import io.pawl.app.api.error.AccessError;
 import io.pawl.app.server.state.policy.Identity;
 import io.pawl.app.server.state.policy.Principal;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.app.server.state.token.TokenTable;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.wire.Bytes;
 import java.util.Set;
@@ -42,7 +42,8 @@ public record Authenticator(boolean hasTls, Set<String> operators) {
   Token byToken(Bytes digest, State state, long now) {
     return TokenTable.valid(state, digest, now)
         .orElseThrow(
-            () -> new Fault(Sentinel.TOKEN_UNKNOWN, "The token is invalid, expired or revoked."));
+            () ->
+                new Fault(AccessError.TOKEN_UNKNOWN, "The token is invalid, expired or revoked."));
   }
 
   /** The principal of the connection. Throws {@code NOT_AUTHENTICATED}, which is final. */
@@ -53,10 +54,10 @@ public record Authenticator(boolean hasTls, Set<String> operators) {
     Caller.Certificate certificate =
         caller
             .certificate()
-            .orElseThrow(() -> new Fault(Sentinel.NOT_AUTHENTICATED, NO_CERTIFICATE));
+            .orElseThrow(() -> new Fault(AccessError.NOT_AUTHENTICATED, NO_CERTIFICATE));
     if (certificate.expiresAt() <= now) {
       throw new Fault(
-          Sentinel.NOT_AUTHENTICATED,
+          AccessError.NOT_AUTHENTICATED,
           "The certificate of %s has expired.".formatted(certificate.name()));
     }
     if (certificate.isMember()) {
@@ -64,7 +65,7 @@ public record Authenticator(boolean hasTls, Set<String> operators) {
     }
     if (!Principal.isAvailable(certificate.name())) {
       throw new Fault(
-          Sentinel.NOT_AUTHENTICATED,
+          AccessError.NOT_AUTHENTICATED,
           "The certificate's name is too long, or starts with %s.".formatted(Principal.ASSIGNED));
     }
     return Principal.client(certificate.name(), operators.contains(certificate.name()));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.pipeline;
 
+import io.pawl.app.api.error.AccessError;
 import io.pawl.app.server.state.Rules;
 import io.pawl.app.server.state.access.AccessGuard;
 import io.pawl.app.server.state.access.Premise;
@@ -10,7 +11,6 @@ import io.pawl.app.server.state.policy.Permission;
 import io.pawl.app.server.state.policy.Principal;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Guard;
 import io.pawl.domain.machine.State;
@@ -117,7 +117,7 @@ final class Authorization {
       become(valid.identity(), state);
       if (valid.hasUseLimit() && !hasSpentUse) {
         // Unless the token has none left, the pipeline spends one and checks again.
-        throw new Fault(Sentinel.TOKEN_UNKNOWN, "The token has been used up.");
+        throw new Fault(AccessError.TOKEN_UNKNOWN, "The token has been used up.");
       }
       return;
     }
@@ -145,7 +145,7 @@ final class Authorization {
   private void require(Permission permission) {
     if (!permits(permission)) {
       throw new Fault(
-          Sentinel.NOT_PERMITTED, "%s %s.".formatted(principal.name(), lack(permission)));
+          AccessError.NOT_PERMITTED, "%s %s.".formatted(principal.name(), lack(permission)));
     }
   }
 

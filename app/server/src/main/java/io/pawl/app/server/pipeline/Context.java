@@ -4,6 +4,9 @@ package io.pawl.app.server.pipeline;
 import static com.google.common.base.Preconditions.checkState;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.pawl.app.api.error.AccessError;
+import io.pawl.app.api.error.ClusterError;
+import io.pawl.app.api.error.RequestError;
 import io.pawl.app.server.pipeline.OperationSpec.Trait;
 import io.pawl.app.server.ports.AuditRecord;
 import io.pawl.app.server.state.access.Premise;
@@ -16,7 +19,6 @@ import io.pawl.app.server.state.succession.SuccessionSlice;
 import io.pawl.app.server.state.succession.Successor;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
@@ -24,6 +26,7 @@ import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
 import io.pawl.ports.ReplicatedLog;
+import io.pawl.ports.error.LogError;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -215,7 +218,7 @@ public final class Context {
   /** Throws {@code CLIENT_DISCONNECTED} if nobody is waiting for the response. */
   public void requireClient() {
     if (request.lease().isAbandoned()) {
-      throw new Fault(Sentinel.CLIENT_DISCONNECTED, "The connection has been closed.");
+      throw new Fault(RequestError.CLIENT_DISCONNECTED, "The connection has been closed.");
     }
   }
 
@@ -236,13 +239,13 @@ public final class Context {
    */
   public CompletableFuture<Void> barrier() {
     if (environment.log().isEmpty()) {
-      throw new Fault(Sentinel.NOT_INITIALIZED, "This node cannot verify tokens yet.");
+      throw new Fault(ClusterError.NOT_INITIALIZED, "This node cannot verify tokens yet.");
     }
     return catchUp()
         .thenAccept(
             isCurrent -> {
               if (!isCurrent) {
-                throw new Fault(Sentinel.NO_LEADER, "This member cannot catch up with a quorum.");
+                throw new Fault(LogError.NO_LEADER, "This member cannot catch up with a quorum.");
               }
               authorize();
             });
@@ -283,7 +286,7 @@ public final class Context {
 
   private void requireRouted(State state) {
     if (route.isPresent() && !route.get().isCurrentIn(state)) {
-      throw new Fault(Sentinel.MOUNT_CHANGED, "The mount was added, removed or upgraded.");
+      throw new Fault(AccessError.MOUNT_CHANGED, "The mount was added, removed or upgraded.");
     }
   }
 

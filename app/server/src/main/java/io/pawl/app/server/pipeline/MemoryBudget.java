@@ -4,7 +4,7 @@ package io.pawl.app.server.pipeline;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.pawl.app.server.state.policy.Principal;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.error.LogError;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Future;
@@ -99,7 +99,7 @@ public final class MemoryBudget {
     public synchronized void growTo(long totalBytes) {
       if (totalBytes > bytes && !tryResize(totalBytes)) {
         throw new Fault(
-            Sentinel.OVERLOADED,
+            LogError.OVERLOADED,
             "The requests in progress for %s have used up their share of this node's memory."
                 .formatted(account));
       }

@@ -4,16 +4,20 @@ package io.pawl.app.server.pipeline;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
+import io.pawl.app.api.error.AccessError;
 import io.pawl.app.server.pipeline.OperationSpec.Trait;
 import io.pawl.app.server.ports.AuditRecord;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.app.server.state.token.TokenChange;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Guard;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.ports.error.LogError;
+import io.pawl.ports.error.StoreError;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -127,7 +131,7 @@ public final class Pipeline {
     return attempt(context, operation, operation.is(Trait.BARRIER_FIRST))
         .exceptionallyCompose(
             thrown ->
-                faultOf(thrown).sentinel() == Sentinel.MOUNT_CHANGED
+                faultOf(thrown).sentinel() == AccessError.MOUNT_CHANGED
                         && !context.isOverdue()
                         && !context.attempts().mayHaveTakenEffect()
                     ? execute(context, parser)
@@ -172,7 +176,7 @@ public final class Pipeline {
   }
 
   private <T> CompletableFuture<T> retry(Context context, Operation<T> operation, Fault fault) {
-    if (context.isOverdue() || fault.sentinel() == Sentinel.NOT_AUTHENTICATED) {
+    if (context.isOverdue() || fault.sentinel() == AccessError.NOT_AUTHENTICATED) {
       return failedFuture(fault);
     }
     if (context.authorization().owesUse()) {
@@ -191,7 +195,7 @@ public final class Pipeline {
     return switch (fault.sentinel().kind().retry()) {
       // After a change of its mount, the request must be routed again first.
       case IMMEDIATELY ->
-          fault.sentinel() == Sentinel.MOUNT_CHANGED
+          fault.sentinel() == AccessError.MOUNT_CHANGED
               ? failedFuture(fault)
               : attempt(context, operation, true);
       case SHORTLY -> retryLater(context, operation);
@@ -225,10 +229,10 @@ public final class Pipeline {
             result -> {
               if (result instanceof Result.Unknown
                   || (result instanceof Result.Refused refused
-                      && refused.sentinel() == Sentinel.NO_LEADER)) {
+                      && refused.sentinel() == LogError.NO_LEADER)) {
                 return context.isOverdue()
                     ? failedFuture(
-                        new Fault(Sentinel.NO_LEADER, "The use of the token could not be counted."))
+                        new Fault(LogError.NO_LEADER, "The use of the token could not be counted."))
                     : context.after(RETRY_DELAY).thenCompose(elapsed -> spend(context, use));
               }
               result.orThrow();
@@ -244,7 +248,7 @@ public final class Pipeline {
       return new Outcome.Failure<>(fault, Optional.empty());
     }
     return new Outcome.Failure<>(
-        new Fault(Sentinel.OUTCOME_UNKNOWN, "No attempt could be confirmed."),
+        new Fault(CoreError.OUTCOME_UNKNOWN, "No attempt could be confirmed."),
         Optional.of(context.attempts().idempotencyKey()));
   }
 
@@ -283,10 +287,11 @@ public final class Pipeline {
       return fault;
     }
     if (cause instanceof IllegalArgumentException malformed) {
-      return new Fault(Sentinel.INPUT_MALFORMED, String.valueOf(malformed.getMessage()), malformed);
+      return new Fault(
+          CoreError.INPUT_MALFORMED, String.valueOf(malformed.getMessage()), malformed);
     }
     if (cause instanceof RejectedExecutionException) {
-      return new Fault(Sentinel.STORE_CLOSED, "The node is stopping.");
+      return new Fault(StoreError.STORE_CLOSED, "The node is stopping.");
     }
     // The exception's message is left out, because it may quote a secret from the request.
     LOG.error(
@@ -294,6 +299,6 @@ public final class Pipeline {
         cause.getClass().getName(),
         Arrays.toString(cause.getStackTrace()));
     return new Fault(
-        Sentinel.INTERNAL_ERROR, "Unexpected %s.".formatted(cause.getClass().getSimpleName()));
+        CoreError.INTERNAL_ERROR, "Unexpected %s.".formatted(cause.getClass().getSimpleName()));
   }
 }

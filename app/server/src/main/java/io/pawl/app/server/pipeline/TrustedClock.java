@@ -3,9 +3,10 @@ package io.pawl.app.server.pipeline;
 
 import static io.pawl.app.server.pipeline.ClockComparison.TOLERANCE;
 
+import io.pawl.app.api.error.RequestError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.Scheduler;
+import io.pawl.ports.error.LogError;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -69,11 +70,11 @@ public final class TrustedClock {
     Verdict current = verdict;
     Optional<String> suspicion = suspicion(current);
     if (suspicion.isPresent()) {
-      return Optional.of(new Fault(Sentinel.CLOCK_UNTRUSTED, suspicion.get()));
+      return Optional.of(new Fault(RequestError.CLOCK_UNTRUSTED, suspicion.get()));
     }
     if (current.origin().isEmpty()) {
       String detail = "This member has not compared its clock with a majority yet.";
-      return Optional.of(new Fault(Sentinel.NO_LEADER, detail));
+      return Optional.of(new Fault(LogError.NO_LEADER, detail));
     }
     return Optional.empty();
   }

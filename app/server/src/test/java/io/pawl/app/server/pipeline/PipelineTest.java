@@ -10,6 +10,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.pawl.app.api.error.AccessError;
+import io.pawl.app.api.error.RequestError;
 import io.pawl.app.server.AccessFixtures;
 import io.pawl.app.server.InMemoryMember;
 import io.pawl.app.server.Notes;
@@ -24,12 +26,13 @@ import io.pawl.app.server.state.policy.Identity;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.app.server.state.policy.Rule;
 import io.pawl.app.server.state.token.TokenSpec;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.error.LogError;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -77,10 +80,10 @@ final class PipelineTest {
     follower.script.add(
         proposal -> {
           lease.abandon();
-          return new Result.Refused(Sentinel.NO_LEADER, "");
+          return new Result.Refused(LogError.NO_LEADER, "");
         });
 
-    assertFails(follower.await(serve(lease, put("second"))), Sentinel.NO_LEADER);
+    assertFails(follower.await(serve(lease, put("second"))), LogError.NO_LEADER);
     assertThat(follower.barriers).isZero();
     assertThat(read()).isEqualTo("first");
   }
@@ -101,7 +104,7 @@ final class PipelineTest {
               return queued;
             });
 
-    assertFails(follower.await(serve(lease, slow)), Sentinel.CLIENT_DISCONNECTED);
+    assertFails(follower.await(serve(lease, slow)), RequestError.CLIENT_DISCONNECTED);
   }
 
   private <T> CompletableFuture<Outcome<T>> serve(Lease lease, Operation<T> operation) {
@@ -120,7 +123,7 @@ final class PipelineTest {
 
     assertThat(resultOf(runWhileInstalling(ANONYMOUS, Permission.PUBLIC))).isEqualTo("served");
     assertThat(resultOf(runWhileInstalling(peer, Permission.AUTHENTICATED))).isEqualTo("served");
-    assertFails(runWhileInstalling(APP, Permission.AUTHENTICATED), Sentinel.NO_LEADER);
+    assertFails(runWhileInstalling(APP, Permission.AUTHENTICATED), LogError.NO_LEADER);
   }
 
   private Outcome<String> runWhileInstalling(Caller caller, Permission permission) {
@@ -128,12 +131,12 @@ final class PipelineTest {
         new OrderedBytes() {
           @Override
           public Optional<Bytes> get(Bytes key) {
-            throw new Fault(Sentinel.NO_LEADER, "Installing a snapshot.");
+            throw new Fault(LogError.NO_LEADER, "Installing a snapshot.");
           }
 
           @Override
           public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
-            throw new Fault(Sentinel.NO_LEADER, "Installing a snapshot.");
+            throw new Fault(LogError.NO_LEADER, "Installing a snapshot.");
           }
         };
     Request request =
@@ -157,8 +160,8 @@ final class PipelineTest {
   @Test
   void a_revoked_token_can_neither_read_nor_write() {
     revoke();
-    assertFails(follower.run(APP, put("second")), Sentinel.TOKEN_UNKNOWN);
-    assertFails(follower.run(APP, notes.get(NAME)), Sentinel.TOKEN_UNKNOWN);
+    assertFails(follower.run(APP, put("second")), AccessError.TOKEN_UNKNOWN);
+    assertFails(follower.run(APP, notes.get(NAME)), AccessError.TOKEN_UNKNOWN);
 
     assertThat(read()).isEqualTo("first");
   }
@@ -167,7 +170,7 @@ final class PipelineTest {
   void a_denied_principal_cannot_write() {
     follower.commitElsewhere(AccessFixtures.deny("app"));
 
-    assertFails(follower.run(certificate("app"), put("second")), Sentinel.NOT_PERMITTED);
+    assertFails(follower.run(certificate("app"), put("second")), AccessError.NOT_PERMITTED);
     assertThat(read()).isEqualTo("first");
   }
 
@@ -177,7 +180,7 @@ final class PipelineTest {
     Operation<String> idle =
         Operation.write("idle", Permission.CLIENT, context -> completedFuture("done"));
 
-    assertFails(follower.run(APP, idle), Sentinel.TOKEN_UNKNOWN);
+    assertFails(follower.run(APP, idle), AccessError.TOKEN_UNKNOWN);
   }
 
   @Test
@@ -192,7 +195,7 @@ final class PipelineTest {
                   return content;
                 });
 
-    assertFails(follower.run(APP, racing), Sentinel.TOKEN_UNKNOWN);
+    assertFails(follower.run(APP, racing), AccessError.TOKEN_UNKNOWN);
   }
 
   @Test
@@ -254,7 +257,7 @@ final class PipelineTest {
   void a_denial_after_a_lost_response_is_an_unknown_outcome() {
     follower.loseNextResponse(this::revoke);
 
-    assertFails(follower.run(APP, put("second")), Sentinel.OUTCOME_UNKNOWN);
+    assertFails(follower.run(APP, put("second")), CoreError.OUTCOME_UNKNOWN);
     assertThat(read()).isEqualTo("second");
   }
 
@@ -262,7 +265,7 @@ final class PipelineTest {
   void an_unknown_outcome_includes_the_idempotency_key_for_a_safe_retry() {
     follower.loseNextResponse(() -> follower.hasQuorum = false);
     Outcome<?> unknown = follower.run(APP, put("second"));
-    assertFails(unknown, Sentinel.OUTCOME_UNKNOWN);
+    assertFails(unknown, CoreError.OUTCOME_UNKNOWN);
     follower.hasQuorum = true;
 
     Optional<String> key = ((Outcome.Failure<?>) unknown).idempotencyKey();
@@ -274,7 +277,7 @@ final class PipelineTest {
     Operation<Long> removal =
         new MembershipService(InMemoryMember.CLUSTER, follower).remove("n2-1");
 
-    assertFails(follower.run(InMemoryMember.OPERATOR, removal), Sentinel.OUTCOME_UNKNOWN);
+    assertFails(follower.run(InMemoryMember.OPERATOR, removal), CoreError.OUTCOME_UNKNOWN);
   }
 
   @Test
@@ -290,7 +293,8 @@ final class PipelineTest {
 
   @Test
   void a_refused_public_request_is_audited_with_its_principal() {
-    follower.run(APP, Operation.refused(Permission.PUBLIC, new Fault(Sentinel.ORIGIN_REFUSED, "")));
+    follower.run(
+        APP, Operation.refused(Permission.PUBLIC, new Fault(RequestError.ORIGIN_REFUSED, "")));
 
     assertThat(member.auditLog).map(AuditRecord::principal).containsExactly("app");
   }
@@ -303,10 +307,10 @@ final class PipelineTest {
     Operation<String> local =
         Operation.localRead("local", Permission.AUTHENTICATED, context -> completedFuture("up"));
 
-    assertFails(follower.run(APP, notes.get(NAME)), Sentinel.NO_LEADER);
-    assertFails(follower.run(APP, put("second")), Sentinel.NO_LEADER);
+    assertFails(follower.run(APP, notes.get(NAME)), LogError.NO_LEADER);
+    assertFails(follower.run(APP, put("second")), LogError.NO_LEADER);
     assertThat(resultOf(follower.run(APP, local))).isEqualTo("up");
-    assertFails(follower.run(certificate("eve"), local), Sentinel.NOT_PERMITTED);
+    assertFails(follower.run(certificate("eve"), local), AccessError.NOT_PERMITTED);
   }
 
   @Test
@@ -316,10 +320,10 @@ final class PipelineTest {
           throw new AssertionError("The body must not be parsed.");
         };
 
-    assertFails(follower.run(ANONYMOUS, notes.get(NAME)), Sentinel.NOT_AUTHENTICATED);
-    assertFails(follower.run(ANONYMOUS, KEY, 1 << 20, parser), Sentinel.NOT_AUTHENTICATED);
+    assertFails(follower.run(ANONYMOUS, notes.get(NAME)), AccessError.NOT_AUTHENTICATED);
+    assertFails(follower.run(ANONYMOUS, KEY, 1 << 20, parser), AccessError.NOT_AUTHENTICATED);
     assertThat(follower.barriers).isZero();
-    assertFails(follower.run(token("wrong"), KEY, 1 << 20, parser), Sentinel.TOKEN_UNKNOWN);
+    assertFails(follower.run(token("wrong"), KEY, 1 << 20, parser), AccessError.TOKEN_UNKNOWN);
     assertThat(outcomes())
         .containsExactly("NOT_AUTHENTICATED", "NOT_AUTHENTICATED", "TOKEN_UNKNOWN");
   }
@@ -341,7 +345,7 @@ final class PipelineTest {
                 throw new StringIndexOutOfBoundsException("s3cret");
               });
 
-      assertFails(outcome, Sentinel.INTERNAL_ERROR);
+      assertFails(outcome, CoreError.INTERNAL_ERROR);
       assertThat(outcome.toString()).doesNotContain("s3cret");
       assertThat(lines.list).hasSize(1);
       assertThat(lines.list.get(0).getFormattedMessage())

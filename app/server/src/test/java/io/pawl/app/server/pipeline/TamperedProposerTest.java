@@ -8,7 +8,7 @@ import io.pawl.app.server.ScriptedFollower;
 import io.pawl.app.server.state.Rules;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.app.server.state.policy.PolicyTable;
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.State;
@@ -37,14 +37,14 @@ final class TamperedProposerTest {
 
   @Test
   void an_intact_member_refuses_its_proposal() {
-    assertThat(createRootToken()).isEqualTo(new Result.Refused(Sentinel.AUTHORIZATION_STALE, ""));
+    assertThat(createRootToken()).isEqualTo(new Result.Refused(CoreError.AUTHORIZATION_STALE, ""));
   }
 
   @Test
   void it_cannot_fall_back_to_a_guard_without_premises() {
     delete(State.CLUSTER_VERSION);
 
-    assertThat(createRootToken()).isEqualTo(new Result.Refused(Sentinel.AUTHORIZATION_STALE, ""));
+    assertThat(createRootToken()).isEqualTo(new Result.Refused(CoreError.AUTHORIZATION_STALE, ""));
   }
 
   private void delete(Bytes key) {

@@ -6,8 +6,8 @@ import static io.pawl.app.server.pipeline.TrustedClock.SETTLING_TIME;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Splitter;
+import io.pawl.app.api.error.RequestError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.Scheduler;
 import java.time.Duration;
 import java.util.Collections;
@@ -132,7 +132,7 @@ final class TrustedClockTest {
     return clock
         .problem()
         .map(Fault::sentinel)
-        .map(sentinel -> sentinel == Sentinel.CLOCK_UNTRUSTED ? "suspect" : "unchecked")
+        .map(sentinel -> sentinel == RequestError.CLOCK_UNTRUSTED ? "suspect" : "unchecked")
         .orElse("trusted");
   }
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.http.v1;
 
+import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.server.http.vault.VaultApi;
 import io.pawl.app.server.service.cluster.StandbyService;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.machine.State;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +20,7 @@ public final class RouteViolations {
     return List.of(
         state.revision(),
         VaultApi.ofStandby(
-            new StandbyService(() -> new Fault(Sentinel.NOT_INITIALIZED, ""), Optional::empty)),
+            new StandbyService(() -> new Fault(ClusterError.NOT_INITIALIZED, ""), Optional::empty)),
         appender.getCallId(),
         com.google.crypto.tink.Version.class,
         com.nimbusds.jwt.SignedJWT.class,

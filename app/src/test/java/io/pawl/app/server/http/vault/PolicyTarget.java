@@ -10,8 +10,8 @@ import io.pawl.app.fuzz.FuzzTarget;
 import io.pawl.app.server.state.policy.Policy;
 import io.pawl.app.server.state.policy.PolicyChange;
 import io.pawl.app.server.state.policy.PolicyName;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
 import java.util.stream.Stream;
@@ -44,7 +44,7 @@ public final class PolicyTarget implements FuzzTarget {
     try {
       return PolicyParser.parse(new PolicyName("fuzzed"), source);
     } catch (IllegalArgumentException e) {
-      throw new Fault(Sentinel.INPUT_MALFORMED, String.valueOf(e.getMessage()), e);
+      throw new Fault(CoreError.INPUT_MALFORMED, String.valueOf(e.getMessage()), e);
     }
   }
 }

@@ -4,6 +4,7 @@ package io.pawl.app.features.approle.http;
 import static com.google.common.base.Preconditions.checkArgument;
 import static io.pawl.app.features.login.http.RoleRoutes.name;
 
+import io.pawl.app.api.error.LoginError;
 import io.pawl.app.features.approle.service.AppRoleService;
 import io.pawl.app.features.approle.service.AppRoleService.SecretIdRef;
 import io.pawl.app.features.approle.service.AppRoleService.SecretIdRequest;
@@ -19,7 +20,6 @@ import io.pawl.app.server.http.vault.TokenRoutes;
 import io.pawl.app.server.http.vault.VaultResponse;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -153,7 +153,7 @@ public record AppRoleRoutes(RoleService roles, AppRoleService appRoles)
   /** As in Vault, only an unknown accessor is an error. */
   private static Response notFound(Call call) {
     if (hasAccessor(call)) {
-      throw new Fault(Sentinel.SECRET_ID_UNKNOWN, "It may have expired, or been used up.");
+      throw new Fault(LoginError.SECRET_ID_UNKNOWN, "It may have expired, or been used up.");
     }
     return Response.of(204);
   }

@@ -6,6 +6,7 @@ import static io.pawl.app.features.login.service.RoleService.existing;
 import static io.pawl.app.features.login.service.RoleService.path;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.pawl.app.api.error.LoginError;
 import io.pawl.app.features.approle.state.AppRoleBinding;
 import io.pawl.app.features.approle.state.AppRoleRefusal;
 import io.pawl.app.features.approle.state.SecretId;
@@ -28,7 +29,6 @@ import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Entropy;
@@ -72,7 +72,7 @@ public record AppRoleService(LoginService logins, Entropy entropy) {
 
     public static SecretIdRef byAccessor(String accessor) {
       if (!Token.isAccessor(accessor)) {
-        throw new Fault(Sentinel.SECRET_ID_UNKNOWN, "This is not an accessor that Pawl issues.");
+        throw new Fault(LoginError.SECRET_ID_UNKNOWN, "This is not an accessor that Pawl issues.");
       }
       return new SecretIdRef(SECRET_ID + "-accessor", Bytes.ofHex(accessor));
     }
@@ -95,7 +95,7 @@ public record AppRoleService(LoginService logins, Entropy entropy) {
                     .orElseThrow(
                         () ->
                             new Fault(
-                                Sentinel.LOGIN_FAILED,
+                                LoginError.LOGIN_FAILED,
                                 AppRoleRefusal.SECRET_ID_INVALID.message()))));
   }
 

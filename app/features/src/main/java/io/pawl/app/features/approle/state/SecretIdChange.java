@@ -11,7 +11,7 @@ import io.pawl.app.server.state.token.Token;
 import io.pawl.app.server.state.token.TokenChange;
 import io.pawl.app.server.state.token.TokenCodec;
 import io.pawl.app.server.state.token.TokenSpec;
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.log.Refusal;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
@@ -189,7 +189,8 @@ public sealed interface SecretIdChange extends Command {
               TokenCodec.readDigest(in), TokenCodec.readToken(TokenCodec.readDigest(in), in));
       case 3 -> new Destroy(in.u64("mount_id"), LoginCodec.readName(in), TokenCodec.readDigest(in));
       case 4 -> new Sweep(in.u64("at_ms"), in.listToEnd(SecretIdCodec::readKey));
-      default -> throw in.malformed(Sentinel.ENTRY_MALFORMED, "Unknown secret ID change %s.", kind);
+      default ->
+          throw in.malformed(CoreError.ENTRY_MALFORMED, "Unknown secret ID change %s.", kind);
     };
   }
 }

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.features.groups.service;
 
+import io.pawl.app.api.error.GroupError;
 import io.pawl.app.features.groups.state.Group;
 import io.pawl.app.features.groups.state.GroupTable;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.machine.State;
 import java.util.Optional;
 
@@ -33,6 +33,6 @@ public record GroupRef(GroupTable.Selector selector, String value) {
   Group existing(State state) {
     return find(state)
         .orElseThrow(
-            () -> new Fault(Sentinel.GROUP_UNKNOWN, "There is no such group or group alias."));
+            () -> new Fault(GroupError.GROUP_UNKNOWN, "There is no such group or group alias."));
   }
 }

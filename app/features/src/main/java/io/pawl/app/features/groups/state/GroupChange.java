@@ -2,7 +2,7 @@
 package io.pawl.app.features.groups.state;
 
 import io.pawl.app.server.state.Rules;
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Refusal;
 import io.pawl.domain.log.StoredResult;
@@ -129,7 +129,7 @@ public sealed interface GroupChange extends Command {
       case 1 -> new Put(in.list(in.u8("count"), Group::read));
       case 2 -> new Delete(in.string("id"));
       case 3 -> new DeleteAlias(in.string("alias_id"));
-      default -> throw in.malformed(Sentinel.ENTRY_MALFORMED, "Unknown group change %s.", kind);
+      default -> throw in.malformed(CoreError.ENTRY_MALFORMED, "Unknown group change %s.", kind);
     };
   }
 }

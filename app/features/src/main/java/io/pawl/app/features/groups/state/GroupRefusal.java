@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.features.groups.state;
 
+import io.pawl.app.api.error.GroupError;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.RefusalCode;
 import io.pawl.domain.fault.Sentinel;
 
@@ -10,9 +12,9 @@ public enum GroupRefusal implements RefusalCode {
       140,
       0,
       0,
-      Sentinel.INPUT_MALFORMED,
+      CoreError.INPUT_MALFORMED,
       "Another group has this name, or this alias for the same login method."),
-  GROUPS_FULL(141, 0, 1, Sentinel.GROUPS_FULL, "The groups would exceed %d bytes.");
+  GROUPS_FULL(141, 0, 1, GroupError.GROUPS_FULL, "The groups would exceed %d bytes.");
 
   private final Format format;
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.features.jwt.service;
 
+import io.pawl.app.api.error.LoginError;
 import io.pawl.app.features.jwt.state.ClaimBinding;
 import io.pawl.app.features.jwt.state.Claims;
 import io.pawl.app.features.jwt.state.JwtConfig;
@@ -17,7 +18,6 @@ import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.app.server.state.token.TokenChange;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.machine.Command;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -101,6 +101,6 @@ public record JwtLogin(LoginService logins, RoleService roles, JwtVerifier verif
   }
 
   private static Fault failed(String detail) {
-    return new Fault(Sentinel.LOGIN_FAILED, detail);
+    return new Fault(LoginError.LOGIN_FAILED, detail);
   }
 }

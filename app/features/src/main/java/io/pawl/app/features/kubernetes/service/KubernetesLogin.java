@@ -4,6 +4,7 @@ package io.pawl.app.features.kubernetes.service;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.collect.ImmutableSortedMap;
+import io.pawl.app.api.error.LoginError;
 import io.pawl.app.features.kubernetes.state.KubernetesBinding;
 import io.pawl.app.features.kubernetes.state.KubernetesConfig;
 import io.pawl.app.features.kubernetes.state.ServiceAccount;
@@ -19,7 +20,6 @@ import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.access.TokenService;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -88,6 +88,6 @@ public record KubernetesLogin(
   }
 
   private static Fault denied(String reason) {
-    return new Fault(Sentinel.LOGIN_DENIED, reason);
+    return new Fault(LoginError.LOGIN_DENIED, reason);
   }
 }

@@ -11,6 +11,7 @@ import com.google.common.primitives.Longs;
 import io.pawl.app.api.AccessApi;
 import io.pawl.app.api.Api;
 import io.pawl.app.api.ValueApi;
+import io.pawl.app.api.error.AccessError;
 import io.pawl.app.api.json.Json;
 import io.pawl.app.features.kv.service.ChangeFeed;
 import io.pawl.app.features.kv.service.Edit;
@@ -32,7 +33,6 @@ import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.row.Page;
 import io.pawl.domain.wire.Bytes;
 import java.time.Instant;
@@ -83,7 +83,7 @@ public record ValueRoutes(ValueReads reads, ValueWrites writes, ValueGrants gran
             () ->
                 Operation.refusedAfterBarrier(
                     new Permission.Within(path),
-                    new Fault(Sentinel.MOUNT_UNKNOWN, "No KV engine is mounted at this path.")));
+                    new Fault(AccessError.MOUNT_UNKNOWN, "No KV engine is mounted at this path.")));
   }
 
   static ValuePath path(Call call) {

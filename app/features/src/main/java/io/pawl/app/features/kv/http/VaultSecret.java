@@ -2,8 +2,8 @@
 package io.pawl.app.features.kv.http;
 
 import io.pawl.app.api.json.Json;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -88,6 +88,6 @@ final class VaultSecret {
   }
 
   private static Fault malformed(String detail) {
-    return new Fault(Sentinel.INPUT_MALFORMED, detail);
+    return new Fault(CoreError.INPUT_MALFORMED, detail);
   }
 }

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.features.kv.service;
 
+import io.pawl.app.api.error.KvError;
 import io.pawl.app.features.kv.state.ChangeTable;
 import io.pawl.app.features.kv.state.ChangeTable.ChangeSet;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.row.Page;
 import io.pawl.domain.row.Rows;
@@ -80,7 +80,7 @@ final class ChangeCache {
     long newest = state.revision();
     if (!ChangeTable.retains(state, after, newest)) {
       throw new Fault(
-          Sentinel.CHANGES_FORGOTTEN,
+          KvError.CHANGES_FORGOTTEN,
           "The changes after revision %s have been compacted. The latest revision is %s."
               .formatted(after, newest));
     }

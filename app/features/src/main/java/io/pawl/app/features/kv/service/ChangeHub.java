@@ -7,10 +7,10 @@ import com.google.common.collect.Lists;
 import io.pawl.app.features.kv.service.ChangeCache.Segment;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.machine.State;
 import io.pawl.ports.ReplicatedLog;
 import io.pawl.ports.Scheduler;
+import io.pawl.ports.error.LogError;
 import io.pawl.ports.support.AsyncSemaphore;
 import java.time.Duration;
 import java.util.List;
@@ -192,7 +192,7 @@ public final class ChangeHub {
   private synchronized void continueTicking(boolean hasQuorum) {
     isTicking = false;
     if (!hasQuorum) {
-      endFeeds(new Fault(Sentinel.NO_LEADER, "This member cannot catch up with a quorum."));
+      endFeeds(new Fault(LogError.NO_LEADER, "This member cannot catch up with a quorum."));
     } else if (!idle.isEmpty()) {
       tick();
       wakeOldest(HEARTBEATS_PER_TICK);

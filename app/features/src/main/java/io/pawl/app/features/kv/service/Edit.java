@@ -3,6 +3,7 @@ package io.pawl.app.features.kv.service;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import io.pawl.app.api.error.RequestError;
 import io.pawl.app.features.kv.state.ValueChange;
 import io.pawl.app.features.kv.state.ValueChange.Condition;
 import io.pawl.app.features.kv.state.ValueChange.Permitted;
@@ -10,7 +11,6 @@ import io.pawl.app.features.kv.state.ValueChange.Put;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.seal.Sealer;
 import io.pawl.domain.wire.Bytes;
 
@@ -34,7 +34,8 @@ public sealed interface Edit {
       if (plaintext.length() > Put.MAX_LENGTH) {
         // Not its length: after a patch, that includes fields which the caller may not read.
         throw new Fault(
-            Sentinel.VALUE_TOO_LARGE, "The value would exceed %s bytes.".formatted(Put.MAX_LENGTH));
+            RequestError.VALUE_TOO_LARGE,
+            "The value would exceed %s bytes.".formatted(Put.MAX_LENGTH));
       }
     }
 

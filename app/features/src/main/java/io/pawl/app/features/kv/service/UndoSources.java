@@ -12,8 +12,8 @@ import io.pawl.app.features.kv.state.ValueVersion;
 import io.pawl.app.features.kv.state.Write;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.service.keys.StorageCipher;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
@@ -66,6 +66,6 @@ record UndoSources(StorageCipher cipher) {
   }
 
   private static boolean isDamage(Throwable thrown) {
-    return thrown.getCause() instanceof Fault fault && fault.sentinel() == Sentinel.INTEGRITY;
+    return thrown.getCause() instanceof Fault fault && fault.sentinel() == CoreError.INTEGRITY;
   }
 }

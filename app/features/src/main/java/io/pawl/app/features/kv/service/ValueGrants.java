@@ -10,6 +10,7 @@ import static io.pawl.app.server.state.policy.Capability.UPDATE;
 import static java.util.stream.Collectors.toSet;
 
 import io.pawl.app.api.Level;
+import io.pawl.app.api.error.AccessError;
 import io.pawl.app.features.kv.state.KvMounts;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.access.AccessService;
@@ -20,7 +21,6 @@ import io.pawl.app.server.state.policy.Policy;
 import io.pawl.app.server.state.policy.Principal;
 import io.pawl.app.server.state.policy.Rule;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.Result.Done;
 import java.util.List;
 import java.util.Set;
@@ -61,7 +61,7 @@ public final class ValueGrants {
                   rules.stream().filter(rule -> !removed.contains(rule.pattern())).toList();
               if (kept.size() == rules.size()) {
                 throw new Fault(
-                    Sentinel.RULE_UNKNOWN,
+                    AccessError.RULE_UNKNOWN,
                     "%s has no rule for prefix '%s'.".formatted(principal, prefix));
               }
               return kept;

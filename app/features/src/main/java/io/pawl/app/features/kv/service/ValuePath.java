@@ -3,6 +3,7 @@ package io.pawl.app.features.kv.service;
 
 import static com.google.common.base.Preconditions.checkState;
 
+import io.pawl.app.api.error.RequestError;
 import io.pawl.app.features.kv.state.KvMounts;
 import io.pawl.app.features.kv.state.ValueChange;
 import io.pawl.app.features.kv.state.ValueName;
@@ -10,7 +11,6 @@ import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import java.util.Optional;
 
 /** A value in a KV mount. Clients can only address values this way, whichever API they use. */
@@ -27,7 +27,7 @@ public record ValuePath(Mount mount, ValueName name) {
   public static ValuePath of(Mount mount, String name) {
     Optional<String> error = ValueName.validate(name);
     if (error.isPresent()) {
-      throw new Fault(Sentinel.NAME_MALFORMED, error.get());
+      throw new Fault(RequestError.NAME_MALFORMED, error.get());
     }
     return new ValuePath(mount, new ValueName(mount.id(), name));
   }

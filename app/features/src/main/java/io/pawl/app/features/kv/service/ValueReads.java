@@ -6,6 +6,8 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.common.base.Ascii;
 import com.google.common.base.Utf8;
+import io.pawl.app.api.error.KvError;
+import io.pawl.app.api.error.RequestError;
 import io.pawl.app.features.kv.state.ValueHistory;
 import io.pawl.app.features.kv.state.ValueMetadata;
 import io.pawl.app.features.kv.state.ValueName;
@@ -18,11 +20,12 @@ import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.mount.ValueSettings;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Permission;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.row.Page;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.error.LogError;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -122,7 +125,7 @@ public record ValueReads(StorageCipher cipher, ChangeHub changes) {
           .flatMap(all -> all.version(version.number()))
           .equals(found)) {
         throw new Fault(
-            Sentinel.STORED_VALUE_MALFORMED, "The ciphertext of %s is missing.".formatted(name));
+            CoreError.STORED_VALUE_MALFORMED, "The ciphertext of %s is missing.".formatted(name));
       }
       return read(name, number, context);
     }
@@ -184,7 +187,7 @@ public record ValueReads(StorageCipher cipher, ChangeHub changes) {
           }
           // A page that ended among hidden values would give away their names.
           if (context.isOverdue()) {
-            throw new Fault(Sentinel.OVERLOADED, "Listing %s takes too long.".formatted(prefix));
+            throw new Fault(LogError.OVERLOADED, "Listing %s takes too long.".formatted(prefix));
           }
           return false;
         };
@@ -230,13 +233,13 @@ public record ValueReads(StorageCipher cipher, ChangeHub changes) {
       bytes += Utf8.encodedLength(child);
       if (children.size() > MAX_CHILDREN || bytes > MAX_CHILDREN_KIB << 10) {
         throw new Fault(
-            Sentinel.DIRECTORY_TOO_LARGE,
+            RequestError.DIRECTORY_TOO_LARGE,
             "Directory '%s' has more than %s entries, or more than %s KiB of names."
                 .formatted(directory, MAX_CHILDREN, MAX_CHILDREN_KIB));
       }
     }
     if (children.isEmpty()) {
-      throw new Fault(Sentinel.VALUE_UNKNOWN, "Directory '%s' is empty.".formatted(directory));
+      throw new Fault(KvError.VALUE_UNKNOWN, "Directory '%s' is empty.".formatted(directory));
     }
     return children;
   }
@@ -301,7 +304,7 @@ public record ValueReads(StorageCipher cipher, ChangeHub changes) {
                 // The client may have seen the values of an earlier mount, which vanished without
                 // events.
                 throw new Fault(
-                    Sentinel.CHANGES_FORGOTTEN,
+                    KvError.CHANGES_FORGOTTEN,
                     "%s was mounted at revision %s."
                         .formatted(prefix.mount().path(), prefix.mount().id()));
               }
@@ -312,8 +315,8 @@ public record ValueReads(StorageCipher cipher, ChangeHub changes) {
 
   static Fault notFound(ValueName name, long number) {
     return number == LATEST
-        ? new Fault(Sentinel.VALUE_UNKNOWN, "%s does not exist.".formatted(name.value()))
+        ? new Fault(KvError.VALUE_UNKNOWN, "%s does not exist.".formatted(name.value()))
         : new Fault(
-            Sentinel.VERSION_UNKNOWN, "%s has no version %s.".formatted(name.value(), number));
+            KvError.VERSION_UNKNOWN, "%s has no version %s.".formatted(name.value(), number));
   }
 }

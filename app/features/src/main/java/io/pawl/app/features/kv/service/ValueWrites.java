@@ -12,6 +12,7 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import com.google.common.base.Ascii;
 import com.google.common.collect.Lists;
+import io.pawl.app.api.error.KvError;
 import io.pawl.app.features.kv.state.KvMounts;
 import io.pawl.app.features.kv.state.MarkKind;
 import io.pawl.app.features.kv.state.ValueChange;
@@ -38,6 +39,7 @@ import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.log.Result.Refused;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.error.LogError;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -225,11 +227,11 @@ public record ValueWrites(StorageCipher cipher, ValueReads reads) {
         .exceptionallyCompose(
             failure -> {
               if (!(failure.getCause() instanceof Fault fault
-                  && fault.sentinel() == Sentinel.VERSION_MISMATCH)) {
+                  && fault.sentinel() == KvError.VERSION_MISMATCH)) {
                 return failedFuture(failure);
               }
               if (context.isOverdue()) {
-                throw new Fault(Sentinel.OVERLOADED, work.path() + " changes too often.");
+                throw new Fault(LogError.OVERLOADED, work.path() + " changes too often.");
               }
               return context
                   .barrier()
@@ -271,8 +273,7 @@ public record ValueWrites(StorageCipher cipher, ValueReads reads) {
   private static Condition implied(ValuePath path, ValueReads.Value current, Context context) {
     if (current.metadata().settings().combinedWith(defaults(path, context)).casRequired()) {
       throw new Fault(
-          Sentinel.CONDITION_REQUIRED,
-          "cas_required is set for %s.".formatted(path.name().value()));
+          KvError.CONDITION_REQUIRED, "cas_required is set for %s.".formatted(path.name().value()));
     }
     return new Condition(current.version().revision());
   }
@@ -292,7 +293,7 @@ public record ValueWrites(StorageCipher cipher, ValueReads reads) {
     long newest = history.map(ValueHistory::newestNumber).orElse(0L);
     if (newest != expected) {
       throw new Fault(
-          Sentinel.VERSION_MISMATCH,
+          KvError.VERSION_MISMATCH,
           "%s is at version %s, not %s.".formatted(path.name().value(), newest, expected));
     }
     return write.apply(
@@ -327,7 +328,7 @@ public record ValueWrites(StorageCipher cipher, ValueReads reads) {
         .propose(new Write(context.now(), defaults(path, context), List.of(change)))
         .thenAccept(
             result -> {
-              if (!isRefused(result, Sentinel.VALUE_UNKNOWN)) {
+              if (!isRefused(result, KvError.VALUE_UNKNOWN)) {
                 result.orThrow();
               }
             });
@@ -347,10 +348,10 @@ public record ValueWrites(StorageCipher cipher, ValueReads reads) {
 
   /** A conflict names the current ETag, which only a reader may learn. */
   private static Result redacted(Result result, List<ValuePath> paths, Context context) {
-    return isRefused(result, Sentinel.VERSION_MISMATCH)
+    return isRefused(result, KvError.VERSION_MISMATCH)
             && !paths.stream()
                 .allMatch(path -> context.permits(path.permission(Section.DATA, READ)))
-        ? new Refused(Sentinel.VERSION_MISMATCH, "A precondition does not hold.")
+        ? new Refused(KvError.VERSION_MISMATCH, "A precondition does not hold.")
         : result;
   }
 

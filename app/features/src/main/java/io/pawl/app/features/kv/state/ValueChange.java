@@ -5,7 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.base.CharMatcher;
 import io.pawl.app.server.state.mount.ValueSettings;
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.wire.ByteReader;
@@ -251,7 +251,7 @@ public sealed interface ValueChange {
               in.list(in.u8("count"), each -> each.u64("version")));
       case 6 -> new Configure(name, readPermitted(in), ValueCodec.readUpdate(in));
       default ->
-          throw in.malformed(Sentinel.ENTRY_MALFORMED, "Unknown value change kind %02x.", kind);
+          throw in.malformed(CoreError.ENTRY_MALFORMED, "Unknown value change kind %02x.", kind);
     };
   }
 

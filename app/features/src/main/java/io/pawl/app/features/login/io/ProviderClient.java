@@ -6,11 +6,11 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
+import io.pawl.app.api.error.LoginError;
 import io.pawl.app.api.json.Json;
 import io.pawl.app.api.tls.Credentials;
 import io.pawl.app.features.login.state.Endpoint;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.support.AsyncSemaphore;
 import java.io.ByteArrayOutputStream;
@@ -194,6 +194,6 @@ public final class ProviderClient {
   /** Also logs the problem, which otherwise only the client would see. */
   public static Fault unavailable(Endpoint endpoint, String problem) {
     LOG.warn("The identity provider at {} {}.", endpoint.url(), problem);
-    return new Fault(Sentinel.PROVIDER_UNAVAILABLE, "%s %s.".formatted(endpoint.url(), problem));
+    return new Fault(LoginError.PROVIDER_UNAVAILABLE, "%s %s.".formatted(endpoint.url(), problem));
   }
 }

@@ -9,8 +9,8 @@ import io.pawl.app.features.login.state.LoginChange;
 import io.pawl.app.features.login.state.LoginConfig;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.state.mount.Mount;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -44,7 +44,7 @@ public record ConfigSecrets(ValueReads values) {
         .thenApply(
             secret -> {
               if (secret.isEmpty()) {
-                throw new Fault(Sentinel.AUTHORIZATION_STALE, "The configuration has changed.");
+                throw new Fault(CoreError.AUTHORIZATION_STALE, "The configuration has changed.");
               }
               return secret;
             });

@@ -5,9 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.base.Ascii;
 import com.google.common.hash.Hashing;
+import io.pawl.app.api.error.LoginError;
 import io.pawl.app.server.pipeline.Account;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.support.BoundedCache;
@@ -85,7 +85,7 @@ final class LoginLimiter {
     for (Bucket bucket : buckets) {
       if (level(emptyAt.get(bucket.key()), now) + bucket.scope().nanosPerFailure > DRAIN_NANOS) {
         throw new Fault(
-            Sentinel.LOGIN_RATE_LIMITED,
+            LoginError.LOGIN_RATE_LIMITED,
             "Logins %s keep failing for %s."
                 .formatted(bucket.scope().description, bucket.origin()));
       }

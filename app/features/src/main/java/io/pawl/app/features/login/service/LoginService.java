@@ -4,6 +4,7 @@ package io.pawl.app.features.login.service;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.common.base.CharMatcher;
+import io.pawl.app.api.error.LoginError;
 import io.pawl.app.features.login.state.LoginConfig;
 import io.pawl.app.features.login.state.LoginTable;
 import io.pawl.app.features.login.state.Role;
@@ -19,7 +20,6 @@ import io.pawl.app.server.state.token.TokenChange;
 import io.pawl.app.server.state.token.TokenSpec;
 import io.pawl.app.server.state.token.TokenTable;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.wire.Bytes;
@@ -51,7 +51,7 @@ public final class LoginService {
           .orElseThrow(
               () ->
                   new Fault(
-                      Sentinel.LOGIN_FAILED,
+                      LoginError.LOGIN_FAILED,
                       "invalid role name: %s has no such role.".formatted(mount.path())));
     }
 
@@ -60,7 +60,7 @@ public final class LoginService {
           .orElseThrow(
               () ->
                   new Fault(
-                      Sentinel.LOGIN_FAILED, "%s is not configured.".formatted(mount.path())));
+                      LoginError.LOGIN_FAILED, "%s is not configured.".formatted(mount.path())));
     }
 
     /** Prefixes a user's name with the mount's, as Vault does. The result is safe to print. */
@@ -144,7 +144,7 @@ public final class LoginService {
   /** Clients that retry during an outage must not be locked out when it ends. */
   private static boolean isOutage(Throwable failure) {
     return failure.getCause() instanceof Fault fault
-        && fault.sentinel() == Sentinel.PROVIDER_UNAVAILABLE;
+        && fault.sentinel() == LoginError.PROVIDER_UNAVAILABLE;
   }
 
   private static CompletableFuture<Token> issue(

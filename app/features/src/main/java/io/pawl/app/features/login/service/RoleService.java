@@ -3,6 +3,7 @@ package io.pawl.app.features.login.service;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.pawl.app.api.error.LoginError;
 import io.pawl.app.features.login.state.LoginChange;
 import io.pawl.app.features.login.state.LoginConfig;
 import io.pawl.app.features.login.state.LoginTable;
@@ -16,7 +17,6 @@ import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.app.server.state.policy.PolicyName;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.State;
 import java.util.List;
@@ -97,7 +97,7 @@ public final class RoleService {
                         .orElseThrow(
                             () ->
                                 new Fault(
-                                    Sentinel.ROLE_UNKNOWN,
+                                    LoginError.ROLE_UNKNOWN,
                                     "%s is not configured.".formatted(mount.path())))))
         .withResources(mount.path());
   }
@@ -136,7 +136,7 @@ public final class RoleService {
         .orElseThrow(
             () ->
                 new Fault(
-                    Sentinel.ROLE_UNKNOWN, "%s has no role %s.".formatted(mount.path(), name)));
+                    LoginError.ROLE_UNKNOWN, "%s has no role %s.".formatted(mount.path(), name)));
   }
 
   public static CompletableFuture<Void> propose(LoginChange change, Context context) {

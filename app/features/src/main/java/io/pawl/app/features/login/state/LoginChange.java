@@ -7,7 +7,7 @@ import io.pawl.app.features.kv.state.ValueChange;
 import io.pawl.app.features.kv.state.ValueTable;
 import io.pawl.app.features.kv.state.Write;
 import io.pawl.app.server.state.Rules;
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Refusal;
 import io.pawl.domain.log.StoredResult;
@@ -162,7 +162,7 @@ public sealed interface LoginChange extends Command {
               mountId,
               LoginCodec.readConfig(in, slices),
               in.optional("has_secret", it -> it.bytes(it.u16("length"), "envelope")));
-      default -> throw in.malformed(Sentinel.ENTRY_MALFORMED, "Unknown login change %s.", kind);
+      default -> throw in.malformed(CoreError.ENTRY_MALFORMED, "Unknown login change %s.", kind);
     };
   }
 

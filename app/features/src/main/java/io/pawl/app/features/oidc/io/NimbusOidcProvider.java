@@ -34,6 +34,7 @@ import com.nimbusds.openid.connect.sdk.OIDCTokenResponse;
 import com.nimbusds.openid.connect.sdk.op.OIDCProviderConfigurationRequest;
 import com.nimbusds.openid.connect.sdk.op.OIDCProviderMetadata;
 import com.nimbusds.openid.connect.sdk.token.OIDCTokens;
+import io.pawl.app.api.error.LoginError;
 import io.pawl.app.api.json.Json;
 import io.pawl.app.features.jwt.state.Claims;
 import io.pawl.app.features.login.io.ProviderClient;
@@ -44,7 +45,6 @@ import io.pawl.app.features.oidc.service.OidcProvider;
 import io.pawl.app.features.oidc.service.RelyingParty;
 import io.pawl.app.features.oidc.state.OidcConfig;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.time.Duration;
@@ -188,7 +188,8 @@ public final class NimbusOidcProvider implements OidcProvider {
               ? "It is limiting requests, so sign in again later."
               : "Sign in again. If that fails too, check oidc_client_id and oidc_client_secret.";
       throw new Fault(
-          Sentinel.LOGIN_FAILED, "The provider refused the code (%s). %s".formatted(code, remedy));
+          LoginError.LOGIN_FAILED,
+          "The provider refused the code (%s). %s".formatted(code, remedy));
     }
     OIDCTokens tokens =
         parse(reply, "tokens", json -> OIDCTokenResponse.parse(JSONObjectUtils.parse(json)))

@@ -5,6 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.common.base.Ascii;
+import io.pawl.app.api.error.LoginError;
 import io.pawl.app.features.jwt.service.JwtLogin;
 import io.pawl.app.features.jwt.state.Claims;
 import io.pawl.app.features.login.service.ConfigSecrets;
@@ -23,7 +24,6 @@ import io.pawl.app.server.service.access.TokenService;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Entropy;
 import java.time.Duration;
@@ -130,7 +130,7 @@ public record OidcLogin(
 
   private static void require(boolean condition, String detail) {
     if (!condition) {
-      throw new Fault(Sentinel.LOGIN_FAILED, detail);
+      throw new Fault(LoginError.LOGIN_FAILED, detail);
     }
   }
 

@@ -6,9 +6,9 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import com.google.common.collect.ConcurrentHashMultiset;
 import com.google.common.collect.Multiset;
+import io.pawl.app.api.error.LoginError;
 import io.pawl.app.server.pipeline.Account;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -28,7 +28,7 @@ public final class RedemptionLimiter {
             ? completedFuture(redemption).thenCompose(Supplier::get)
             : failedFuture(
                 new Fault(
-                    Sentinel.LOGIN_RATE_LIMITED,
+                    LoginError.LOGIN_RATE_LIMITED,
                     "Too many logins of %s are waiting for the provider.".formatted(origin)));
     return result.whenComplete((value, failure) -> inFlight.remove(origin));
   }

@@ -6,7 +6,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.app.server.state.token.TokenChange;
 import io.pawl.app.server.state.token.TokenCodec;
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Refusal;
 import io.pawl.domain.log.StoredResult;
@@ -101,7 +101,7 @@ public sealed interface FlowChange extends Command {
     return switch (kind) {
       case 1 -> new Complete(FlowId.read(in), TokenCodec.readToken(TokenCodec.readDigest(in), in));
       case 2 -> new Sweep(in.listToEnd(FlowId::read));
-      default -> throw in.malformed(Sentinel.ENTRY_MALFORMED, "Unknown flow change %s.", kind);
+      default -> throw in.malformed(CoreError.ENTRY_MALFORMED, "Unknown flow change %s.", kind);
     };
   }
 }

@@ -16,8 +16,8 @@ import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.pipeline.Outcome;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Permission;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -75,7 +75,7 @@ public record TransitRoutes(TransitService transit) {
     return Operation.refusedAfterBarrier(
         Permission.on(call.mount().path() + call.wildcard(), Capability.values()),
         new Fault(
-            Sentinel.INPUT_MALFORMED,
+            CoreError.INPUT_MALFORMED,
             "Pawl's transit engine supports only keys, encrypt, decrypt, rewrap and datakey. It does not sign, hash, import or export."));
   }
 

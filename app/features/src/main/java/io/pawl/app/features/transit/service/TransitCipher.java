@@ -8,8 +8,8 @@ import io.pawl.app.replica.KeyGenerator;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.ports.Metrics.CiphertextSource;
 import io.pawl.app.server.service.keys.StorageCipher;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.seal.Keystore;
@@ -96,7 +96,7 @@ public final class TransitCipher {
           new Opener(unlocked.keystore()).open(envelope.toArray(), associatedData.toArray()));
     } catch (Fault notAuthentic) {
       storage.metrics().recordDecryptionFailure(CiphertextSource.CLIENT);
-      throw new Fault(Sentinel.INTEGRITY, "cipher: message authentication failed.");
+      throw new Fault(CoreError.INTEGRITY, "cipher: message authentication failed.");
     }
   }
 }

@@ -5,6 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import static com.google.common.base.Preconditions.checkState;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.pawl.app.api.error.TransitError;
 import io.pawl.app.features.transit.state.TransitChange;
 import io.pawl.app.features.transit.state.TransitKey;
 import io.pawl.app.features.transit.state.TransitRefusal;
@@ -16,7 +17,6 @@ import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.Result;
 import java.util.List;
 import java.util.Optional;
@@ -143,6 +143,7 @@ public record TransitKeyService(TransitCipher cipher) {
   }
 
   static Fault unknownKey() {
-    return new Fault(Sentinel.TRANSIT_KEY_UNKNOWN, TransitRefusal.TRANSIT_KEY_UNKNOWN.message());
+    return new Fault(
+        TransitError.TRANSIT_KEY_UNKNOWN, TransitRefusal.TRANSIT_KEY_UNKNOWN.message());
   }
 }

@@ -3,6 +3,7 @@ package io.pawl.app.features.transit.service;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.pawl.app.api.error.TransitError;
 import io.pawl.app.features.transit.state.TransitChange;
 import io.pawl.app.features.transit.state.TransitKey;
 import io.pawl.app.features.transit.state.TransitName;
@@ -11,7 +12,6 @@ import io.pawl.app.features.transit.state.TransitVersion;
 import io.pawl.app.server.service.background.Job;
 import io.pawl.app.server.service.background.RingRotation;
 import io.pawl.app.server.service.keys.StorageCipher;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Refused;
 import io.pawl.domain.machine.State;
@@ -63,7 +63,7 @@ public record TransitRotation(StorageCipher storage, TransitCipher transit) impl
   }
 
   private static void report(TransitName name, Result result, Set<Long> fullMounts) {
-    if (result instanceof Refused refused && refused.sentinel() == Sentinel.TRANSIT_KEYS_FULL) {
+    if (result instanceof Refused refused && refused.sentinel() == TransitError.TRANSIT_KEYS_FULL) {
       fullMounts.add(name.mount());
       LOG.warn("Cannot rotate transit key {}. {}", name.value(), refused.detail());
     } else if (result.orThrow().version() > 0) {

@@ -13,6 +13,7 @@ import io.pawl.app.server.pipeline.Outcome;
 import io.pawl.app.server.pipeline.Pipeline;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Permission;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
@@ -37,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record TransitService(TransitCipher cipher, Entropy entropy) {
   private static final Set<Sentinel> ITEM_FAULTS =
-      Set.of(Sentinel.INPUT_MALFORMED, Sentinel.INTEGRITY);
+      Set.of(CoreError.INPUT_MALFORMED, CoreError.INTEGRITY);
 
   /**
    * One item of a batch.

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.features.transit.state;
 
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.CoreRefusal;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.log.Refusal;
 import io.pawl.domain.log.Result;
@@ -196,7 +196,7 @@ public sealed interface TransitChange extends Command {
       case 3 -> new Configure(name, TransitCodec.readUpdate(in));
       case 4 -> new Delete(name);
       case 5 -> new Reencrypt(name, in.u64("number"), TransitCodec.readMaterial(in));
-      default -> throw in.malformed(Sentinel.ENTRY_MALFORMED, "Unknown transit change %s.", kind);
+      default -> throw in.malformed(CoreError.ENTRY_MALFORMED, "Unknown transit change %s.", kind);
     };
   }
 

@@ -4,7 +4,7 @@ package io.pawl.app.features.kv.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 import org.junit.jupiter.api.Test;
@@ -63,7 +63,7 @@ class ValueNameTest {
   })
   void an_invalid_name_does_not_decode(String hex, String detail) {
     assertThat(read(Bytes.ofHex(hex)))
-        .isEqualTo(new Decoded.Malformed<>(Sentinel.ENTRY_MALFORMED, detail));
+        .isEqualTo(new Decoded.Malformed<>(CoreError.ENTRY_MALFORMED, detail));
   }
 
   private static void assertRejected(String value, String error) {
@@ -73,6 +73,6 @@ class ValueNameTest {
 
   private static Decoded<ValueName> read(Bytes utf8) {
     return Decoded.parse(
-        utf8, Sentinel.ENTRY_MALFORMED, in -> new ValueName(in.remainingString("name")));
+        utf8, CoreError.ENTRY_MALFORMED, in -> new ValueName(in.remainingString("name")));
   }
 }

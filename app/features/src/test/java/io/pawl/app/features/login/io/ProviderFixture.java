@@ -4,8 +4,8 @@ package io.pawl.app.features.login.io;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.pawl.app.api.error.LoginError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -42,7 +42,7 @@ public abstract class ProviderFixture {
         .cause()
         .isInstanceOfSatisfying(
             Fault.class,
-            fault -> assertThat(fault.sentinel()).isEqualTo(Sentinel.PROVIDER_UNAVAILABLE))
+            fault -> assertThat(fault.sentinel()).isEqualTo(LoginError.PROVIDER_UNAVAILABLE))
         .hasMessageContaining(problem)
         .hasNoCause();
   }

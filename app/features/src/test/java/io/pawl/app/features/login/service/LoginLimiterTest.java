@@ -3,11 +3,11 @@ package io.pawl.app.features.login.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.app.api.error.LoginError;
 import io.pawl.app.features.kv.state.KvMounts;
 import io.pawl.app.features.login.service.LoginLimiter.Bucket;
 import io.pawl.app.server.pipeline.Account;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.support.BoundedCache;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -28,7 +28,7 @@ final class LoginLimiterTest {
       limiter.admit(buckets);
       return true;
     } catch (Fault limited) {
-      assertThat(limited.sentinel()).isEqualTo(Sentinel.LOGIN_RATE_LIMITED);
+      assertThat(limited.sentinel()).isEqualTo(LoginError.LOGIN_RATE_LIMITED);
       return false;
     }
   }

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
+import io.pawl.app.api.error.LoginError;
 import io.pawl.app.features.approle.service.AppRoleService;
 import io.pawl.app.features.approle.service.AppRoleService.SecretIdRequest;
 import io.pawl.app.features.approle.state.AppRoleBinding;
@@ -29,7 +30,6 @@ import io.pawl.app.server.state.policy.PolicyName;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.app.server.state.token.TokenTable;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.State;
 import java.util.List;
@@ -112,7 +112,7 @@ final class LoginServiceTest {
                 new LoginService.Attempt(mount, "web", "forged"),
                 context -> {
                   verified.incrementAndGet();
-                  return failedFuture(new Fault(Sentinel.LOGIN_FAILED, "It is forged."));
+                  return failedFuture(new Fault(LoginError.LOGIN_FAILED, "It is forged."));
                 })
             .afterBarrier();
 

@@ -18,9 +18,9 @@ import io.pawl.app.server.state.access.AccessGuard;
 import io.pawl.app.server.state.mount.MountChange;
 import io.pawl.app.server.state.policy.PolicyChange;
 import io.pawl.app.server.state.token.TokenChange;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.CoreRefusal;
 import io.pawl.domain.fault.RefusalCode;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.log.Result;
@@ -86,24 +86,24 @@ final class Model {
     RequestId id = proposal.id();
     if (!holds(proposal.guard())) {
       Coverage.record(Scenario.STALE_GUARD);
-      return new Refused(Sentinel.AUTHORIZATION_STALE, "");
+      return new Refused(CoreError.AUTHORIZATION_STALE, "");
     }
     if (proposal.guard() instanceof AccessGuard.ByPremises && clusterVersion < 2) {
       Coverage.record(Scenario.GUARD_NEWER_THAN_CLUSTER);
-      return new Refused(Sentinel.UPGRADE_REQUIRED, "");
+      return new Refused(CoreError.UPGRADE_REQUIRED, "");
     }
     if (needsVersion2(proposal.command()) && clusterVersion < 2) {
       Coverage.record(Scenario.COMMAND_NEWER_THAN_CLUSTER);
-      return new Refused(Sentinel.UPGRADE_REQUIRED, "");
+      return new Refused(CoreError.UPGRADE_REQUIRED, "");
     }
     Coverage.record(proposal.guard().getClass());
     if (id.seenRevision() > revision) {
       Coverage.record(Scenario.FUTURE_ID);
-      return new Refused(Sentinel.INPUT_MALFORMED, "");
+      return new Refused(CoreError.INPUT_MALFORMED, "");
     }
     if (isForgotten(id)) {
       Coverage.record(Scenario.FORGOTTEN_ID);
-      return new Refused(Sentinel.REQUEST_FORGOTTEN, "");
+      return new Refused(CoreError.REQUEST_FORGOTTEN, "");
     }
     Result earlier = results.get(id);
     if (earlier != null) {

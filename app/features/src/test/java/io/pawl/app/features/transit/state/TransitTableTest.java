@@ -16,10 +16,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.Iterables;
+import io.pawl.app.api.error.TransitError;
 import io.pawl.app.server.Server;
 import io.pawl.app.server.state.TestState;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.mount.MountChange;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
@@ -80,8 +82,8 @@ class TransitTableTest {
     state.putCounter(SIZE, TransitTable.MAX_BYTES_PER_MOUNT - VERSION_BYTES);
     execute(rotateKey(material(101, STORAGE)));
 
-    assertRefused(rotateKey(material(102, STORAGE)), Sentinel.TRANSIT_KEYS_FULL);
-    assertRefused(createKey(new TransitName(MOUNT_ID, "b"), 102), Sentinel.TRANSIT_KEYS_FULL);
+    assertRefused(rotateKey(material(102, STORAGE)), TransitError.TRANSIT_KEYS_FULL);
+    assertRefused(createKey(new TransitName(MOUNT_ID, "b"), 102), TransitError.TRANSIT_KEYS_FULL);
     execute(createKey(new TransitName(MOUNT_ID + 1, "b"), 102));
 
     execute(setMinimums(2, 2, 2));
@@ -95,19 +97,19 @@ class TransitTableTest {
 
     execute(rotateKey(material(101, storageKey)));
 
-    assertRefused(rotateKey(material(102, storageKey)), Sentinel.TRANSIT_KEYS_FULL);
+    assertRefused(rotateKey(material(102, storageKey)), TransitError.TRANSIT_KEYS_FULL);
   }
 
   @Test
   void every_restore_makes_the_existing_versions_decrypt_only() {
     execute(rotateKey(material(101, restore(20))));
-    assertRefused(register(100), Sentinel.KEY_UNKNOWN);
+    assertRefused(register(100), CoreError.KEY_UNKNOWN);
     execute(register(101));
 
     execute(rotateKey(material(102, restore(30))));
 
-    assertRefused(register(100), Sentinel.KEY_UNKNOWN);
-    assertRefused(register(101), Sentinel.KEY_UNKNOWN);
+    assertRefused(register(100), CoreError.KEY_UNKNOWN);
+    assertRefused(register(101), CoreError.KEY_UNKNOWN);
     execute(register(102));
   }
 

@@ -6,6 +6,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import com.google.common.collect.Lists;
 import io.pawl.app.api.AccessApi;
 import io.pawl.app.api.Api;
+import io.pawl.app.api.error.AccessError;
 import io.pawl.app.api.json.Json;
 import io.pawl.app.server.http.Call;
 import io.pawl.app.server.http.Response;
@@ -21,7 +22,6 @@ import io.pawl.app.server.state.policy.Rule;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.app.server.state.token.TokenSpec;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.row.Page;
 import io.pawl.domain.wire.Bytes;
@@ -79,7 +79,7 @@ public record AccessRoutes(TokenService tokens, AccessService access) {
 
   private static Done revoked(Optional<Done> revocation) {
     return revocation.orElseThrow(
-        () -> new Fault(Sentinel.TOKEN_NOT_FOUND, "No token has this id."));
+        () -> new Fault(AccessError.TOKEN_NOT_FOUND, "No token has this id."));
   }
 
   private Operation<Response> deny(Call call) {

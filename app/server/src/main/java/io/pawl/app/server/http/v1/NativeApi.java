@@ -2,6 +2,7 @@
 package io.pawl.app.server.http.v1;
 
 import io.pawl.app.api.ClusterApi;
+import io.pawl.app.api.error.AccessError;
 import io.pawl.app.server.http.Call;
 import io.pawl.app.server.http.Response;
 import io.pawl.app.server.http.Routes;
@@ -53,10 +54,9 @@ public final class NativeApi {
    * then try another member, not give up.
    */
   private static boolean needsState(Call call, Fault fault) {
-    return switch (fault.sentinel()) {
-      case TOKEN_UNKNOWN -> true;
-      case NOT_AUTHENTICATED -> call.method().equals("GET") && call.presentsToken();
-      default -> false;
-    };
+    return fault.sentinel() == AccessError.TOKEN_UNKNOWN
+        || (fault.sentinel() == AccessError.NOT_AUTHENTICATED
+            && call.method().equals("GET")
+            && call.presentsToken());
   }
 }

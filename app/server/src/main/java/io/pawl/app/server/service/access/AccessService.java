@@ -5,6 +5,8 @@ import static com.google.common.base.Preconditions.checkArgument;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.common.base.Ascii;
+import io.pawl.app.api.error.AccessError;
+import io.pawl.app.api.error.LoginError;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.state.mount.Mount;
@@ -25,7 +27,6 @@ import io.pawl.app.server.state.token.Token;
 import io.pawl.app.server.state.token.TokenSpec;
 import io.pawl.app.server.state.token.TokenTable;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.Command;
@@ -191,12 +192,12 @@ public final class AccessService {
             .orElseThrow(
                 () ->
                     new Fault(
-                        Sentinel.MOUNT_UNKNOWN,
+                        AccessError.MOUNT_UNKNOWN,
                         "No login method is enabled at %s.".formatted(path)));
     String name = Ascii.toLowerCase(principal.substring(nameStart));
     return RoleOwner.find(context.state(), new TokenSpec.Login(path, mount.id(), name))
         .orElseThrow(
-            () -> new Fault(Sentinel.ROLE_UNKNOWN, "%s has no role %s.".formatted(path, name)));
+            () -> new Fault(LoginError.ROLE_UNKNOWN, "%s has no role %s.".formatted(path, name)));
   }
 
   private static Explanation explain(Identity identity, String path, State state) {

@@ -4,6 +4,7 @@ package io.pawl.app.server.service.access;
 import static com.google.common.base.Preconditions.checkArgument;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.pawl.app.api.error.AccessError;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.state.Rules;
@@ -14,7 +15,6 @@ import io.pawl.app.server.state.mount.MountType;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.State;
@@ -96,7 +96,7 @@ public final class MountService {
     private Mount find(Context context) {
       return MountTable.get(context.state(), path())
           .orElseThrow(
-              () -> new Fault(Sentinel.MOUNT_UNKNOWN, endpoint.notFound.formatted(name + "/")));
+              () -> new Fault(AccessError.MOUNT_UNKNOWN, endpoint.notFound.formatted(name + "/")));
     }
   }
 
@@ -193,7 +193,7 @@ public final class MountService {
                         .orElseThrow(
                             () ->
                                 new Fault(
-                                    Sentinel.NOT_PERMITTED,
+                                    AccessError.NOT_PERMITTED,
                                     "Nothing is mounted at this path, or no policy grants access to the mount."))))
         .withResources(path);
   }

@@ -6,6 +6,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.Maps;
+import io.pawl.app.api.error.AccessError;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.Listings;
@@ -16,7 +17,6 @@ import io.pawl.app.server.state.policy.PolicyChange;
 import io.pawl.app.server.state.policy.PolicyName;
 import io.pawl.app.server.state.policy.PolicyTable;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.Command;
@@ -60,7 +60,7 @@ public final class PolicyService {
   private static String source(PolicyName name, State state) {
     return PolicyTable.get(state, name)
         .orElseThrow(
-            () -> new Fault(Sentinel.POLICY_UNKNOWN, "There is no policy %s.".formatted(name)))
+            () -> new Fault(AccessError.POLICY_UNKNOWN, "There is no policy %s.".formatted(name)))
         .source();
   }
 

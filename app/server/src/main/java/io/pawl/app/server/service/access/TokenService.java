@@ -5,6 +5,8 @@ import static com.google.common.base.Preconditions.checkArgument;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.common.io.BaseEncoding;
+import io.pawl.app.api.error.AccessError;
+import io.pawl.app.api.error.RequestError;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.state.policy.Capability;
@@ -18,7 +20,6 @@ import io.pawl.app.server.state.token.TokenChange;
 import io.pawl.app.server.state.token.TokenSpec;
 import io.pawl.app.server.state.token.TokenTable;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Done;
@@ -182,7 +183,8 @@ public record TokenService(Entropy entropy) {
                   context
                       .identity()
                       .orElseThrow(
-                          () -> new Fault(Sentinel.NOT_AUTHENTICATED, "This login requires TLS."));
+                          () ->
+                              new Fault(AccessError.NOT_AUTHENTICATED, "This login requires TLS."));
               requireOwnRole(role, client, context.state());
               TokenSpec spec = TokenSpec.of(client, CERTIFICATE_LOGIN_TTL.toMillis());
               return issue(secret, spec, Optional.empty(), context);
@@ -296,7 +298,8 @@ public record TokenService(Entropy entropy) {
                     .filter(token -> isUsable(token, context.unguardedState(), context.now()))
                     .orElseThrow(
                         () ->
-                            new Fault(Sentinel.TOKEN_NOT_FOUND, "There is no such valid token.")));
+                            new Fault(
+                                AccessError.TOKEN_NOT_FOUND, "There is no such valid token.")));
   }
 
   private static boolean isUsable(Token token, State state, long now) {
@@ -370,7 +373,7 @@ public record TokenService(Entropy entropy) {
       scanned += page.items().size();
       if (scanned > MAX_LISTED_ACCESSORS) {
         throw new Fault(
-            Sentinel.DIRECTORY_TOO_LARGE,
+            RequestError.DIRECTORY_TOO_LARGE,
             "There are more than %s tokens.".formatted(MAX_LISTED_ACCESSORS));
       }
       page.items().stream()

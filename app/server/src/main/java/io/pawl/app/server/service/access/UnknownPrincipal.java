@@ -3,11 +3,11 @@ package io.pawl.app.server.service.access;
 
 import com.google.common.base.Ascii;
 import com.google.common.base.Strings;
+import io.pawl.app.api.error.AccessError;
 import io.pawl.app.server.state.policy.PolicyName;
 import io.pawl.app.server.state.policy.PolicyTable;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.wire.Bytes;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ record UnknownPrincipal(String name) {
       sentences.add("Did you mean %s?".formatted(similarNames));
     }
     sentences.add("Search all tokens with `pawl token list %s`.".formatted(name));
-    return new Fault(Sentinel.RULE_UNKNOWN, String.join(" ", sentences));
+    return new Fault(AccessError.RULE_UNKNOWN, String.join(" ", sentences));
   }
 
   private static List<Token> someTokens(State state, long now) {

@@ -5,8 +5,8 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.app.server.service.keys.StorageCipher;
 import io.pawl.app.server.state.Reencryptable;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.RingKey;
@@ -100,7 +100,7 @@ public final class Reencryption implements Job {
         reencrypted++;
         return Optional.of(Bytes.wrap(sealer.seal(plaintext, old.context().toArray())));
       } catch (Fault fault) {
-        if (fault.sentinel() != Sentinel.INTEGRITY) {
+        if (fault.sentinel() != CoreError.INTEGRITY) {
           throw fault;
         }
         skipped.merge(old.key(), 1L, Long::sum);

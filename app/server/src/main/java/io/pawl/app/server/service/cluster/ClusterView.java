@@ -6,6 +6,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.common.base.Throwables;
 import io.pawl.app.api.MemberStatus;
+import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.server.ports.Peers;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
@@ -147,7 +148,8 @@ public record ClusterView(
     String detail =
         "This member has diverged: after entry %s, the members have %s different states.";
     return diverges
-        ? Optional.of(new Fault(Sentinel.HISTORY_DIVERGED, detail.formatted(index, counts.size())))
+        ? Optional.of(
+            new Fault(ClusterError.HISTORY_DIVERGED, detail.formatted(index, counts.size())))
         : Optional.empty();
   }
 

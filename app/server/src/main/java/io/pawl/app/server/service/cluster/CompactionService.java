@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.service.cluster;
 
+import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.state.policy.Permission;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.Member;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +22,7 @@ public record CompactionService(ClusterView cluster) {
         context ->
             context.resume(
                 cluster.requireOfAll(
-                    Sentinel.COMPACTION_INCOMPLETE,
+                    ClusterError.COMPACTION_INCOMPLETE,
                     member ->
                         cluster.peers().compact(member).thenApply(done -> Optional.empty()))));
   }

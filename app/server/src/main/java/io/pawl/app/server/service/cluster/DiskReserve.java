@@ -3,7 +3,6 @@ package io.pawl.app.server.service.cluster;
 
 import com.google.common.primitives.Longs;
 import io.pawl.app.api.DiskSpace;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Refused;
 import io.pawl.domain.machine.Command;
@@ -14,6 +13,8 @@ import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
 import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.registry.Register;
+import io.pawl.ports.error.LogError;
+import io.pawl.ports.error.StoreError;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -127,7 +128,8 @@ public final class DiskReserve {
     }
     Command command = proposal.command();
     boolean mayCleanUp = !shortage.space().isBelowFloor();
-    Optional<Result> refusal = Optional.of(new Refused(Sentinel.DISK_SPACE_LOW, explain(shortage)));
+    Optional<Result> refusal =
+        Optional.of(new Refused(StoreError.DISK_SPACE_LOW, explain(shortage)));
     return switch (command.priority()) {
       case ESSENTIAL -> Optional.empty();
       case REVOCATION -> admitOnce(proposal, command::revokesSomethingIn, state);
@@ -163,6 +165,6 @@ public final class DiskReserve {
 
   /** Members of every version retry after this refusal, so a client sees it only if it persists. */
   private static Optional<Result> retryLater(String reason) {
-    return Optional.of(new Refused(Sentinel.NO_LEADER, reason));
+    return Optional.of(new Refused(LogError.NO_LEADER, reason));
   }
 }

@@ -6,11 +6,11 @@ import static com.google.common.base.Preconditions.checkArgument;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.ports.Member;
 import io.pawl.ports.ReplicatedLog;
+import io.pawl.ports.error.LogError;
 
 /** Adds and removes members. The log relays each step to the leader. */
 public record MembershipService(ClusterId cluster, ReplicatedLog log) {
@@ -31,7 +31,7 @@ public record MembershipService(ClusterId cluster, ReplicatedLog log) {
                 context -> {
                   if (!claimed.equals(cluster.toString())) {
                     throw new Fault(
-                        Sentinel.STATE_MISMATCH,
+                        LogError.STATE_MISMATCH,
                         "%s belongs to cluster %s, not %s.".formatted(node.id(), claimed, cluster));
                   }
                   return context.resume(log.join(node, supported, wasMember));

@@ -12,12 +12,14 @@ import io.pawl.app.server.state.succession.Predecessors;
 import io.pawl.app.server.state.succession.Succession;
 import io.pawl.app.server.state.succession.SuccessionSlice;
 import io.pawl.app.server.state.succession.Successor;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.error.KekError;
+import io.pawl.ports.error.StoreError;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -73,14 +75,14 @@ public record RestoreService(Stage stage, ClusterView cluster) {
   private void requireAbleToFollow(MemberStatus member, long backupLength) {
     if (!member.kekIds().containsAll(cluster.self().get().kekIds())) {
       throw new Fault(
-          Sentinel.KEK_MISMATCH,
+          KekError.KEK_MISMATCH,
           "%s lacks a KEK that this member has, and that the backup may need."
               .formatted(member.member().node()));
     }
     long needed = member.disk().reserve() + DISK_SPACE_FACTOR * backupLength;
     if (member.disk().free() < needed) {
       throw new Fault(
-          Sentinel.DISK_SPACE_LOW,
+          StoreError.DISK_SPACE_LOW,
           "%s needs %s free bytes for the restore, but has %s. If its backups share that disk, move some."
               .formatted(member.member().node(), needed, member.disk().free()));
     }
@@ -116,7 +118,7 @@ public record RestoreService(Stage stage, ClusterView cluster) {
             context -> {
               if (ClusterVersion.V2.isAfter(context.state().clusterVersion())) {
                 throw new Fault(
-                    Sentinel.UPGRADE_REQUIRED,
+                    CoreError.UPGRADE_REQUIRED,
                     "Restoring a running cluster needs cluster version 2.");
               }
               return body.run(context);

@@ -4,12 +4,12 @@ package io.pawl.app.server.service.cluster;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.app.api.MemberStatus;
+import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.cluster.ClusterView.Report;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
@@ -49,7 +49,7 @@ public record UpgradeService(ClusterView cluster) {
     List<String> objections =
         members.stream().flatMap(member -> objection(member, target).stream()).toList();
     if (!objections.isEmpty()) {
-      throw new Fault(Sentinel.UPGRADE_BLOCKED, String.join(" ", objections));
+      throw new Fault(ClusterError.UPGRADE_BLOCKED, String.join(" ", objections));
     }
     List<String> ids = members.stream().map(report -> report.member().id()).toList();
     return context

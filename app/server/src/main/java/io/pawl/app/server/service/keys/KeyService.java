@@ -5,13 +5,14 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.common.base.Ascii;
 import io.pawl.app.api.MemberStatus;
+import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.replica.KeyGenerator;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.cluster.ClusterView;
 import io.pawl.app.server.state.policy.Permission;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.KeyState;
@@ -104,7 +105,7 @@ public record KeyService(KeyGenerator generator, ClusterView cluster) {
                     .orElseThrow(
                         () ->
                             new Fault(
-                                Sentinel.KEY_UNKNOWN, "The new key has since been retired.")));
+                                CoreError.KEY_UNKNOWN, "The new key has since been retired.")));
   }
 
   /** Sets the age at which the leader rotates the active keys. Zero turns that off. */
@@ -145,10 +146,11 @@ public record KeyService(KeyGenerator generator, ClusterView cluster) {
     MemberStatus status =
         report
             .status()
-            .orElseThrow(() -> new Fault(Sentinel.MEMBERS_NOT_READY, node + " is unreachable."));
+            .orElseThrow(
+                () -> new Fault(ClusterError.MEMBERS_NOT_READY, node + " is unreachable."));
     // It must be the member's current KEK, because that is the one that wraps its store's key.
     if (status.kekIds().indexOf(generator.keys().kekIds().get(0)) != 0) {
-      throw new Fault(Sentinel.MEMBERS_NOT_READY, node + " does not have the new KEK.");
+      throw new Fault(ClusterError.MEMBERS_NOT_READY, node + " does not have the new KEK.");
     }
   }
 }

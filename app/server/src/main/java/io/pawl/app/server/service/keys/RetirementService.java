@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.service.keys;
 
+import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.cluster.ClusterView;
 import io.pawl.app.server.state.policy.Permission;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.Purpose;
@@ -46,7 +46,7 @@ public record RetirementService(ClusterView cluster, Predicate<DekId> sealsUnder
   }
 
   private CompletableFuture<?> requireUnused(DekId key) {
-    return cluster.requireOfAll(Sentinel.KEY_IN_LOG, member -> objection(member, key));
+    return cluster.requireOfAll(ClusterError.KEY_IN_LOG, member -> objection(member, key));
   }
 
   private CompletableFuture<Optional<String>> objection(Member member, DekId key) {

@@ -8,8 +8,8 @@ import io.pawl.app.replica.WriterSessions;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.ports.Metrics;
 import io.pawl.app.server.ports.Metrics.CiphertextSource;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.machine.State;
@@ -17,6 +17,7 @@ import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.seal.Sealer;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.error.LogError;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -29,7 +30,7 @@ public record StorageCipher(UnwrappedKeys keys, WriterSessions sessions, Metrics
   public CompletableFuture<Sealer> sealer(Context context) {
     DekId key =
         KeyTable.activeStorageKey(context.state())
-            .orElseThrow(() -> new Fault(Sentinel.NO_LEADER, "The cluster has no keys yet."));
+            .orElseThrow(() -> new Fault(LogError.NO_LEADER, "The cluster has no keys yet."));
     return load(key, context).thenCompose(loaded -> context.resume(sessions.sealer(key)));
   }
 
@@ -61,7 +62,7 @@ public record StorageCipher(UnwrappedKeys keys, WriterSessions sessions, Metrics
     try {
       return stored.open(keys.keystore());
     } catch (Fault fault) {
-      if (fault.sentinel() == Sentinel.INTEGRITY) {
+      if (fault.sentinel() == CoreError.INTEGRITY) {
         metrics.recordDecryptionFailure(CiphertextSource.STORE);
       }
       throw fault;

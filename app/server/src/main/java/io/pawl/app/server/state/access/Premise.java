@@ -9,7 +9,7 @@ import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.mount.MountCodec;
 import io.pawl.app.server.state.mount.MountTable;
 import io.pawl.app.server.state.mount.MountType;
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.machine.Slices;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.wire.ByteReader;
@@ -92,7 +92,7 @@ public sealed interface Premise {
     return switch (kind) {
       case 1 -> Row.read(in, slices);
       case 2 -> new Mounted(in.string("path"), in.u64("id"), MountCodec.readType(in, slices));
-      default -> throw in.malformed(Sentinel.ENTRY_MALFORMED, "Unknown premise %02x.", kind);
+      default -> throw in.malformed(CoreError.ENTRY_MALFORMED, "Unknown premise %02x.", kind);
     };
   }
 

@@ -2,7 +2,7 @@
 package io.pawl.app.server.state.succession;
 
 import io.pawl.app.server.state.Rules;
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
@@ -93,7 +93,7 @@ public sealed interface Succession extends Command {
       case 1 -> new HandOver(Successor.read(in));
       case 2 -> new TakeOver(Predecessors.read(in));
       case 3 -> new Abandon();
-      default -> throw in.malformed(Sentinel.ENTRY_MALFORMED, "Unknown succession %s.", kind);
+      default -> throw in.malformed(CoreError.ENTRY_MALFORMED, "Unknown succession %s.", kind);
     };
   }
 }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.state.succession;
 
+import io.pawl.app.api.error.ClusterError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
@@ -16,7 +16,7 @@ public record Successor(ClusterId cluster, String firstMember) {
   /** Why the old cluster refuses requests. Anyone may read it. */
   public Fault refusal() {
     return new Fault(
-        Sentinel.RESTORE_IN_PROGRESS,
+        ClusterError.RESTORE_IN_PROGRESS,
         "Waiting for member %s to start the restored cluster.".formatted(firstMember));
   }
 

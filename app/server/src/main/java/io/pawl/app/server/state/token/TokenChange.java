@@ -4,7 +4,7 @@ package io.pawl.app.server.state.token;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import io.pawl.app.server.state.AccessRefusal;
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Refusal;
 import io.pawl.domain.log.StoredResult;
@@ -210,7 +210,7 @@ public sealed interface TokenChange extends Command {
       case 3 -> new Use(TokenCodec.readDigest(in), in.u64("at_ms"));
       case 4 -> new Revoke(TokenCodec.readDigest(in));
       case 5 -> new Sweep(in.u64("at_ms"), in.listToEnd(TokenCodec::readDigest));
-      default -> throw in.malformed(Sentinel.ENTRY_MALFORMED, "Unknown token change %s.", kind);
+      default -> throw in.malformed(CoreError.ENTRY_MALFORMED, "Unknown token change %s.", kind);
     };
   }
 }

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.cli.command;
+
+import io.pawl.domain.fault.Kind;
+import io.pawl.domain.fault.Sentinel;
+
+/** The errors of the command line itself, which no node reports. */
+public enum CliError implements Sentinel {
+  FILE_EXISTS(
+      Kind.CONFLICT,
+      "The output file already exists.",
+      "Choose another name, or delete the file first."),
+  IMPORT_INTERRUPTED(
+      Kind.ENVIRONMENT,
+      "The import stopped, because Vault or Pawl could not serve a request.",
+      "Check that both are reachable and that Vault is unsealed. Then run `pawl import vault`"
+          + " again, which resumes where it stopped."),
+  OUTPUT_FAILED(
+      Kind.ENVIRONMENT,
+      "The command's output could not be written completely.",
+      "Free up disk space or redirect the output. The command's changes remain in effect, so check"
+          + " `pawl keys` before you retry a rotation."),
+  NOT_IN_BACKUP(
+      Kind.NOT_FOUND,
+      "The backup has no such mount, value or version.",
+      "List the backup's contents with `pawl backup list`, or try another backup."),
+  FIELD_UNKNOWN(
+      Kind.NOT_FOUND,
+      "The value has no such field.",
+      "Print the whole value with `pawl get NAME`."),
+  NONCE_REPEATED(
+      Kind.CORRUPT,
+      "Different plaintexts were encrypted with the same key, salt and nonce.",
+      "Restart every process that encrypts, rotate the key, and treat these values as compromised."
+          + " If one of them fails to decrypt, the cause is corruption instead.");
+
+  private final Definition definition;
+
+  CliError(Kind kind, String description, String remedy) {
+    this.definition = new Definition(kind, description, remedy);
+  }
+
+  @Override
+  public Definition definition() {
+    return definition;
+  }
+}

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.app.api.Problems;
+import io.pawl.app.cli.command.CliError;
+import io.pawl.app.cli.command.ExitCode;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.fault.Sentinels;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+
+class ErrorReferenceTest {
+  private static final Path PAGE = Path.of("..", "docs", "reference", "errors.md");
+  private static final Sentinels ALL = Problems.SENTINELS.with(CliError.values());
+
+  /** Clients depend on the names and scripts on the exit codes, so changing either breaks them. */
+  @Test
+  void the_page_lists_every_sentinel() throws IOException {
+    assertThat(Files.readAllLines(PAGE))
+        .filteredOn(line -> line.startsWith("| `"))
+        .containsExactlyElementsOf(ALL.stream().map(ErrorReferenceTest::row).toList());
+  }
+
+  @Test
+  void descriptions_and_remedies_are_complete_sentences() {
+    assertThat(ALL.stream())
+        .allSatisfy(
+            error -> {
+              assertThat(error.description()).matches("[A-Z].*\\.").isNotEqualTo(error.remedy());
+              assertThat(error.remedy()).matches("[A-Z].*\\.");
+            });
+  }
+
+  private static String row(Sentinel error) {
+    return "| `%s` | %s | %s | %s |"
+        .formatted(error, ExitCode.of(error).code(), error.description(), error.remedy());
+  }
+}

@@ -1,0 +1,167 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.fault;
+
+/** The errors of the state machine, the writer registry, the key ring and envelopes. */
+public enum CoreError implements Sentinel {
+  SLOT_TAKEN(
+      Kind.CONFLICT,
+      "Another node owns this writer slot under this key.",
+      "Register under a fallback name, for example alpha#1 instead of alpha. Members do this"
+          + " automatically."),
+  WRITER_CLONED(
+      Kind.CONFLICT,
+      "Another process with the same node name has already registered this epoch.",
+      "Register the next free epoch. This usually follows a restored disk, a cloned machine, or two"
+          + " processes sharing a name."),
+  EPOCH_ROLLBACK(
+      Kind.CONFLICT,
+      "The epoch is lower than the latest one that this node registered under this key.",
+      "Register the next free epoch. This usually follows a disk restore."),
+  KEY_ID_RESERVED(Kind.CONFLICT, "Key id 0 is reserved.", "Use an id that `pawl keys` lists."),
+  NODE_ID_RESERVED(
+      Kind.CONFLICT,
+      "Node id 0 is reserved.",
+      "Derive the id from the node's name, which never yields 0."),
+  EPOCH_EXHAUSTED(
+      Kind.CONFLICT,
+      "This node has used all of its epochs under this key.",
+      "The leader rotates such a key. If it has not, its server log says why."),
+  OUTCOME_UNKNOWN(
+      Kind.UNRESOLVED,
+      "The response was lost.",
+      "The change may or may not have been committed. Retry with the same idempotency key, or check"
+          + " first whether it took effect."),
+  REQUEST_FORGOTTEN(
+      Kind.NOT_ADMITTED,
+      "The cluster no longer retains the result for this idempotency key.",
+      "Check whether the change took effect. If it did not, retry with a new key."),
+  AUTHORIZATION_STALE(
+      Kind.STALE,
+      "The credential or the access rules changed while the request was in flight. It had no"
+          + " effect.",
+      "Retry the request."),
+  INPUT_MALFORMED(Kind.INVALID, "The input is invalid.", "Correct the input and retry."),
+  ENTRY_MALFORMED(
+      Kind.CORRUPT,
+      "A log entry is malformed.",
+      "Check that all nodes run the same version. If they do, keep the data directories and"
+          + " report a bug."),
+  ENTRY_VERSION_UNKNOWN(
+      Kind.CORRUPT,
+      "A log entry has an unsupported format version.",
+      "Run the version of Pawl that wrote the entry, or a newer one, on every node."),
+  ENTRY_OPCODE_UNKNOWN(
+      Kind.CORRUPT,
+      "A log entry contains an unknown command.",
+      "Run the version of Pawl that wrote the entry, or a newer one, on every node."),
+  ENTRY_SUBTAG_UNKNOWN(
+      Kind.CORRUPT,
+      "A log entry contains an unknown kind of key change.",
+      "Run the version of Pawl that wrote the entry, or a newer one, on every node."),
+  RELEASE_TOO_OLD(
+      Kind.CONFLICT,
+      "This release of Pawl is too old for the cluster version.",
+      "Install a release that supports that cluster version. It cannot be lowered."),
+  UPGRADE_REQUIRED(
+      Kind.NOT_ADMITTED,
+      "The feature is newer than the cluster version.",
+      "Install the new release on every member, then run `pawl upgrade`."),
+  INTERNAL_ERROR(
+      Kind.BUG,
+      "Internal error.",
+      "This is a bug in Pawl. Please report it with the surrounding lines of the server log."),
+  REGISTRY_KEY_MALFORMED(
+      Kind.CORRUPT,
+      "A writer registry key in the store is malformed.",
+      "This points to a bug, faulty memory or tampering rather than a bad disk. Keep the data"
+          + " directory and report it. If other members are healthy, replace this one."),
+  REGISTRY_ROW_MALFORMED(
+      Kind.CORRUPT,
+      "A writer registry row in the store is malformed.",
+      "This points to a bug, faulty memory or tampering rather than a bad disk. Keep the data"
+          + " directory and report it. If other members are healthy, replace this one."),
+  KEY_REPLACED(
+      Kind.STALE,
+      "The key was rotated while the request was in flight. The request had no effect.",
+      "Retry the request."),
+  STORED_VALUE_MALFORMED(
+      Kind.STORE_FAILED,
+      "A row in the store is malformed or missing.",
+      "This points to a bug, faulty memory or tampering rather than a bad disk. Keep the data"
+          + " directory and report it. If other members are healthy, replace this one."),
+  KEY_UNKNOWN(
+      Kind.CONFLICT,
+      "The cluster has no key with this id.",
+      "Use an id that `pawl keys` lists. Data that another cluster encrypted must be decrypted"
+          + " there."),
+  KEY_CONFLICT(
+      Kind.CONFLICT,
+      "Another key has the same id or key material.",
+      "Generate a new key with a new id. Key ids are never reused."),
+  KEY_SIZE(
+      Kind.CONFLICT,
+      "A key has the wrong size.",
+      "Let the cluster generate its keys. A DEK is 32 bytes long, and a wrapped DEK 1 to 4096."),
+  KEY_ACTIVE(Kind.CONFLICT, "An active key cannot be retired.", "Retire it after the rotation."),
+  KEY_IN_USE(
+      Kind.CONFLICT,
+      "Stored values or transit keys are still encrypted under the key.",
+      "Retry when `pawl keys` shows no ciphertexts under it. If the count stops falling, the"
+          + " leader's server log says why."),
+  KEY_RING_FULL(
+      Kind.CONFLICT,
+      "The key ring has reached the maximum number of keys.",
+      "Retire old keys with `pawl keys retire`."),
+  KEY_RING_CHANGED(
+      Kind.CONFLICT,
+      "A key was added or retired during the KEK replacement. The request had no effect.",
+      "Run `pawl kek replace` again."),
+  KEY_RING_MALFORMED(
+      Kind.CORRUPT,
+      "The stored key ring is malformed.",
+      "This points to a bug, faulty memory or tampering rather than a bad disk. Keep the data"
+          + " directory and report it. If other members are healthy, replace this one."),
+  KEY_RING_VERSION_UNKNOWN(
+      Kind.CORRUPT,
+      "The stored key ring has an unsupported format version.",
+      "Run the version of Pawl that wrote it, or a newer one."),
+  ALREADY_BOOTSTRAPPED(
+      Kind.CONFLICT,
+      "The cluster already has its initial keys.",
+      "No action is needed. To generate a new key, run `pawl rotate --purpose storage`."),
+  NOT_BOOTSTRAPPED(
+      Kind.CONFLICT,
+      "The cluster has no keys yet.",
+      "The first leader generates them. Check with `pawl members` that there is a leader, then"
+          + " retry."),
+  WRITE_COUNT_EXHAUSTED(
+      Kind.CONFLICT,
+      "The epoch has run out of nonces.",
+      "Restart the process, which registers the next epoch."),
+  NONCE_SIZE(Kind.CORRUPT, "The nonce is not 12 bytes long.", "Use the nonce from an envelope."),
+  ENVELOPE_SHORT(Kind.CORRUPT, "The ciphertext is truncated.", "Supply the complete envelope."),
+  ENVELOPE_VERSION_UNKNOWN(
+      Kind.CORRUPT,
+      "The ciphertext has an unsupported format version.",
+      "Check that Pawl encrypted it, and decrypt it with the same version or a newer one."),
+  ENVELOPE_FLAG_UNKNOWN(
+      Kind.CORRUPT,
+      "The ciphertext has an unsupported flag.",
+      "Decrypt it with the version of Pawl that encrypted it, or a newer one."),
+  INTEGRITY(
+      Kind.CORRUPT,
+      "The ciphertext failed authentication.",
+      "Use the context that it was encrypted with. If the context is correct, the ciphertext was"
+          + " modified or corrupted.");
+
+  private final Definition definition;
+
+  CoreError(Kind kind, String description, String remedy) {
+    this.definition = new Definition(kind, description, remedy);
+  }
+
+  @Override
+  public Definition definition() {
+    return definition;
+  }
+}
