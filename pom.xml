@@ -41,6 +41,7 @@
     <project.build.outputTimestamp>2026-12-23T00:00:00Z</project.build.outputTimestamp>
 
     <aws-sdk.version>2.59.7</aws-sdk.version>
+    <caffeine.version>3.2.2</caffeine.version>
     <guava.version>33.8.0-jre</guava.version>
     <h2-mvstore.version>2.4.240</h2-mvstore.version>
     <!-- Later versions need a newer JDK than 17. -->
@@ -125,6 +126,11 @@
         <groupId>com.carrotsearch</groupId>
         <artifactId>hppc</artifactId>
         <version>${hppc.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.ben-manes.caffeine</groupId>
+        <artifactId>caffeine</artifactId>
+        <version>${caffeine.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.crypto.tink</groupId>

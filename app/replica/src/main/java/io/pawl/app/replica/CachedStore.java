@@ -3,10 +3,10 @@ package io.pawl.app.replica;
 
 import static java.util.Objects.requireNonNull;
 
+import com.github.benmanes.caffeine.cache.Cache;
 import io.pawl.domain.machine.StateMachine;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;
-import io.pawl.ports.support.BoundedCache;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,8 +29,8 @@ public final class CachedStore implements WriterRegistryStore {
 
   private final WriterRegistryStore store;
   private final StampedLock commits = new StampedLock();
-  private final BoundedCache<Optional<Bytes>> rows =
-      new BoundedCache<>(MAX_BYTES, CachedStore::weight);
+  private final Cache<Bytes, Optional<Bytes>> rows =
+      Caches.limitedTo(MAX_BYTES, CachedStore::weight).build();
 
   public CachedStore(WriterRegistryStore store) {
     this.store = store;
@@ -41,7 +41,7 @@ public final class CachedStore implements WriterRegistryStore {
     if (StateMachine.isReadOnce(key)) {
       return store.get(key);
     }
-    Optional<Bytes> cached = rows.get(key);
+    Optional<Bytes> cached = rows.getIfPresent(key);
     if (cached != null) {
       return cached;
     }
@@ -65,7 +65,7 @@ public final class CachedStore implements WriterRegistryStore {
     try {
       List<Bytes> evicted = new ArrayList<>();
       for (Bytes key : changes.keySet()) {
-        if (rows.remove(key)) {
+        if (rows.asMap().remove(key) != null) {
           evicted.add(key);
         }
       }
@@ -104,6 +104,6 @@ public final class CachedStore implements WriterRegistryStore {
   @Override
   public void close() {
     store.close();
-    rows.clear();
+    rows.invalidateAll();
   }
 }

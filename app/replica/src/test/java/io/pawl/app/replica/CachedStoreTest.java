@@ -3,7 +3,6 @@ package io.pawl.app.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.collect.Lists;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;
 import io.pawl.ports.testkit.InMemoryStore;
@@ -109,7 +108,9 @@ final class CachedStoreTest {
     keys.forEach(cache::get);
     engine.reads = 0;
 
-    Lists.reverse(keys).forEach(cache::get);
+    // Nothing enters the cache during a commit, so these reads evict nothing.
+    engine.steps.add(() -> keys.forEach(cache::get));
+    cache.commit(Map.of());
 
     assertThat(engine.reads).isBetween(512, 600);
   }

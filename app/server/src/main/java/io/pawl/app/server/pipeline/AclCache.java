@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.pipeline;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import io.pawl.app.replica.Caches;
 import io.pawl.app.server.state.Rules;
 import io.pawl.app.server.state.access.Premise;
 import io.pawl.app.server.state.policy.Acl;
@@ -9,7 +11,6 @@ import io.pawl.app.server.state.token.TokenCodec;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.support.BoundedCache;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,7 +18,7 @@ import java.util.List;
 final class AclCache {
   private static final long MAX_BYTES = 16 << 20;
   private static final int BYTES_PER_POLICY = 512;
-  private final BoundedCache<Entry> entries = new BoundedCache<>(MAX_BYTES, AclCache::weight);
+  private final Cache<Bytes, Entry> entries = Caches.limitedTo(MAX_BYTES, AclCache::weight).build();
 
   /**
    * An ACL, and the policies and groups that it was built from.
@@ -34,7 +35,7 @@ final class AclCache {
   Entry get(Identity identity, State state) {
     long rulesVersion = Rules.version(state);
     Bytes key = keyOf(identity);
-    Entry entry = entries.get(key);
+    Entry entry = entries.getIfPresent(key);
     if (entry != null && entry.rulesVersion() == rulesVersion) {
       return entry;
     }

@@ -3,7 +3,9 @@ package io.pawl.app.server.pipeline;
 
 import static io.pawl.app.server.pipeline.Collisions.assertCollisionsAreCheap;
 
+import com.github.benmanes.caffeine.cache.Cache;
 import com.google.common.collect.Lists;
+import io.pawl.app.replica.Caches;
 import io.pawl.app.server.state.policy.Acl;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Policy;
@@ -11,7 +13,6 @@ import io.pawl.app.server.state.policy.PolicyName;
 import io.pawl.app.server.state.policy.Principal;
 import io.pawl.app.server.state.policy.Rule;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.support.BoundedCache;
 import java.util.HashSet;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -54,9 +55,9 @@ final class CollidingKeysTest {
         4000,
         names ->
             () -> {
-              BoundedCache<String> cache = new BoundedCache<>(1 << 20, String::length);
+              Cache<Bytes, String> cache = Caches.limitedTo(1 << 20, String::length).build();
               names.forEach(name -> cache.put(Bytes.utf8(name), name));
-              return names.stream().map(Bytes::utf8).map(cache::get).toList();
+              return names.stream().map(Bytes::utf8).map(cache::getIfPresent).toList();
             });
   }
 }

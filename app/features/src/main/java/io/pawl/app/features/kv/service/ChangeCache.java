@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.features.kv.service;
 
+import com.github.benmanes.caffeine.cache.Cache;
 import io.pawl.app.api.error.KvError;
 import io.pawl.app.features.kv.state.ChangeTable;
 import io.pawl.app.features.kv.state.ChangeTable.ChangeSet;
+import io.pawl.app.replica.Caches;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.row.Page;
 import io.pawl.domain.row.Rows;
-import io.pawl.ports.support.BoundedCache;
+import io.pawl.domain.wire.Bytes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +25,8 @@ final class ChangeCache {
   private static final int SEGMENT_OVERHEAD = 100;
 
   private final State state;
-  private final BoundedCache<Segment> segments = new BoundedCache<>(MAX_BYTES, Segment::heapBytes);
+  private final Cache<Bytes, Segment> segments =
+      Caches.limitedTo(MAX_BYTES, Segment::heapBytes).build();
 
   /** Every change after some revision, up to and including another. */
   record Segment(List<FeedEvent> events, long through) {
@@ -38,7 +41,7 @@ final class ChangeCache {
   }
 
   Optional<Segment> getIfPresent(long after) {
-    return Optional.ofNullable(segments.get(Rows.u64(after)));
+    return Optional.ofNullable(segments.getIfPresent(Rows.u64(after)));
   }
 
   /**
@@ -52,7 +55,7 @@ final class ChangeCache {
   }
 
   private synchronized Segment load(long after, LongSupplier limit) {
-    Segment segment = segments.get(Rows.u64(after));
+    Segment segment = segments.getIfPresent(Rows.u64(after));
     if (segment == null) {
       segment = scan(after, limit.getAsLong());
       segments.put(Rows.u64(after), segment);
@@ -61,7 +64,6 @@ final class ChangeCache {
   }
 
   private Segment scan(long after, long limit) {
-
     Page<ChangeSet> page = ChangeTable.after(state, after);
     // Checked after the scan, because a cleanup may commit just before it.
     requireRetained(state, after);

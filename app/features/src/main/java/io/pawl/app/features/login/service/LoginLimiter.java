@@ -3,14 +3,16 @@ package io.pawl.app.features.login.service;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.github.benmanes.caffeine.cache.Cache;
 import com.google.common.base.Ascii;
 import com.google.common.hash.Hashing;
 import io.pawl.app.api.error.LoginError;
+import io.pawl.app.replica.Caches;
 import io.pawl.app.server.pipeline.Account;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.support.BoundedCache;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -60,10 +62,16 @@ final class LoginLimiter {
   private final LongSupplier nanos;
 
   /** When each bucket will have drained. */
-  private final BoundedCache<Long> emptyAt = new BoundedCache<>(MAX_BYTES, time -> Long.BYTES);
+  private final Cache<Bytes, Long> emptyAt;
 
   LoginLimiter(LongSupplier nanos) {
     this.nanos = nanos;
+    // Drained buckets must expire, because a full cache prefers its popular entries to new ones.
+    this.emptyAt =
+        Caches.<Long>limitedTo(MAX_BYTES, time -> Long.BYTES)
+            .ticker(nanos::getAsLong)
+            .expireAfterWrite(Duration.ofNanos(DRAIN_NANOS))
+            .build();
   }
 
   /** The buckets do not depend on whether the role exists, so the limits do not reveal that. */
@@ -83,7 +91,8 @@ final class LoginLimiter {
   synchronized void admit(List<Bucket> buckets) {
     long now = nanos.getAsLong();
     for (Bucket bucket : buckets) {
-      if (level(emptyAt.get(bucket.key()), now) + bucket.scope().nanosPerFailure > DRAIN_NANOS) {
+      if (level(emptyAt.getIfPresent(bucket.key()), now) + bucket.scope().nanosPerFailure
+          > DRAIN_NANOS) {
         throw new Fault(
             LoginError.LOGIN_RATE_LIMITED,
             "Logins %s keep failing for %s."
@@ -99,7 +108,7 @@ final class LoginLimiter {
   synchronized void recordFailure(List<Bucket> buckets) {
     long now = nanos.getAsLong();
     for (Bucket bucket : buckets) {
-      long level = level(emptyAt.get(bucket.key()), now) + bucket.scope().nanosPerFailure;
+      long level = level(emptyAt.getIfPresent(bucket.key()), now) + bucket.scope().nanosPerFailure;
       if (level > DRAIN_NANOS) {
         return;
       }

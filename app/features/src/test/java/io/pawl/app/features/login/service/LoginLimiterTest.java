@@ -8,13 +8,16 @@ import io.pawl.app.features.kv.state.KvMounts;
 import io.pawl.app.features.login.service.LoginLimiter.Bucket;
 import io.pawl.app.server.pipeline.Account;
 import io.pawl.domain.fault.Fault;
-import io.pawl.ports.support.BoundedCache;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class LoginLimiterTest {
+  /** More buckets than the limiter has room for. */
+  private static final int FLOOD = LoginLimiter.MAX_BYTES / 160;
+
   private long now = Long.MAX_VALUE - 1000; // The nanosecond clock may wrap around.
   private final LoginLimiter limiter = new LoginLimiter(() -> now);
 
@@ -83,13 +86,25 @@ final class LoginLimiterTest {
   }
 
   @Test
-  void memory_is_bounded_by_forgetting_the_oldest_failures() {
-    List<Bucket> first = buckets("10.0.0.1", "web", "stale");
-    assertThat(fail(11, i -> first)).isEqualTo(10);
+  void memory_is_bounded_by_forgetting_failures() {
+    assertThat(blockedAfterFailing("host", FLOOD)).isBetween(1L, FLOOD - 1L);
+  }
 
-    for (int i = 0; i < LoginLimiter.MAX_BYTES / BoundedCache.ENTRY_OVERHEAD; i++) {
-      limiter.recordFailure(buckets("host " + i, "web", "stale"));
-    }
-    assertThat(admits(first)).isTrue();
+  @Test
+  void drained_buckets_do_not_displace_new_ones() {
+    assertThat(blockedAfterFailing("earlier host", FLOOD)).isPositive();
+    now += TimeUnit.SECONDS.toNanos(11);
+
+    assertThat(blockedAfterFailing("host", 1000)).isEqualTo(1000);
+  }
+
+  /** Fills the bucket of one credential at each of many addresses, and counts the full ones. */
+  private long blockedAfterFailing(String prefix, int addresses) {
+    List<List<Bucket>> clients =
+        IntStream.range(0, addresses)
+            .mapToObj(i -> buckets(prefix + i, "web", "stale").subList(0, 1))
+            .toList();
+    clients.forEach(client -> fail(10, i -> client));
+    return clients.stream().filter(client -> !admits(client)).count();
   }
 }
