@@ -1,12 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package example.notebook;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.pawl.app.replica.Replica;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.DekId;
-import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Catalog;
@@ -15,7 +12,6 @@ import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.registry.RegistrySlice;
-import io.pawl.domain.seal.Sealer;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Entropy;
 import io.pawl.ports.error.LogError;
@@ -38,7 +34,7 @@ record Notebook(Replica replica, Entropy entropy) {
 
   /** Returns the active storage key, once the cluster has one and this member has caught up. */
   DekId awaitActiveKey() {
-    return Retries.call(() -> keyRing(currentState()).activeStorage());
+    return Retries.call(() -> activeKey(currentState()));
   }
 
   /**
@@ -53,17 +49,11 @@ record Notebook(Replica replica, Entropy entropy) {
   }
 
   private Note encrypt(String title, String content) {
-    KeyRing ring = keyRing(currentState());
-    replica.keys().load(ring);
-    // The first use of a key registers an epoch, through the log.
-    Sealer sealer = replica.sessions().sealer(ring.activeStorage()).join();
-    byte[] envelope = sealer.seal(content.getBytes(UTF_8), Note.context(title).toArray());
-    return new Note(title, Bytes.wrap(envelope));
+    return new Note(title, replica.encrypt(Bytes.utf8(content), Note.context(title)));
   }
 
   private String decrypt(Note note) {
-    replica.keys().load(keyRing(replica.state()));
-    return new String(note.content().open(replica.keys().keystore()), UTF_8);
+    return replica.decrypt(note.content()).decodeUtf8().orElseThrow();
   }
 
   private State currentState() {
@@ -73,8 +63,8 @@ record Notebook(Replica replica, Entropy entropy) {
     return replica.state();
   }
 
-  private static KeyRing keyRing(State state) {
-    return KeyTable.ring(state)
+  private static DekId activeKey(State state) {
+    return KeyTable.activeStorageKey(state)
         .orElseThrow(
             () -> new Fault(LogError.NO_LEADER, "No leader has committed the first keys yet."));
   }

@@ -16,7 +16,9 @@ import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.registry.RegistrySlice;
+import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.seal.Keystore;
+import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.Applier;
 import io.pawl.ports.Entropy;
@@ -30,6 +32,7 @@ import io.pawl.ports.support.ResourceStack;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -199,6 +202,41 @@ public final class Replica implements AutoCloseable {
         keys.keystore().remove(id);
         sessions.forget(id);
       }
+    }
+  }
+
+  /**
+   * Encrypts under the active storage key, and returns the envelope. The first use of a key blocks,
+   * to unwrap it and to register an epoch. This member may not have applied the latest rotation, so
+   * the command that stores the envelope must check its key.
+   *
+   * @param context associated data, which is authenticated but not stored
+   * @throws Fault if the KEK or a leader is needed but unavailable
+   */
+  public Bytes encrypt(Bytes plaintext, Bytes context) {
+    return await(cipher(() -> {}).encrypt(plaintext, context, Threads.DIRECT));
+  }
+
+  /**
+   * Decrypts an envelope from this member's {@link #state}. The first use of a key may block on the
+   * KEK.
+   *
+   * @throws Fault {@code INTEGRITY} if the envelope or its context has been modified
+   */
+  public Bytes decrypt(BoundEnvelope stored) {
+    return await(cipher(() -> {}).decrypt(stored, Threads.DIRECT));
+  }
+
+  /** Encrypts and decrypts for callers that must not block. */
+  public StorageCipher cipher(Runnable onDamage) {
+    return new StorageCipher(state(), keys, sessions, onDamage);
+  }
+
+  private static <T> T await(CompletableFuture<T> future) {
+    try {
+      return future.join();
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof Fault fault ? fault : e;
     }
   }
 

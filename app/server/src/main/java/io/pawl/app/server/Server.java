@@ -7,6 +7,7 @@ import com.google.common.collect.ClassToInstanceMap;
 import com.google.common.collect.MutableClassToInstanceMap;
 import io.pawl.app.api.MemberStatus;
 import io.pawl.app.replica.Replica;
+import io.pawl.app.replica.StorageCipher;
 import io.pawl.app.server.http.Routes;
 import io.pawl.app.server.http.v1.AccessRoutes;
 import io.pawl.app.server.http.v1.ClusterRoutes;
@@ -21,6 +22,7 @@ import io.pawl.app.server.http.vault.TokenRoutes;
 import io.pawl.app.server.http.vault.VaultApi;
 import io.pawl.app.server.pipeline.Environment;
 import io.pawl.app.server.pipeline.Pipeline;
+import io.pawl.app.server.ports.Metrics.CiphertextSource;
 import io.pawl.app.server.ports.Peers;
 import io.pawl.app.server.service.access.AccessService;
 import io.pawl.app.server.service.access.MountService;
@@ -46,7 +48,6 @@ import io.pawl.app.server.service.cluster.UpgradeService;
 import io.pawl.app.server.service.keys.KeyMetrics;
 import io.pawl.app.server.service.keys.KeyService;
 import io.pawl.app.server.service.keys.RetirementService;
-import io.pawl.app.server.service.keys.StorageCipher;
 import io.pawl.app.server.service.keys.WriterService;
 import io.pawl.app.server.spi.Feature;
 import io.pawl.app.server.spi.Host;
@@ -120,7 +121,8 @@ public final class Server implements Host, AutoCloseable {
   public Server(List<Feature> features, Replica replica, Environment node, Platform platform) {
     this.replica = replica;
     this.environment = node.with(replica.log(), replica.state());
-    this.cipher = new StorageCipher(replica.keys(), replica.sessions(), environment.metrics());
+    this.cipher =
+        replica.cipher(() -> environment.metrics().recordDecryptionFailure(CiphertextSource.STORE));
     this.pipeline = new Pipeline(environment);
     ClusterView cluster =
         provide(

@@ -26,7 +26,9 @@ public final class TransitFeature implements Feature {
   public void install(Host host) {
     Entropy entropy = host.environment().entropy();
     TransitCipher cipher =
-        host.provide(TransitCipher.class, new TransitCipher(host.storageCipher(), entropy));
+        host.provide(
+            TransitCipher.class,
+            new TransitCipher(host.storageCipher(), entropy, host.environment().metrics()));
     new TransitKeyRoutes(new TransitKeyService(cipher)).addTo(host.vaultRoutes());
     new TransitRoutes(new TransitService(cipher, entropy)).addTo(host.vaultRoutes());
     host.onLeader(Duration.ofMinutes(1), new TransitRotation(host.storageCipher(), cipher));

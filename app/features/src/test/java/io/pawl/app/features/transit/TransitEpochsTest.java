@@ -83,7 +83,11 @@ final class TransitEpochsTest {
     Entropy entropy = follower.member.environment.entropy();
     TransitService transit =
         new TransitService(
-            new TransitCipher(follower.member.server.storageCipher(), entropy), entropy);
+            new TransitCipher(
+                follower.member.server.storageCipher(),
+                entropy,
+                follower.member.environment.metrics()),
+            entropy);
     Item<Bytes> item = new Item<>(Bytes.EMPTY, Bytes.EMPTY, 0);
     Outcome<Ciphertext> outcome =
         follower.succeed(transit.encrypt(key, List.of(() -> item))).get(0);

@@ -7,6 +7,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import io.pawl.app.api.error.AccessError;
 import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.api.error.RequestError;
+import io.pawl.app.replica.Threads;
 import io.pawl.app.server.pipeline.OperationSpec.Trait;
 import io.pawl.app.server.ports.AuditRecord;
 import io.pawl.app.server.state.access.Premise;
@@ -37,7 +38,7 @@ import java.util.function.Supplier;
  * thread that serves requests, never on one of the log. Not thread-safe: the steps of an operation
  * run one after another.
  */
-public final class Context {
+public final class Context implements Threads {
   private final Environment environment;
   private final Queues queues;
   private final Request request;
@@ -192,7 +193,7 @@ public final class Context {
     audit.identified(user);
   }
 
-  /** Runs a task that may block, for example on a disk or a KEK. */
+  @Override
   public <T> CompletableFuture<T> blocking(Supplier<T> task) {
     return inTurn(queues.blocking(), 1, () -> environment.scheduler().blocking(task));
   }
@@ -226,7 +227,7 @@ public final class Context {
     return resume(environment.scheduler().after(delay));
   }
 
-  /** Continues on the thread of the request once the future completes. */
+  @Override
   public <T> CompletableFuture<T> resume(CompletableFuture<T> future) {
     return future.isDone()
         ? future

@@ -3,10 +3,10 @@ package io.pawl.app.server.spi;
 
 import static com.google.common.base.Preconditions.checkState;
 
+import io.pawl.app.replica.StorageCipher;
 import io.pawl.app.server.http.Routes;
 import io.pawl.app.server.pipeline.Environment;
 import io.pawl.app.server.service.background.Job;
-import io.pawl.app.server.service.keys.StorageCipher;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -5,9 +5,10 @@ import io.pawl.app.features.transit.state.KeyMaterial;
 import io.pawl.app.features.transit.state.TransitName;
 import io.pawl.app.features.transit.state.TransitVersion;
 import io.pawl.app.replica.KeyGenerator;
+import io.pawl.app.replica.StorageCipher;
 import io.pawl.app.server.pipeline.Context;
+import io.pawl.app.server.ports.Metrics;
 import io.pawl.app.server.ports.Metrics.CiphertextSource;
-import io.pawl.app.server.service.keys.StorageCipher;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.DekId;
@@ -29,10 +30,12 @@ import java.util.concurrent.CompletableFuture;
 public final class TransitCipher {
   private final StorageCipher storage;
   private final Entropy entropy;
+  private final Metrics metrics;
 
-  public TransitCipher(StorageCipher storage, Entropy entropy) {
+  public TransitCipher(StorageCipher storage, Entropy entropy, Metrics metrics) {
     this.storage = storage;
     this.entropy = entropy;
+    this.metrics = metrics;
   }
 
   /** Generates the material for a new version of a key. */
@@ -95,7 +98,7 @@ public final class TransitCipher {
       return Bytes.wrap(
           new Opener(unlocked.keystore()).open(envelope.toArray(), associatedData.toArray()));
     } catch (Fault notAuthentic) {
-      storage.metrics().recordDecryptionFailure(CiphertextSource.CLIENT);
+      metrics.recordDecryptionFailure(CiphertextSource.CLIENT);
       throw new Fault(CoreError.INTEGRITY, "cipher: message authentication failed.");
     }
   }

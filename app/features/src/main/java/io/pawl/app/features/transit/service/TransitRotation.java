@@ -9,9 +9,10 @@ import io.pawl.app.features.transit.state.TransitKey;
 import io.pawl.app.features.transit.state.TransitName;
 import io.pawl.app.features.transit.state.TransitTable;
 import io.pawl.app.features.transit.state.TransitVersion;
+import io.pawl.app.replica.StorageCipher;
+import io.pawl.app.replica.Threads;
 import io.pawl.app.server.service.background.Job;
 import io.pawl.app.server.service.background.RingRotation;
-import io.pawl.app.server.service.keys.StorageCipher;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Refused;
 import io.pawl.domain.machine.State;
@@ -54,7 +55,7 @@ public record TransitRotation(StorageCipher storage, TransitCipher transit) impl
         return completedFuture(null);
       }
       return storage
-          .sealer(state)
+          .sealer(Threads.DIRECT)
           .thenApply(sealer -> transit.generate(name, sealer, state, now))
           .thenApply(material -> new TransitChange.Rotate(name, Optional.of(latest.id()), material))
           .thenCompose(change -> propose.apply(change))

@@ -3,7 +3,8 @@ package io.pawl.app.server.service.background;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.pawl.app.server.service.keys.StorageCipher;
+import io.pawl.app.replica.StorageCipher;
+import io.pawl.app.replica.Threads;
 import io.pawl.app.server.state.Reencryptable;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
@@ -83,7 +84,8 @@ public final class Reencryption implements Job {
     private Step step(Reencryptable.Batch batch) {
       return propose ->
           cipher
-              .sealer(state)
+              .loadAll(Threads.DIRECT)
+              .thenCompose(loaded -> cipher.sealer(Threads.DIRECT))
               .thenApply(sealer -> batch.replace(old -> reseal(old, sealer)))
               .thenCompose(
                   command ->

@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.replica;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.common.reflect.Reflection;
+import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.machine.Catalog;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.registry.RegistrySlice;
+import io.pawl.domain.seal.BoundEnvelope;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.Entropy;
+import io.pawl.ports.Member;
+import io.pawl.ports.ReplicatedLog;
+import io.pawl.ports.error.LogError;
+import io.pawl.ports.support.SystemEntropy;
+import io.pawl.ports.testkit.InMemoryCluster;
+import io.pawl.ports.testkit.InMemoryKek;
+import io.pawl.ports.testkit.InMemoryStore;
+import io.pawl.ports.testkit.VirtualTime;
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Two replicas that never maintain their keys, so each call must unwrap and register for itself.
+ */
+final class ReplicaTest {
+  private static final Catalog CATALOG = new Catalog(List.of(new RegistrySlice()));
+  private static final Member N1 = new Member("n1-1", "127.0.0.1:1", "127.0.0.1:2");
+  private static final Member N2 = new Member("n2-1", "127.0.0.1:3", "127.0.0.1:4");
+  private static final Bytes PLAINTEXT = Bytes.utf8("under the third flowerpot");
+  private static final Bytes CONTEXT = Bytes.utf8("spare key");
+
+  private final Entropy entropy = new SystemEntropy();
+  private final VirtualTime time = new VirtualTime();
+  private final InMemoryCluster cluster = new InMemoryCluster(time, new Random(1), List.of(N1, N2));
+  private final Replica first = open(N1);
+  private final Replica second = open(N2);
+
+  @Test
+  void one_member_decrypts_what_another_encrypted_before_and_after_a_rotation() {
+    bootstrap();
+    BoundEnvelope old = encryptOn(first);
+    assertThat(second.decrypt(old)).isEqualTo(PLAINTEXT);
+
+    commit(first.generator().rotate(Purpose.STORAGE, first.state()));
+    BoundEnvelope current = encryptOn(second);
+
+    assertThat(current.key()).isNotEqualTo(old.key());
+    assertThat(first.decrypt(current)).isEqualTo(PLAINTEXT);
+    assertThat(first.decrypt(old)).isEqualTo(PLAINTEXT);
+  }
+
+  @Test
+  void an_envelope_is_bound_to_its_context() {
+    bootstrap();
+    BoundEnvelope moved = new BoundEnvelope("note", encryptOn(first).envelope(), Bytes.EMPTY);
+    AtomicInteger alerts = new AtomicInteger();
+
+    assertFails(() -> second.decrypt(moved), CoreError.INTEGRITY);
+    assertThat(second.cipher(alerts::incrementAndGet).decrypt(moved, Threads.DIRECT))
+        .isCompletedExceptionally();
+    assertThat(alerts).hasValue(1);
+  }
+
+  @Test
+  void nothing_is_encrypted_without_keys_or_without_a_registered_epoch() {
+    assertFails(() -> encryptOn(second), LogError.NO_LEADER);
+
+    bootstrap();
+    first.close();
+    assertFails(() -> encryptOn(second), LogError.NO_LEADER);
+  }
+
+  private static BoundEnvelope encryptOn(Replica replica) {
+    return new BoundEnvelope("note", replica.encrypt(PLAINTEXT, CONTEXT), CONTEXT);
+  }
+
+  private void bootstrap() {
+    time.await(time.after(Duration.ofSeconds(1))); // For the election.
+    commit(first.generator().bootstrap(first.state()));
+  }
+
+  private void commit(Command command) {
+    first.log().propose(new Proposal(entropy.requestId(0), command)).join().orThrow();
+    assertThat(List.of(first, second)).allMatch(replica -> replica.log().readBarrier().join());
+  }
+
+  private Replica open(Member member) {
+    Replica.Settings settings =
+        new Replica.Settings(
+            CATALOG,
+            new ClusterId(1, 2),
+            member.name(),
+            member.equals(N1),
+            new InMemoryKek(1),
+            entropy,
+            time::millis,
+            0,
+            version -> {});
+    return Replica.open(
+        settings,
+        new InMemoryStore(),
+        context -> synchronous(cluster.start(member, context.applier())));
+  }
+
+  /** Advances the virtual time until each call has completed, which a blocked caller cannot do. */
+  private ReplicatedLog synchronous(ReplicatedLog log) {
+    return Reflection.newProxy(
+        ReplicatedLog.class,
+        (proxy, method, arguments) -> {
+          Object result = method.invoke(log, arguments);
+          return result instanceof CompletableFuture<?> future
+              ? completedFuture(time.await(future))
+              : result;
+        });
+  }
+
+  private static void assertFails(ThrowingCallable call, Sentinel expected) {
+    assertThatThrownBy(call)
+        .isInstanceOfSatisfying(
+            Fault.class, fault -> assertThat(fault.sentinel()).isEqualTo(expected));
+  }
+}
