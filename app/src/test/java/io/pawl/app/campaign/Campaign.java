@@ -3,7 +3,7 @@ package io.pawl.app.campaign;
 
 import com.google.common.base.Stopwatch;
 import io.pawl.app.campaign.check.Recovery;
-import io.pawl.app.campaign.cluster.Cluster;
+import io.pawl.app.campaign.cluster.Testbed;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -50,7 +50,7 @@ final class Campaign {
     figures.add(plan);
     int roundsBefore = rounds;
     Path directory = Sandbox.DIRECTORY.resolve("cluster" + plan.number());
-    try (Cluster cluster = new Cluster(directory, plan.engines(), plan.tls())) {
+    try (Testbed cluster = new Testbed(directory, plan.engines(), plan.tls())) {
       try {
         runRounds(plan, new Trial(plan, cluster, figures));
       } catch (AssertionError | RuntimeException failure) {

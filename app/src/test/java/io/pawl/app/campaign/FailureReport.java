@@ -8,9 +8,9 @@ import com.google.common.base.Splitter;
 import com.google.common.base.Throwables;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.app.campaign.check.DataFiles;
-import io.pawl.app.campaign.cluster.Cluster;
-import io.pawl.app.campaign.cluster.Endpoint.Response;
-import io.pawl.app.campaign.cluster.Member;
+import io.pawl.app.campaign.cluster.Machine;
+import io.pawl.app.campaign.cluster.Testbed;
+import io.pawl.app.harness.Attempt;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
  *
  * @param rounds the number of rounds that were started
  */
-record FailureReport(Options options, Plan plan, int rounds, Cluster cluster, Throwable failure) {
+record FailureReport(Options options, Plan plan, int rounds, Testbed cluster, Throwable failure) {
   private static final int LOG_LINES = 40;
   private static final int STACK_FRAMES = 12;
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -39,20 +39,19 @@ record FailureReport(Options options, Plan plan, int rounds, Cluster cluster, Th
     out.printf("%nFAILED: %s%n", Throwables.getStackTraceAsString(failure));
     out.println(plan);
     plan.rounds().subList(0, rounds).forEach(round -> out.println("  " + round));
-    for (Member member : cluster.members()) {
+    for (Machine member : cluster.members()) {
       printState(member, out);
       printLogAndThreads(member, out);
-      Files.copy(member.service().log(), saved.resolve(member + ".log"), REPLACE_EXISTING);
+      Files.copy(member.node().outputFile(), saved.resolve(member + ".log"), REPLACE_EXISTING);
     }
     out.printf("%nThe complete logs are in %s. To replay:%n", saved.toAbsolutePath());
     out.printf("  %s%n%n", options.replayCommand(plan, Math.max(1, rounds)));
   }
 
-  private static void printState(Member member, PrintStream out) {
+  private static void printState(Machine member, PrintStream out) {
     out.printf("%n== State of %s%n", member);
     for (String target : List.of("/readyz", "/v1/status")) {
-      Response response =
-          member.endpoint().withTimeout(TIMEOUT).sendAsync("GET", target, "").join();
+      Attempt response = member.http().withTimeout(TIMEOUT).attemptAsync("GET", target, "").join();
       out.println(target + ": " + response);
     }
     for (Path file : DataFiles.list(member.data())) {
@@ -62,8 +61,8 @@ record FailureReport(Options options, Plan plan, int rounds, Cluster cluster, Th
     }
   }
 
-  private static void printLogAndThreads(Member member, PrintStream out) throws IOException {
-    Path log = member.service().log();
+  private static void printLogAndThreads(Machine member, PrintStream out) throws IOException {
+    Path log = member.node().outputFile();
     List<String> lines = Files.readAllLines(log, ISO_8859_1);
     out.printf("== Log of %s%n", member);
     lines.subList(Math.max(0, lines.size() - LOG_LINES), lines.size()).forEach(out::println);

@@ -4,7 +4,7 @@ package io.pawl.app.campaign;
 import io.pawl.app.campaign.check.DataFiles;
 import io.pawl.app.campaign.check.LiveTokens;
 import io.pawl.app.campaign.cluster.Disk;
-import io.pawl.app.campaign.cluster.Member;
+import io.pawl.app.campaign.cluster.Machine;
 import io.pawl.app.campaign.cluster.WallClock;
 import io.pawl.app.harness.Network;
 import io.pawl.app.replica.FileDamage;
@@ -55,7 +55,7 @@ enum FaultKind {
    *
    * @param inMinority whether a majority of the members is unaffected
    */
-  Remedy inject(Member member, Network network, boolean inMinority, Random random) {
+  Remedy inject(Machine member, Network network, boolean inMinority, Random random) {
     int index = member.index();
     return switch (this) {
       case KILL -> kill(member);
@@ -98,12 +98,12 @@ enum FaultKind {
     return inMinority ? LiveTokens.TTL.multipliedBy(2) : LiveTokens.TTL.dividedBy(3);
   }
 
-  private static Remedy kill(Member member) {
+  private static Remedy kill(Machine member) {
     member.service().kill();
     return member.service()::start;
   }
 
-  private static Remedy pause(Member member) {
+  private static Remedy pause(Machine member) {
     member.service().signal("STOP");
     return () -> member.service().signal("CONT");
   }
@@ -118,7 +118,7 @@ enum FaultKind {
     return disk::thaw;
   }
 
-  private static Remedy failDisk(Member member) {
+  private static Remedy failDisk(Machine member) {
     member.disk().fail();
     return () -> {
       member.service().kill();
@@ -127,13 +127,13 @@ enum FaultKind {
     };
   }
 
-  private static Remedy cutPower(Member member) {
+  private static Remedy cutPower(Machine member) {
     member.service().kill();
     return failDisk(member);
   }
 
   /** The member keeps running meanwhile, so its scrub may get there first. */
-  private static Remedy corrupt(Member member, Random random) {
+  private static Remedy corrupt(Machine member, Random random) {
     List<Path> files = DataFiles.list(member.data());
     List<Path> segments = files.stream().filter(it -> it.toString().contains("/log_")).toList();
     List<Path> targets = random.nextBoolean() && !segments.isEmpty() ? segments : files;

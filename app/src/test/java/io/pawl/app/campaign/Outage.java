@@ -4,8 +4,8 @@ package io.pawl.app.campaign;
 import com.google.common.base.Stopwatch;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.app.campaign.check.Recovery;
-import io.pawl.app.campaign.cluster.Await;
-import io.pawl.app.campaign.cluster.Member;
+import io.pawl.app.campaign.cluster.Machine;
+import io.pawl.app.harness.Background;
 import io.pawl.app.harness.Network;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -19,14 +19,14 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 /** The faults of one round. */
 final class Outage {
   private final Round round;
-  private final List<Member> members;
-  private final Map<Member, FaultKind> victims = new LinkedHashMap<>();
+  private final List<Machine> members;
+  private final Map<Machine, FaultKind> victims = new LinkedHashMap<>();
   private final Queue<FaultKind.Remedy> remedies = new ConcurrentLinkedQueue<>();
 
   /**
    * @param members all of them, starting with the leader
    */
-  Outage(Round round, List<Member> members) {
+  Outage(Round round, List<Machine> members) {
     this.round = round;
     this.members = members;
     for (Round.Fault fault : round.faults()) {
@@ -37,7 +37,7 @@ final class Outage {
   /** Injects all faults at once. */
   void begin(Network network) {
     Random random = new Random(Double.doubleToLongBits(round.aim()));
-    Await.inParallel(
+    Background.forEach(
         List.copyOf(victims.entrySet()),
         victim ->
             remedies.add(victim.getValue().inject(victim.getKey(), network, isMinority(), random)));
@@ -56,7 +56,7 @@ final class Outage {
     if (round.transition() != TransitionKind.RESTORE
         && isMinority()
         && victims.values().stream().allMatch(FaultKind::isTolerated)) {
-      List<Member> healthy = members.stream().filter(it -> !victims.containsKey(it)).toList();
+      List<Machine> healthy = members.stream().filter(it -> !victims.containsKey(it)).toList();
       failover = Optional.of(Recovery.awaitWrite(healthy));
     }
     Uninterruptibles.sleepUninterruptibly(round.duration().minus(elapsed.elapsed()));
@@ -65,10 +65,10 @@ final class Outage {
 
   /** Ends all faults at once. */
   void end() {
-    Await.inParallel(List.copyOf(remedies), FaultKind.Remedy::apply);
+    Background.forEach(List.copyOf(remedies), FaultKind.Remedy::apply);
   }
 
-  List<Member> corruptedMembers() {
+  List<Machine> corruptedMembers() {
     return members.stream().filter(it -> victims.get(it) == FaultKind.CORRUPTION).toList();
   }
 

@@ -3,7 +3,9 @@ package io.pawl.app.campaign;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.pawl.app.campaign.cluster.Await;
+import io.pawl.app.campaign.cluster.Machine;
+import io.pawl.app.harness.Background;
+import io.pawl.app.harness.Jvm;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -47,16 +49,11 @@ final class Sandbox {
     command.addAll(List.of("setsid", "--wait"));
     command.addAll(List.of("unshare", "--mount", "--net", "--pid", "--fork", "--mount-proc"));
     command.addAll(List.of("sh", "-c", INIT, "init"));
-    command.add(Path.of(System.getProperty("java.home"), "bin/java").toString());
-    command.addAll(List.of("-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
-    // Both create files in /tmp that are named after a PID, which is not unique in the sandbox.
-    command.addAll(List.of("-XX:-UsePerfData", "-XX:+DisableAttachMechanism"));
-    // With two cores, the default would make the HTTP client start a thread for each response.
-    command.add("-Djava.util.concurrent.ForkJoinPool.common.parallelism=4");
+    List<String> options = new ArrayList<>(List.of("-Xmx512m", Machine.DISABLE_ATTACH));
     System.getProperties().stringPropertyNames().stream()
         .filter(name -> name.startsWith(Options.PREFIX))
-        .forEach(name -> command.add("-D%s=%s".formatted(name, System.getProperty(name))));
-    command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
+        .forEach(name -> options.add("-D%s=%s".formatted(name, System.getProperty(name))));
+    command.addAll(Jvm.command(main, options));
 
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
     try (BufferedReader output = process.inputReader(UTF_8)) {
@@ -67,7 +64,7 @@ final class Sandbox {
 
   /** Makes the program in the sandbox exit when the JVM outside does, which closes its input. */
   static void exitWithParent() {
-    Await.inBackground(
+    Background.run(
         "parent",
         () -> {
           try {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.campaign;
 
-import io.pawl.app.campaign.cluster.Member;
+import io.pawl.app.campaign.cluster.Machine;
 import java.util.List;
 
 /** The members that a fault strikes, by their roles at the start of the round. */
@@ -20,7 +20,7 @@ enum Target {
    *
    * @param members all of them, starting with the leader
    */
-  List<Member> select(List<Member> members) {
+  List<Machine> select(List<Machine> members) {
     return switch (this) {
       case LEADER -> members.subList(0, 1);
       case FOLLOWER -> members.subList(1, 2);

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.campaign;
 
-import io.pawl.app.campaign.cluster.Cluster;
-import io.pawl.app.campaign.cluster.Member;
+import io.pawl.app.campaign.cluster.Machine;
+import io.pawl.app.campaign.cluster.Testbed;
 import io.pawl.app.campaign.transition.Backup;
 import io.pawl.app.campaign.transition.Election;
 import io.pawl.app.campaign.transition.FirstJoin;
@@ -43,7 +43,7 @@ enum TransitionKind {
    *
    * @param members all of them, starting with the leader
    */
-  Transition create(Cluster cluster, List<Member> members) {
+  Transition create(Testbed cluster, List<Machine> members) {
     return switch (this) {
       case STEADY_STATE -> new SteadyState();
       case FIRST_JOIN -> new FirstJoin(cluster, members.get(0), members.get(1));

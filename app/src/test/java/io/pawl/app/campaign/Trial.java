@@ -12,12 +12,12 @@ import io.pawl.app.campaign.check.Load;
 import io.pawl.app.campaign.check.Recovery;
 import io.pawl.app.campaign.check.UniqueNonces;
 import io.pawl.app.campaign.check.Workload;
-import io.pawl.app.campaign.cluster.Await;
-import io.pawl.app.campaign.cluster.Cluster;
-import io.pawl.app.campaign.cluster.Endpoint.Response;
-import io.pawl.app.campaign.cluster.Member;
+import io.pawl.app.campaign.cluster.Machine;
+import io.pawl.app.campaign.cluster.Testbed;
 import io.pawl.app.campaign.transition.Transition;
 import io.pawl.app.campaign.transition.Trigger;
+import io.pawl.app.harness.Attempt;
+import io.pawl.app.harness.Background;
 import io.pawl.app.harness.GoldenFiles;
 import io.pawl.domain.log.ClusterVersion;
 import java.io.IOException;
@@ -35,14 +35,14 @@ import java.util.concurrent.CompletableFuture;
 
 /** Takes one cluster through the rounds of its plan, and checks it after each. */
 final class Trial {
-  private final Cluster cluster;
+  private final Testbed cluster;
   private final Figures figures;
   private final List<Workload> workloads;
-  private final Map<Member, String> ids = new HashMap<>();
-  private final Set<Member> corrupted = new HashSet<>();
+  private final Map<Machine, String> ids = new HashMap<>();
+  private final Set<Machine> corrupted = new HashSet<>();
 
   /** Starts a cluster with one member. */
-  Trial(Plan plan, Cluster cluster, Figures figures) throws IOException {
+  Trial(Plan plan, Testbed cluster, Figures figures) throws IOException {
     this.cluster = cluster;
     this.figures = figures;
     if (plan.includes(TransitionKind.UPGRADE)) {
@@ -60,7 +60,7 @@ final class Trial {
 
   /** Runs a round under load, and returns how the cluster recovered. */
   Recovery run(Round round) {
-    List<Member> members = cast(round);
+    List<Machine> members = cast(round);
     Transition transition = round.transition().create(cluster, members);
     Outage outage = new Outage(round, members);
     long operationsBefore = operations();
@@ -69,11 +69,11 @@ final class Trial {
     Recovery recovery;
     transition.prepare();
     try (Load load =
-        new Load(transition.load(workloads), members.stream().map(Member::endpoint).toList())) {
+        new Load(transition.load(workloads), members.stream().map(Machine::http).toList())) {
       load.awaitWarmUp();
       Trigger trigger = new Trigger(round.aim());
       CompletableFuture<Void> performed =
-          Await.inBackground("transition", () -> transition.perform(trigger));
+          Background.run("transition", () -> transition.perform(trigger));
       trigger.onFire(performed, () -> outage.begin(cluster.network()));
       members.forEach(member -> member.service().note(round + "; " + outage));
       failover = outage.endure();
@@ -100,27 +100,27 @@ final class Trial {
   }
 
   /** Returns the members that take part in a round, starting with the leader. */
-  private List<Member> cast(Round round) {
+  private List<Machine> cast(Round round) {
     if (round.transition() == TransitionKind.FIRST_JOIN) {
       return List.of(cluster.leader(), cluster.nextMember());
     }
     cluster.growToFullSize();
     verifyIdentities();
-    List<Member> members = new ArrayList<>(cluster.members());
+    List<Machine> members = new ArrayList<>(cluster.members());
     Collections.rotate(members, -cluster.leader().index());
     return members;
   }
 
   private void verify() {
-    workloads.forEach(workload -> workload.verify(cluster.endpoints()));
+    workloads.forEach(workload -> workload.verify(cluster.clients()));
     verifyIdentities();
     cluster.members().forEach(member -> DataFiles.awaitNoLeftovers(member.data()));
   }
 
   /** Only corruption loses synced data, so no other fault is a reason to rejoin under a new id. */
   private void verifyIdentities() {
-    for (Member member : cluster.members()) {
-      Response status = member.endpoint().sendUntilServed("GET", "/v1/status", "");
+    for (Machine member : cluster.members()) {
+      Attempt status = member.http().sendUntilServed("GET", "/v1/status", "");
       String id = status.as(ClusterApi.Member.class).id();
       assertThat(id).as("The id of %s", member).isEqualTo(ids.computeIfAbsent(member, first -> id));
     }
@@ -128,14 +128,14 @@ final class Trial {
 
   /** Stops the members, and checks what they have left on their disks. */
   void finish() throws IOException {
-    Await.inParallel(cluster.members(), member -> member.service().stop());
+    Background.forEach(cluster.members(), member -> member.service().stop());
     DataFiles.assertUniqueNonces(
-        cluster.members().stream().map(Member::data).toList(), cluster.kek());
-    for (Member member : cluster.members()) {
+        cluster.members().stream().map(Machine::data).toList(), cluster.kek());
+    for (Machine member : cluster.members()) {
       DataFiles.assertNoPlaintext(member.data());
-      DataFiles.assertNoPlaintext(member.service().log());
+      DataFiles.assertNoPlaintext(member.node().outputFile());
       if (!corrupted.contains(member)) {
-        assertThat(Files.readAllLines(member.service().log()))
+        assertThat(Files.readAllLines(member.node().outputFile()))
             .as("False alarms of %s", member)
             .noneMatch(line -> line.contains("The scrub found damage"));
       }

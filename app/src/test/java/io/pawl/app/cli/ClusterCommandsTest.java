@@ -8,6 +8,7 @@ import io.pawl.app.cli.command.Console;
 import io.pawl.app.client.ClientSettings;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.demo.LocalCluster;
+import io.pawl.app.harness.Jvm;
 import io.pawl.app.harness.TestHttpClient;
 import io.pawl.ports.testkit.Deadline;
 import java.io.ByteArrayInputStream;
@@ -17,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -303,13 +305,7 @@ These rules also match, but do not count:
   void get_does_not_truncate_a_file_that_the_shell_opened_for_appending() throws Exception {
     put("app/log", "s3cret");
     Path log = Files.writeString(directory.resolve("log"), "earlier\n");
-    ProcessBuilder pawl =
-        new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-XX:TieredStopAtLevel=1",
-            "-cp",
-            System.getProperty("java.class.path"),
-            Pawl.class.getName());
+    ProcessBuilder pawl = new ProcessBuilder(new ArrayList<>(Jvm.pawl()));
     pawl.environment().remove("HOME");
     pawl.command().addAll(Stream.of(onCluster("get", "app/log", "--out", "/dev/stdout")).toList());
 

@@ -4,6 +4,7 @@ package io.pawl.app.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.app.harness.Jvm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -80,12 +81,7 @@ public record Shell(Path home, Map<String, String> environment) {
     Path pawl = home.resolve("pawl");
     Files.writeString(
         pawl,
-        "#!/bin/sh\nHOME='%s' exec '%s/bin/java' -Xmx256m -XX:TieredStopAtLevel=1 -cp '%s' %s \"$@\"\n"
-            .formatted(
-                home,
-                System.getProperty("java.home"),
-                System.getProperty("java.class.path"),
-                Pawl.class.getName()));
+        "#!/bin/sh\nHOME='%s' exec '%s' \"$@\"\n".formatted(home, String.join("' '", Jvm.pawl())));
     Files.setPosixFilePermissions(pawl, PosixFilePermissions.fromString("rwx------"));
   }
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.harness;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,6 +20,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * TCP proxies between the members. A test can partition the members, in one direction or both, and
@@ -29,15 +32,11 @@ import java.util.function.Predicate;
  */
 public final class Network implements AutoCloseable {
 
-  private final Path directory;
   private final List<ServerSocket> proxies = new ArrayList<>();
   private final Set<Connection> connections = new HashSet<>();
   private final List<Predicate<Flow>> stalls = new ArrayList<>();
   private final List<Predicate<Flow>> resets = new ArrayList<>();
   private final List<ObjIntConsumer<Flow>> observers = new CopyOnWriteArrayList<>();
-
-  /** A member's host name, and the ports that it listens on at 127.0.0.1. */
-  public record Host(String name, List<Integer> ports) {}
 
   /**
    * One direction of a connection between two members.
@@ -72,47 +71,33 @@ public final class Network implements AutoCloseable {
     }
   }
 
-  /** Starts the proxies, and writes the hosts files. Members are indexed as in {@code hosts}. */
-  public Network(Path directory, List<Host> hosts) throws IOException {
-    this.directory = directory;
-    for (int from = 0; from < hosts.size(); from++) {
-      StringBuilder lines = new StringBuilder();
-      for (int to = 0; to < hosts.size(); to++) {
+  /**
+   * Puts proxies between child processes that have not started yet. Flows use the list's indexes.
+   */
+  Network(Path directory, List<TestNode> nodes) throws IOException {
+    for (int from = 0; from < nodes.size(); from++) {
+      StringBuilder hosts = new StringBuilder();
+      for (int to = 0; to < nodes.size(); to++) {
+        TestNode peer = nodes.get(to);
         String address = from == to ? "127.0.0.1" : "127.0.%s.%s".formatted(from + 1, to + 1);
-        lines.append(address).append(' ').append(hosts.get(to).name()).append('\n');
+        hosts.append(address).append(' ').append(peer.name).append('\n');
         if (from != to) {
-          for (int port : hosts.get(to).ports()) {
-            listen(address, port, new Flow(from, from, to));
-          }
+          listen(address, peer.listen.getPort(), new Flow(from, from, to));
+          listen(address, peer.port(), new Flow(from, from, to));
         }
       }
-      Files.writeString(hostsFile(from), lines);
+      useHostsFile(nodes.get(from), Files.writeString(directory.resolve("hosts" + from), hosts));
     }
   }
 
-  /** Puts a network between nodes that have not been started yet. */
-  public static Network between(Path directory, List<TestNode> nodes) throws IOException {
-    List<Host> hosts =
-        nodes.stream()
-            .map(node -> new Host(node.name, List.of(node.listen.getPort(), node.port())))
+  private static void useHostsFile(TestNode node, Path hosts) {
+    node.setHost(node.name);
+    node.bindHost = "127.0.0.1";
+    node.jvmOptions =
+        Stream.concat(
+                requireNonNull(node.jvmOptions).stream(),
+                Stream.of("-Djdk.net.hosts.file=" + hosts))
             .toList();
-    Network network = new Network(directory, hosts);
-    for (int i = 0; i < nodes.size(); i++) {
-      TestNode node = nodes.get(i);
-      node.setHost(node.name);
-      node.bindHost = "127.0.0.1";
-      node.jvmOptions = List.of("-Djava.io.tmpdir=" + directory, network.jvmOption(i));
-    }
-    return network;
-  }
-
-  /** Returns the option that makes a member's JVM connect through the proxies. */
-  public String jvmOption(int member) {
-    return "-Djdk.net.hosts.file=" + hostsFile(member);
-  }
-
-  private Path hostsFile(int member) {
-    return directory.resolve("hosts" + member);
   }
 
   /** Stalls the matching flows. No bytes are dropped, so they arrive late. */

@@ -2,7 +2,6 @@
 package io.pawl.app.harness;
 
 import static java.util.Objects.requireNonNull;
-import static java.util.concurrent.CompletableFuture.runAsync;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -24,7 +23,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -60,7 +58,7 @@ public final class TestCluster implements AutoCloseable {
   private final @Nullable TestCa clientCa;
   private final @Nullable TestCa memberCa;
   private final @Nullable Credentials operator;
-  private final @Nullable Network network;
+  private @Nullable Network network;
 
   /** Starts one member per storage engine, and waits until all have joined. */
   public TestCluster(Path directory, Kind kind, String... engines) throws IOException {
@@ -99,7 +97,9 @@ public final class TestCluster implements AutoCloseable {
       add(engine);
     }
     nodes.forEach(configure);
-    this.network = kind == Kind.NETWORK ? Network.between(directory, nodes) : null;
+    if (kind == Kind.NETWORK) {
+      connectThroughProxies();
+    }
     try {
       for (int i = 0; i < nodes.size(); i++) {
         start(i);
@@ -134,13 +134,18 @@ public final class TestCluster implements AutoCloseable {
     if (clientCa != null && memberCa != null) {
       node.security =
           new Security(
-              memberCa.issueForServer(name).withAuthorities(clientCa.file()),
+              memberCa.issueForHost(name).withAuthorities(clientCa.file()),
               memberCa.file(),
               Set.of(OPERATOR, "oscar"),
               false);
     }
     nodes.add(node);
     return nodes.size() - 1;
+  }
+
+  /** Puts a {@link Network} between the nodes, none of which may have started. */
+  public void connectThroughProxies() throws IOException {
+    network = new Network(directory, nodes);
   }
 
   public int size() {
@@ -174,13 +179,9 @@ public final class TestCluster implements AutoCloseable {
     nodes.get(i).stop();
   }
 
-  /** Stops the nodes in parallel, because each takes about a second to shut down. */
+  /** Stops the nodes in parallel. */
   public void stopAll() {
-    CompletableFuture.allOf(
-            nodes.stream()
-                .map(node -> runAsync(node::stop, task -> new Thread(task, "stop").start()))
-                .toArray(CompletableFuture<?>[]::new))
-        .join();
+    Background.forEach(nodes, TestNode::stop);
   }
 
   /**
@@ -252,7 +253,9 @@ public final class TestCluster implements AutoCloseable {
           leaders.clear();
           nodes.stream()
               .filter(TestNode::isRunning)
-              .map(node -> node.http().status().leader().orElse(""))
+              .map(
+                  node ->
+                      node.http().statusIfAvailable().flatMap(ClusterApi.Member::leader).orElse(""))
               .distinct()
               .forEach(leaders::add);
           return leaders.size() == 1 && !leaders.get(0).isEmpty();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.harness;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.api.AccessApi;
@@ -24,14 +25,21 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** An HTTP client for a single node. Unlike {@code PawlClient}, it never retries or fails over. */
+/**
+ * An HTTP client for a single node. Unlike {@code PawlClient}, it never fails over, and retries
+ * only on request.
+ */
 public final class TestHttpClient {
   /** Stays below the ephemeral range, where a port could be taken while its node is stopped. */
   private static final int MIN_PORT = 10_000;
@@ -47,16 +55,31 @@ public final class TestHttpClient {
   private final String url;
   private final @Nullable SSLContext tls;
   private final HttpClient client;
+  private final Duration timeout;
 
   /**
    * @param tls null to connect without TLS
    */
   public TestHttpClient(int port, @Nullable SSLContext tls) {
+    this(port, tls, newClient(tls), Deadline.TIMEOUT);
+  }
+
+  private TestHttpClient(int port, @Nullable SSLContext tls, HttpClient client, Duration timeout) {
     this.port = port;
     this.tls = tls;
+    this.client = client;
+    this.timeout = timeout;
     this.url = "%s://127.0.0.1:%s".formatted(tls == null ? "http" : "https", port);
+  }
+
+  private static HttpClient newClient(@Nullable SSLContext tls) {
     HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
-    this.client = tls == null ? builder.build() : builder.sslContext(tls).build();
+    return tls == null ? builder.build() : builder.sslContext(tls).build();
+  }
+
+  /** Returns a client that shares this one's connections, but gives up before the deadline. */
+  public TestHttpClient withTimeout(Duration newTimeout) {
+    return new TestHttpClient(port, tls, client, newTimeout);
   }
 
   /** Returns an unused local port. */
@@ -79,10 +102,10 @@ public final class TestHttpClient {
     return url;
   }
 
-  /** Returns a {@link PawlClient} for the same node, which keeps trying until the deadline. */
+  /** Returns a {@link PawlClient} for the same node, which keeps trying until the timeout. */
   public PawlClient pawlClient() {
     ClientSettings settings = tls == null ? ClientSettings.of(url) : ClientSettings.of(url, tls);
-    return PawlClient.connect(settings.withTimeout(Deadline.TIMEOUT));
+    return PawlClient.connect(settings.withTimeout(timeout));
   }
 
   /**
@@ -114,15 +137,9 @@ public final class TestHttpClient {
       String body,
       HttpResponse.BodyHandler<T> handler,
       String... headers) {
-    HttpRequest.Builder request =
-        HttpRequest.newBuilder(URI.create(url + target))
-            .timeout(Deadline.TIMEOUT)
-            .method(method, BodyPublishers.ofString(body));
-    if (headers.length > 0) {
-      request.headers(headers);
-    }
+
     try {
-      return client.send(request.build(), handler);
+      return client.send(request(method, target, body, headers), handler);
     } catch (HttpTimeoutException e) {
       throw Deadline.expired("%s responds to %s %s".formatted(url, method, target));
     } catch (IOException e) {
@@ -130,6 +147,42 @@ public final class TestHttpClient {
     } catch (InterruptedException e) {
       throw new IllegalStateException(e);
     }
+  }
+
+  private HttpRequest request(String method, String target, String body, String... headers) {
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(URI.create(url + target))
+            .timeout(timeout)
+            .method(method, BodyPublishers.ofString(body));
+    return headers.length == 0 ? request.build() : request.headers(headers).build();
+  }
+
+  /** Like {@code send}, but getting no response is an outcome. Fails if the node reports a bug. */
+  public Attempt attempt(String method, String target, String body, String... headers) {
+    Attempt attempt = attemptAsync(method, target, body, headers).join();
+    assertThat(attempt.status()).as("%s %s%s: %s", method, url, target, attempt).isNotEqualTo(500);
+    return attempt;
+  }
+
+  /** Sends a request once, without waiting. The result never completes exceptionally. */
+  public CompletableFuture<Attempt> attemptAsync(
+      String method, String target, String body, String... headers) {
+    return client
+        .sendAsync(request(method, target, body, headers), BodyHandlers.ofString())
+        .thenApply(it -> new Attempt(it.statusCode(), it.body(), it.headers()))
+        // The request's own timeout does not cover the body.
+        .orTimeout(2 * timeout.toMillis(), TimeUnit.MILLISECONDS)
+        .exceptionally(Attempt::none);
+  }
+
+  /** Retries an idempotent request until the node is available to serve it. */
+  public Attempt sendUntilServed(String method, String target, String body, String... headers) {
+    AtomicReference<Attempt> last = new AtomicReference<>();
+    Deadline.await(
+        () -> "%s serves %s %s: %s".formatted(url, method, target, last),
+        () ->
+            !last.updateAndGet(previous -> attempt(method, target, body, headers)).isUnavailable());
+    return requireNonNull(last.get());
   }
 
   public HttpResponse<String> get(String target) {
@@ -154,6 +207,13 @@ public final class TestHttpClient {
   public ClusterApi.Member status() {
     return Json.readResponse(
         get("/v1/status").body().getBytes(StandardCharsets.UTF_8), ClusterApi.Member.class);
+  }
+
+  /** Like {@link #status}, but empty if the node is unreachable or has no running member. */
+  public Optional<ClusterApi.Member> statusIfAvailable() {
+    return Optional.of(attempt("GET", "/v1/status", ""))
+        .filter(Attempt::isSuccess)
+        .map(response -> response.as(ClusterApi.Member.class));
   }
 
   /** Returns the member list as this node sees it. */
@@ -198,5 +258,10 @@ public final class TestHttpClient {
       socket.getOutputStream().write(request.getBytes(StandardCharsets.ISO_8859_1));
       return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
+  }
+
+  @Override
+  public String toString() {
+    return url;
   }
 }

@@ -10,7 +10,6 @@ import com.google.common.net.HostAndPort;
 import io.pawl.app.Features;
 import io.pawl.app.api.tls.TlsFiles;
 import io.pawl.app.backup.BackupSchedule;
-import io.pawl.app.cli.Pawl;
 import io.pawl.app.infra.AuditDestination;
 import io.pawl.app.infra.Engines;
 import io.pawl.app.kek.KekSource;
@@ -28,11 +27,8 @@ import io.pawl.ports.WriterRegistryStore;
 import io.pawl.ports.support.SystemEntropy;
 import io.pawl.ports.testkit.Deadline;
 import io.pawl.ports.testkit.HangReport;
-import java.io.BufferedReader;
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,7 +38,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -56,7 +51,7 @@ public final class TestNode implements AutoCloseable {
   public Path data;
   public Path kek;
 
-  /** The previous KEK during a replacement. Supported only in this JVM. */
+  /** The previous KEK during a replacement. */
   public @Nullable Path oldKek;
 
   /** Takes the place of {@link #kek} and {@link #oldKek}. Supported only in this JVM. */
@@ -103,7 +98,10 @@ public final class TestNode implements AutoCloseable {
   /** More arguments for {@code pawl serve} in a child process. */
   public List<String> arguments = List.of();
 
-  /** Whether the test reads the child process's {@link #standardOutput} itself. */
+  /** A command that executes the child JVM in its own place, such as {@code env NAME=VALUE}. */
+  public List<String> wrapper = List.of();
+
+  /** Whether the test reads the child process's standard output itself. */
   public boolean pipesStandardOutput;
 
   private final Path directory;
@@ -112,7 +110,7 @@ public final class TestNode implements AutoCloseable {
   private final TestHttpClient http;
   private final Queue<Fault> halts = new ConcurrentLinkedQueue<>();
   private @Nullable Node running;
-  private @Nullable Process process;
+  private volatile @Nullable Process process;
 
   public TestNode(Path directory) {
     this(directory, null);
@@ -214,12 +212,9 @@ public final class TestNode implements AutoCloseable {
             () -> Instant.now().plus(clockError));
   }
 
-  public BufferedReader standardOutput() {
-    return requireNonNull(process).inputReader(StandardCharsets.UTF_8);
-  }
-
-  public long pid() {
-    return requireNonNull(process).pid();
+  /** Returns the child process, which may have exited by itself. */
+  public Process process() {
+    return requireNonNull(process);
   }
 
   private String describe() {
@@ -242,8 +237,12 @@ public final class TestNode implements AutoCloseable {
   }
 
   private Process startProcess(List<String> options) {
-    ProcessBuilder builder = release == null ? fromClassPath(options) : release.launcher(options);
-    List<String> command = new ArrayList<>(builder.command());
+    ProcessBuilder builder =
+        release == null
+            ? new ProcessBuilder(Jvm.pawl(options, overlay))
+            : release.launcher(options);
+    List<String> command = new ArrayList<>(wrapper);
+    command.addAll(builder.command());
     command.addAll(List.of("serve", "--node", name, "--listen", bound(listen).toString()));
     command.addAll(List.of("--advertise-listen", listen.toString()));
     command.addAll(List.of("--data", data.toString(), "--store", engine));
@@ -254,6 +253,9 @@ public final class TestNode implements AutoCloseable {
       command.add(join.stream().map(HostAndPort::toString).collect(joining(",")));
     }
     command.addAll(List.of("--kek", kek.toString(), "--snapshot-every=" + snapshotEvery));
+    if (oldKek != null) {
+      command.add("--old-kek=" + oldKek);
+    }
     command.addAll(arguments);
     if (auditLog != null) {
       command.addAll(List.of("--audit-log", auditLog.toString()));
@@ -278,29 +280,15 @@ public final class TestNode implements AutoCloseable {
     }
   }
 
-  private ProcessBuilder fromClassPath(List<String> options) {
-    List<String> command =
-        new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin/java").toString()));
-    command.addAll(
-        List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xlog:disable"));
-    // Starting JVMs is most of what the fault tests spend their time on.
-    command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
-    command.addAll(options);
-    command.addAll(List.of("-cp", classPath(), Pawl.class.getName()));
-    return new ProcessBuilder(command);
-  }
-
-  private String classPath() {
-    return Stream.concat(
-            overlay.stream().map(Path::toString), Stream.of(System.getProperty("java.class.path")))
-        .collect(joining(File.pathSeparator));
-  }
-
   /** Waits until the child process exits by itself, and returns its exit code. */
   public int awaitExit() {
-    int code = Deadline.join(requireNonNull(process).onExit()).exitValue();
+    int code = Deadline.join(process().onExit()).exitValue();
     process = null;
     return code;
+  }
+
+  public Path outputFile() {
+    return output;
   }
 
   /** Returns everything that child processes have printed. */
@@ -390,11 +378,13 @@ public final class TestNode implements AutoCloseable {
     return running != null || (process != null && process.isAlive());
   }
 
-  /** Sends a signal, such as {@code STOP} or {@code CONT}, to the child process. */
-  public void signal(String name) throws IOException {
-    if (process != null) {
-      String id = Long.toString(process.pid());
-      new ProcessBuilder("kill", "-" + name, id).start().onExit().join();
+  /**
+   * Sends a signal, such as {@code STOP} or {@code CONT}, to the child process if it is running.
+   */
+  public void signal(String name) {
+    if (process != null && process.isAlive()) {
+      // The process may exit at any moment.
+      Programs.run("sh", "-c", "kill -%s %s || true".formatted(name, process.pid()));
     }
   }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.campaign.check;
 
+import static io.pawl.app.harness.TestCluster.SECRET;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,8 +9,8 @@ import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import io.pawl.app.api.Api;
 import io.pawl.app.api.ValueApi;
-import io.pawl.app.campaign.cluster.Endpoint;
-import io.pawl.app.campaign.cluster.Endpoint.Response;
+import io.pawl.app.harness.Attempt;
+import io.pawl.app.harness.TestHttpClient;
 import java.net.URLEncoder;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -28,8 +29,6 @@ import java.util.concurrent.atomic.AtomicLong;
  * that was acknowledged is stored on every member, exactly once.
  */
 public final class AcknowledgedWrites implements Workload {
-  /** The prefix of every value's content, which must not appear in any file. */
-  static final String SECRET = "s3cret-Vq8x-";
 
   static final String PREFIX = "writes/";
 
@@ -43,14 +42,14 @@ public final class AcknowledgedWrites implements Workload {
   private record Write(String name, String idempotencyKey) {}
 
   @Override
-  public void step(Endpoint member) {
+  public void step(TestHttpClient member) {
     Optional.ofNullable(unresolved.poll())
         .or(() -> newWrite(member))
         .ifPresent(write -> send(member, write));
   }
 
-  private Optional<Write> newWrite(Endpoint member) {
-    Response latest = member.get("/v1/revision");
+  private Optional<Write> newWrite(TestHttpClient member) {
+    Attempt latest = member.attempt("GET", "/v1/revision", "");
     if (!latest.isSuccess()) {
       return Optional.empty();
     }
@@ -59,10 +58,10 @@ public final class AcknowledgedWrites implements Workload {
     return Optional.of(new Write(PREFIX + id, "%d-%016d".formatted(revision, id)));
   }
 
-  private void send(Endpoint member, Write write) {
+  private void send(TestHttpClient member, Write write) {
     String target = "/v1/values/" + write.name();
-    Response response =
-        member.send(
+    Attempt response =
+        member.attempt(
             "PUT", target, SECRET + write.name(), "Idempotency-Key", write.idempotencyKey());
     if (response.isSuccess()) {
       acknowledged.add(write.name());
@@ -73,8 +72,8 @@ public final class AcknowledgedWrites implements Workload {
   }
 
   @Override
-  public void verify(List<Endpoint> members) {
-    for (Endpoint member : members) {
+  public void verify(List<TestHttpClient> members) {
+    for (TestHttpClient member : members) {
       Map<String, Long> versions = versions(member);
       assertThat(Sets.difference(acknowledged, versions.keySet()))
           .as("Acknowledged writes that %s has lost", member)
@@ -90,7 +89,7 @@ public final class AcknowledgedWrites implements Workload {
     }
   }
 
-  private static Map<String, Long> versions(Endpoint member) {
+  private static Map<String, Long> versions(TestHttpClient member) {
     Map<String, Long> versions = new HashMap<>();
     Optional<String> after = Optional.of("");
     while (after.isPresent()) {

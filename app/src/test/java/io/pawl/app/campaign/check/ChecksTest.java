@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.io.MoreFiles;
-import io.pawl.app.campaign.cluster.Endpoint;
 import io.pawl.app.campaign.cluster.Operator;
 import io.pawl.app.harness.GoldenFiles;
+import io.pawl.app.harness.TestCluster;
+import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.harness.TestNode;
 import io.pawl.app.replica.TestDirectories;
 import java.io.IOException;
-import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class ChecksTest {
   private TestNode node;
-  private Endpoint member;
+  private TestHttpClient member;
   private Operator operator;
 
   @BeforeAll
@@ -33,8 +33,7 @@ final class ChecksTest {
     node = new TestNode(directory);
     node.engine = "mvstore";
     node.start();
-    HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    member = new Endpoint(client, node.http().url());
+    member = node.http();
     operator = new Operator(() -> List.of(member));
   }
 
@@ -57,7 +56,7 @@ final class ChecksTest {
     Workload writes = exercise(new AcknowledgedWrites());
     String value = "/v1/values/" + AcknowledgedWrites.PREFIX + 0;
 
-    operator.run("PUT", value, member.get(value).body());
+    operator.run("PUT", value, member.attempt("GET", value, "").body());
     assertViolated(writes, "more than once");
 
     operator.run("DELETE", value + "?history=true", "");
@@ -112,7 +111,7 @@ final class ChecksTest {
 
   @Test
   void a_file_must_not_contain_a_value(@TempDir Path directory) throws IOException {
-    Files.writeString(directory.resolve("output"), "Storing " + AcknowledgedWrites.SECRET + 1);
+    Files.writeString(directory.resolve("output"), "Storing " + TestCluster.SECRET + 1);
 
     assertThatThrownBy(() -> DataFiles.assertNoPlaintext(directory)).hasMessageContaining("output");
   }

@@ -4,10 +4,11 @@ package io.pawl.app.campaign.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Streams;
-import io.pawl.app.campaign.cluster.Await;
 import io.pawl.app.cli.offline.NonceReport;
+import io.pawl.app.harness.TestCluster;
 import io.pawl.app.kek.KekSource;
 import io.pawl.app.replica.TestDirectories;
+import io.pawl.ports.testkit.Deadline;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -36,7 +37,7 @@ public final class DataFiles {
 
   /** Waits until a running member has no temporary files. */
   public static void awaitNoLeftovers(Path data) {
-    Await.until(
+    Deadline.await(
         () -> "these files are deleted from %s: %s".formatted(data, leftovers(data)),
         () -> leftovers(data).isEmpty());
   }
@@ -67,7 +68,7 @@ public final class DataFiles {
 
   /** Asserts that a file, or the files under a directory, contain none of the clients' values. */
   public static void assertNoPlaintext(Path path) throws IOException {
-    assertThat(TestDirectories.filesContaining(AcknowledgedWrites.SECRET, path))
+    assertThat(TestDirectories.filesContaining(TestCluster.SECRET, path))
         .as("Files with plaintext")
         .isEmpty();
   }

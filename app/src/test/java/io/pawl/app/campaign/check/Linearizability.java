@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.app.campaign.check.CounterHistory.Outcome;
-import io.pawl.app.campaign.cluster.Endpoint;
-import io.pawl.app.campaign.cluster.Endpoint.Response;
 import io.pawl.app.campaign.cluster.Operator;
+import io.pawl.app.harness.Attempt;
+import io.pawl.app.harness.TestHttpClient;
 import java.util.List;
 
 /** Clients read one counter and increment it with compare-and-set. The history is linearizable. */
@@ -21,25 +21,25 @@ public final class Linearizability implements Workload {
   }
 
   @Override
-  public void step(Endpoint member) {
+  public void step(TestHttpClient member) {
     long start = System.nanoTime();
-    Response read = member.get(COUNTER);
+    Attempt read = member.attempt("GET", COUNTER, "");
     if (!read.isUnavailable()) {
       increment(member, recordRead(read, start), read.header("ETag"));
     }
   }
 
   @CanIgnoreReturnValue
-  private long recordRead(Response read, long start) {
+  private long recordRead(Attempt read, long start) {
     assertThat(read.status()).as("Reading the counter: %s", read).isEqualTo(200);
     long value = Long.parseLong(read.body());
     history.add(Outcome.READ, value, start, System.nanoTime());
     return value;
   }
 
-  private void increment(Endpoint member, long value, String etag) {
+  private void increment(TestHttpClient member, long value, String etag) {
     long start = System.nanoTime();
-    Response write = member.send("PUT", COUNTER, Long.toString(value + 1), "If-Match", etag);
+    Attempt write = member.attempt("PUT", COUNTER, Long.toString(value + 1), "If-Match", etag);
     long end = System.nanoTime();
     if (write.isSuccess()) {
       history.add(Outcome.WRITTEN, value + 1, start, end);
@@ -51,8 +51,8 @@ public final class Linearizability implements Workload {
   }
 
   @Override
-  public void verify(List<Endpoint> members) {
-    for (Endpoint member : members) {
+  public void verify(List<TestHttpClient> members) {
+    for (TestHttpClient member : members) {
       long start = System.nanoTime();
       recordRead(member.sendUntilServed("GET", COUNTER, ""), start);
     }

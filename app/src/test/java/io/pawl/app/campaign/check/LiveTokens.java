@@ -8,8 +8,8 @@ import com.google.common.collect.Queues;
 import io.pawl.app.api.AccessApi;
 import io.pawl.app.api.AccessApi.CreateTokenResponse;
 import io.pawl.app.api.json.Json;
-import io.pawl.app.campaign.cluster.Endpoint;
-import io.pawl.app.campaign.cluster.Endpoint.Response;
+import io.pawl.app.harness.Attempt;
+import io.pawl.app.harness.TestHttpClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +36,7 @@ public final class LiveTokens implements Workload {
   private final AtomicLong operations = new AtomicLong();
 
   @Override
-  public void step(Endpoint member) {
+  public void step(TestHttpClient member) {
     if (live.size() < MAX_LIVE) {
       create(member);
     } else {
@@ -44,8 +44,8 @@ public final class LiveTokens implements Workload {
     }
   }
 
-  private void create(Endpoint member) {
-    Response response = member.send("POST", "/v1/tokens", REQUEST);
+  private void create(TestHttpClient member) {
+    Attempt response = member.attempt("POST", "/v1/tokens", REQUEST);
     if (!response.isUnavailable()) {
       live.add(response.as(CreateTokenResponse.class));
       operations.incrementAndGet();
@@ -53,18 +53,18 @@ public final class LiveTokens implements Workload {
   }
 
   /** Uses the token one last time, so that none is revoked without having been checked. */
-  private void revoke(Endpoint member, CreateTokenResponse token) {
-    if (!member.get("/v1/revision", "X-Vault-Token", token.token()).isSuccess()) {
+  private void revoke(TestHttpClient member, CreateTokenResponse token) {
+    if (!member.attempt("GET", "/v1/revision", "", "X-Vault-Token", token.token()).isSuccess()) {
       live.add(token); // The next check finds out whether the member or the token is at fault.
-    } else if (member.send("DELETE", "/v1/tokens/" + token.id(), "").isSuccess()) {
+    } else if (member.attempt("DELETE", "/v1/tokens/" + token.id(), "").isSuccess()) {
       revoked.add(token);
       operations.incrementAndGet();
     }
   }
 
   @Override
-  public void verify(List<Endpoint> members) {
-    for (Endpoint member : members) {
+  public void verify(List<TestHttpClient> members) {
+    for (TestHttpClient member : members) {
       assertThat(live)
           .as("Live tokens that %s rejects", member)
           .filteredOn(token -> !accepts(member, token))
@@ -76,7 +76,7 @@ public final class LiveTokens implements Workload {
     }
   }
 
-  private static boolean accepts(Endpoint member, CreateTokenResponse token) {
+  private static boolean accepts(TestHttpClient member, CreateTokenResponse token) {
     return member
         .sendUntilServed("GET", "/v1/revision", "", "X-Vault-Token", token.token())
         .isSuccess();

@@ -2,8 +2,9 @@
 package io.pawl.app.campaign.check;
 
 import com.google.common.util.concurrent.Uninterruptibles;
-import io.pawl.app.campaign.cluster.Await;
-import io.pawl.app.campaign.cluster.Endpoint;
+import io.pawl.app.harness.Background;
+import io.pawl.app.harness.TestHttpClient;
+import io.pawl.ports.testkit.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,15 +24,15 @@ public final class Load implements AutoCloseable {
   private final AtomicInteger steps = new AtomicInteger();
   private volatile boolean closed;
 
-  public Load(List<Workload> workloads, List<Endpoint> members) {
+  public Load(List<Workload> workloads, List<TestHttpClient> members) {
     for (Workload workload : workloads) {
-      for (Endpoint member : members) {
-        clients.add(Await.inBackground("client", () -> run(workload, member.withTimeout(TIMEOUT))));
+      for (TestHttpClient member : members) {
+        clients.add(Background.run("client", () -> run(workload, member.withTimeout(TIMEOUT))));
       }
     }
   }
 
-  private void run(Workload workload, Endpoint member) {
+  private void run(Workload workload, TestHttpClient member) {
     while (!closed) {
       workload.step(member);
       steps.incrementAndGet();
@@ -41,7 +42,7 @@ public final class Load implements AutoCloseable {
 
   /** Waits until the clients have been at work for a moment, so that a fault has writes to lose. */
   public void awaitWarmUp() {
-    Await.until(
+    Deadline.await(
         () -> "the clients have started",
         () -> steps.get() >= 2 * clients.size() || clients.stream().anyMatch(Future::isDone));
   }

@@ -3,7 +3,8 @@ package io.pawl.app.campaign.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.campaign.cluster.Endpoint;
+import io.pawl.app.harness.Attempt;
+import io.pawl.app.harness.TestHttpClient;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -15,9 +16,9 @@ public final class OneSwitch implements Workload {
   private final AtomicLong restoredReads = new AtomicLong();
 
   @Override
-  public void step(Endpoint member) {
+  public void step(TestHttpClient member) {
     boolean hasSwitched = restoredReads.get() > 0;
-    Endpoint.Response read = member.get(MARKER);
+    Attempt read = member.attempt("GET", MARKER, "");
     if (read.body().equals(RESTORED)) {
       restoredReads.incrementAndGet();
     } else if (hasSwitched) {
@@ -28,8 +29,8 @@ public final class OneSwitch implements Workload {
   }
 
   @Override
-  public void verify(List<Endpoint> members) {
-    for (Endpoint member : members) {
+  public void verify(List<TestHttpClient> members) {
+    for (TestHttpClient member : members) {
       assertThat(member.sendUntilServed("GET", MARKER, "").body())
           .as("The state of %s", member)
           .isEqualTo(RESTORED);

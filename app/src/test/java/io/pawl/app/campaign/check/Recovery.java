@@ -2,8 +2,8 @@
 package io.pawl.app.campaign.check;
 
 import com.google.common.base.Stopwatch;
-import io.pawl.app.campaign.cluster.Await;
-import io.pawl.app.campaign.cluster.Member;
+import io.pawl.app.campaign.cluster.Machine;
+import io.pawl.app.campaign.cluster.Operator;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -17,27 +17,27 @@ import java.util.concurrent.CompletableFuture;
 public record Recovery(Duration writable, Duration ready) {
 
   /** Waits for a cluster whose faults have just ended. */
-  public static Recovery await(List<Member> members) {
+  public static Recovery await(List<Machine> members) {
     Stopwatch elapsed = Stopwatch.createStarted();
     Duration writable = awaitWrite(members);
-    members.forEach(Member::awaitReady);
+    members.forEach(Machine::awaitReady);
     return new Recovery(writable, elapsed.elapsed());
   }
 
   /** Waits until one of the members acknowledges a new write, and returns how long that took. */
-  public static Duration awaitWrite(List<Member> members) {
+  public static Duration awaitWrite(List<Machine> members) {
     Stopwatch elapsed = Stopwatch.createStarted();
     CompletableFuture<Duration> acknowledged = new CompletableFuture<>();
-    Await.until(
+    Operator.retry(
         () -> "one of %s acknowledges a write".formatted(members),
         () -> {
-          for (Member member : members) {
+          for (Machine member : members) {
             member.assertNotHalted();
             // Does not wait for the response: a request that is stuck must not delay the next one.
             member
-                .endpoint()
+                .http()
                 .withTimeout(Duration.ofSeconds(5))
-                .sendAsync("PUT", "/v1/values/probe", "")
+                .attemptAsync("PUT", "/v1/values/probe", "")
                 .thenAccept(
                     response -> {
                       if (response.isSuccess()) {

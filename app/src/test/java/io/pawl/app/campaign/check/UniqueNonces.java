@@ -7,9 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.ConcurrentHashMultiset;
 import com.google.common.collect.Multiset;
 import io.pawl.app.api.json.Json;
-import io.pawl.app.campaign.cluster.Endpoint;
-import io.pawl.app.campaign.cluster.Endpoint.Response;
 import io.pawl.app.campaign.cluster.Operator;
+import io.pawl.app.harness.Attempt;
+import io.pawl.app.harness.TestCluster;
+import io.pawl.app.harness.TestHttpClient;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.seal.Nonce;
@@ -33,7 +34,7 @@ public final class UniqueNonces implements Workload {
   private static final int BATCH_SIZE = 10;
   private static final Pattern CIPHERTEXT = Pattern.compile("vault:v\\d+:([^\"]+)");
   private static final String PLAINTEXT =
-      Base64.getEncoder().encodeToString(AcknowledgedWrites.SECRET.getBytes(UTF_8));
+      Base64.getEncoder().encodeToString(TestCluster.SECRET.getBytes(UTF_8));
   private static final String BATCH =
       Json.write(
           Map.of("batch_input", Collections.nCopies(BATCH_SIZE, Map.of("plaintext", PLAINTEXT))));
@@ -49,8 +50,8 @@ public final class UniqueNonces implements Workload {
   }
 
   @Override
-  public void step(Endpoint member) {
-    Response response = member.send("POST", "/v1/nonces/encrypt/key", BATCH);
+  public void step(TestHttpClient member) {
+    Attempt response = member.attempt("POST", "/v1/nonces/encrypt/key", BATCH);
     if (!response.isUnavailable()) {
       assertThat(response.status()).as("Encrypting: %s", response).isEqualTo(200);
       record(response.body());
@@ -68,12 +69,12 @@ public final class UniqueNonces implements Workload {
   }
 
   @Override
-  public void verify(List<Endpoint> members) {
+  public void verify(List<TestHttpClient> members) {
     assertThat(uses.entrySet())
         .as("Nonces that were used more than once")
         .filteredOn(use -> use.getCount() > 1)
         .isEmpty();
-    for (Endpoint member : members) {
+    for (TestHttpClient member : members) {
       for (String ciphertext : samples.values()) {
         String request = Json.write(Map.of("ciphertext", ciphertext));
         assertThat(member.sendUntilServed("POST", "/v1/nonces/decrypt/key", request).body())

@@ -2,6 +2,8 @@
 package io.pawl.app.campaign.cluster;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.pawl.app.harness.Background;
+import io.pawl.app.harness.Programs;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -80,7 +82,7 @@ public final class Disk {
     }
     appendUntilFull();
     filling = true;
-    filler = Await.inBackground("filler", this::keepFull);
+    filler = Background.run("filler", this::keepFull);
   }
 
   private void keepFull() {

@@ -4,14 +4,18 @@ package io.pawl.app.campaign.cluster;
 import static com.google.common.base.Preconditions.checkState;
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.util.concurrent.RateLimiter;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.app.api.KeyApi;
 import io.pawl.app.api.json.Json;
-import io.pawl.app.campaign.cluster.Endpoint.Response;
+import io.pawl.app.harness.Attempt;
+import io.pawl.app.harness.TestHttpClient;
 import io.pawl.domain.key.Purpose;
+import io.pawl.ports.testkit.Deadline;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -19,26 +23,34 @@ import java.util.function.Supplier;
  * advise, but never repairs anything.
  */
 public final class Operator {
-  private final Supplier<List<Endpoint>> members;
+  private static final int ATTEMPTS_PER_SECOND = 5;
+
+  private final Supplier<List<TestHttpClient>> members;
   private final AtomicInteger turn = new AtomicInteger();
 
-  public Operator(Supplier<List<Endpoint>> members) {
+  public Operator(Supplier<List<TestHttpClient>> members) {
     this.members = members;
+  }
+
+  /** Repeats an action until it succeeds, slowly enough not to add to the cluster's load. */
+  public static void retry(Supplier<String> description, BooleanSupplier action) {
+    RateLimiter pace = RateLimiter.create(ATTEMPTS_PER_SECOND);
+    Deadline.await(description, () -> pace.tryAcquire() && action.getAsBoolean());
   }
 
   /** Sends a request once, to the member whose turn it is. */
   @CanIgnoreReturnValue
-  public Response attempt(String method, String target, String body) {
-    List<Endpoint> endpoints = members.get();
-    checkState(!endpoints.isEmpty(), "The cluster has been closed.");
-    return endpoints.get(turn.getAndIncrement() % endpoints.size()).send(method, target, body);
+  public Attempt attempt(String method, String target, String body) {
+    List<TestHttpClient> clients = members.get();
+    checkState(!clients.isEmpty(), "The cluster has been closed.");
+    return clients.get(turn.getAndIncrement() % clients.size()).attempt(method, target, body);
   }
 
   /** Sends a request to one member after another, until it succeeds. */
   @CanIgnoreReturnValue
-  public Response run(String method, String target, String body) {
-    AtomicReference<Response> last = new AtomicReference<>();
-    Await.until(
+  public Attempt run(String method, String target, String body) {
+    AtomicReference<Attempt> last = new AtomicReference<>();
+    retry(
         () -> "%s %s succeeds: %s".formatted(method, target, last),
         () -> last.updateAndGet(previous -> attempt(method, target, body)).isSuccess());
     return requireNonNull(last.get());
@@ -53,7 +65,8 @@ public final class Operator {
   }
 
   public void awaitReencryption() {
-    Await.until(() -> "re-encryption has finished: " + keys(), () -> keys().leftToReencrypt() == 0);
+    Deadline.await(
+        () -> "re-encryption has finished: " + keys(), () -> keys().leftToReencrypt() == 0);
   }
 
   public void compact() {

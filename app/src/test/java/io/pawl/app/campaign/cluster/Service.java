@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.campaign.cluster;
 
+import io.pawl.app.harness.TestNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -12,11 +13,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A process that is restarted when it exits, under the same rules as in Pawl's systemd unit. */
+/** Restarts a node when its process exits, under the same rules as in Pawl's systemd unit. */
 public final class Service {
   private static final Path UNIT = Path.of("deploy/systemd/pawl.service");
   private static final String PREVENT_RESTART = "RestartPreventExitStatus=";
@@ -25,8 +25,7 @@ public final class Service {
   private static final Executor AFTER_RESTART_DELAY =
       CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
 
-  private final Supplier<ProcessBuilder> command;
-  private final Path log;
+  private final TestNode node;
   private final List<String> finalExitCodes;
 
   /** Null while the service is meant to be stopped. */
@@ -34,12 +33,9 @@ public final class Service {
 
   private int restarts;
 
-  /**
-   * @param log receives the output of every process, and a line for each start and exit
-   */
-  Service(Supplier<ProcessBuilder> command, Path log) throws IOException {
-    this.command = command;
-    this.log = Files.createFile(log);
+  Service(TestNode node) throws IOException {
+    this.node = node;
+    Files.createFile(node.outputFile());
     this.finalExitCodes =
         Files.readAllLines(UNIT).stream()
             .filter(line -> line.startsWith(PREVENT_RESTART))
@@ -49,16 +45,8 @@ public final class Service {
 
   public synchronized void start() {
     note("starting");
-    try {
-      process =
-          command
-              .get()
-              .redirectErrorStream(true)
-              .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
-              .start();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    node.launch();
+    process = node.process();
     process.onExit().thenAcceptAsync(this::onExit, AFTER_RESTART_DELAY);
   }
 
@@ -96,10 +84,9 @@ public final class Service {
   }
 
   private synchronized void end(String signal) {
-    Process ending = process;
-    if (ending != null) {
+    if (process != null) {
       signal(signal);
-      Await.until(() -> "the process that writes " + log + " exits", () -> !ending.isAlive());
+      note("exited with code " + node.awaitExit());
       process = null;
     }
   }
@@ -108,20 +95,17 @@ public final class Service {
   public synchronized void signal(String name) {
     if (process != null && process.isAlive()) {
       note("sending SIG" + name);
-      // The process may exit at any moment.
-      Programs.run("sh", "-c", "kill -%s %s || true".formatted(name, process.pid()));
+      node.signal(name);
     }
   }
 
-  public Path log() {
-    return log;
-  }
-
-  /** Adds a line to the log. */
+  /** Adds a line to the node's output. */
   public void note(String event) {
     try {
       Files.writeString(
-          log, "%s --- %s%n".formatted(Instant.now(), event), StandardOpenOption.APPEND);
+          node.outputFile(),
+          "%s --- %s%n".formatted(Instant.now(), event),
+          StandardOpenOption.APPEND);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

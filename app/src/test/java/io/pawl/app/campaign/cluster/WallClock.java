@@ -11,7 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
-import java.util.Map;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** The wall clock of one process, shifted by libfaketime. Its monotonic clock is not affected. */
@@ -37,20 +37,14 @@ public final class WallClock {
   }
 
   /** Returns the environment variables that make a process use this clock. */
-  Map<String, String> environment() {
-    return Map.of(
-        "LD_PRELOAD",
-        LIBRARY,
-        "FAKETIME_TIMESTAMP_FILE",
-        file.toString(),
-        "FAKETIME_CACHE_DURATION",
-        Long.toString(CACHE_DURATION.toSeconds()),
-        "FAKETIME_DONT_FAKE_MONOTONIC",
-        "1",
-        "FAKETIME_FORCE_MONOTONIC_FIX",
-        "0",
-        "NO_FAKE_STAT",
-        "1");
+  List<String> environment() {
+    return List.of(
+        "LD_PRELOAD=" + LIBRARY,
+        "FAKETIME_TIMESTAMP_FILE=" + file,
+        "FAKETIME_CACHE_DURATION=" + CACHE_DURATION.toSeconds(),
+        "FAKETIME_DONT_FAKE_MONOTONIC=1",
+        "FAKETIME_FORCE_MONOTONIC_FIX=0",
+        "NO_FAKE_STAT=1");
   }
 
   /** Sets the difference from the real time, and returns once the process sees it. */

@@ -4,14 +4,15 @@ package io.pawl.app.campaign.transition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.campaign.check.DataFiles;
-import io.pawl.app.campaign.cluster.Await;
-import io.pawl.app.campaign.cluster.Cluster;
-import io.pawl.app.campaign.cluster.Member;
+import io.pawl.app.campaign.cluster.Machine;
+import io.pawl.app.campaign.cluster.Operator;
+import io.pawl.app.campaign.cluster.Testbed;
 import io.pawl.app.cli.offline.BackupCheck;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.kek.KekSource;
 import io.pawl.domain.fault.Fault;
 import io.pawl.ports.Kek;
+import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,13 +23,13 @@ import java.util.List;
  * An operator downloads backups, while the members write theirs on a schedule. Every file that
  * appears is complete.
  */
-public record Backup(Cluster cluster, Member source) implements Transition {
+public record Backup(Testbed cluster, Machine source) implements Transition {
   /** Earlier backups may need a KEK that has been replaced. */
   @Override
   public void prepare() {
-    for (Member member : cluster.members()) {
+    for (Machine member : cluster.members()) {
       List<Path> earlier = published(member);
-      Await.until(
+      Deadline.await(
           () -> "these backups are pruned: " + earlier,
           () -> Collections.disjoint(earlier, published(member)));
     }
@@ -45,16 +46,16 @@ public record Backup(Cluster cluster, Member source) implements Transition {
   /** Every member resumes its schedule, and has published nothing incomplete. */
   @Override
   public void conclude() {
-    for (Member member : cluster.members()) {
+    for (Machine member : cluster.members()) {
       List<Path> before = published(member);
       before.forEach(this::verifyUnlessPruned);
-      Await.until(
+      Deadline.await(
           () -> "%s writes a backup after %s".formatted(member, before),
           () -> !before.containsAll(published(member)));
     }
   }
 
-  private static List<Path> published(Member member) {
+  private static List<Path> published(Machine member) {
     return DataFiles.list(member.backups()).stream()
         .filter(file -> file.toString().endsWith(".backup"))
         .toList();
@@ -77,13 +78,13 @@ public record Backup(Cluster cluster, Member source) implements Transition {
   /** Retries until it has a backup. */
   Path download() {
     Path file = cluster.newFile();
-    Await.until(() -> "a backup of %s succeeds".formatted(source), () -> tryDownload(file));
+    Operator.retry(() -> "a backup of %s succeeds".formatted(source), () -> tryDownload(file));
     verify(file);
     return file;
   }
 
   private boolean tryDownload(Path file) {
-    try (PawlClient pawl = cluster.client(source.endpoint(), Duration.ofSeconds(20))) {
+    try (PawlClient pawl = source.http().withTimeout(Duration.ofSeconds(20)).pawlClient()) {
       return pawl.cluster().backup(file).length() > 0;
     } catch (Fault | IOException interrupted) {
       assertThat(file).doesNotExist();

@@ -2,13 +2,13 @@
 package io.pawl.app.campaign.transition;
 
 import com.google.common.util.concurrent.Uninterruptibles;
-import io.pawl.app.campaign.cluster.Cluster;
-import io.pawl.app.campaign.cluster.Member;
+import io.pawl.app.campaign.cluster.Machine;
+import io.pawl.app.campaign.cluster.Testbed;
 import io.pawl.app.harness.Network;
 import java.time.Duration;
 
 /** The leader is partitioned for a few seconds. The faults strike while the others replace it. */
-public record Election(Cluster cluster, Member leader) implements Transition {
+public record Election(Testbed cluster, Machine leader) implements Transition {
   /** The longest election timeout, and some time for the votes. */
   private static final Duration WINDOW = Duration.ofMillis(1500);
 

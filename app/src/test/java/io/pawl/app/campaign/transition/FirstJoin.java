@@ -5,10 +5,10 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.app.campaign.check.DataFiles;
-import io.pawl.app.campaign.cluster.Await;
-import io.pawl.app.campaign.cluster.Cluster;
-import io.pawl.app.campaign.cluster.Member;
+import io.pawl.app.campaign.cluster.Machine;
+import io.pawl.app.campaign.cluster.Testbed;
 import io.pawl.app.harness.Network;
+import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +18,7 @@ import java.time.Duration;
  * The second member joins. The faults strike when the leader has appended the first configuration
  * that names it, and that entry is still on its way.
  */
-public record FirstJoin(Cluster cluster, Member leader, Member joiner) implements Transition {
+public record FirstJoin(Testbed cluster, Machine leader, Machine joiner) implements Transition {
   /** The leader writes an entry while it sends it, so the entry must travel longer than that. */
   private static final Duration LATENCY = Duration.ofMillis(100);
 
@@ -37,7 +37,7 @@ public record FirstJoin(Cluster cluster, Member leader, Member joiner) implement
                   }
                 });
     cluster.grow();
-    Await.until(() -> "the leader adds " + joiner, trigger::hasStruck);
+    Deadline.await(() -> "the leader adds " + joiner, trigger::hasStruck);
     delay.remove();
   }
 

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.campaign.transition;
 
-import io.pawl.app.campaign.cluster.Cluster;
+import io.pawl.app.campaign.cluster.Testbed;
 import java.time.Duration;
 
 /**
  * The KEK is replaced, as docs/how-to/kek.md describes. The faults strike while the keys are being
  * rewrapped or the logs compacted. Afterwards, every member must start without the old KEK.
  */
-public record KekReplacement(Cluster cluster) implements Transition {
+public record KekReplacement(Testbed cluster) implements Transition {
 
   @Override
   public void prepare() {

@@ -2,7 +2,6 @@
 package io.pawl.app.campaign.transition;
 
 import io.pawl.app.api.KeyApi;
-import io.pawl.app.campaign.cluster.Await;
 import io.pawl.app.campaign.cluster.Operator;
 import io.pawl.domain.key.Purpose;
 import java.time.Duration;
@@ -21,7 +20,7 @@ public record KeyRetirement(Operator operator) implements Transition {
   @Override
   public void perform(Trigger trigger) {
     trigger.fireWithin(Duration.ofSeconds(1));
-    Await.until(() -> "these keys are retired: " + oldKeys(), this::retireOldKeys);
+    Operator.retry(() -> "these keys are retired: " + oldKeys(), this::retireOldKeys);
     operator.compact();
   }
 

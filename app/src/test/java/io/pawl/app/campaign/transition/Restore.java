@@ -3,9 +3,9 @@ package io.pawl.app.campaign.transition;
 
 import io.pawl.app.campaign.check.OneSwitch;
 import io.pawl.app.campaign.check.Workload;
-import io.pawl.app.campaign.cluster.Await;
-import io.pawl.app.campaign.cluster.Cluster;
-import io.pawl.app.campaign.cluster.Member;
+import io.pawl.app.campaign.cluster.Machine;
+import io.pawl.app.campaign.cluster.Operator;
+import io.pawl.app.campaign.cluster.Testbed;
 import io.pawl.app.client.PawlClient;
 import io.pawl.domain.fault.Fault;
 import java.io.IOException;
@@ -17,8 +17,8 @@ import java.util.List;
 public final class Restore implements Transition {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-  private final Cluster cluster;
-  private final Member coordinator;
+  private final Testbed cluster;
+  private final Machine coordinator;
   private final OneSwitch readers = new OneSwitch();
   private Path backup = Path.of("");
   private String lastFailure = "";
@@ -26,7 +26,7 @@ public final class Restore implements Transition {
   /**
    * @param members starting with the leader. A follower runs the restore, if there is one
    */
-  public Restore(Cluster cluster, List<Member> members) {
+  public Restore(Testbed cluster, List<Machine> members) {
     this.cluster = cluster;
     this.coordinator = members.get(members.size() > 1 ? 1 : 0);
   }
@@ -50,19 +50,20 @@ public final class Restore implements Transition {
   @Override
   public void perform(Trigger trigger) {
     trigger.fireWithin(Duration.ofSeconds(6));
-    Await.until(() -> "the backup is restored: " + lastFailure, () -> isRestored() || tryRestore());
+    Operator.retry(
+        () -> "the backup is restored: " + lastFailure, () -> isRestored() || tryRestore());
   }
 
   private boolean isRestored() {
     return coordinator
-        .endpoint()
+        .http()
         .sendUntilServed("GET", OneSwitch.MARKER, "")
         .body()
         .equals(OneSwitch.RESTORED);
   }
 
   private boolean tryRestore() {
-    try (PawlClient pawl = cluster.client(coordinator.endpoint(), TIMEOUT)) {
+    try (PawlClient pawl = coordinator.http().withTimeout(TIMEOUT).pawlClient()) {
       pawl.cluster().commitRestore(pawl.cluster().prepareRestore(backup, /* keepTokens= */ true));
       return true;
     } catch (Fault | IOException interrupted) {
@@ -73,7 +74,7 @@ public final class Restore implements Transition {
 
   @Override
   public void conclude() {
-    readers.verify(cluster.endpoints());
-    cluster.members().forEach(Member::awaitReady);
+    readers.verify(cluster.clients());
+    cluster.members().forEach(Machine::awaitReady);
   }
 }

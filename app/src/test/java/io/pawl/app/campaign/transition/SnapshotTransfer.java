@@ -1,19 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.campaign.transition;
 
-import io.pawl.app.campaign.cluster.Await;
-import io.pawl.app.campaign.cluster.Cluster;
-import io.pawl.app.campaign.cluster.Endpoint.Response;
-import io.pawl.app.campaign.cluster.Member;
+import io.pawl.app.campaign.cluster.Machine;
+import io.pawl.app.campaign.cluster.Operator;
+import io.pawl.app.campaign.cluster.Testbed;
+import io.pawl.app.harness.Attempt;
 import io.pawl.app.harness.Network;
 import io.pawl.domain.key.Purpose;
+import io.pawl.ports.testkit.Deadline;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * A follower returns after the others have rotated the raft key and compacted their logs. The
  * faults strike when it has received a part of the snapshot.
  */
-public record SnapshotTransfer(Cluster cluster, Member follower) implements Transition {
+public record SnapshotTransfer(Testbed cluster, Machine follower) implements Transition {
   private static final int VALUES = 6;
   private static final int VALUE_SIZE = 1_000_000;
 
@@ -27,12 +28,12 @@ public record SnapshotTransfer(Cluster cluster, Member follower) implements Tran
     for (int i = 0; i < VALUES; i++) {
       cluster.operator().run("PUT", "/v1/values/bulk/" + i, "x".repeat(VALUE_SIZE));
     }
-    Await.until(() -> "all members but " + follower + " have compacted", this::compactOthers);
+    Operator.retry(() -> "all members but " + follower + " have compacted", this::compactOthers);
   }
 
   /** The command fails, but only after it has compacted on every member that it can reach. */
   private boolean compactOthers() {
-    Response response = cluster.operator().attempt("POST", "/v1/compaction", "");
+    Attempt response = cluster.operator().attempt("POST", "/v1/compaction", "");
     return response.body().contains("\"detail\":\"%s is unreachable.\"".formatted(follower));
   }
 
@@ -51,7 +52,7 @@ public record SnapshotTransfer(Cluster cluster, Member follower) implements Tran
                   }
                 });
     follower.service().start();
-    Await.until(() -> follower + " receives a snapshot", trigger::hasStruck);
+    Deadline.await(() -> follower + " receives a snapshot", trigger::hasStruck);
     meter.remove();
   }
 

@@ -2,15 +2,15 @@
 package io.pawl.app.campaign.transition;
 
 import io.pawl.app.api.ClusterApi;
-import io.pawl.app.campaign.cluster.Await;
-import io.pawl.app.campaign.cluster.Cluster;
-import io.pawl.app.campaign.cluster.Endpoint;
+import io.pawl.app.campaign.cluster.Testbed;
+import io.pawl.app.harness.TestHttpClient;
 import io.pawl.domain.log.ClusterVersion;
+import io.pawl.ports.testkit.Deadline;
 import java.time.Duration;
 import java.util.Optional;
 
 /** The cluster version is raised from 1 to the highest that this build supports. */
-public record Upgrade(Cluster cluster) implements Transition {
+public record Upgrade(Testbed cluster) implements Transition {
 
   @Override
   public void prepare() {
@@ -30,10 +30,14 @@ public record Upgrade(Cluster cluster) implements Transition {
 
   private void awaitVersion(ClusterVersion version) {
     Optional<Integer> expected = Optional.of(version.value());
-    for (Endpoint member : cluster.endpoints()) {
-      Await.until(
+    for (TestHttpClient member : cluster.clients()) {
+      Deadline.await(
           () -> "%s is at cluster version %s".formatted(member, version.value()),
-          () -> member.status().flatMap(ClusterApi.Member::clusterVersion).equals(expected));
+          () ->
+              member
+                  .statusIfAvailable()
+                  .flatMap(ClusterApi.Member::clusterVersion)
+                  .equals(expected));
     }
   }
 }

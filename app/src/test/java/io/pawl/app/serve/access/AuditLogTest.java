@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.serve.access;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -103,7 +104,7 @@ final class AuditLogTest {
       node.jvmOptions = List.of();
       node.pipesStandardOutput = true;
       node.start().http().put("app/a", SECRET);
-      try (BufferedReader collector = node.standardOutput()) {
+      try (BufferedReader collector = node.process().inputReader(UTF_8)) {
         assertThat(
                 collector
                     .lines()

@@ -39,22 +39,26 @@ final class LargeSnapshotTest {
   /** A wait for one pass over the data may take this much longer than other waits. */
   private static final Duration ALLOWANCE = Duration.ofMillis(200).multipliedBy(MEGABYTES);
 
+  /** Only the optimizing compiler uses the CPU's instructions for AES, but it slows a start. */
+  private static final List<String> JVM_OPTIONS =
+      List.of("-Xmx512m", "-XX:TieredStopAtLevel=" + (MEGABYTES > 100 ? 4 : 1));
+
   @TempDir Path directory;
 
   @Test
   @Timeout(value = 2, unit = TimeUnit.HOURS)
   void a_node_joins_under_write_load_although_its_transfer_is_interrupted_twice()
       throws IOException {
-    try (TestCluster cluster = new TestCluster(directory, TestCluster.Kind.PROCESSES)) {
+    try (TestCluster cluster =
+        new TestCluster(directory, TestCluster.Kind.PROCESSES, JVM_OPTIONS)) {
       TestNode leader = cluster.node(cluster.add("rocksdb"));
       TestNode joiner = cluster.node(cluster.add("rocksdb"));
-      try (Network network = Network.between(directory, List.of(leader, joiner))) {
-        leader.jvmOptions = jvmOptions(network, 0);
-        joiner.jvmOptions = jvmOptions(network, 1);
+      cluster.connectThroughProxies();
+      try {
         leader.start();
         fill(cluster);
 
-        joinUnderLoad(cluster, network);
+        joinUnderLoad(cluster, cluster.network());
 
         cluster.awaitMembers(0, 1);
         assertThat(joiner.http().get("/v1/values/bulk/" + (MEGABYTES - 1)).body().length())
@@ -69,15 +73,6 @@ final class LargeSnapshotTest {
         deleteData(cluster);
       }
     }
-  }
-
-  /** Only the optimizing compiler uses the CPU's instructions for AES, but it slows a start. */
-  private List<String> jvmOptions(Network network, int member) {
-    return List.of(
-        "-Xmx512m",
-        "-XX:TieredStopAtLevel=" + (MEGABYTES > 100 ? 4 : 1),
-        "-Djava.io.tmpdir=" + directory,
-        network.jvmOption(member));
   }
 
   /** Stores the data, and takes the snapshot that the joiner will receive. */

@@ -7,6 +7,7 @@ import static java.util.stream.Collectors.joining;
 
 import com.google.common.net.InetAddresses;
 import com.google.common.primitives.Bytes;
+import io.pawl.app.harness.Jvm;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -79,9 +80,7 @@ final class Flood {
     // An attacker has CPUs of its own. At equal priority, its hundreds of threads would take three
     // quarters of the cluster's, and leave an event loop with 3% of a core.
     List<String> command = new ArrayList<>(List.of("nice", "-n", "10"));
-    command.add(Path.of(System.getProperty("java.home"), "bin/java").toString());
-    command.addAll(List.of("-Xmx512m", "-XX:+UseSerialGC"));
-    command.addAll(List.of("-cp", System.getProperty("java.class.path"), Flood.class.getName()));
+    command.addAll(Jvm.command(Flood.class, List.of("-Xmx512m", "-XX:TieredStopAtLevel=4")));
     command.addAll(List.of(ca.toString(), token));
     ports.forEach(port -> command.add(port.toString()));
     return new Running(new ProcessBuilder(command).redirectError(Redirect.DISCARD).start());

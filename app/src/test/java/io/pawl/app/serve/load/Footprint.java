@@ -6,7 +6,7 @@ import static java.util.Objects.requireNonNull;
 import com.google.common.collect.Lists;
 import com.google.common.math.Quantiles;
 import io.pawl.app.campaign.check.DataFiles;
-import io.pawl.app.campaign.cluster.Programs;
+import io.pawl.app.harness.Programs;
 import io.pawl.app.harness.TestNode;
 import java.io.File;
 import java.nio.file.Path;
@@ -47,7 +47,8 @@ final class Footprint {
 
   /** Measures every resource, after a full collection that reveals the live heap. */
   void sample() {
-    Programs.run(Path.of(System.getProperty("java.home"), "bin/jcmd"), node.pid(), "GC.run");
+    Programs.run(
+        Path.of(System.getProperty("java.home"), "bin/jcmd"), node.process().pid(), "GC.run");
     String metrics = node.http().get("/metrics").body();
 
     StringBuilder line = new StringBuilder(node.name);
@@ -62,7 +63,8 @@ final class Footprint {
   private double measure(Resource resource, String metrics) {
     return switch (resource) {
       // The JVM's own count omits native threads, such as RocksDB's.
-      case THREADS -> requireNonNull(new File("/proc/%s/task".formatted(node.pid())).list()).length;
+      case THREADS ->
+          requireNonNull(new File("/proc/%s/task".formatted(node.process().pid())).list()).length;
       case DESCRIPTORS -> metric(metrics, "process_open_fds");
       case RESIDENT_MIB -> metric(metrics, "process_resident_memory_bytes") / MIB;
       case LIVE_HEAP_MIB ->

@@ -4,11 +4,11 @@ package io.pawl.app.serve.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.util.concurrent.RateLimiter;
-import io.pawl.app.campaign.cluster.Await;
 import io.pawl.app.client.ClientSettings;
 import io.pawl.app.client.Login;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.client.VaultApiClient;
+import io.pawl.app.harness.Background;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.domain.machine.StateMachine;
 import io.pawl.ports.testkit.Deadline;
@@ -53,7 +53,7 @@ final class SoakLoad implements AutoCloseable {
               .withTimeout(Deadline.TIMEOUT)
               .withLogin(login);
       String prefix = cluster.node(i).name + "/";
-      clients.add(Await.inBackground(prefix, () -> run(settings, prefix)));
+      clients.add(Background.run(prefix, () -> run(settings, prefix)));
     }
   }
 
@@ -73,7 +73,7 @@ final class SoakLoad implements AutoCloseable {
    */
   static void fillHistory(PawlClient client) {
     AtomicLong remaining = new AtomicLong(StateMachine.RESULT_RETENTION);
-    Await.inParallel(
+    Background.forEach(
         IntStream.range(0, FILLING_THREADS).mapToObj(i -> "f/" + i).toList(),
         name -> fill(client, name, remaining));
   }

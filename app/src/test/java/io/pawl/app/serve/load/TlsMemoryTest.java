@@ -155,7 +155,7 @@ final class TlsMemoryTest {
 
   private long residentBytes() throws IOException {
     String line =
-        Files.readAllLines(Path.of("/proc/" + node.pid(), "status")).stream()
+        Files.readAllLines(Path.of("/proc/" + node.process().pid(), "status")).stream()
             .filter(each -> each.startsWith("RssAnon:"))
             .findFirst()
             .orElseThrow();

@@ -61,12 +61,18 @@ public final class HangReport implements PreInterruptCallback {
   static String threads() {
     ProcessHandle self = ProcessHandle.current();
     List<ProcessHandle> jvms =
-        Stream.concat(Stream.of(self), self.descendants().filter(HangReport::isJvm)).toList();
+        Stream.concat(Stream.of(self), self.descendants().filter(HangReport::isJvm))
+            .filter(HangReport::allowsAttach)
+            .toList();
     return collect(jvms.stream().map(jvm -> query("Process " + jvm.pid(), () -> threadsOf(jvm))));
   }
 
   private static boolean isJvm(ProcessHandle process) {
     return process.info().command().filter(path -> Path.of(path).endsWith("java")).isPresent();
+  }
+
+  private static boolean allowsAttach(ProcessHandle jvm) {
+    return !jvm.info().commandLine().orElse("").contains("-XX:+DisableAttachMechanism");
   }
 
   private static String threadsOf(ProcessHandle jvm) {

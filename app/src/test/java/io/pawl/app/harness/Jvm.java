@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.harness;
+
+import com.google.common.base.Splitter;
+import com.google.common.collect.ImmutableList;
+import io.pawl.app.cli.Pawl;
+import java.io.File;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Command lines for child JVMs that run the classes under test. */
+public final class Jvm {
+  /** Trades peak performance for a fast start. Later options override these. */
+  private static final List<String> OPTIONS =
+      List.of(
+          "-Xmx256m",
+          "-XX:+UseSerialGC",
+          "-XX:TieredStopAtLevel=1",
+          "-XX:-UsePerfData",
+          "-XX:+UnlockDiagnosticVMOptions",
+          "-XX:-BytecodeVerificationRemote",
+          // Otherwise, loading the classes triggers full collections.
+          "-XX:MetaspaceSize=128m",
+          // With two cores, CompletableFuture would start a thread for every task.
+          "-Djava.util.concurrent.ForkJoinPool.common.parallelism=4");
+
+  private static final List<String> CLASS_PATH =
+      Splitter.on(File.pathSeparatorChar)
+          .omitEmptyStrings()
+          .splitToList(System.getProperty("java.class.path"));
+
+  private Jvm() {}
+
+  /** Returns the command that runs a main class with this JVM's class path. */
+  public static List<String> command(Class<?> main, List<String> options) {
+    return command(main, options, CLASS_PATH);
+  }
+
+  static List<String> command(Class<?> main, List<String> options, List<String> classPath) {
+    return ImmutableList.<String>builder()
+        .add(Path.of(System.getProperty("java.home"), "bin", "java").toString())
+        .addAll(OPTIONS)
+        .addAll(options)
+        .add("-cp", String.join(File.pathSeparator, classPath), main.getName())
+        .build();
+  }
+
+  /** Returns the {@code pawl} command, without arguments. */
+  public static List<String> pawl() {
+    return pawl(List.of(), List.of());
+  }
+
+  /** Like {@link #pawl()}, with more JVM options, and classes that replace those under test. */
+  static List<String> pawl(List<String> options, List<Path> overlay) {
+    return command(
+        Pawl.class,
+        options,
+        Stream.concat(overlay.stream().map(Path::toString), CLASS_PATH.stream()).toList());
+  }
+}
