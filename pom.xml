@@ -85,6 +85,7 @@
     <pawl.included.tags/>
     <pawl.jit.level>1</pawl.jit.level>
     <pawl.jqwik.tries>100</pawl.jqwik.tries>
+    <pawl.startup.cache>false</pawl.startup.cache>
   </properties>
 
   <dependencyManagement>
@@ -631,6 +632,7 @@
         <pawl.app.forks>1</pawl.app.forks>
         <pawl.excluded.tags/>
         <pawl.included.tags>faults</pawl.included.tags>
+        <pawl.startup.cache>true</pawl.startup.cache>
         <pawl.test.timeout>30m</pawl.test.timeout>
       </properties>
     </profile>
@@ -652,6 +654,7 @@
         <pawl.app.forks>1</pawl.app.forks>
         <pawl.excluded.tags/>
         <pawl.included.tags>campaign</pawl.included.tags>
+        <pawl.startup.cache>true</pawl.startup.cache>
         <pawl.test.timeout>7d</pawl.test.timeout>
       </properties>
     </profile>
@@ -683,6 +686,7 @@
         <pawl.app.forks>1</pawl.app.forks>
         <pawl.excluded.tags/>
         <pawl.included.tags>clients</pawl.included.tags>
+        <pawl.startup.cache>true</pawl.startup.cache>
         <pawl.test.timeout>30m</pawl.test.timeout>
       </properties>
     </profile>

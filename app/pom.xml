@@ -110,6 +110,7 @@
           <forkCount>${pawl.app.forks}</forkCount>
           <systemPropertyVariables>
             <pawl.fork>0${surefire.forkNumber}</pawl.fork>
+            <pawl.startup.cache>${pawl.startup.cache}</pawl.startup.cache>
           </systemPropertyVariables>
         </configuration>
       </plugin>

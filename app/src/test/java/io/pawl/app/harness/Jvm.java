@@ -2,11 +2,13 @@
 package io.pawl.app.harness;
 
 import com.google.common.base.Splitter;
+import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import io.pawl.app.cli.Pawl;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Command lines for child JVMs that run the classes under test. */
@@ -29,6 +31,12 @@ public final class Jvm {
       Splitter.on(File.pathSeparatorChar)
           .omitEmptyStrings()
           .splitToList(System.getProperty("java.class.path"));
+
+  /** Set by the profiles that start enough processes for the cache to pay off. */
+  private static final boolean USES_CACHE = Boolean.getBoolean("pawl.startup.cache");
+
+  private static final Supplier<StartupCache> CACHE =
+      Suppliers.memoize(() -> StartupCache.of(CLASS_PATH));
 
   private Jvm() {}
 
@@ -53,6 +61,9 @@ public final class Jvm {
 
   /** Like {@link #pawl()}, with more JVM options, and classes that replace those under test. */
   static List<String> pawl(List<String> options, List<Path> overlay) {
+    if (USES_CACHE && overlay.isEmpty()) {
+      return CACHE.get().pawl(options);
+    }
     return command(
         Pawl.class,
         options,

@@ -101,16 +101,24 @@ public final class TestCluster implements AutoCloseable {
       connectThroughProxies();
     }
     try {
-      for (int i = 0; i < nodes.size(); i++) {
-        start(i);
-        if (i == 0) {
-          nodes.get(i).initializeIfNeeded();
-        }
-        nodes.get(i).awaitReady();
-      }
+      bootstrap();
     } catch (RuntimeException | Error e) {
       nodes.forEach(TestNode::kill);
       throw e;
+    }
+  }
+
+  /** Child processes start together, because their JVMs take longer to start than to join. */
+  private void bootstrap() {
+    IntStream.range(0, size()).filter(i -> node(i).jvmOptions != null).forEach(this::start);
+    for (int i = 0; i < size(); i++) {
+      if (node(i).jvmOptions == null) {
+        start(i);
+      }
+      if (i == 0) {
+        node(i).initializeIfNeeded();
+      }
+      node(i).awaitReady();
     }
   }
 
