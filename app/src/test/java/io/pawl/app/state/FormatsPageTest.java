@@ -40,6 +40,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -55,20 +56,12 @@ class FormatsPageTest {
   @Test
   void the_documented_layouts_match_the_javadoc() throws IOException {
     String page = page();
-    List<String> sources = findAll("\\((\\.\\./[^)]*\\.java)\\)", page);
+    // Classes in a table are only linked. The others are also quoted.
+    List<String> quoted = layoutsLinkedFrom(page.replaceAll("(?m)^\\|.*", ""));
 
-    assertThat(sources).isNotEmpty();
-    for (String source : sources) {
-      String code = Files.readString(REFERENCE.resolve(source));
-      for (String layout : findAll("(?s)<pre>\\n(.*?)\\n *\\* </pre>", code)) {
-        String text =
-            layout
-                .replaceAll("(?m)^ *\\* ?", "")
-                .replaceAll(",? see \\{@link \\w+}", "")
-                .replaceAll("(?m) +$", "");
-        assertThat(page).as(source).contains("```\n" + text + "\n```");
-      }
-    }
+    assertThat(quoted)
+        .isNotEmpty()
+        .allSatisfy(layout -> assertThat(page).contains("```\n" + layout + "\n```"));
   }
 
   @Test
@@ -110,7 +103,8 @@ class FormatsPageTest {
                 new RequestId(999, 0, 0),
                 new Register(TestState.registration(TestState.STORAGE, 2)))));
 
-    assertThat(new TreeSet<>(findAll("(?m)^\"(![a-z|-]+)\"", page())))
+    String layouts = String.join("\n", layoutsLinkedFrom(page()));
+    assertThat(new TreeSet<>(findAll("(?m)^\"(![a-z|-]+)\"", layouts)))
         .isEqualTo(
             state.rows().keySet().stream()
                 .map(key -> new String(key.toArray(), StandardCharsets.ISO_8859_1))
@@ -133,6 +127,22 @@ class FormatsPageTest {
           .containsExactlyInAnyOrderElementsOf(
               slice.commands(slices).keySet().stream().map("%02x"::formatted).toList());
     }
+  }
+
+  /** Returns the layouts in the Javadoc of the classes that the Markdown links to. */
+  private static List<String> layoutsLinkedFrom(String markdown) throws IOException {
+    List<String> layouts = new ArrayList<>();
+    for (String source : findAll("\\((\\.\\./[^)]*\\.java)\\)", markdown)) {
+      String code = Files.readString(REFERENCE.resolve(source));
+      for (String layout : findAll("(?s)<pre>\\n(.*?)\\n *\\* </pre>", code)) {
+        layouts.add(
+            layout
+                .replaceAll("(?m)^ *\\* ?", "")
+                .replaceAll(",? see \\{@link \\w+}", "")
+                .replaceAll("(?m) +$", ""));
+      }
+    }
+    return layouts;
   }
 
   private static String page() throws IOException {
