@@ -96,13 +96,26 @@ final class DocumentationTest {
   @Test
   void the_adr_index_lists_every_record_by_its_title() {
     List<String> entries =
-        pages.values().stream()
-            .filter(page -> page.path().toString().matches("docs/design/adr/\\d.*"))
+        adrs().stream()
             .map(adr -> "[%s](%s)".formatted(adr.title(), adr.path().getFileName()))
             .toList();
 
     assertThat(entries).isNotEmpty();
     assertThat(Page.read(Path.of("docs/design/adr/README.md")).text()).contains(entries);
+  }
+
+  @Test
+  void every_adr_states_its_status_below_its_title() {
+    assertThat(adrs())
+        .allSatisfy(
+            adr ->
+                assertThat(adr.text()).containsPattern("\\A# .*\n\nStatus: (Proposed|Accepted)\n"));
+  }
+
+  private static List<Page> adrs() {
+    return pages.values().stream()
+        .filter(page -> page.path().toString().matches("docs/design/adr/\\d.*"))
+        .toList();
   }
 
   @Test
