@@ -260,6 +260,21 @@ class ArchitectureTest {
               "org.apache.ratis.server.leader..",
               "org.apache.ratis.grpc.server..");
 
+  /** Only what that package looks up is checked at startup. */
+  @ArchTest
+  static final ArchRule only_one_package_of_the_adapters_uses_reflection =
+      noClasses()
+          .that()
+          .resideInAPackage("io.pawl.adapters..")
+          .and()
+          .resideOutsideOfPackage("io.pawl.adapters.ratis.internals")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(
+              "java.lang.reflect..", "java.lang.invoke..", "com.google.common.reflect..")
+          .orShould()
+          .callMethod(Class.class, "forName", String.class);
+
   /** Tink is an optional dependency, and most commands start without loading it. */
   @ArchTest
   static final ArchRule only_two_ciphers_use_tink =

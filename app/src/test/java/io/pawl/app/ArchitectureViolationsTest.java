@@ -7,6 +7,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
+import io.pawl.adapters.ratis.ReflectionViolations;
 import io.pawl.app.client.ClientViolations;
 import io.pawl.app.cycle.Paper;
 import io.pawl.app.cycle.Rock;
@@ -39,6 +40,7 @@ public final class ArchitectureViolationsTest {
           .importClasses(
               ArchitectureViolationsTest.class,
               StoreViolations.class,
+              ReflectionViolations.class,
               NonceViolations.class,
               UseCaseViolations.class,
               RouteViolations.class,

@@ -25,15 +25,15 @@ record LogCompactor(ReplicatedLog log, RaftLog entries, Path groupDirectory) {
   private static final Duration PURGE_TIMEOUT = Duration.ofSeconds(10);
 
   void compact() {
-    long last = OpenSegment.close(entries);
-    // The segment may end with one of Ratis' own entries, which a snapshot cannot end with. A
-    // proposal after it lets the snapshot cover the whole segment, and keeps the log nonempty.
-    var unused = log.propose(NOOP).join();
-    if (!log.readBarrier().join() || takeSnapshotAfter(last) <= last) {
-      throw new Fault(
-          LogError.NO_LEADER, "No entry could be committed after entry %s.".formatted(last));
-    }
     try {
+      long last = OpenSegment.close(entries);
+      // The segment may end with one of Ratis' own entries, which a snapshot cannot end with. A
+      // proposal after it lets the snapshot cover the whole segment, and keeps the log nonempty.
+      var unused = log.propose(NOOP).join();
+      if (!log.readBarrier().join() || takeSnapshotAfter(last) <= last) {
+        throw new Fault(
+            LogError.NO_LEADER, "No entry could be committed after entry %s.".formatted(last));
+      }
       awaitPurge(last);
       DurableFile.sync(groupDirectory.resolve(StoredLog.SEGMENT_DIRECTORY));
       new StoredLog(groupDirectory).discarded().clear();

@@ -2,6 +2,7 @@
 package io.pawl.adapters.ratis;
 
 import com.google.common.primitives.Ints;
+import io.pawl.adapters.ratis.internals.RatisRelease;
 import io.pawl.adapters.ratis.patched.PatchedRpc;
 import io.pawl.adapters.ratis.patched.ReadConfirmation;
 import io.pawl.adapters.ratis.patched.reflect.LogHook;
@@ -170,6 +171,16 @@ public final class RatisLog implements ReplicatedLog {
   }
 
   /**
+   * Checks that the class path has the release of Ratis that Pawl patches. {@link #start} does so
+   * too, but call this first if the application changes its own files before that.
+   *
+   * @throws Fault {@code LOG_UNSUPPORTED} otherwise
+   */
+  public static void checkRatis() {
+    RatisRelease.check();
+  }
+
+  /**
    * Authenticates the whole log and starts this member, which applies committed entries from then
    * on.
    *
@@ -195,6 +206,7 @@ public final class RatisLog implements ReplicatedLog {
       LogCipher cipher,
       Consumer<Fault> halt,
       InstantSource clock) {
+    checkRatis();
     @Nullable RatisLog log = null;
     try {
       log = new RatisLog(settings, applier, cipher, clock);

@@ -2,6 +2,7 @@
 package io.pawl.app.node;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.pawl.adapters.ratis.RatisLog;
 import io.pawl.app.Features;
 import io.pawl.app.api.error.RequestError;
 import io.pawl.app.api.tls.Credentials;
@@ -75,6 +76,7 @@ public final class Node implements AutoCloseable {
   }
 
   private void open(Consumer<Fault> halt, InstantSource wallClock) {
+    RatisLog.checkRatis();
     var engine = Engines.named(settings.engine());
     TlsFiles files = settings.security().tls();
     Path ca = settings.security().membersCa();

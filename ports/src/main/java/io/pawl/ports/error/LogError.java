@@ -16,6 +16,10 @@ public enum LogError implements Sentinel {
       Kind.ENVIRONMENT,
       "The replicated log could not be read or written.",
       "Check the disk, its free space and the file permissions, then restart the node."),
+  LOG_UNSUPPORTED(
+      Kind.ENVIRONMENT,
+      "The class path has an unsupported release of the Raft library.",
+      "Reinstall Pawl, or pin the library to the version that Pawl depends on."),
   VOTE_LOST(
       Kind.CORRUPT,
       "This member has lost its Raft term and vote, so it could vote twice in an election.",

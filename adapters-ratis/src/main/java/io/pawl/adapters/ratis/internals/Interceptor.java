@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.internals;
 
-import static com.google.common.base.Preconditions.checkState;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.reflect.AbstractInvocationHandler;
@@ -9,23 +8,14 @@ import com.google.common.reflect.Reflection;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
-import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Intercepts methods of a Ratis interface by name.
- *
- * <p>The compiler cannot check a method name in a string, so a rename in Ratis would silently
- * disable its handler. An interceptor checks the names when it is constructed instead. Construct it
- * at startup.
- */
+/** Intercepts the methods of a Ratis interface. */
 public final class Interceptor<T> {
-  private static final String REMEDY = "Use the Ratis version that Pawl was built with.";
-
   private final Class<T> type;
-  private final Map<String, Handler> handlers;
+  private final Map<Method, Handler> handlers;
   private final Handler fallback;
 
   /** Handles a call in place of the target. */
@@ -37,24 +27,12 @@ public final class Interceptor<T> {
   /**
    * Creates an interceptor.
    *
-   * @param handlers the handler for each method name
-   * @param fallback handles all other methods
-   * @throws IllegalStateException if a named method is missing or overloaded
+   * @param fallback handles the methods that have no handler
    */
-  public Interceptor(Class<T> type, Map<String, Handler> handlers, Handler fallback) {
-    for (String name : handlers.keySet()) {
-      List<Method> found =
-          Stream.of(type.getMethods()).filter(method -> method.getName().equals(name)).toList();
-      checkState(
-          found.size() == 1,
-          "Expected one method named %s in %s, but found %s. %s",
-          name,
-          type.getName(),
-          found,
-          REMEDY);
-    }
+  public Interceptor(Class<T> type, Map<RatisMethod, Handler> handlers, Handler fallback) {
     this.type = type;
-    this.handlers = Map.copyOf(handlers);
+    this.handlers =
+        handlers.keySet().stream().collect(Collectors.toMap(RatisMethod::resolve, handlers::get));
     this.fallback = fallback;
   }
 
@@ -80,8 +58,12 @@ public final class Interceptor<T> {
       this.arguments = arguments;
     }
 
-    public Method method() {
-      return method;
+    public String methodName() {
+      return method.getName();
+    }
+
+    public Class<?> returnType() {
+      return method.getReturnType();
     }
 
     public <A> A firstArgument(Class<A> argumentType) {
@@ -108,7 +90,7 @@ public final class Interceptor<T> {
     @Override
     protected @Nullable Object handleInvocation(
         Object proxy, Method method, @Nullable Object[] arguments) throws Throwable {
-      Handler handler = handlers.getOrDefault(method.getName(), fallback);
+      Handler handler = handlers.getOrDefault(method, fallback);
       return handler.handle(new Invocation(target, method, arguments));
     }
   }

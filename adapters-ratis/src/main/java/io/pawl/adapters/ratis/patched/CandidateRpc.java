@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 import io.pawl.adapters.ratis.internals.Interceptor;
 import io.pawl.adapters.ratis.internals.Interceptor.Handler;
 import io.pawl.adapters.ratis.internals.Interceptor.Invocation;
+import io.pawl.adapters.ratis.internals.RatisMethod;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -72,7 +73,7 @@ final class CandidateRpc {
         };
     return new Interceptor<>(
             GrpcServices.class,
-            Map.of("requestVote", requestVote, "start", start),
+            Map.of(RatisMethod.SEND_VOTE_REQUEST, requestVote, RatisMethod.START_RPC, start),
             Invocation::proceed)
         .wrap(services);
   }

@@ -4,10 +4,10 @@ package io.pawl.adapters.ratis.patched;
 import io.pawl.adapters.ratis.internals.Interceptor;
 import io.pawl.adapters.ratis.internals.Interceptor.Handler;
 import io.pawl.adapters.ratis.internals.Interceptor.Invocation;
+import io.pawl.adapters.ratis.internals.RatisMethod;
 import io.pawl.adapters.ratis.patched.FollowerAcks.RatisCall;
 import io.pawl.adapters.ratis.patched.reflect.ReplyExecutor;
 import java.io.IOException;
-import java.lang.reflect.Method;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -76,15 +76,15 @@ final class PatchedServer {
 
   /** Returns the server that Ratis' gRPC services call. */
   RaftServer proxy() {
-    Map<String, Handler> allowed =
+    Map<RatisMethod, Handler> allowed =
         Map.of(
-            "appendEntriesAsync", limited(this::appendEntries),
-            "requestVote", limited(this::requestVote),
-            "installSnapshot", limited(this::installSnapshot),
-            "startLeaderElection", limited(this::startLeaderElection),
+            RatisMethod.APPEND_ENTRIES_ASYNC, limited(this::appendEntries),
+            RatisMethod.REQUEST_VOTE, limited(this::requestVote),
+            RatisMethod.INSTALL_SNAPSHOT, limited(this::installSnapshot),
+            RatisMethod.START_LEADER_ELECTION, limited(this::startLeaderElection),
             // Ratis calls these two while it creates its gRPC services.
-            "getId", Invocation::proceed,
-            "getProperties", Invocation::proceed);
+            RatisMethod.GET_ID, Invocation::proceed,
+            RatisMethod.GET_PROPERTIES, Invocation::proceed);
     return new Interceptor<>(RaftServer.class, allowed, PatchedServer::reject).wrap(server);
   }
 
@@ -170,10 +170,9 @@ final class PatchedServer {
   }
 
   private static CompletableFuture<?> reject(Invocation invocation) throws IOException {
-    Method method = invocation.method();
     IOException rejection =
-        new IOException("%s is not allowed on the member port.".formatted(method.getName()));
-    if (method.getReturnType().equals(CompletableFuture.class)) {
+        new IOException("%s is not allowed on the member port.".formatted(invocation.methodName()));
+    if (invocation.returnType().equals(CompletableFuture.class)) {
       return CompletableFuture.failedFuture(rejection);
     }
     throw rejection;

@@ -182,14 +182,12 @@
  *
  * <p>{@link ReplyExecutor} and {@link NoMetrics} fix no defect. They only save CPU time (ADR 0078).
  *
- * <p>Patches that select a method by name do so through {@link Interceptor}, which fails at startup
- * if the method is missing. {@link LogHook} fails at startup too, and {@link OpenSegment} when it
- * is used.
+ * <p>{@link io.pawl.adapters.ratis.internals.RatisRelease} refuses to start with any other release
+ * of Ratis.
  */
 @NullMarked
 package io.pawl.adapters.ratis.patched;
 
-import io.pawl.adapters.ratis.internals.Interceptor;
 import io.pawl.adapters.ratis.patched.reflect.LogHook;
 import io.pawl.adapters.ratis.patched.reflect.OpenSegment;
 import io.pawl.adapters.ratis.patched.reflect.ReplyExecutor;

@@ -7,6 +7,7 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.adapters.ratis.internals.Interceptor;
 import io.pawl.adapters.ratis.internals.Interceptor.Handler;
 import io.pawl.adapters.ratis.internals.Interceptor.Invocation;
+import io.pawl.adapters.ratis.internals.RatisMethod;
 import io.pawl.domain.fault.Fault;
 import io.pawl.ports.LogCipher;
 import io.pawl.ports.error.KekError;
@@ -57,14 +58,16 @@ public final class SealedLog {
     Handler initLogEntry =
         call -> SealedEntry.seal((LogEntryProto) requireNonNull(call.proceed()), group, seal);
     return new Interceptor<>(
-            TransactionContext.class, Map.of("initLogEntry", initLogEntry), SealedLog::reject)
+            TransactionContext.class,
+            Map.of(RatisMethod.INIT_LOG_ENTRY, initLogEntry),
+            SealedLog::reject)
         .wrap(transaction);
   }
 
   private static Object reject(Invocation call) {
     throw new IllegalStateException(
         "Ratis called %s during an append, which could expose plaintext."
-            .formatted(call.method().getName()));
+            .formatted(call.methodName()));
   }
 
   /**

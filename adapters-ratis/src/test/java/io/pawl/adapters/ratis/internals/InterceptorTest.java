@@ -2,49 +2,49 @@
 package io.pawl.adapters.ratis.internals;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.adapters.ratis.internals.Interceptor.Invocation;
+import java.io.IOException;
 import java.util.Map;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
+import org.apache.ratis.statemachine.TransactionContext;
+import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.junit.jupiter.api.Test;
 
 final class InterceptorTest {
+  private final IOException failure = new IOException();
+  private final LogEntryProto entry =
+      LogEntryProto.newBuilder()
+          .setStateMachineLogEntry(StateMachineLogEntryProto.getDefaultInstance())
+          .build();
+  private final BaseStateMachine failing =
+      new BaseStateMachine() {
+        @Override
+        public TransactionContext cancelTransaction(TransactionContext transaction)
+            throws IOException {
+          throw failure;
+        }
+      };
+  private final TransactionContext proxy =
+      new Interceptor<>(
+              TransactionContext.class,
+              Map.of(
+                  RatisMethod.INIT_LOG_ENTRY,
+                  call -> LogEntryProto.newBuilder().setTerm(42).build()),
+              Invocation::proceed)
+          .wrap(
+              TransactionContext.newBuilder().setStateMachine(failing).setLogEntry(entry).build());
 
   @Test
-  void named_methods_go_to_their_handler_and_all_others_to_the_fallback() {
-    CharSequence proxy = intercepting("length").wrap("abc");
-
-    assertThat(proxy.length()).isEqualTo(42);
-    assertThat(proxy.charAt(1)).isEqualTo('b');
+  void a_method_goes_to_its_handler_or_else_to_the_fallback() {
+    assertThat(proxy.initLogEntry(1, 1).getTerm()).isEqualTo(42);
+    assertThat(proxy.getLogEntry()).isSameAs(entry);
   }
 
   @Test
   void exceptions_from_the_target_are_not_wrapped() {
-    CharSequence proxy = intercepting("length").wrap("abc");
-
-    assertThatThrownBy(() -> proxy.charAt(3)).isInstanceOf(IndexOutOfBoundsException.class);
-  }
-
-  @Test
-  void a_missing_method_fails_construction() {
-    assertThatIllegalStateException()
-        .isThrownBy(() -> intercepting("size"))
-        .withMessageContaining("named size in java.lang.CharSequence, but found []");
-  }
-
-  @Test
-  void an_overloaded_method_fails_construction() {
-    assertThatIllegalStateException()
-        .isThrownBy(
-            () ->
-                new Interceptor<>(
-                    Appendable.class, Map.of("append", Invocation::proceed), Invocation::proceed))
-        .withMessageContainingAll("append(char)", "append(java.lang.CharSequence)");
-  }
-
-  private static Interceptor<CharSequence> intercepting(String name) {
-    return new Interceptor<>(
-        CharSequence.class, Map.of(name, invocation -> 42), Invocation::proceed);
+    assertThatThrownBy(proxy::cancelTransaction).isSameAs(failure);
   }
 }

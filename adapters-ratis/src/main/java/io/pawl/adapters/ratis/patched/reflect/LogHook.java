@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.patched.reflect;
 
+import io.pawl.adapters.ratis.internals.RatisField;
 import io.pawl.adapters.ratis.stored.StoredLog;
 import io.pawl.domain.fault.Fault;
 import io.pawl.ports.error.LogError;
 import io.pawl.ports.support.ResourceStack;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.reflect.Field;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -64,15 +64,10 @@ public final class LogHook {
    */
   public static LogHook install(RaftServer.Division division, Consumer<RaftLog> onOpen) {
     LogHook hook = new LogHook(division);
-    try {
-      Object state = Internals.field(division, "state").get(division);
-      Field field = Internals.field(state, "log");
-      Supplier<?> original = (Supplier<?>) field.get(state);
-      field.set(state, JavaUtils.memoize(() -> hook.wrap((RaftLog) original.get(), onOpen)));
-      return hook;
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("Cannot intercept Ratis' log.", e);
-    }
+    Object state = RatisField.SERVER_STATE.get(division);
+    Supplier<?> original = (Supplier<?>) RatisField.LOG.get(state);
+    RatisField.LOG.set(state, JavaUtils.memoize(() -> hook.wrap((RaftLog) original.get(), onOpen)));
+    return hook;
   }
 
   /**

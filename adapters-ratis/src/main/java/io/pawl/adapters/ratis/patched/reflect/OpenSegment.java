@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.patched.reflect;
 
-import static io.pawl.adapters.ratis.patched.reflect.Internals.field;
-import static io.pawl.adapters.ratis.patched.reflect.Internals.method;
-
-import java.lang.reflect.Method;
+import io.pawl.adapters.ratis.internals.RatisField;
+import io.pawl.adapters.ratis.internals.RatisMethod;
+import java.io.IOException;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.segmented.LogSegment;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
@@ -22,23 +21,17 @@ public final class OpenSegment {
    *
    * @return the index of the last entry in the log
    */
-  public static long close(RaftLog hooked) {
+  public static long close(RaftLog hooked) throws IOException {
     SegmentedRaftLog log = (SegmentedRaftLog) ((ForwardingLog) hooked).log;
     AutoCloseableLock lock = log.writeLock();
     try (lock) {
-      Object cache = field(log, "cache").get(log);
-      Object worker = field(log, "fileLogWorker").get(log);
-      if (method(cache, "getOpenSegment").invoke(cache) instanceof LogSegment open
-          && (boolean) method(open, "hasEntries").invoke(open)) {
-        // Both are looked up first, so that a failure cannot leave the segment half closed.
-        Method closeFile = method(worker, "closeLogSegment", LogSegment.class);
-        Method closeCached = method(cache, "rollOpenSegment", boolean.class);
-        closeFile.invoke(worker, open);
-        closeCached.invoke(cache, false);
+      Object cache = RatisField.LOG_CACHE.get(log);
+      if (RatisMethod.GET_OPEN_SEGMENT.call(cache) instanceof LogSegment open
+          && Boolean.TRUE.equals(RatisMethod.HAS_ENTRIES.call(open))) {
+        RatisMethod.CLOSE_LOG_SEGMENT.call(RatisField.LOG_WORKER.get(log), open);
+        RatisMethod.ROLL_OPEN_SEGMENT.call(cache, false);
       }
       return log.getNextIndex() - 1;
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("Cannot close the log's open segment.", e);
     }
   }
 }

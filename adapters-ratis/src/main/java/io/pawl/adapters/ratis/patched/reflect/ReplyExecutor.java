@@ -2,8 +2,8 @@
 package io.pawl.adapters.ratis.patched.reflect;
 
 import com.google.common.util.concurrent.ForwardingExecutorService;
+import io.pawl.adapters.ratis.internals.RatisField;
 import java.io.IOException;
-import java.lang.reflect.Field;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
@@ -28,12 +28,8 @@ public final class ReplyExecutor extends ForwardingExecutorService {
 
   /** Wraps the server executor of a division that has not started yet. */
   public static void install(RaftServer.Division division) {
-    try {
-      Field field = Internals.field(division, "serverExecutor");
-      field.set(division, new ReplyExecutor((ExecutorService) field.get(division)));
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("Cannot intercept Ratis' server executor.", e);
-    }
+    ExecutorService pool = (ExecutorService) RatisField.SERVER_EXECUTOR.get(division);
+    RatisField.SERVER_EXECUTOR.set(division, new ReplyExecutor(pool));
   }
 
   /** Passes a request to the server. The calling thread must be allowed to block. */

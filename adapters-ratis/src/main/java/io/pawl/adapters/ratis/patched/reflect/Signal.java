@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.patched.reflect;
 
-import java.lang.reflect.Field;
+import io.pawl.adapters.ratis.internals.RatisField;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -22,23 +22,14 @@ public final class Signal extends AwaitForSignal {
 
   /** Replaces the signal that announces commits, in a division that has not started yet. */
   public static void installInUpdater(RaftServer.Division division) {
-    try {
-      Object state = Internals.field(division, "state").get(division);
-      Field field = Internals.field(state, "stateMachineUpdater");
-      Supplier<?> original = (Supplier<?>) field.get(state);
-      field.set(state, JavaUtils.memoize(() -> withSignal(original.get())));
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("Cannot intercept Ratis' state machine updater.", e);
-    }
+    Object state = RatisField.SERVER_STATE.get(division);
+    Supplier<?> original = (Supplier<?>) RatisField.UPDATER.get(state);
+    RatisField.UPDATER.set(state, JavaUtils.memoize(() -> withSignal(original.get())));
   }
 
   private static Object withSignal(Object updater) {
-    try {
-      Internals.field(updater, "awaitForSignal").set(updater, new Signal("updater"));
-      return updater;
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("Cannot replace the state machine updater's signal.", e);
-    }
+    RatisField.UPDATER_SIGNAL.set(updater, new Signal("updater"));
+    return updater;
   }
 
   @Override

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.patched.reflect;
 
+import io.pawl.adapters.ratis.internals.RatisField;
 import java.util.function.Supplier;
 import org.apache.ratis.server.RaftServer;
 
@@ -14,13 +15,8 @@ public final class SnapshotReload {
 
   /** Whether Ratis has yet to finish loading the last snapshot that it installed. */
   public static boolean isPending(RaftServer.Division division) {
-    try {
-      Object state = Internals.field(division, "state").get(division);
-      Object updater =
-          ((Supplier<?>) Internals.field(state, "stateMachineUpdater").get(state)).get();
-      return ((Enum<?>) Internals.field(updater, "state").get(updater)).name().equals("RELOAD");
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("Cannot inspect Ratis' state machine updater.", e);
-    }
+    Object state = RatisField.SERVER_STATE.get(division);
+    Object updater = ((Supplier<?>) RatisField.UPDATER.get(state)).get();
+    return ((Enum<?>) RatisField.UPDATER_STATE.get(updater)).name().equals("RELOAD");
   }
 }

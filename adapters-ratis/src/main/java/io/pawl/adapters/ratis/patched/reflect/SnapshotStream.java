@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.patched.reflect;
 
+import io.pawl.adapters.ratis.internals.RatisField;
 import java.io.IOException;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -45,11 +46,7 @@ public final class SnapshotStream implements AutoCloseable {
 
   /** Shares Ratis' channel, with its TLS settings, so that a {@code Reconnector} covers both. */
   private static RaftServerProtocolServiceStub stub(Object client) {
-    try {
-      return (RaftServerProtocolServiceStub) Internals.field(client, "asyncStub").get(client);
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("Cannot use Ratis' gRPC channel.", e);
-    }
+    return (RaftServerProtocolServiceStub) RatisField.ASYNC_STUB.get(client);
   }
 
   /** Whether the follower has the snapshot, or has committed the entries that it covers. */

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.internals;
+
+import static java.util.stream.Collectors.joining;
+
+import io.pawl.domain.fault.Fault;
+import io.pawl.ports.error.LogError;
+import java.lang.reflect.AccessibleObject;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Finds the fields and methods of Ratis' classes, or throws {@code LOG_UNSUPPORTED}. Classes are
+ * named relative to {@code org.apache.ratis}, and types by their simple names, because most of them
+ * are not public.
+ */
+final class Members {
+  private Members() {}
+
+  static Field field(String owner, String declaration) {
+    return find(owner, declaration, load(owner).getDeclaredFields(), Members::declaration);
+  }
+
+  static Method method(String owner, String signature) {
+    Class<?> type = load(owner);
+    Method[] methods = type.isInterface() ? type.getMethods() : type.getDeclaredMethods();
+    return find(owner, signature, methods, Members::signature);
+  }
+
+  private static Class<?> load(String name) {
+    try {
+      return Class.forName(
+          "org.apache.ratis." + name, /* initialize= */ false, Members.class.getClassLoader());
+    } catch (ClassNotFoundException e) {
+      throw new Fault(LogError.LOG_UNSUPPORTED, "Ratis has no class %s.".formatted(name), e);
+    }
+  }
+
+  private static <M extends AccessibleObject> M find(
+      String owner, String wanted, M[] members, Function<M, String> describe) {
+    List<M> found =
+        Stream.of(members).filter(member -> describe.apply(member).equals(wanted)).toList();
+    if (found.size() != 1 || !found.get(0).trySetAccessible()) {
+      throw new Fault(
+          LogError.LOG_UNSUPPORTED, "Cannot access `%s` in Ratis' %s.".formatted(wanted, owner));
+    }
+    return found.get(0);
+  }
+
+  private static String declaration(Field field) {
+    return field.getType().getSimpleName() + " " + field.getName();
+  }
+
+  private static String signature(Method method) {
+    return Stream.of(method.getParameterTypes())
+        .map(Class::getSimpleName)
+        .collect(joining(", ", method.getName() + "(", ")"));
+  }
+}
