@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.common.reflect.AbstractInvocationHandler;
 import com.google.common.reflect.Reflection;
+import java.lang.reflect.Executable;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** Intercepts the methods of a Ratis interface. */
 public final class Interceptor<T> {
   private final Class<T> type;
-  private final Map<Method, Handler> handlers;
+  private final Map<Executable, Handler> handlers;
   private final Handler fallback;
 
   /** Handles a call in place of the target. */

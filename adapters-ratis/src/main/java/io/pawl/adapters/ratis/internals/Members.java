@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.joining;
 import io.pawl.domain.fault.Fault;
 import io.pawl.ports.error.LogError;
 import java.lang.reflect.AccessibleObject;
+import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -21,13 +22,19 @@ final class Members {
   private Members() {}
 
   static Field field(String owner, String declaration) {
-    return find(owner, declaration, load(owner).getDeclaredFields(), Members::declaration);
+    return find(
+        owner, declaration, Stream.of(load(owner).getDeclaredFields()), Members::declaration);
   }
 
-  static Method method(String owner, String signature) {
+  /** A constructor has the name {@code new}. */
+  static Executable method(String owner, String signature) {
     Class<?> type = load(owner);
     Method[] methods = type.isInterface() ? type.getMethods() : type.getDeclaredMethods();
-    return find(owner, signature, methods, Members::signature);
+    return find(
+        owner,
+        signature,
+        Stream.<Executable>concat(Stream.of(methods), Stream.of(type.getDeclaredConstructors())),
+        Members::signature);
   }
 
   private static Class<?> load(String name) {
@@ -40,9 +47,8 @@ final class Members {
   }
 
   private static <M extends AccessibleObject> M find(
-      String owner, String wanted, M[] members, Function<M, String> describe) {
-    List<M> found =
-        Stream.of(members).filter(member -> describe.apply(member).equals(wanted)).toList();
+      String owner, String wanted, Stream<M> members, Function<M, String> describe) {
+    List<M> found = members.filter(member -> describe.apply(member).equals(wanted)).toList();
     if (found.size() != 1 || !found.get(0).trySetAccessible()) {
       throw new Fault(
           LogError.LOG_UNSUPPORTED, "Cannot access `%s` in Ratis' %s.".formatted(wanted, owner));
@@ -54,9 +60,10 @@ final class Members {
     return field.getType().getSimpleName() + " " + field.getName();
   }
 
-  private static String signature(Method method) {
+  private static String signature(Executable method) {
+    String name = method instanceof Method ? method.getName() : "new";
     return Stream.of(method.getParameterTypes())
         .map(Class::getSimpleName)
-        .collect(joining(", ", method.getName() + "(", ")"));
+        .collect(joining(", ", name + "(", ")"));
   }
 }

@@ -17,6 +17,7 @@ public enum RatisField {
   UPDATER_STATE("server.impl.StateMachineUpdater", "State state"),
   LOG_CACHE("server.raftlog.segmented.SegmentedRaftLog", "SegmentedRaftLogCache cache"),
   LOG_WORKER("server.raftlog.segmented.SegmentedRaftLog", "SegmentedRaftLogWorker fileLogWorker"),
+  WORKER_RUNNING("server.raftlog.segmented.SegmentedRaftLogWorker", "boolean running"),
   ASYNC_STUB("grpc.server.GrpcServerProtocolClient", "RaftServerProtocolServiceStub asyncStub");
 
   private final Supplier<Field> field;

@@ -7,11 +7,13 @@ import com.google.common.base.Suppliers;
 import com.google.common.base.Throwables;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.io.IOException;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The methods of Ratis that Pawl selects by name. */
+/** The methods and constructors of Ratis that Pawl selects by name. */
 @SuppressWarnings("ImmutableEnumChecker") // The supplier only caches a lookup.
 public enum RatisMethod {
   // Methods that the patches call, although they are not public.
@@ -32,6 +34,10 @@ public enum RatisMethod {
   ROLL_OPEN_SEGMENT("server.raftlog.segmented.SegmentedRaftLogCache", "rollOpenSegment(boolean)"),
   CLOSE_LOG_SEGMENT(
       "server.raftlog.segmented.SegmentedRaftLogWorker", "closeLogSegment(LogSegment)"),
+  PURGE("server.raftlog.segmented.SegmentedRaftLogWorker", "purge(TruncationSegments)"),
+  NEW_TRUNCATION_SEGMENTS(
+      "server.raftlog.segmented.SegmentedRaftLogCache$TruncationSegments",
+      "new(String, SegmentFileInfo, List)"),
   HAS_ENTRIES("server.raftlog.segmented.LogSegment", "hasEntries()"),
 
   // Methods that an Interceptor handles.
@@ -46,21 +52,30 @@ public enum RatisMethod {
   START_RPC("grpc.server.GrpcServices", "start()"),
   INIT_LOG_ENTRY("statemachine.TransactionContext", "initLogEntry(long, long)");
 
-  private final Supplier<Method> method;
+  private final Supplier<Executable> method;
 
   RatisMethod(String owner, String signature) {
     method = Suppliers.memoize(() -> Members.method(owner, signature));
   }
 
-  Method resolve() {
+  Executable resolve() {
     return method.get();
+  }
+
+  /** Calls the constructor. */
+  public Object construct(@Nullable Object... arguments) {
+    try {
+      return ((Constructor<?>) resolve()).newInstance(arguments);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("Cannot call %s.".formatted(resolve()), e);
+    }
   }
 
   /** Calls the method, and returns or throws whatever it does. */
   @CanIgnoreReturnValue
   public @Nullable Object call(Object target, Object... arguments) throws IOException {
     try {
-      return resolve().invoke(target, arguments);
+      return ((Method) resolve()).invoke(target, arguments);
     } catch (ReflectiveOperationException e) {
       Throwable cause = requireNonNullElse(e.getCause(), e);
       Throwables.throwIfInstanceOf(cause, IOException.class);

@@ -181,6 +181,7 @@
  * </table>
  *
  * <p>{@link ReplyExecutor} and {@link NoMetrics} fix no defect. They only save CPU time (ADR 0078).
+ * Likewise, {@code LogWorker} only shortens shutdown.
  *
  * <p>{@link io.pawl.adapters.ratis.internals.RatisRelease} refuses to start with any other release
  * of Ratis.

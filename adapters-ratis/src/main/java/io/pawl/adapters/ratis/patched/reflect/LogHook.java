@@ -188,6 +188,15 @@ public final class LogHook {
       return appending(() -> log.append(entries));
     }
 
+    @Override
+    public void close() throws IOException {
+      try {
+        LogWorker.stop(log);
+      } finally {
+        log.close();
+      }
+    }
+
     private <T, X extends Exception> T appending(CheckedSupplier<T, X> append) throws X {
       if (durableTerm < division.getInfo().getCurrentTerm()) {
         try {
