@@ -11,7 +11,7 @@ import java.util.List;
  * diverge.
  */
 public final class Features {
-  /** One line for each feature, after those whose services it requires. */
+  /** Every feature, listed after the features whose services it requires. */
   public static final List<Feature> ALL =
       List.of(
           new io.pawl.app.features.kv.KvFeature(),

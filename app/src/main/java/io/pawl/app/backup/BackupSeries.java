@@ -76,7 +76,7 @@ final class BackupSeries {
     return target;
   }
 
-  /** Deletes all but the newest backups, and whatever a crash has left. */
+  /** Deletes all but the newest backups, and any partial files left by a crash. */
   void prune(long keep) throws IOException {
     Files.deleteIfExists(partial());
     for (Entry old : newestFirst().stream().skip(keep).toList()) {

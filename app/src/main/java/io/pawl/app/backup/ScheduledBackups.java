@@ -93,7 +93,7 @@ public final class ScheduledBackups {
         schedule.interval().toSeconds(), lastSuccess, failures, isFailing);
   }
 
-  /** Makes the next tick look at the latest backup again, because another member has started. */
+  /** Makes the next tick check the latest backup again. Call this when a new member starts. */
   public synchronized void recheck() {
     needsRecheck = true;
   }
@@ -129,8 +129,8 @@ public final class ScheduledBackups {
   }
 
   /**
-   * Goes by the newest file, so restarts neither postpone nor multiply backups. Returns when the
-   * next one is due.
+   * Writes a backup if one is due, and returns the time until the next. The schedule is based on
+   * the newest file, so restarts neither postpone nor multiply backups.
    */
   private Duration backUpIfDue(Source source, ClusterId cluster) throws IOException {
     DurableFile.createDirectories(schedule.directory());
@@ -161,8 +161,8 @@ public final class ScheduledBackups {
   }
 
   /**
-   * A file that is damaged, predates a restore, or needs a KEK that has been replaced, must not
-   * count as a success.
+   * Whether a backup counts toward the schedule. It does not if it is damaged, predates a restore,
+   * or needs a KEK that has been replaced.
    */
   private static boolean isUsable(Path backup, Source source) {
     try {

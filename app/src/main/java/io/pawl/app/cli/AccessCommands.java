@@ -45,7 +45,7 @@ final class AccessCommands {
         description = "Name of the principal, as it appears in a client certificate or token.")
     String principal = "";
 
-    /** Without a prefix, the command applies to all mounts. */
+    /** Rejects {@code --mount}, because without a prefix the command applies to all mounts. */
     final void rejectMount() {
       if (mount != null) {
         throw usageError("--mount requires a PREFIX. For all of its values, use ''.");
@@ -225,7 +225,7 @@ final class AccessCommands {
         return access.groups().orElse(List.of());
       }
 
-      /** Names a policy once for each source, because removing only one would change nothing. */
+      /** Lists each policy once per source, because it applies until every source is removed. */
       private String describe(Collection<String> policies) {
         List<String> sources = new ArrayList<>();
         for (String policy : policies) {

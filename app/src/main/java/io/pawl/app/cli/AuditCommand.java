@@ -116,7 +116,7 @@ final class AuditCommand extends PawlCommand {
     return Files.newInputStream(AuditArchive.locate(file));
   }
 
-  /** Unlike {@link Files#lines}, the reader tolerates a truncated UTF-8 sequence. */
+  /** Returns a reader that, unlike {@link Files#lines}, tolerates truncated UTF-8. */
   private static BufferedReader decode(InputStream file) throws IOException {
     PushbackInputStream in = new PushbackInputStream(file, GZIP_MAGIC.length);
     byte[] magic = in.readNBytes(GZIP_MAGIC.length);
@@ -126,7 +126,7 @@ final class AuditCommand extends PawlCommand {
             Arrays.equals(magic, GZIP_MAGIC) ? new GZIPInputStream(in) : in, UTF_8));
   }
 
-  /** Finding no records in the wrong file must not look like finding no access. */
+  /** Rejects a file that is not an audit log, where no matches would wrongly imply no access. */
   private void requireAuditLog(Path file, BufferedReader lines) throws IOException {
     lines.mark(1);
     int first = lines.read();

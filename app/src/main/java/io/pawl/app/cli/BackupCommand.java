@@ -212,7 +212,10 @@ final class BackupCommand extends ClusterCommand {
           : Stream.empty();
     }
 
-    /** A version may have been deleted because it leaked, so it is never selected by default. */
+    /**
+     * Selects the requested version, or else the latest. A deleted version must be requested
+     * explicitly, because it may have been deleted after a leak.
+     */
     private StoredVersion select(NavigableMap<Long, StoredVersion> history) {
       long number = version == null ? history.lastKey() : version;
       StoredVersion found = history.get(number);

@@ -48,7 +48,7 @@ abstract class FileCommand extends ClusterCommand {
   protected final Stream<Record> run(PawlClient pawl, Console console) throws IOException {
     requireOutFileForJson(output);
     FileCipher cipher = pawl.fileCipher(mount, key);
-    // The launcher sets the property, because Java cannot tell.
+    // Java cannot tell whether stderr is a terminal, so the launcher sets this property.
     boolean showsProgress =
         progress == null ? Boolean.getBoolean("pawl.stderr.terminal") : progress;
     OutputStream display = showsProgress ? console.err() : OutputStream.nullOutputStream();

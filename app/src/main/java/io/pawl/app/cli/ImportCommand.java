@@ -69,7 +69,7 @@ final class ImportCommand extends PawlCommand {
         description = "Replace whatever differs in Pawl. A replaced secret loses its history.")
     private boolean overwrite;
 
-    /** The paths that have been reported as failed. Most fail in both passes. */
+    /** The paths already reported as failed, so that the second pass does not repeat them. */
     private final Set<String> failed = new HashSet<>();
 
     /** The number of findings of each kind in the final comparison. */
@@ -141,7 +141,7 @@ final class ImportCommand extends PawlCommand {
       return found;
     }
 
-    /** The comparison repeats most of what a copying pass finds. */
+    /** Filters out duplicates, because the comparison repeats most findings of the copy. */
     private boolean shouldPrint(Finding finding, Mode mode) {
       return switch (finding.status()) {
         case IDENTICAL -> false;

@@ -18,7 +18,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Generates, checks and replaces the key encryption key. */
 @Command(
     name = "kek",
     description = "Manage the key encryption key (KEK), which wraps the data encryption keys.",

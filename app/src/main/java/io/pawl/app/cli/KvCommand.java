@@ -47,7 +47,7 @@ abstract class KvCommand extends ClusterCommand {
     }
   }
 
-  /** Such a name is valid, but has usually been copied from a full path. */
+  /** Warns if a name starts with its mount's path, which is valid but usually a mistake. */
   final void warnIfNameRepeatsMount(String name, Console console) {
     String path = selectedMount();
     if (name.startsWith(path)) {

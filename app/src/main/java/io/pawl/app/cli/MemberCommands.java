@@ -280,7 +280,7 @@ final class MemberCommands {
             "Keep the backup's tokens and secret IDs valid, including any that were revoked since.")
     private boolean keepTokens;
 
-    /** A token in the environment belongs to another cluster, and the new one would reject it. */
+    /** Sends no token: it would belong to another cluster, and the new one would reject it. */
     @Override
     protected boolean usesToken() {
       return false;
@@ -350,7 +350,7 @@ final class MemberCommands {
       }
     }
 
-    /** Without a quorum, no node can tell whether a token has been revoked. */
+    /** Sends no token, because without a quorum no node can tell whether it was revoked. */
     @Override
     protected boolean usesToken() {
       return false;

@@ -61,7 +61,8 @@ final class NodeCommands {
   static void halt(Fault reason) {
     LOG.error("{}", reason.getMessage());
     closeLog();
-    // Service managers restart a node after a disk error, which often passes, but not after a halt.
+    // A disk error is often transient, so it has its own exit code, on which service managers
+    // restart the node. They do not restart a halted node.
     boolean isDiskError = ExitCode.of(reason.sentinel()) == ExitCode.DISK;
     Runtime.getRuntime().halt((isDiskError ? ExitCode.DISK : ExitCode.HALTED).code());
   }

@@ -163,7 +163,7 @@ public final class Pawl extends PawlCommand {
       Security.setProperty("networkaddress.cache.negative.ttl", "1");
     }
     if (command.equals("demo") || command.equals("dev")) {
-      // These share the terminal with their user, and the demo stops members on purpose.
+      // Log less: these commands share the user's terminal, and the demo stops members on purpose.
       System.setProperty("pawl.log.level", command.equals("demo") ? "ERROR" : "WARN");
     }
     if (isLogging(command)) {
@@ -217,7 +217,7 @@ public final class Pawl extends PawlCommand {
       }
       return fail(console, e, json);
     } catch (IOException e) {
-      // The messages of other exceptions can be just a path.
+      // Include the type of other exceptions, because their message can be just a path.
       String problem = e instanceof FileNotFoundException ? e.getMessage() : e.toString();
       return fail(console, new Fault(RequestError.FILE_UNREADABLE, problem + ".", e), json);
     } catch (RuntimeException | Error e) {
@@ -296,7 +296,6 @@ public final class Pawl extends PawlCommand {
     return Ascii.toLowerCase(outputFailure.detail()).contains("broken pipe");
   }
 
-  /** Prints the shell completion script for {@code pawl}. */
   @Command(
       description = "Print a shell completion script for bash and zsh.",
       footer = "source <(pawl generate-completion)")

@@ -68,7 +68,7 @@ final class RestoreCommand extends ClusterCommand {
     }
   }
 
-  /** The restored cluster would reject it. */
+  /** Sends no token, because the restored cluster would reject it. */
   @Override
   protected boolean usesToken() {
     return false;
@@ -111,7 +111,7 @@ final class RestoreCommand extends ClusterCommand {
         new Restored(restored, members, save.toString(), MemberCommands.createOperatorToken(pawl)));
   }
 
-  /** Clusters that share a KEK can read each other's backups. */
+  /** Rejects another cluster's backup, which would decrypt if the two clusters share a KEK. */
   private void requireOwnBackup(ClusterAdmin cluster, ClusterId current) {
     ClusterId source = SnapshotFile.claimedCluster(backup);
     if (!source.equals(current)
@@ -136,7 +136,7 @@ final class RestoreCommand extends ClusterCommand {
     return running;
   }
 
-  /** Saves the current state last, so that it lacks as few writes as possible. */
+  /** Prepares the restore, and only then backs up the current state, to miss the fewest writes. */
   private String prepare(ClusterAdmin cluster) throws IOException {
     try {
       String prepared = cluster.prepareRestore(backup, keepTokens);

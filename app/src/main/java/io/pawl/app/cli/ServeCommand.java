@@ -179,7 +179,7 @@ final class ServeCommand extends PawlCommand {
 
   @Option(
       names = "--insecure",
-      fallbackValue = "true", // Otherwise, the flag would negate a true value in the file.
+      fallbackValue = "true", // Without this, picocli would toggle a true from --config.
       description =
           "Allow non-loopback addresses without TLS. Anyone who can connect has full access.")
   private boolean insecure;

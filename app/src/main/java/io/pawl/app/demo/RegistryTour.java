@@ -46,7 +46,7 @@ final class RegistryTour {
     transcript.endStep("SlotCollision: another writer hashes to the same slot, and is rejected.");
   }
 
-  /** Real writers generate random incarnations. Small numbers are easier to follow. */
+  /** Registers an epoch. Real incarnations are random, but small numbers are easier to follow. */
   private String register(NodeName writer, int epoch, int incarnation) {
     transcript.add(
         "POST /v1/writers/%s (slot %s, epoch %s, incarnation %s)"
@@ -65,7 +65,7 @@ final class RegistryTour {
     transcript.add(result);
   }
 
-  /** A slot has only 16 bits, so a collision takes about 65,536 tries to find. */
+  /** Finds another name with the same 16-bit slot, which takes about 65,536 tries. */
   private static NodeName collidingWith(NodeName writer) {
     NodeSlot slot = NodeId.of(writer).slot();
     return IntStream.iterate(0, n -> n + 1)

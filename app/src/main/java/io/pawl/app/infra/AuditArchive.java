@@ -43,7 +43,7 @@ public final class AuditArchive {
   private static final DateTimeFormatter TIMESTAMP =
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-  /** Leaves room to count on within the ten digits of a name. */
+  /** The highest sequence number accepted at startup. It leaves headroom within ten digits. */
   private static final long MAX_SEQUENCE = 9_000_000_000L;
 
   private final Path log;

@@ -34,7 +34,10 @@ final class AuditFile implements AuditSink {
   private Optional<Object> fileKey = Optional.empty();
   private long checkedNanos;
 
-  /** Repaired by the next append rather than on opening, so that a node starts on a full disk. */
+  /**
+   * Whether the last line is incomplete. It is terminated by the next append rather than on
+   * opening, so that a node can start on a full disk.
+   */
   private boolean isTorn;
 
   /** Opens the file, creating it if necessary. */
@@ -54,7 +57,7 @@ final class AuditFile implements AuditSink {
       writeFully(open, isTorn ? "\n" + lines : lines);
       isTorn = false;
     } catch (IOException e) {
-      // Reopening ends a torn line, and finds the file that an operator may have put in its place.
+      // Close the file, so that the next append checks for a torn line or a replaced file.
       try {
         close();
       } catch (IOException alsoFailed) {
@@ -80,7 +83,7 @@ final class AuditFile implements AuditSink {
       }
     }
     if (channel == null) {
-      // Read first: a rotation in between then causes a needless reopening, not a missed one.
+      // Read the file key before opening, so that a rotation in between is not missed.
       fileKey = currentFileKey();
       checkedNanos = now;
       channel =
@@ -91,7 +94,7 @@ final class AuditFile implements AuditSink {
     return requireNonNull(channel);
   }
 
-  /** A full disk can tear the last line, even that of an earlier process. */
+  /** Whether the last line is incomplete, as it can be after any process ran out of disk space. */
   private boolean endsInTornLine() throws IOException {
     try (SeekableByteChannel written = Files.newByteChannel(file)) {
       ByteBuffer last = ByteBuffer.allocate(1);

@@ -32,7 +32,7 @@ public final class BackupSpool implements BackupService.Spool {
   private final StoreApplier applier;
   private final Supplier<DiskSpace> disk;
 
-  /** Only operators wait for it, because each waiter occupies a thread of the shared pool. */
+  /** Guards the file. Only operators queue to write, because each waiter holds a pool thread. */
   private final Lock lock = new ReentrantLock();
 
   private volatile Optional<String> current = Optional.empty();
@@ -84,7 +84,7 @@ public final class BackupSpool implements BackupService.Spool {
 
   @Override
   public Bytes read(String id, long offset) {
-    requireCurrent(id); // There is none during a write, so this request does not wait for that.
+    requireCurrent(id); // Fails fast during a write, instead of waiting for the lock.
     lock.lock();
     try {
       requireCurrent(id);

@@ -13,9 +13,9 @@ import java.nio.file.Path;
  */
 public record CopyMarker(Path file) {
   /**
-   * {@code cp -a} preserves the modification time, and file systems hand out the lowest free inode
-   * number. A copy on a new volume, or in place of the deleted original, would therefore have the
-   * same fingerprint, unless the marker's number lies beyond those that a copy uses up.
+   * How many inode numbers to skip before creating the marker. {@code cp -a} preserves the
+   * modification time, and file systems hand out the lowest free inode number. Without the gap, a
+   * copy on a new volume, or in place of the deleted original, could have the same fingerprint.
    */
   private static final int SKIPPED_INODES = 256;
 

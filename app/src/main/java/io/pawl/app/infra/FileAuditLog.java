@@ -141,7 +141,7 @@ public final class FileAuditLog implements AuditLog, AutoCloseable {
     return pending.written();
   }
 
-  /** Makes the writer take the pending records next. */
+  /** Schedules a write of the pending records, unless one is already queued. */
   private synchronized void flush() {
     if (pending != null && !isWriteQueued) {
       isWriteQueued = true;
@@ -165,7 +165,7 @@ public final class FileAuditLog implements AuditLog, AutoCloseable {
     }
   }
 
-  /** Returns null if the pending records were given up, because the previous write was stuck. */
+  /** Takes the pending batch, or returns null if it was abandoned behind a stuck write. */
   private synchronized @Nullable Batch beginWrite() {
     Batch batch = pending;
     pending = null;
@@ -186,8 +186,8 @@ public final class FileAuditLog implements AuditLog, AutoCloseable {
 
   /**
    * Fails the records that wait for a stuck write, and writes the summaries when they are due.
-   * After a failure, it also tries to write a record, because a member that is not ready may get no
-   * request that would. Call this periodically. It does not block.
+   * After a failure, it also attempts a write to detect recovery, because an unready member may
+   * receive no requests. Call this periodically. It does not block.
    *
    * @param nowNanos the time on the {@link System#nanoTime} clock
    */
@@ -216,7 +216,7 @@ public final class FileAuditLog implements AuditLog, AutoCloseable {
     return waiting;
   }
 
-  /** If the write fails, the counts carry over to the next interval. */
+  /** Writes the summaries of rejected requests. On failure, their counts carry over. */
   private synchronized void summarize() {
     Rejections counted = rejections;
     rejections = new Rejections();

@@ -165,7 +165,7 @@ public final class HttpPeers implements Peers {
     try {
       built = request.get().build();
     } catch (IllegalArgumentException invalidAddress) {
-      // Another member's address must not halt this one.
+      // Fail only the request: a peer's invalid address must not halt this member.
       return CompletableFuture.failedFuture(invalidAddress);
     }
     Duration backstop = built.timeout().orElseThrow().plus(CONNECT_TIMEOUT);

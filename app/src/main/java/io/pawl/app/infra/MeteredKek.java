@@ -22,7 +22,7 @@ record MeteredKek(Kek delegate, Histogram calls) implements Kek {
   private static final String ERROR = "error";
 
   MeteredKek {
-    // Prometheus sees no increase in a series that first appears with the value 1.
+    // Start each series at 0, because Prometheus sees no increase in one that first appears as 1.
     for (String operation : List.of(WRAP, UNWRAP)) {
       calls.initLabelValues(operation, OK);
       calls.initLabelValues(operation, ERROR);

@@ -27,7 +27,7 @@ final class RotatingAuditFile implements AuditSink {
   /** Leaves room for the current file, and for the output of a compression. */
   private static final int ARCHIVED_SEGMENTS = SEGMENTS - 2;
 
-  /** The next start repeats a compression that takes longer. */
+  /** How long closing waits for a compression. An unfinished one is redone at the next start. */
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
   private final AuditFile current;
@@ -60,7 +60,7 @@ final class RotatingAuditFile implements AuditSink {
                 .build()));
   }
 
-  /** A file that has grown without a limit may hold years of records, which must not go at once. */
+  /** Sets an oversized log aside, so that the size limit cannot delete years of records at once. */
   private static void adopt(Path file, long maxBytes) throws IOException {
     if (!Files.isRegularFile(file, NOFOLLOW_LINKS)) {
       throw new IOException("--audit-log-size requires a regular file, not a link or a device");

@@ -90,7 +90,7 @@ public final class ServerLog extends UnsynchronizedAppenderBase<ILoggingEvent> {
     }
   }
 
-  /** Concurrent callers can exceed the clients' half by one line each, which is harmless. */
+  /** Queues a line if there is room. Clients' audit records may fill only about half the queue. */
   private boolean tryEnqueue(ILoggingEvent event, LogLine line) {
     if (isMarked(event, AuditMarkers.CLIENT) && queue.size() >= MAX_QUEUED_LINES / 2) {
       return false;

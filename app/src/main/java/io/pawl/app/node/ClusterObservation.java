@@ -23,7 +23,7 @@ import org.slf4j.event.Level;
 /**
  * What a running member knows about its cluster at one moment.
  *
- * @param survey the latest one, which may predate a change to {@code members}
+ * @param survey the latest status reports, which may predate a change to {@code members}
  */
 record ClusterObservation(
     MemberStatus self, List<Member> members, List<Report> survey, Optional<KeyRing> ring) {
@@ -138,7 +138,7 @@ record ClusterObservation(
         .orElse(Presence.UNREACHABLE);
   }
 
-  /** The term reveals an election that the previous leader has won between two observations. */
+  /** Describes a change of leader. Comparing terms also reveals a reelection of the same leader. */
   private Stream<Change> leadership(Optional<MemberStatus> before) {
     Optional<String> previous = before.flatMap(MemberStatus::leader);
     if (self.leader().isEmpty()) {

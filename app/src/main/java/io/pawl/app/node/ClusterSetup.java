@@ -38,7 +38,7 @@ record ClusterSetup(NodeResources node, Supervisor supervisor, FirstMembers firs
     implements InitService.Initializer {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterSetup.class);
 
-  /** A recovery ignores such a store. A wrong KEK is still reported, because the replay fails. */
+  /** Errors for which a recovery ignores the store. A wrong KEK still fails the log replay. */
   private static final Set<Sentinel> UNUSABLE_STORE =
       Set.of(LogError.SNAPSHOT_EMPTY, StoreError.STORE_UNSUPPORTED, KekError.KEK_MISMATCH);
 
@@ -92,7 +92,7 @@ record ClusterSetup(NodeResources node, Supervisor supervisor, FirstMembers firs
   private Survey surveyLostCluster() {
     Optional<RunningMember> replica = supervisor.replica();
     if (replica.isPresent() && replica.get().log().readBarrier().join()) {
-      // Knowing of a leader is not enough: a member remembers a dead one for about a second.
+      // Only a barrier proves that the leader is alive: members briefly remember a dead one.
       throw new Fault(ClusterError.RECOVERY_REFUSED, "A quorum has just confirmed the leader.");
     }
     Survey survey =

@@ -53,7 +53,7 @@ import org.slf4j.LoggerFactory;
 final class DataDirectory implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
 
-  // Not hidden: `rm -r *` must not keep a member's identity while it deletes its log and votes.
+  // Not a dotfile, or `rm -r *` would delete a member's log and votes but keep its identity.
   private static final String INTERNAL = "pawl.internal";
   private static final String CREATED = INTERNAL + "/created";
   private static final String NODE = INTERNAL + "/node";
@@ -163,7 +163,7 @@ final class DataDirectory implements AutoCloseable {
     }
   }
 
-  /** An older release, a copy or a Kubernetes {@code fsGroup} may have let other users in. */
+  /** Removes others' access, which an old release, a copy or Kubernetes' fsGroup may have added. */
   private void restrictToOwner() throws IOException {
     FileSystemChecks.restrictToOwner(root.resolve(INTERNAL));
     for (Path marker : MoreFiles.listFiles(root.resolve(CREATED))) {

@@ -29,7 +29,7 @@ import javax.net.ssl.SSLException;
 /** The requests with which a node finds its cluster and joins it. All methods block. */
 record JoinClient(NodeResources node) {
 
-  /** Anyone may read why a join fails, and would mistake these details for this node's own. */
+  /** Errors whose details are not relayed, because they would seem to describe this node. */
   private static final Set<Sentinel> ABOUT_OTHER_NODE =
       Set.of(ClusterError.MEMBER_SUSPENDED, RequestError.AUDIT_FAILED);
 
@@ -50,7 +50,7 @@ record JoinClient(NodeResources node) {
         .join();
   }
 
-  /** Anyone may read the result, so it leaves out whatever the other node has sent. */
+  /** Describes a failure without quoting the other node, because the description is public. */
   private static String describe(Throwable failure) {
     for (Throwable cause : Throwables.getCausalChain(failure)) {
       if (cause instanceof Fault refusal) {
@@ -128,7 +128,10 @@ record JoinClient(NodeResources node) {
     return suspended.map(member -> member.log().members()).orElse(List.of());
   }
 
-  /** Returns false if the peer is not serving. */
+  /**
+   * Checks that this node supports a peer's cluster version and can unwrap its keys. Returns false
+   * if the peer is not serving.
+   */
   private boolean verify(MemberStatus peer) {
     peer.versions().cluster().requireSupported("The cluster at " + peer.member().clientAddress());
     try (UnwrappedKeys keys = new UnwrappedKeys(node.kek(), new Keystore(peer.cluster()))) {
@@ -158,7 +161,7 @@ record JoinClient(NodeResources node) {
             identity.accepted(),
             ClusterVersion.SUPPORTED.value());
     List<Member> members = new ArrayList<>();
-    // The others may not know a leader's new address yet.
+    // Try the leader first. If that is this node, use its current address, which may have changed.
     replica.log().leader().ifPresent(it -> members.add(it.id().equals(self.id()) ? self : it));
     members.addAll(replica.log().members());
     members.addAll(formerPeers(suspended));

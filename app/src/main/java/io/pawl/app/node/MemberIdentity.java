@@ -27,7 +27,7 @@ record MemberIdentity(
     Optional<Origin> origin,
     Optional<MemberIdentity> predecessor) {
 
-  /** The id names a directory, so an edited one must not lead out of the data directory. */
+  /** Validates the id, which names a directory, to prevent path traversal. */
   MemberIdentity {
     checkArgument(isValidId(id), "Invalid member id '%s'.", id);
     cluster = ClusterId.parse(cluster).toString(); // Peers compare the text, including its case.

@@ -24,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens the store of a member that is about to run. A store that does not open is given up only
+ * Opens the store of a member that is about to run. A store that does not open is discarded only
  * once the KEK has decrypted what it would be rebuilt from, so a wrong KEK changes nothing.
  */
 record MemberStore(NodeResources node, MemberIdentity member) {
@@ -70,7 +70,7 @@ record MemberStore(NodeResources node, MemberIdentity member) {
                 .formatted(applied, log.directory()));
       }
     } catch (Fault fault) {
-      // A member with peers rejoins instead.
+      // Damage is fatal only for a sole member. A member with peers recovers by rejoining.
       throw Damage.isDamage(fault) && log.summarize().members().size() <= 1
           ? new Fault(ClusterError.STORE_NOT_CONVERTIBLE, fault.detail(), fault)
           : fault;

@@ -97,7 +97,7 @@ final class Membership implements AutoCloseable {
       } catch (InterruptedException e) {
         return;
       } catch (RuntimeException e) {
-        // A replica that has failed or was stopped in the meantime can throw anything.
+        // Halt, unless the replica has failed or stopped meanwhile, which can cause any exception.
         if (replica.equals(supervisor.replica())
             && replica.filter(it -> it.failure().isDone()).isEmpty()) {
           halt(e);
@@ -150,7 +150,7 @@ final class Membership implements AutoCloseable {
     Optional<Successor> successor = replica.successor();
     if (successor.isPresent()) {
       if (supervisor.startSuccessor(replica, successor.get())) {
-        return true; // Another attempt would load the whole state again.
+        return true; // Poll slowly even after a failure: each attempt loads the whole state.
       }
       leaveIfReplaced(replica, self);
       return false;

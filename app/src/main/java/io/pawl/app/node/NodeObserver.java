@@ -20,7 +20,7 @@ final class NodeObserver implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(NodeObserver.class);
   private static final Duration INTERVAL = Duration.ofMillis(500);
 
-  /** Every node starts out not ready, which is only worth a warning if it lasts. */
+  /** For this many observations after startup, not being ready is normal and is not logged. */
   private static final int STARTUP_OBSERVATIONS = 10;
 
   /**
@@ -31,11 +31,11 @@ final class NodeObserver implements AutoCloseable {
 
   private final Supplier<Observation> node;
 
-  /** A thread of its own, because an observation can wait for a quorum or for the disk. */
+  /** A dedicated thread, because an observation can wait for a quorum or for the disk. */
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "pawl-observer"));
 
-  // Confined to that thread.
+  // Confined to the observer thread.
   private long observations;
   private Optional<String> loggedProblems = Optional.empty();
   private Optional<ClusterObservation> lastCluster = Optional.empty();
@@ -69,7 +69,7 @@ final class NodeObserver implements AutoCloseable {
 
   private void logReadiness(String problems) {
     boolean isStarting = ++observations <= STARTUP_OBSERVATIONS && loggedProblems.isEmpty();
-    // A reason that only counts something, such as the entries applied so far, has not changed.
+    // Ignore numbers when comparing reasons, so that progress counts are not logged as changes.
     Optional<String> reason = Optional.of(RepeatLimiter.template(problems));
     if (reason.equals(loggedProblems) || (isStarting && !problems.isEmpty())) {
       return;

@@ -76,7 +76,7 @@ public record NodeSettings(
       operators = Set.copyOf(operators);
     }
 
-    /** Without a port for a proxy. */
+    /** Creates settings without a plain HTTP port for a proxy. */
     public Security(
         @Nullable TlsFiles tls, @Nullable Path membersCa, Set<String> operators, boolean insecure) {
       this(tls, membersCa, operators, insecure, null);
@@ -101,7 +101,7 @@ public record NodeSettings(
       checkArgument(!scrubInterval.isZero(), "--scrub-interval must be at least 1s.");
     }
 
-    /** With a probation of one day, and a scrub every 15 minutes. */
+    /** Creates limits with a probation of one day, and a scrub every 15 minutes. */
     public Limits(long snapshotEvery, long reserve) {
       this(snapshotEvery, reserve, Duration.ofDays(1), Duration.ofMinutes(15));
     }

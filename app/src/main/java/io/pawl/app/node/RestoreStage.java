@@ -37,14 +37,14 @@ import org.slf4j.LoggerFactory;
 final class RestoreStage implements RestoreService.Stage {
   private static final Logger LOG = LoggerFactory.getLogger(RestoreStage.class);
 
-  /** Between two steps, the client downloads the current state. */
+  /** The timeout between two steps of a restore. It allows for downloading the current state. */
   private static final Duration MAX_IDLE = Duration.ofHours(1);
 
   private final NodeResources node;
   private final FirstMembers firstMembers;
   private final Object transitions;
 
-  /** Prepared, but never proposed, so it is safe to delete. */
+  /** A prepared member that no proposed handover names, so it is safe to delete. */
   private Optional<MemberIdentity> unclaimed = Optional.empty();
 
   /** The member that a handover may name. Only {@link #discardIfAbandoned} deletes it. */
@@ -77,11 +77,11 @@ final class RestoreStage implements RestoreService.Stage {
   public Successor prepare(HashCode upload, boolean keepTokens, long seenRevision) {
     synchronized (transitions) {
       requireUpload(upload);
-      // Recording the acceptance deletes all other members, so it must not come later.
+      // Mark the current member as accepted now. Doing so later would delete the prepared member.
       node.directory().identity().ifPresent(node.directory()::markAccepted);
       MemberIdentity first = firstMembers.allocate();
       try {
-        // Someone with access to the disk may have swapped in another authentic backup by now.
+        // Check the hash again: an attacker with disk access may have swapped in another backup.
         if (!firstMembers.writeSeed(first, keepTokens, seenRevision).equals(upload)) {
           throw interrupted();
         }
@@ -115,7 +115,7 @@ final class RestoreStage implements RestoreService.Stage {
   public Successor claim(ClusterId prepared) {
     synchronized (transitions) {
       if (unclaimed.filter(it -> it.clusterId().equals(prepared)).isPresent()) {
-        // After the handover, there would be no cluster left to fall back on.
+        // Verify the seed now, because after the handover there is no cluster to fall back on.
         var unused =
             SnapshotFile.verify(
                 node.directory().filesOf(unclaimed.orElseThrow()).seed(), node.kek()::unwrap);
@@ -147,7 +147,7 @@ final class RestoreStage implements RestoreService.Stage {
         SuccessionSlice.predecessors(old.state())
             .followedBy(
                 old.status().cluster(), old.log().members().stream().map(Member::node).toList());
-    // The backup may predate an upgrade that the members' data directories have been through.
+    // Keep the current cluster version: the backup may predate an upgrade of the data directories.
     Command upgrade = new Command.Upgrade(old.state().clusterVersion(), List.of());
     firstMembers.build(first, List.of(upgrade, new Succession.TakeOver(predecessors)));
   }
@@ -165,7 +165,10 @@ final class RestoreStage implements RestoreService.Stage {
     }
   }
 
-  /** A handover that has been proposed is either applied before this entry, or refused. */
+  /**
+   * Commits an {@code Abandon}, and returns whether a handover is now impossible. Any handover in
+   * flight is either applied before that entry, or refused.
+   */
   private boolean rulesOutHandover(RunningMember running) {
     // A member that is still replaying its log does not know the cluster version yet.
     if (!running.log().readBarrier().join()) {

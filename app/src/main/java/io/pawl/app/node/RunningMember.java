@@ -139,7 +139,7 @@ final class RunningMember implements AutoCloseable {
   }
 
   private Replica.Settings replicaSettings() {
-    // The identity file is not authenticated, so its flag is not enough.
+    // Check the flag against the cluster id, because the identity file is not authenticated.
     boolean isFirstMember =
         identity.bootstrapper()
             && identity.clusterId().isInitializedBy(node.settings().name().value());
@@ -186,7 +186,7 @@ final class RunningMember implements AutoCloseable {
         response -> {
           long revision = replica.applier().revision();
           response.with("Pawl-Revision", revision);
-          // A member without state cannot know whether its cluster has replaced another.
+          // Omit the header while the state is empty, because the original cluster id is unknown.
           if (revision > 0) {
             response.with(Router.CLUSTER_HEADER, addresses.get());
           }
@@ -203,13 +203,14 @@ final class RunningMember implements AutoCloseable {
   }
 
   /**
-   * Clients refuse to talk to another cluster, so a restore must not change the id that they see.
+   * Returns the id that the cluster had before any restore. Clients reject responses from another
+   * cluster, so the id that they see must never change.
    */
   private ClusterId originalCluster() {
     try {
       originalCluster = SuccessionSlice.predecessors(replica.state()).original();
     } catch (Fault unreadable) {
-      // Responses need the id even while a snapshot is installed, or after the store has closed.
+      // Use the last known id while a snapshot is being installed, or after the store has closed.
     }
     return originalCluster.orElse(identity.clusterId());
   }
@@ -240,7 +241,7 @@ final class RunningMember implements AutoCloseable {
             .or(() -> joining));
   }
 
-  /** Blocks for as long as a readiness probe does. */
+  /** Observes this member. Blocks for as long as a readiness probe does. */
   NodeObserver.Observation observe() {
     List<String> problems = server.require(StatusService.class).problems().join();
     return new NodeObserver.Observation(
@@ -266,7 +267,7 @@ final class RunningMember implements AutoCloseable {
     return log;
   }
 
-  /** Rows may be missing while a snapshot is being installed. */
+  /** The stored state, which may lack rows while a snapshot is being installed. */
   State state() {
     return replica.storedState();
   }

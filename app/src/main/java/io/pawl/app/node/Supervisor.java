@@ -84,7 +84,7 @@ final class Supervisor implements AutoCloseable {
     this.router = standbyRouter;
   }
 
-  /** A replica stops serving as soon as it fails, even before it has been stopped. */
+  /** Returns the current routes. A failed replica's are withdrawn even before it has stopped. */
   Router router() {
     RunningMember running = replica;
     return running != null && running.failure().isDone() ? standbyRouter : router;
@@ -165,7 +165,7 @@ final class Supervisor implements AutoCloseable {
     try {
       start(first);
     } catch (RuntimeException e) {
-      onFatal.accept(e); // Only a restart would try again.
+      onFatal.accept(e); // Fatal, because only a restart would retry the start.
       throw e;
     }
   }
@@ -241,7 +241,7 @@ final class Supervisor implements AutoCloseable {
     }
   }
 
-  /** Gives up a member that was never accepted. Its predecessor, if any, stays suspended. */
+  /** Discards a member that was never accepted. Its predecessor, if any, stays suspended. */
   synchronized void abandonJoin(RunningMember joining) {
     if (joining.equals(replica)) {
       stop();
@@ -305,7 +305,7 @@ final class Supervisor implements AutoCloseable {
     if (suspended == null) {
       router = started.router();
     }
-    // Stopping a replica waits for its threads, one of which may have reported the failure.
+    // Use a new thread: stopping a replica waits for its threads, which may include the caller.
     var unused =
         started
             .failure()

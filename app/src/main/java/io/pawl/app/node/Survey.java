@@ -33,7 +33,7 @@ record Survey(MemberStatus self, List<Member> members, List<MemberStatus> others
         .thenApply(others -> new Survey(self, members, others.distinct().toList()));
   }
 
-  /** Whether a node belongs to a cluster that was recovered from all that this member has. */
+  /** Whether the other node's cluster was recovered from a log at least as new as this member's. */
   static boolean supersedes(MemberStatus other, MemberStatus member) {
     return recoveredUpTo(other, member)
         .filter(last -> !isNewer(member.log().last(), last))
@@ -106,7 +106,7 @@ record Survey(MemberStatus self, List<Member> members, List<MemberStatus> others
         .toList();
   }
 
-  /** There is more than one status if both a member and a copy of it respond. */
+  /** The statuses reported for a member. There are several if copies of it respond too. */
   private Stream<MemberStatus> statusOf(Member member) {
     return reachable().filter(status -> status.member().id().equals(member.id()));
   }
@@ -169,7 +169,7 @@ record Survey(MemberStatus self, List<Member> members, List<MemberStatus> others
     }
   }
 
-  /** An untrusted clock makes a member not ready, but does not keep it from being elected. */
+  /** Whether a member may be elected. An untrusted clock makes it unready, but not ineligible. */
   private static boolean mayBeElected(MemberStatus member) {
     return member.notReadyReason().isEmpty()
         || member.clock().filter(clock -> !clock.trusted()).isPresent();

@@ -27,7 +27,7 @@ public final class Scrubber implements AutoCloseable {
   private static final int BYTES_PER_SECOND = 16 << 20;
   private static final int STEP_BYTES = 1 << 20;
 
-  /** Small rows and entries cost CPU time rather than I/O, so each counts as this much more. */
+  /** Added to each row or entry for rate limiting, because small ones cost CPU time, not I/O. */
   private static final int OVERHEAD_BYTES = 256;
 
   /** How a scrub has ended. */
@@ -44,7 +44,7 @@ public final class Scrubber implements AutoCloseable {
   private final Consumer<Fault> onDamage;
   private final RateLimiter limiter = RateLimiter.create(BYTES_PER_SECOND);
 
-  /** A thread of its own, because a scrub can take minutes. */
+  /** A dedicated thread, because a scrub can take minutes. */
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(
           new ThreadFactoryBuilder().setNameFormat("pawl-scrub").setDaemon(true).build());
@@ -64,7 +64,7 @@ public final class Scrubber implements AutoCloseable {
     this.onDamage = onDamage;
   }
 
-  /** The first scrub waits for the interval too, because startup has just verified everything. */
+  /** Schedules scrubs. The first waits a full interval, because startup has verified everything. */
   public void start(Duration interval) {
     var unused =
         thread.scheduleWithFixedDelay(
@@ -89,7 +89,7 @@ public final class Scrubber implements AutoCloseable {
     }
   }
 
-  /** Waits in short steps, because the member cannot stop while its store is being read. */
+  /** Throttles the scrub, in short steps so that it does not delay a shutdown. */
   private void pace(int bytes) {
     for (long left = (long) bytes + OVERHEAD_BYTES; left > 0; left -= STEP_BYTES) {
       if (thread.isShutdown()) {

@@ -7,7 +7,6 @@ import io.pawl.app.cli.command.PawlCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code pawl auth}. */
 @Command(
     description = "Manage login methods.",
     footer = "pawl auth list",

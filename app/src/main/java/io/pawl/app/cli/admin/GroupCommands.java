@@ -24,7 +24,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code pawl group}. */
 @Command(
     description = "Give policies to the groups of an identity provider.",
     footer = "pawl group list",
@@ -133,9 +132,9 @@ public final class GroupCommands extends PawlCommand {
     }
 
     /**
-     * Looks up the method first, so that a wrong one changes nothing. Another alias is deleted
-     * next, so that its members never receive the new policies, wherever the command is
-     * interrupted.
+     * Stores the group and its alias, in an order that is safe to interrupt. It looks up the login
+     * method first, so that a wrong one changes nothing. It then deletes any different alias before
+     * storing the group, so that the old alias's members never receive the new policies.
      */
     private void storeWithAlias(VaultApiClient api, String name) {
       String path = MountPaths.loginMethod(method) + "/";
@@ -174,7 +173,7 @@ public final class GroupCommands extends PawlCommand {
             .map("Policy %s does not exist. Create it with `pawl policy put`."::formatted)
             .forEach(console::warn);
       } catch (Fault cannotList) {
-        // The group is stored, and managing groups does not require access to policies.
+        // Skip the warning: a caller may manage groups without permission to list policies.
       }
     }
   }

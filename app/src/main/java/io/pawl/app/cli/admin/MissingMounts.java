@@ -34,7 +34,10 @@ final class MissingMounts {
     }
   }
 
-  /** The caller has access to the path, so the lookup is denied only if nothing is mounted. */
+  /**
+   * Throws {@code MOUNT_UNKNOWN} if nothing is mounted at a path. The caller has access to the
+   * path, so a denied lookup can only mean that the mount is missing.
+   */
   private static void requireMount(VaultApiClient api, String path) {
     try {
       var unused = api.read("sys/internal/ui/mounts/" + path);

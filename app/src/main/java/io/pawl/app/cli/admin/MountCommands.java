@@ -9,7 +9,6 @@ import io.pawl.app.client.VaultApiClient.Data;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code pawl mount}. */
 @Command(
     description = "Manage KV and transit mounts.",
     footer = "pawl mount list",
@@ -75,7 +74,7 @@ public final class MountCommands extends PawlCommand {
       super(new NamedMount(""), "/config");
     }
 
-    /** In a kv-v1 mount, the same request would overwrite the value named config. */
+    /** Requires kv-v2, because in kv-v1 the request would overwrite the value named config. */
     @Override
     void check(VaultApiClient api, Resource mount) {
       Data found = mount.read(api, "sys/internal/ui/mounts/" + mount.path());

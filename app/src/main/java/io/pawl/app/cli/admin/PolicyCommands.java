@@ -16,7 +16,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code pawl policy}. */
 @Command(
     description = "Manage policies.",
     footer = "pawl policy list",

@@ -17,7 +17,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code pawl role}. */
 @Command(
     description = "Manage the roles of login methods.",
     footer = "pawl role list approle",

@@ -22,7 +22,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code pawl transit}. */
 @Command(
     description = "Manage transit keys, and encrypt small messages with them.",
     footer = "pawl transit list",

@@ -90,12 +90,15 @@ final class Verbs {
       return Stream.of(new Changed("deleted", resource.path()));
     }
 
-    /** The API reports success for a misspelled name, which would leave access in place. */
+    /**
+     * Fails if the resource does not exist. The API reports success for deleting a misspelled name,
+     * which would hide that the intended resource still grants access.
+     */
     private void rejectIfMissing(VaultApiClient api) {
       try {
         var unused = resource.read(api);
       } catch (Fault e) {
-        // In these cases, a deletion can succeed although a read cannot.
+        // Continue if the read was denied or could not be audited: the deletion may still succeed.
         if (e.sentinel() != AccessError.NOT_PERMITTED
             && e.sentinel() != RequestError.AUDIT_FAILED) {
           throw e;

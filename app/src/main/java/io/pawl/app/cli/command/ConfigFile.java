@@ -28,7 +28,7 @@ public final class ConfigFile {
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command = CommandSpec.create();
 
-  /** picocli asks for defaults after it has parsed the arguments, so this runs in time. */
+  /** Loads the file as the options' defaults, which picocli reads after parsing the arguments. */
   @Option(
       names = "--config",
       paramLabel = "FILE",
@@ -41,7 +41,7 @@ public final class ConfigFile {
       new Properties() {
         @Override
         public synchronized @Nullable Object put(Object key, Object value) {
-          // Properties would keep trailing spaces, and let the last of two equal keys win.
+          // Strip trailing spaces and reject duplicate keys. Properties does neither.
           String text = value.toString().strip();
           OptionSpec option = option(key.toString());
           checkArgument(values.put(option, text) == null, "'%s' is set twice. Keep one.", key);
@@ -68,7 +68,7 @@ public final class ConfigFile {
   }
 
   private OptionSpec option(String key) {
-    // The wrong file could be a key or a token, which must not be quoted.
+    // Never quote an implausible key: a file passed by mistake could hold a KEK or a token.
     checkArgument(
         key.matches("[\\p{Alpha}_.-]{1,24}"),
         "Not a configuration file. Expected KEY = VALUE lines.");

@@ -9,7 +9,7 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.error.StoreError;
 import java.util.Map;
 
-/** Adds the relevant options to an error's remedy, which is shared with clients that have none. */
+/** Adds command-line hints to an error's remedy, which all clients share and so names no option. */
 public final class OptionHints {
   private static final Map<Sentinel, String> HINTS =
       Map.of(

@@ -129,13 +129,16 @@ public final class LoginCommand extends ClusterCommand {
     return api.logIn(login.at(methodPath())).string("client_token");
   }
 
-  /** The nonce never passes through the browser, so a stolen redirect cannot finish the login. */
+  /**
+   * Signs in through a browser, and returns the token. The client nonce never passes through the
+   * browser, so a stolen redirect cannot finish the login.
+   */
   private String signIn(VaultApiClient api, Console console) {
     String nonce = UUID.randomUUID().toString();
     URI url = startFlow(api, nonce);
     try (RedirectListener listener = new RedirectListener(port, url)) {
       console.warn("Sign in at " + url);
-      // The system would open other schemes in other applications.
+      // Open only HTTPS URLs, because another scheme could launch an arbitrary application.
       if (!noBrowser && "https".equals(url.getScheme())) {
         openBrowser(url, console);
       }

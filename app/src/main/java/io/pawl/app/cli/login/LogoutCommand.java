@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 
-/** Never revokes {@code $PAWL_TOKEN}, which an application may share. */
+/** Revokes the saved token, but never {@code $PAWL_TOKEN}, which an application may share. */
 @Command(
     description = "Revoke the token that `pawl login` saved, and delete it.",
     footer = "pawl logout")
@@ -54,7 +54,7 @@ public final class LogoutCommand extends ClusterCommand {
     return Stream.of(new LoggedOut(refusal.isEmpty()));
   }
 
-  /** Returns a refusal that no retry would change, and throws any other. */
+  /** Revokes a token. Returns a permanent refusal, and throws if a retry could succeed. */
   private Optional<Sentinel> revoke(String token) {
     try (PawlClient pawl = connect(Optional.of(token))) {
       pawl.vaultApi().write("auth/token/revoke-self", Map.of());

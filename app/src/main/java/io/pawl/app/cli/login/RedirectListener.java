@@ -43,7 +43,7 @@ final class RedirectListener implements AutoCloseable {
     state = Objects.requireNonNull(parameters(request).get("state"));
     try {
       listen("127.0.0.1", port);
-      // A browser may prefer this address for localhost, so no other user must get it.
+      // Also bind ::1, which a browser may prefer for localhost, so that no other user can.
       if (NetworkInterface.getByInetAddress(InetAddresses.forString("::1")) != null) {
         listen("::1", port);
       }
@@ -89,7 +89,7 @@ final class RedirectListener implements AutoCloseable {
     return Maps.filterKeys(received, Set.of("state", "code", "iss")::contains);
   }
 
-  /** Any web page can send a request here, so one without the state must not end the login. */
+  /** Accepts only a redirect with this login's state, because any web page can send a request. */
   private void handle(HttpExchange exchange) throws IOException {
     Map<String, String> received = parameters(exchange.getRequestURI());
     if (!MessageDigest.isEqual(

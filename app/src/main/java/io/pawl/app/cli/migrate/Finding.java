@@ -25,7 +25,7 @@ public record Finding(Status status, String path, String detail) {
     FAILED
   }
 
-  /** Any Vault user with write access chooses the paths, so they must not control the terminal. */
+  /** Sanitizes the path, so that the Vault user who chose it cannot control the terminal. */
   @Override
   public String toString() {
     String line = "%-9s  %s  %s".formatted(Ascii.toLowerCase(status.name()), path, detail);

@@ -83,7 +83,7 @@ public record MountImport(Pass pass, String mount) {
     Map<String, ?> original = config(pass.vault().read(path).orElse(Data.EMPTY));
     Optional<Map<String, ?>> copy = pass.pawl().read(path).map(MountImport::config);
     Status status = Pass.compare(copy, original);
-    // Replacing the defaults of an empty mount affects nothing.
+    // Treat an empty mount's default settings as missing, because replacing them is harmless.
     if (status == Status.DIFFERENT
         && copy.orElseThrow().equals(DEFAULT_CONFIG)
         && pass.pawl().list(mount + "metadata/").isEmpty()) {
@@ -154,14 +154,14 @@ public record MountImport(Pass pass, String mount) {
           if (isReplaced) {
             pass.pawl().delete(metadataPath);
           }
-          // First, because the settings decide how many versions are retained.
+          // Write the settings first, because they decide how many versions are retained.
           pass.pawl().write(metadataPath, settings);
           appendVersions(name, original, isReplaced ? History.EMPTY : copy);
         });
     reportLosses(mount + name, metadata, original, copy);
   }
 
-  /** Check-and-set keeps a concurrent writer from causing a duplicate or being overwritten. */
+  /** Appends the missing versions, using check-and-set to detect a concurrent writer. */
   private void appendVersions(String name, History original, History copy) {
     if (copy.endsInPlaceholder(original)) {
       destroy(name, copy.current());

@@ -63,7 +63,8 @@ public record Pass(
   }
 
   /**
-   * A failed TLS handshake or an unexpected response, as from a sealed Vault, affects all paths.
+   * Whether a fault concerns only one path. A failed TLS handshake or an unexpected response, as
+   * from a sealed Vault, affects all paths.
    */
   private static boolean isRefusal(Fault fault) {
     Sentinel error = fault.sentinel();

@@ -66,7 +66,7 @@ public record BackupCheck(
       this.keys = keys;
     }
 
-    /** Relies on the row order: the key ring precedes the ciphertexts. */
+    /** Checks a row. Relies on the key ring preceding the ciphertexts in row order. */
     void row(Bytes key, Bytes row) {
       StoredFile.Part part = StoredFile.row(key, row);
       rowsByTable.add(part.location());

@@ -73,7 +73,7 @@ record EnvelopeSearch(
       problems.add(new Problem(RequestError.FILE_UNREADABLE.name(), "%s: %s.".formatted(path, e)));
     } catch (Fault e) {
       if (e.sentinel() == KekError.KEK_REQUIRED || e.sentinel() == KekError.KEK_UNAVAILABLE) {
-        // This says nothing about the file, and every other encrypted file would repeat it.
+        // Abort the search, because without the KEK every encrypted file would fail.
         throw e;
       }
       problems.add(new Problem(e.sentinel().name(), e.detail()));

@@ -37,7 +37,7 @@ public final class InspectCommand extends PawlCommand {
       return new Inspected(part.location(), part.content().toString());
     }
 
-    /** Clients choose some of the content, and must not be able to forge a line. */
+    /** Sanitizes the content, so that the clients who chose parts of it cannot forge a line. */
     @Override
     public String toString() {
       return location + ": " + CharMatcher.javaIsoControl().replaceFrom(content, ' ');

@@ -58,8 +58,8 @@ final class OfflineKeys implements AutoCloseable {
   }
 
   /**
-   * Returns the function that decrypts the entries in a segment of Pawl's own log. That throws a
-   * {@link Fault} if an entry is not authentic, or its key is unavailable.
+   * Returns the function that decrypts the entries in a segment of Pawl's own log. The function
+   * throws a {@link Fault} if an entry is not authentic, or its key is unavailable.
    */
   Function<StoredEntry, Bytes> openerFor(Path segment) {
     try {
@@ -115,14 +115,14 @@ final class OfflineKeys implements AutoCloseable {
     }
   }
 
-  /** Entries would otherwise look forged, for lack of a key that was skipped. */
+  /** Rethrows a KEK outage, because skipping a key would make the entries under it look forged. */
   private static void rethrowIfOutage(Fault fault) {
     if (fault.sentinel() == KekError.KEK_UNAVAILABLE) {
       throw fault;
     }
   }
 
-  /** As a visitor, shows the cipher the unencrypted entries, which are those that add keys. */
+  /** A log and its cipher, which learns the log's keys by visiting its unencrypted entries. */
   private record Log(UUID group, RaftCipher cipher) implements LogVisitor {
     Function<StoredEntry, Bytes> openerFor(Path segment) {
       return entry -> {
@@ -141,7 +141,7 @@ final class OfflineKeys implements AutoCloseable {
           var unused = entry.open(group, cipher);
         }
       } catch (Fault unreadable) {
-        // Anything else is reported when its own segment is read.
+        // Failures other than an outage are reported when the entry's segment is read.
         rethrowIfOutage(unreadable);
       }
     }

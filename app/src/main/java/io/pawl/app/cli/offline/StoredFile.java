@@ -33,7 +33,7 @@ final class StoredFile {
    * One decoded item of a file. The string form of its content has neither plaintext nor key
    * material.
    *
-   * @param envelopes those that it is or contains
+   * @param envelopes the envelopes in this item
    */
   record Part(String location, Object content, List<Found> envelopes) {
     private static Part of(String location, Object content, List<BoundEnvelope> envelopes) {
@@ -55,7 +55,7 @@ final class StoredFile {
    * @return false if the file is of none of these types
    */
   static boolean read(Path file, OfflineKeys keys, Consumer<Part> parts) throws IOException {
-    // A file's name counts as well as its content, or a damaged first byte would hide all of it.
+    // Recognize files by name as well as content, so that a damaged first byte cannot hide one.
     if (StoredLog.readSegment(
         file, new EntryDecoder(file, Suppliers.memoize(() -> keys.openerFor(file)), parts))) {
       return true;
