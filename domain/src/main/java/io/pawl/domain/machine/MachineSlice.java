@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** What every state machine has, whatever its other slices are. */
+/** The built-in slice, which is part of every state machine. */
 final class MachineSlice implements Slice {
   @Override
   public Map<Integer, Function<ByteReader, Command>> commands(Slices all) {

@@ -97,8 +97,8 @@ public final class StateMachine {
 
   /**
    * Returns the result of a proposal that must not be decided now: its guard no longer holds, its
-   * command is gated, or an earlier attempt was decided. The first two are not remembered, so the
-   * member can propose the request again under the same id.
+   * command needs a higher cluster version, or an earlier attempt was decided. The first two are
+   * not remembered, so the member can propose the request again under the same id.
    */
   public static Optional<Result> resultWithoutDeciding(State state, Proposal proposal) {
     return proposal.guard().holdsIn(state)
@@ -163,13 +163,13 @@ public final class StateMachine {
   private Result decide(Proposal proposal) {
     long revision = state.revision() + 1;
     Decision decision = run(state, proposal.command(), revision);
-    // Read back as a retry would, so that a code which no slice lists fails at its first use.
+    // Decode a refusal as a retry would, so that a code which no slice lists fails on first use.
     Result result =
         decision.result() instanceof Done done
             ? done
             : ResultTable.decode(decision.result().encode(), state.slices());
     if (result instanceof Refused refused && refused.sentinel() == CoreError.KEY_REPLACED) {
-      // Not remembered: the member encrypts again under the new key, and retries with this id.
+      // Do not store this refusal: the member re-encrypts and retries with the same request id.
       return result;
     }
     pending.writes().putAll(decision.writes());
@@ -189,7 +189,7 @@ public final class StateMachine {
     ResultTable.removeBefore(tx, committed.revision() - RESULT_RETENTION, 2 * CLEANUP_INTERVAL);
   }
 
-  /** Must be the last write of an entry, because the digest covers all the others. */
+  /** Records the position and digest. Call it last, so that the digest covers all other writes. */
   private void putApplied(LogPosition position) {
     long digest = StateDigest.after(state.digest(), position, pending.writes());
     Bytes row = new ByteWriter().u64(position.term()).u64(position.index()).u64(digest).toBytes();

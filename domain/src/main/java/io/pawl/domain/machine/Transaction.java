@@ -84,7 +84,7 @@ public final class Transaction extends State {
         });
   }
 
-  /** Has no effect unless the target is higher. */
+  /** Raises the cluster version to the target, unless it is already at least that high. */
   public void raiseClusterVersion(ClusterVersion target) {
     if (target.isAfter(clusterVersion())) {
       put(CLUSTER_VERSION, target.writeTo(new ByteWriter()).toBytes());

@@ -10,11 +10,11 @@ import java.util.Optional;
 /** A slice whose rows hold envelopes under storage keys. */
 public interface EnvelopeOwner {
   /**
-   * How many of its envelopes are under a key, which cannot be retired until there are none. This
-   * decides a command, so it must read a counter instead of scanning.
+   * How many of its envelopes are under a key, which cannot be retired until there are none. A
+   * command's outcome depends on this, so it must read a counter instead of scanning.
    */
   long envelopesUnder(State state, DekId key);
 
-  /** The envelope in a row, if that is one of its own rows and holds one. */
+  /** The envelope in a row, or empty if the row has none or belongs to another slice. */
   Optional<BoundEnvelope> envelopeIn(Bytes key, Bytes row);
 }

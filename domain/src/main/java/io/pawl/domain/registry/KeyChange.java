@@ -253,7 +253,7 @@ public sealed interface KeyChange extends Command {
     }
   }
 
-  /** A rotation that applies only while a key is active, so that racing leaders cause only one. */
+  /** A rotation that applies only if {@code replacing} is active, so racing leaders rotate once. */
   record AutoRotate(DekId replacing, Rotate rotation) implements KeyChange {
     static final int OPCODE = 0x15;
 
@@ -342,7 +342,7 @@ public sealed interface KeyChange extends Command {
     }
   }
 
-  /** A command may register writers only under the keys that it adds. */
+  /** Registers a command's writers, and refuses any under a key that the command does not add. */
   private static StoredResult register(
       Transaction tx, List<DekId> added, List<Registration> writers) {
     for (Registration writer : writers) {

@@ -10,7 +10,7 @@ import io.pawl.domain.writer.WriterKey;
 public interface KeyOwner {
   boolean hasKey(State state, DekId id);
 
-  /** Whether it has this key, and the registry knows every epoch that was ever used under it. */
+  /** Whether this slice owns the key, and the registry knows every epoch ever used under it. */
   boolean acceptsWriters(State state, DekId id);
 
   /** Called when a writer first registers under one of its keys. */

@@ -64,7 +64,7 @@ public final class KeyTable {
         : Optional.of(Refusal.of(CoreRefusal.KEY_REPLACED, key.value(), active.get().value()));
   }
 
-  /** Whether a new key, in the ring or of a {@link KeyOwner}, must not have this id. */
+  /** Whether an id is unavailable for new keys, both in the ring and of any {@link KeyOwner}. */
   public static boolean isTaken(State state, DekId id) {
     return get(state, id).isPresent()
         || isRetired(state, id)

@@ -84,7 +84,7 @@ public final class WriterTable {
     tx.put(StoredRowCodec.encodeKey(key), StoredRowCodec.encodeValue(row));
   }
 
-  /** Forgets the writers of a key that no longer exists. The slots must be all of them. */
+  /** Removes the writers of a deleted key. {@code slots} must list every one of them. */
   public static void remove(Transaction tx, DekId dek, List<NodeSlot> slots) {
     slots.forEach(slot -> tx.remove(StoredRowCodec.encodeKey(new WriterKey(dek, slot))));
     tx.remove(summaryKey(dek));

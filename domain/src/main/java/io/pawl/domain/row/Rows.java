@@ -17,7 +17,7 @@ public final class Rows {
     return key.concat(Bytes.ofHex("00"));
   }
 
-  /** A malformed row means that the store is corrupt. It is never treated as a missing row. */
+  /** Decodes a row. A malformed row is reported as corruption, and never treated as missing. */
   public static <T> T parse(Bytes row, Function<ByteReader, T> parser) {
     return Decoded.parse(row, CoreError.STORED_VALUE_MALFORMED, parser).orElseThrow();
   }

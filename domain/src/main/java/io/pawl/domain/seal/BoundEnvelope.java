@@ -10,12 +10,12 @@ import io.pawl.domain.wire.Bytes;
  * @param owner tells an operator what the envelope encrypts
  */
 public record BoundEnvelope(String owner, Bytes envelope, Bytes context) {
-  /** The key that it is encrypted under. */
+  /** The key that the envelope is encrypted under. */
   public DekId key() {
     return Envelope.key(envelope).orElseThrow();
   }
 
-  /** Decrypts it. The caller should zero the result. */
+  /** Decrypts the envelope. The caller should zero the result. */
   public byte[] open(Keystore keys) {
     return new Opener(keys).open(envelope.toArray(), context.toArray());
   }

@@ -31,8 +31,8 @@ public final class KeyWrap {
   public static final int LENGTH = NONCE_LENGTH + SecretBytes.LENGTH + XaesGcm.TAG_LENGTH;
 
   /**
-   * GCM never encrypts this block when wrapping: its AES inputs are zero or end in a counter below
-   * 5.
+   * The block that is encrypted to compute a KEK's id. GCM never encrypts it when wrapping, because
+   * GCM's AES inputs are zero or end in a counter below 5.
    */
   private static final byte[] ID = "pawl.id.of.a.kek".getBytes(StandardCharsets.US_ASCII);
 

@@ -27,7 +27,7 @@ public final class NonceSequence {
     this(cluster, registration, new AtomicLong(first));
   }
 
-  /** Sequences that share a counter each skip the counts that the others have taken. */
+  /** Creates a sequence. Several may share a counter, and each count then goes to only one. */
   NonceSequence(ClusterId cluster, Registration registration, AtomicLong next) {
     this.cluster = cluster;
     this.registration = registration;

@@ -28,7 +28,7 @@ public final class Sealer {
   private final Keystore keys;
   private final NonceSequence nonces;
 
-  /** Keyed with a secret of this sealer's own, so that a salt cannot confirm a guessed message. */
+  /** Derives salts under a private key, so that a salt cannot confirm a guessed message. */
   private final HashFunction saltMac;
 
   /** The keys and the nonces must belong to the same cluster. */
@@ -68,7 +68,7 @@ public final class Sealer {
     return encrypt(dek, salt(nonce, plaintext, context), nonce, plaintext, context);
   }
 
-  /** Includes the context's length, so that no two messages have the same input to the MAC. */
+  /** Derives a message's salt. The MAC covers the context's length, so its input is unambiguous. */
   private Salt salt(byte[] nonce, byte[] plaintext, byte[] context) {
     return Salt.fromPrefix(
         saltMac

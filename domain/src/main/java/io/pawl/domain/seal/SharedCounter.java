@@ -14,8 +14,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * counter, which never repeats, and one incarnation, by which the process recognizes its epochs in
  * the registry. Thread-safe.
  *
- * <p>No other counter may have the same incarnation. That of a later process differs even if its
- * random numbers do not, because it includes a revision, which every registration advances.
+ * <p>No other counter may have the same incarnation. A later process's incarnation differs even if
+ * its random numbers do not, because it includes a revision, which every registration advances.
  */
 public final class SharedCounter {
   private final ClusterId cluster;

@@ -18,7 +18,7 @@ final class XaesGcm {
 
   private static final int BLOCK = 16;
 
-  /** Looking up a cipher takes longer than encrypting a short message. */
+  /** Cached per thread, because looking up a cipher costs more than encrypting a short message. */
   private static final ThreadLocal<Cipher> AES = ThreadLocal.withInitial(XaesGcm::newAes);
 
   private static final ThreadLocal<Cipher> GCM = ThreadLocal.withInitial(XaesGcm::newGcm);
@@ -41,7 +41,7 @@ final class XaesGcm {
     return newCipher("AES/GCM/NoPadding");
   }
 
-  /** Two blocks of CMAC-AES-256 over a counter, the letter X and the salt. */
+  /** Derives a message key: two CMAC-AES-256 blocks over a counter, the letter X and the salt. */
   static SecretKey derive(byte[] dek, Salt salt) {
     Cipher aes = AES.get();
     byte[] derived = new byte[0];

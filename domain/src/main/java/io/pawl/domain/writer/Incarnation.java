@@ -8,8 +8,8 @@ import java.util.HexFormat;
 /**
  * Distinguishes a retry from a clone. A process generates a random incarnation for each
  * registration and reuses it in retries. A cloned machine requests the same epoch with a different
- * incarnation. Under keys outside the key ring, a process uses the one of its {@code SharedCounter}
- * instead.
+ * incarnation. Under keys outside the key ring, a process uses the incarnation of its {@code
+ * SharedCounter} instead.
  */
 public sealed interface Incarnation {
 

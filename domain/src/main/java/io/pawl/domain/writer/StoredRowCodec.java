@@ -62,7 +62,7 @@ public final class StoredRowCodec {
     return out.toBytes();
   }
 
-  /** Decodes both, and checks that the owner's slot is the one in the key. */
+  /** Decodes a key and its row, and checks that the owner's slot matches the key. */
   public static Decoded<StoredRow> decode(Bytes key, Bytes value) {
     return Decoded.parse(
         value,

@@ -47,7 +47,7 @@ public final class CachedStore implements WriterRegistryStore {
     }
     long beforeRead = commits.tryOptimisticRead();
     Optional<Bytes> row = store.get(key);
-    // Succeeds only if no commit has started since, and holds off the next one.
+    // Cache the row only if no commit has started since the read. The lock delays the next commit.
     long stamp = commits.tryConvertToReadLock(beforeRead);
     if (stamp != 0) {
       try {

@@ -7,7 +7,7 @@ import java.util.function.ToIntFunction;
 
 /** Configures caches for keys that clients choose. */
 public final class Caches {
-  /** The objects that hold an entry and its key. */
+  /** The estimated memory overhead of an entry and its key, in bytes. */
   private static final int ENTRY_OVERHEAD = 160;
 
   private Caches() {}

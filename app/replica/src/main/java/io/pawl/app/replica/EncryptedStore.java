@@ -185,7 +185,7 @@ public final class EncryptedStore implements WriterRegistryStore {
   }
 
   /**
-   * Decrypts the rows of one scan of the engine. That reads a consistent snapshot, so the digest
+   * Decrypts the rows of one scan of the engine. A scan reads a consistent snapshot, so the digest
    * that it finds covers exactly the rows that it visits, however many commits follow.
    */
   private final class Scan implements BiPredicate<Bytes, Bytes> {
@@ -201,6 +201,7 @@ public final class EncryptedStore implements WriterRegistryStore {
     private boolean isStopped;
 
     /**
+     * @param fingerprints receives each row's fingerprint, if the scan starts at the first row
      * @param fingerprints receives that of each row, if the scan starts at the first one
      */
     Scan(Bytes from, BiPredicate<Bytes, Bytes> visitor, ObjLongConsumer<Bytes> fingerprints) {

@@ -50,7 +50,7 @@ public record KeyGenerator(
     return new Rotate(now(), Rotate.Kind.ROTATE, purpose, key, proposer);
   }
 
-  /** Wraps every key with this node's current KEK; empty if they all are already. */
+  /** Rewraps every key with this node's current KEK. Empty if no key needs it. */
   public Optional<Rewrap> rewrap(State state) {
     List<RingKey> ring = KeyTable.ring(state).map(KeyRing::keys).orElse(List.of());
     Kek current = keys.kek().all().get(0);
@@ -82,7 +82,7 @@ public record KeyGenerator(
     var unused = generate(kek, KeyBinding.ofStoreKey(new ClusterId(0, 0)), entropy);
   }
 
-  /** Random, so that envelopes from different clusters rarely name the same key. */
+  /** Picks an unused id at random, so that different clusters rarely have the same key ids. */
   public static DekId unusedId(State state, Entropy entropy) {
     long id;
     do {

@@ -18,7 +18,10 @@ import java.util.function.LongSupplier;
  * the outcome of requests means that no input from a client can pass for corruption.
  */
 public final class MonitoredStore implements WriterRegistryStore {
-  /** An unready member gets no traffic that could show a recovery, so an I/O error expires. */
+  /**
+   * How long an I/O error keeps the member unready. The error has to expire, because an unready
+   * member gets no traffic that could show that the disk has recovered.
+   */
   private static final Duration IO_ERROR_TTL = Duration.ofSeconds(10);
 
   private final WriterRegistryStore store;

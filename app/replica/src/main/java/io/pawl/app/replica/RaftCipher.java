@@ -90,7 +90,7 @@ public final class RaftCipher implements LogCipher {
     return sessions.sealer(key).thenAccept(session -> sealer = session);
   }
 
-  /** Once this is true of a key, this process never protects an entry with an older one. */
+  /** Whether this process seals under a key. Once it does, it never uses an older key again. */
   public boolean sealsUnder(DekId key) {
     Sealer current = sealer;
     return current != null && current.key().equals(key);
@@ -125,7 +125,10 @@ public final class RaftCipher implements LogCipher {
     return envelope;
   }
 
-  /** Not necessarily the active key: if this member cannot unwrap it, a rotation is the remedy. */
+  /**
+   * The newest raft key that this member has unwrapped. It need not be the active key, because a
+   * member that cannot unwrap that key must still be able to append a rotation.
+   */
   private Optional<RingKey> newestKey() {
     return ring.get().stream()
         .flatMap(current -> current.keys().stream())
@@ -149,7 +152,7 @@ public final class RaftCipher implements LogCipher {
   @Override
   public boolean isPrerequisite(Proposal proposal) {
     if (proposal.command() instanceof Register register) {
-      // Only a member's own registration has no guard. An operator's is an ordinary write.
+      // Only a member's own registration qualifies. It has no guard, unlike that of an operator.
       return proposal.guard().equals(Guard.NONE)
           && inRing(register.registration().dek()).filter(RaftCipher::isRaftKey).isPresent();
     }
@@ -200,8 +203,9 @@ public final class RaftCipher implements LogCipher {
   }
 
   /**
-   * Excludes storage keys, because members seal whatever a client sends under those, and retired
-   * keys, because the entry that once added one could be put back into the log.
+   * Looks up a key that may protect log entries. Storage keys may not, because members seal any
+   * client's data under them. Nor may retired keys, because the entry that added one could be
+   * replayed.
    */
   private Optional<RingKey> raftKey(DekId id) {
     return inRing(id)

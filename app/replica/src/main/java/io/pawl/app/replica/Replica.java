@@ -138,7 +138,7 @@ public final class Replica implements AutoCloseable {
             settings.beforeUpgrade());
     raftCipher = RaftCipher.of(settings.catalog(), keys, stored);
 
-    // A store that has keys but no applied position has lost that row, and must not start over.
+    // Never bootstrap from a store that has keys but no applied position: it has lost that row.
     boolean bootstraps =
         settings.isFirstMember() && (ring.isEmpty() || applier.applied().index() > 0);
     if (bootstraps && ring.isEmpty()) {
@@ -195,7 +195,10 @@ public final class Replica implements AutoCloseable {
     return raftCipher.sealUnder(ring.get().activeRaft(), sessions);
   }
 
-  /** A key that is missing from the ring may also belong to an entry that has yet to be applied. */
+  /**
+   * Zeroes the retired keys. Other keys that are missing from the ring are kept, because they may
+   * belong to entries that have yet to be applied.
+   */
   private void destroyRetiredKeys(KeyRing ring) {
     for (DekId id : keys.keystore().ids()) {
       if (ring.find(id).isEmpty() && KeyTable.isRetired(stored, id)) {

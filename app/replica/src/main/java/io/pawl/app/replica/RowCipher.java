@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Encrypts the rows of one store with AES-SIV. That needs no nonce, which a store could not count,
- * because it loses commits in a crash. Thread-safe.
+ * Encrypts the rows of one store with AES-SIV. AES-SIV needs no nonce counter, which would repeat
+ * when a store loses commits in a crash. Thread-safe.
  *
  * <pre>
  * stored row    AES-SIV of the row, with its key as associated data: tag 16 | ciphertext
@@ -100,8 +100,8 @@ final class RowCipher {
   }
 
   /**
-   * Returns a row's share of the store's digest. The tag identifies the content, but is public, and
-   * anyone could find a set of tags whose sum is zero. Fingerprints are secret.
+   * Returns a row's contribution to the store's digest. It is a keyed hash of the tag, because tags
+   * are public, and anyone could find a set of them whose sum is zero.
    */
   long fingerprint(Bytes storedKey, Bytes storedRow) {
     return fingerprints
@@ -109,7 +109,7 @@ final class RowCipher {
         .asLong();
   }
 
-  /** Returns a secret hash of a key, so that nobody can choose two keys with the same one. */
+  /** Returns a keyed hash of a row's key, so that nobody can construct a collision. */
   long hashKey(Bytes storedKey) {
     return keyHashes.hashBytes(storedKey.toArray()).asLong();
   }

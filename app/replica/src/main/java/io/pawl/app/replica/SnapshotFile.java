@@ -134,7 +134,7 @@ public final class SnapshotFile {
 
   private void decryptRows(InputStream ciphertext, BiConsumer<Bytes, Bytes> visitor)
       throws IOException {
-    // Skipping the header would leave it out of a hash.
+    // Read the header rather than skip it, so that a hash of the stream includes it.
     var unused = ciphertext.readNBytes(header.encode().length());
     readRows(cipher.decrypt(ciphertext), visitor);
   }
@@ -179,7 +179,7 @@ public final class SnapshotFile {
       try {
         Map<Bytes, Bytes> written = write(file, header, rows, keys, reservedBytes);
         KeyRing ring = requireRing(Optional.ofNullable(written.get(KeyRingCodec.KEY)));
-        // After a rewrap just before the scan, the header and the rows would need different KEKs.
+        // Retry if the key has changed, or the header and the rows could need different KEKs.
         if (header.equals(SnapshotHeader.of(cluster, ring))) {
           DurableFile.sync(file);
           return State.readApplied(written.getOrDefault(State.APPLIED, Bytes.EMPTY));

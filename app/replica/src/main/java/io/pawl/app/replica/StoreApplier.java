@@ -141,7 +141,7 @@ public final class StoreApplier implements Applier {
     return clusterVersion;
   }
 
-  /** A release that cannot follow an upgrade halts before it, and leaves the store unchanged. */
+  /** Records a cluster version. If it is unsupported, throws before the store is changed. */
   private void adopt(ClusterVersion version) {
     version.requireSupported("The cluster");
     if (version.isAfter(clusterVersion)) {
@@ -194,7 +194,7 @@ public final class StoreApplier implements Applier {
           LogError.SNAPSHOT_FOREIGN,
           "%s belongs to cluster %s, not %s.".formatted(file, snapshot.cluster(), cluster));
     }
-    // The header alone vouches for its key, and can be copied from an earlier snapshot.
+    // Reject a retired key: a header carries its own key, and can be copied from an old snapshot.
     if (KeyTable.isRetired(stored, snapshot.key())) {
       throw new Fault(
           LogError.SNAPSHOT_MALFORMED,
@@ -240,7 +240,7 @@ public final class StoreApplier implements Applier {
   @CanIgnoreReturnValue
   private HashCode install(SnapshotFile snapshot) {
     adopt(snapshot.clusterVersion());
-    // It is odd already if the previous installation failed.
+    // Make the count odd. It already is if the previous installation failed.
     installations.updateAndGet(count -> count | 1);
     BatchWriter install = new BatchWriter(store);
     store.scan(

@@ -218,8 +218,8 @@ public final class WriterSessions {
   }
 
   private static Receipt receipt(Registration registration, Result result) {
-    // The write that waits for this epoch has not been proposed, so its own outcome is certain. Its
-    // retry rereads the row, and moves on to a later epoch if this one was registered after all.
+    // Report a definite failure, because the write that needs this epoch has not been proposed. Its
+    // retry rereads the row, and takes a later epoch if this one was registered after all.
     if (result instanceof Result.Unknown) {
       throw unavailable();
     }
