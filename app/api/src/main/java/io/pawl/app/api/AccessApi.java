@@ -64,7 +64,7 @@ public final class AccessApi {
   public record RuleList(List<PrincipalRules> principals, Optional<String> next) {}
 
   /**
-   * Why a principal has the capabilities on a path that it has.
+   * Explains a principal's capabilities on a path.
    *
    * @param groups empty unless it is a token that belongs to a group
    * @param denied whether {@code pawl deny} has suspended it, so that no rule counts
@@ -80,6 +80,6 @@ public final class AccessApi {
   /** The policies that a token has through a group. */
   public record GroupPolicies(String name, List<String> policies) {}
 
-  /** The sum of the rules with one path pattern, and the policies that they come from. */
+  /** The union of the rules with one path pattern, and the policies that they come from. */
   public record Match(PathRule rule, List<String> policies) {}
 }

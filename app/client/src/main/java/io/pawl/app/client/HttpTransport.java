@@ -37,7 +37,7 @@ final class HttpTransport implements AutoCloseable {
   /** Status codes after which a retry may succeed, later or on another member. */
   static final Set<Integer> RETRYABLE = Set.of(429, 502, 503, 504);
 
-  /** A member can respond with these before it checks whether an earlier attempt took effect. */
+  /** Status codes that a member can return without checking for an earlier attempt's result. */
   private static final Set<Integer> INCONCLUSIVE = Set.of(401, 403, 500, 507);
 
   private static final String IDEMPOTENCY_KEY = "Idempotency-Key";
@@ -196,7 +196,7 @@ final class HttpTransport implements AutoCloseable {
     long deadline = System.nanoTime() + settings.timeout().toNanos();
     boolean mayHaveCommitted = false;
     int permanentFailures = 0;
-    // The deadline cuts the last attempt short, so an earlier response often says more.
+    // The last error that a member reported, which says more than the final attempt's timeout.
     Optional<Fault> reported = Optional.empty();
     for (int attempt = 0; ; attempt++) {
       URI member = endpoints.current();

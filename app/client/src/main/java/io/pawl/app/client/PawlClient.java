@@ -208,7 +208,7 @@ public final class PawlClient implements AutoCloseable {
         write(
             call.onlyIf(condition),
             done -> new Written(longHeader(done, ETAG), longHeader(done, VERSION)));
-    // An undo can lose a race without a condition, and then its caller does not expect a conflict.
+    // Even an unconditional undo can lose a race. Its caller expects no conflict, so throw instead.
     return condition.equals(Condition.NONE) ? result.orThrow() : result;
   }
 

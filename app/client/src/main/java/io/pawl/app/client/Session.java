@@ -130,7 +130,7 @@ final class Session implements AutoCloseable {
     var unused = timer.schedule(() -> refresh(lease), delay.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  /** After a failure, requests keep using the old token until the cluster rejects it. */
+  /** Renews or replaces the token. On failure, the old token stays in use until it is rejected. */
   private void refresh(Lease lease) {
     lock.lock();
     try {
@@ -149,7 +149,10 @@ final class Session implements AutoCloseable {
     }
   }
 
-  /** An unexpected response usually comes from a load balancer that has no healthy member. */
+  /**
+   * Whether a retry may succeed. That includes an unexpected response, which usually comes from a
+   * load balancer that has no healthy member.
+   */
   private static boolean isTransient(Fault fault) {
     return fault.sentinel().kind().retry() != Kind.Retry.NEVER
         || fault.sentinel() == RequestError.REQUEST_MALFORMED;

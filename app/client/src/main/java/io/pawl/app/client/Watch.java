@@ -80,7 +80,7 @@ final class Watch implements AutoCloseable {
     return null;
   }
 
-  /** A rejected token is replaced, but not twice in a row. */
+  /** Whether to reconnect. A rejected token causes a new login, but not twice in a row. */
   private boolean isRetryable(int status) {
     return HttpTransport.RETRYABLE.contains(status)
         || (transport.needsNewLogin(status) && status != previousStatus);
@@ -141,7 +141,7 @@ final class Watch implements AutoCloseable {
     LineReader(HttpTransport transport, String target, long after) {
       this.transport = transport;
       response = transport.openStream(target + "&after=" + after, this);
-      // Success says nothing about the lines, which may still be waiting to be requested.
+      // Signal the end only on failure. After a success, there may still be lines to request.
       var unused =
           response.whenComplete(
               (end, failure) -> {

@@ -85,7 +85,7 @@ public final class ConsoleFiles {
           "js", "text/javascript; charset=utf-8",
           "svg", "image/svg+xml");
 
-  /** Without a Trusted Types policy, the browser refuses to parse any string as HTML or code. */
+  /** Requires Trusted Types but allows no policy, so no string can be parsed as HTML or code. */
   private static final String CONTENT_SECURITY_POLICY =
       String.join(
           "; ",

@@ -56,7 +56,10 @@ final class AwsKmsClient implements AutoCloseable {
   private final Duration timeout;
   private final KmsClient kms;
 
-  /** With reuse, one failure of STS would leave a pod with its host's role until it restarts. */
+  /**
+   * Tries the whole credential chain every time. If it reused the last provider, one STS failure
+   * would leave a pod with its host's role until it restarts.
+   */
   private final DefaultCredentialsProvider credentials =
       DefaultCredentialsProvider.builder().reuseLastProviderEnabled(false).build();
 
@@ -101,7 +104,7 @@ final class AwsKmsClient implements AutoCloseable {
 
   /** Returns empty only if KMS has examined the ciphertext and rejected it. */
   Optional<Bytes> decrypt(Bytes ciphertext, Map<String, String> context) {
-    // Without the ARN, KMS would use the key that the ciphertext names, even an attacker's.
+    // Pin the ARN, or KMS would use whichever key the ciphertext names, even an attacker's.
     DecryptRequest request =
         DecryptRequest.builder()
             .keyId(arn)
@@ -145,7 +148,7 @@ final class AwsKmsClient implements AutoCloseable {
       Thread.currentThread().interrupt();
       throw unavailable("the request was interrupted");
     } finally {
-      // A slow lookup may finish, so that the next call finds the credentials cached.
+      // Do not interrupt a slow credential lookup, so that the next call finds its result cached.
       response.cancel(false);
       executor.purge();
     }
@@ -185,7 +188,7 @@ final class AwsKmsClient implements AutoCloseable {
     }
   }
 
-  /** Applies to any endpoint, including one that the SDK has found in the environment. */
+  /** Requires HTTPS except on loopback, and limits response sizes, however the endpoint was set. */
   private final class Safeguards implements ExecutionInterceptor {
     @Override
     public void beforeTransmission(

@@ -58,7 +58,7 @@ record FileKek(SecretBytes kek) implements Kek {
     }
   }
 
-  /** Random nonces are safe for 2^32 wraps under one KEK. A cluster has a few thousand keys. */
+  /** Generates a random nonce, which is safe for 2^32 wraps. A cluster has a few thousand keys. */
   static Bytes newNonce() {
     byte[] nonce = new byte[KeyWrap.NONCE_LENGTH];
     RANDOM.nextBytes(nonce);

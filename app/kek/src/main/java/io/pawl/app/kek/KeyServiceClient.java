@@ -39,7 +39,7 @@ final class KeyServiceClient implements AutoCloseable {
   private static final int MAX_TOKEN_BYTES = 8192;
   private static final int MAX_RESPONSE_BYTES = 64 << 10;
 
-  /** Assumed for a token that has never been renewable, in case the refusal was spurious. */
+  /** The TTL assumed if a token's first renewal is refused, so that renewal is tried again. */
   private static final long UNKNOWN_TTL_SECONDS = 180;
 
   /** The only parts of a response that an error may quote, because the rest could echo a secret. */
@@ -82,7 +82,7 @@ final class KeyServiceClient implements AutoCloseable {
             .header("X-Vault-Request", "true")
             .POST(HttpRequest.BodyPublishers.ofString(Json.write(fields)))
             .build();
-    // A request's own timeout would not cover the body of the response.
+    // Enforce the timeout on the future, because a request's own timeout does not cover the body.
     Future<HttpResponse<String>> response = http.sendAsync(request, head -> truncatedBody());
     try {
       return response.get(timeout.toNanos(), NANOSECONDS);
@@ -101,7 +101,7 @@ final class KeyServiceClient implements AutoCloseable {
     }
   }
 
-  /** Discards the excess, so that the service cannot exhaust this process's memory. */
+  /** Truncates a long response, so that the service cannot exhaust this process's memory. */
   private static BodySubscriber<String> truncatedBody() {
     ByteArrayOutputStream body = new ByteArrayOutputStream();
     return BodySubscribers.mapping(
@@ -132,7 +132,7 @@ final class KeyServiceClient implements AutoCloseable {
     return new Fault(KekError.KEK_UNAVAILABLE, "%s %s.".formatted(subject, problem));
   }
 
-  /** Even an insecure file is a transient failure, because an agent may be about to replace it. */
+  /** Reads the token. Every failure is transient, because an agent may soon replace the file. */
   private String readToken() {
     String token;
     try {

@@ -80,7 +80,7 @@ final class Pkcs11Kek implements Kek {
               }
             });
     if (dek.isEmpty()) {
-      // Tokens report a bad tag and their own failures alike. This throws if the token has failed.
+      // A token failure looks like a bad tag, so probe the token. This throws if it has failed.
       var unused = computeId();
     }
     return dek;

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 final class TransitKek implements Kek {
   static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(3);
 
-  /** Only the canonical form: services also accept version 0, and stray bits before the padding. */
+  /** Matches only canonical ciphertexts. Services also accept version 0 and stray base64 bits. */
   private static final Pattern CIPHERTEXT =
       Pattern.compile(
           "vault:v[1-9]\\d{0,8}:(%1$s{4})+(%1$s[AQgw]==|%1$s{2}[AEIMQUYcgkosw048]=)?"
@@ -67,7 +67,8 @@ final class TransitKek implements Kek {
         Map.of("plaintext", plaintext, "associated_data", binding.associatedData());
     String ciphertext =
         KeyServiceClient.read(post("encrypt", fields), Encrypted.class).data().ciphertext();
-    // An older service ignores the field, which would let an attacker move wrapped keys.
+    // Check once that decryption fails with the wrong associated data. An older service ignores it,
+    // which would let an attacker substitute one wrapped key for another.
     if (!checksAssociatedData && decrypt(ciphertext, PROBE).isPresent()) {
       throw new Fault(KekError.KEK_INSECURE, "%s ignores associated data.".formatted(keyUrl));
     }

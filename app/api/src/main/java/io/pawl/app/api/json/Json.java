@@ -44,13 +44,13 @@ public final class Json {
   private static final JsonFactory GENERATORS =
       new JsonFactoryBuilder().disable(JsonWriteFeature.WRITE_HEX_UPPER_CASE).build();
 
-  /** A decoded copy, the strings of the tree and the output, at up to two bytes per character. */
+  /** Memory per input character: a decoded copy, the tree's strings and the output, in UTF-16. */
   private static final long BYTES_PER_CHARACTER = 8;
 
-  /** Nested objects with one field each come closest. */
+  /** An upper bound on the memory per token. The worst case is nested objects with one field. */
   private static final long BYTES_PER_TOKEN = 96;
 
-  /** A control character is written as six characters. */
+  /** Memory per control character, whose escape sequence is six characters long. */
   private static final long BYTES_PER_ESCAPE = 6 * BYTES_PER_CHARACTER;
 
   private Json() {}

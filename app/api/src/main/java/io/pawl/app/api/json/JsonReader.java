@@ -32,7 +32,7 @@ final class JsonReader {
   /** Bounds the size of the tree, which can take 25 times the memory of the document. */
   static final int MAX_TOKENS = 250_000;
 
-  /** Converting a number such as {@code 1e99999999} to an integer would take minutes. */
+  /** Limits exponents, because converting {@code 1e99999999} to an integer would take minutes. */
   private static final int MAX_SCALE = 1000;
 
   private static final JsonFactory UNTRUSTED =
@@ -125,7 +125,7 @@ final class JsonReader {
     return Collections.unmodifiableList(elements);
   }
 
-  /** Jackson accepts unpaired surrogates, which would turn into question marks in UTF-8. */
+  /** Reads a string. Rejects unpaired surrogates, which UTF-8 would turn into question marks. */
   private String string() throws IOException {
     String string = parser.getText();
     try {

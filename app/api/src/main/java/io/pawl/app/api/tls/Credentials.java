@@ -162,7 +162,7 @@ public final class Credentials {
     return identity;
   }
 
-  /** Rejected files are tried again, because a wrong clock can make them look expired. */
+  /** Reloads changed files, and retries rejected ones: a wrong clock can make them look expired. */
   private void reload() {
     try {
       HashCode latest = TlsIdentity.fingerprint(files);

@@ -224,7 +224,7 @@ public record TlsIdentity(
         .map(reason -> "The certificate of this member's CA " + reason);
   }
 
-  /** While a CA is being renewed, its file may hold both its old and its new certificate. */
+  /** The issuing CA's certificates. During a renewal, there may be both an old and a new one. */
   private Stream<X509Certificate> issuers() {
     X500Principal issuer = chain.get(chain.size() - 1).getIssuerX500Principal();
     return authorities.stream().filter(ca -> ca.getSubjectX500Principal().equals(issuer));
