@@ -142,7 +142,7 @@ public final class Server implements Host, AutoCloseable {
   }
 
   private void installCluster(ClusterView cluster, Platform platform) {
-    // The stored state, because probes must respond while a snapshot is being installed.
+    // Use the stored state, because probes must respond while a snapshot is being installed.
     StatusService status =
         new StatusService(
             cluster,

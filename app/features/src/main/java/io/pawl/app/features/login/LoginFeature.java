@@ -28,7 +28,7 @@ public final class LoginFeature implements Feature {
         LoginService.class,
         new LoginService(host.require(TokenService.class), host.environment().scheduler()::nanos));
     host.provide(ConfigSecrets.class, new ConfigSecrets(host.require(ValueReads.class)));
-    // Anonymous clients can keep these threads busy, so nothing else depends on them.
+    // Use a separate pool, because anonymous clients can keep these threads busy.
     ExecutorService threads =
         Executors.newFixedThreadPool(THREADS, task -> new Thread(task, "pawl-login"));
     host.onClose(threads::shutdown);

@@ -91,7 +91,7 @@ public final class Call {
         uri, UTF_8, /* hasPath= */ true, MAX_PARAMETERS, /* semicolonIsNormalChar= */ true);
   }
 
-  /** curl sends non-ASCII names as raw bytes, which Netty reads as one character each. */
+  /** Percent-encodes non-ASCII bytes, which curl sends raw and Netty reads as characters. */
   private static String percentEncode(String uri) {
     if (CharMatcher.ascii().matchesAllOf(uri)) {
       return uri;
@@ -119,7 +119,8 @@ public final class Call {
   public String wildcard() {
     String encoded = match.wildcard();
     String decoded = decode(decoder(encoded)::path);
-    // Every malformed byte decodes to U+FFFD, so different names would become the same one.
+    // Reject any U+FFFD that the client did not send. Malformed bytes all decode to it, so
+    // different names would collide.
     if (decoded.indexOf('\uFFFD') >= 0
         && CharMatcher.is('\uFFFD').countIn(decoded)
             >= Splitter.on("%EF%BF%BD").splitToList(Ascii.toUpperCase(encoded)).size()) {
@@ -128,7 +129,7 @@ public final class Call {
     return decoded;
   }
 
-  /** Netty's message would quote the request. */
+  /** Runs a decoder, and replaces Netty's error message, which would quote the request. */
   private static <T> T decode(Supplier<T> decoder) {
     try {
       return decoder.get();

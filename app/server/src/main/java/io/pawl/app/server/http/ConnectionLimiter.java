@@ -29,7 +29,7 @@ final class ConnectionLimiter {
 
   private static final int AUTHENTICATED_PER_ANONYMOUS = 4;
 
-  /** Left to the store, the log and the other members. */
+  /** File descriptors reserved for the store, the log and connections to other members. */
   private static final long RESERVED_DESCRIPTORS = 1024;
 
   /** The input that any connection may hold: enough for a TLS handshake or a request head. */
@@ -39,9 +39,7 @@ final class ConnectionLimiter {
 
   private final MemoryBudget requests;
 
-  /**
-   * Apart from {@link #requests}, so that there is room to read a request in order to refuse it.
-   */
+  /** The budget for buffered input, separate so that a request can be read just to refuse it. */
   private final MemoryBudget input;
 
   private final FairSet<Account, Channel> authenticated;
@@ -143,7 +141,7 @@ final class ConnectionLimiter {
     private volatile long sinceNanos = System.nanoTime();
     private Lease inputLease;
 
-    /** What has arrived since the last part of a request. The TLS engine may be holding it. */
+    /** Bytes received since the last decoded part of a request. The TLS engine may hold them. */
     private long undecodedBytes;
 
     private Tracked(Channel channel, Account account) {
@@ -160,7 +158,7 @@ final class ConnectionLimiter {
       context.fireChannelRead(received);
     }
 
-    /** Netty's decoders ask for more input even while reading is suspended. */
+    /** Drops read requests while reading is suspended, because Netty's decoders keep asking. */
     @Override
     public void read(ChannelHandlerContext context) {
       if (channel.config().isAutoRead()) {
@@ -194,7 +192,7 @@ final class ConnectionLimiter {
       undecodedBytes = 0;
     }
 
-    /** Charges for the input that the decoders hold. Returns false if the account cannot pay. */
+    /** Charges for the input that the decoders hold. Returns false if that exceeds the budget. */
     boolean tryHoldInput(long bytes) {
       return inputLease.tryResize(Math.max(0, bytes + undecodedBytes - FREE_INPUT_BYTES));
     }

@@ -88,7 +88,7 @@ final class Exchange {
       reserveHead(head, headBytes);
       request.body().ensureCapacity(HttpUtil.getContentLength(head, 0L));
     } catch (Fault refusal) {
-      // A client that awaits 100 Continue may or may not send the body now.
+      // Disable keep-alive if the client awaits 100 Continue: it may or may not send the body now.
       keepsAlive &= !awaitsContinue;
       refuse(head, refusal);
       return;
@@ -100,8 +100,8 @@ final class Exchange {
   }
 
   /**
-   * A small request without a body is admitted even if its account cannot pay, so that nobody can
-   * make a health probe fail. A connection carries only one at a time.
+   * Reserves memory for the head. A small request without a body is admitted even over budget, so
+   * that nobody can make a health probe fail. A connection carries only one at a time.
    */
   private void reserveHead(HttpRequest head, int headBytes) {
     long fields = head.headers().size();
@@ -152,7 +152,7 @@ final class Exchange {
     respond(router.get().refuse(call(head, Bytes.EMPTY), caller, reason));
   }
 
-  /** There is no telling where the request ends, so its response is the connection's last. */
+  /** Refuses a malformed request and closes the connection, since the request's end is unknown. */
   void refuseMalformed() {
     keepsAlive = false;
     if (incoming != null) {
@@ -163,7 +163,7 @@ final class Exchange {
     }
   }
 
-  /** The connection has closed. */
+  /** Abandons the request, because its connection has closed. */
   void abandon() {
     lease.abandon();
     if (incoming != null) {
@@ -183,7 +183,7 @@ final class Exchange {
       return;
     }
     keepsAlive &= connection.mayKeepAlive();
-    // A client with a renewed certificate needs a new handshake to present it.
+    // Close the connection if its certificate has expired, so the client can present a renewed one.
     keepsAlive &= caller.certificate().filter(Exchange::hasExpired).isEmpty();
     int backoffSeconds = response.backoffSeconds();
     connection.enter(Phase.WRITING);
@@ -257,7 +257,7 @@ final class Exchange {
     connection.enter(Phase.WRITING);
     ChannelFuture written = channel.writeAndFlush(new DefaultHttpContent(buffer(chunk)));
     if (!written.isDone() && !lease.tryResize(Response.COPIES * chunk.length())) {
-      // It is too late for a 429. The client can resume where it left off.
+      // Over budget, and too late for a 429, so disconnect. The client can resume the stream.
       channel.close();
     }
     return written.addListener(ChannelFutureListener.CLOSE_ON_FAILURE);

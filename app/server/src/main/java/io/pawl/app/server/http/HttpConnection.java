@@ -86,7 +86,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     }
     Exchange current = requireNonNull(exchange);
     if (part.decoderResult().isFailure()) {
-      // Netty delivers what it could read, which may be half a value without its conditions.
+      // Refuse a partly decoded request, which may be half a value without its conditions.
       current.refuseMalformed();
     } else if (part instanceof HttpContent content) {
       current.receive(content);
@@ -106,8 +106,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
   }
 
   /**
-   * Where the next step of a request runs. Its CPU time grows with its memory, so a large request
-   * would delay every other connection of the event loop. Any thread may call this.
+   * Selects where the next step of a request runs. Large requests leave the event loop, because
+   * they would delay all its other connections. Any thread may call this.
    */
   Executor executorFor(Lease lease) {
     return lease.bytes() > MAX_EVENT_LOOP_BYTES ? largeRequests : channel.eventLoop();
@@ -134,7 +134,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     channel.eventLoop().schedule(end, seconds, TimeUnit.SECONDS);
   }
 
-  /** The request has been read, and its response written. */
+  /** Moves on to the next request, once this one has been read and its response written. */
   void exchangeCompleted() {
     exchange = null;
     tracked.enter(Phase.IDLE);
@@ -189,7 +189,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     }
   }
 
-  /** The client has disconnected, or does not speak HTTP. */
+  /** Closes the connection, typically because the client has left or does not speak HTTP. */
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
     context.close();

@@ -49,12 +49,12 @@ public final class HttpServer implements AutoCloseable {
   private static final int SEND_BUFFER_BYTES = 1 << 18;
 
   /**
-   * An upload gives way to the other connections of its event loop after every read. A request
-   * needs several turns of the loop, and in each it waits while every upload is decrypted.
+   * Makes an upload yield its event loop after every read. Other requests need several turns of the
+   * loop, and in each turn they wait while the input of every upload is decrypted.
    */
   private static final int READS_PER_TURN = 1;
 
-  /** The other half of the cores is for the log, the store and the garbage collector. */
+  /** Event loops get half the cores. The rest are for the log, the store and garbage collection. */
   private static final int LOOPS = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
 
   private static final int BACKLOG = 1024;
@@ -66,7 +66,7 @@ public final class HttpServer implements AutoCloseable {
    */
   private static final long TASK_QUANTUM_MILLIS = 10;
 
-  /** Matches the time for which the pipeline retries a request. */
+  /** How long a shutdown waits for requests. Matches the pipeline's retry deadline. */
   private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(10);
 
   private static final Duration DRAIN_POLL_INTERVAL = Duration.ofMillis(10);

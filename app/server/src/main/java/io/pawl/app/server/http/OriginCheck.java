@@ -28,7 +28,7 @@ public record OriginCheck(Optional<String> localName) {
     if (isLinkToConsole(call)) {
       return Optional.empty();
     }
-    // A browser sends no Origin when a page embeds or links to a resource.
+    // Check Sec-Fetch-Site too, because a browser sends no Origin for links and embedded resources.
     if (call.header("Sec-Fetch-Site").filter(site -> site.endsWith("-site")).isPresent()) {
       return Optional.of("The browser reports that another site made the request.");
     }
@@ -45,8 +45,8 @@ public record OriginCheck(Optional<String> localName) {
   }
 
   /**
-   * Other pages may link to the console, and an OpenID provider redirects to it. Opening it changes
-   * nothing and reads no secret, and it finishes only a login that the same tab started.
+   * Whether the request opens the console, which other sites may link or redirect to. Opening it
+   * changes nothing and reads no secret, and it finishes only a login that the same tab started.
    */
   private static boolean isLinkToConsole(Call call) {
     return call.method().equals("GET")
@@ -66,7 +66,7 @@ public record OriginCheck(Optional<String> localName) {
     }
   }
 
-  /** These addresses reach loopback too, but a browser sends no {@code Sec-Fetch-Site} to them. */
+  /** Whether an address reaches loopback, but browsers send it no {@code Sec-Fetch-Site}. */
   private static boolean isLoopbackAlias(String address) {
     return InetAddresses.forString(address).isAnyLocalAddress()
         || InetAddresses.isMappedIPv4Address(address);

@@ -28,7 +28,7 @@ final class RequestDecoder extends HttpRequestDecoder {
   private int textBytes;
   private int fields;
 
-  /** Netty's line buffer grows to fit, and never shrinks. */
+  /** Approximates the size of Netty's line buffer, which grows to fit and never shrinks. */
   private int peakTextBytes;
 
   RequestDecoder() {

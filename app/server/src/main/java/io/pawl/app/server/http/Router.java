@@ -63,7 +63,7 @@ public record Router(
     return render(apiFor(call), call, new Outcome.Failure<>(reason, Optional.empty()));
   }
 
-  /** Charges for a long response to a read. That of a write is short, and must not be withheld. */
+  /** Charges the lease for a read's long response. A write's is short, and must not be withheld. */
   private static Operation<Response> charged(Operation<Response> operation, Lease lease) {
     if (operation.writes()) {
       return operation;

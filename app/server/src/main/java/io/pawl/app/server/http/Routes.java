@@ -136,7 +136,7 @@ public final class Routes {
               : Optional.empty();
       if (match.isPresent() && route.pattern().matchesQuery(call)) {
         Operation<Response> operation = route.handler().apply(call.matched(match.get()), mounts);
-        // A login is exempt: it acts on a credential in the request, not on those of the caller.
+        // Read methods must not write. Logins are exempt, because they use no ambient credentials.
         checkState(
             !operation.hasEffects()
                 || operation.isLogin()
@@ -153,7 +153,7 @@ public final class Routes {
     if (alternatives.isEmpty()) {
       return fallback.operation(call);
     }
-    // The alternatives would tell an anonymous client what is mounted where.
+    // Require authentication below a mount, or the supported methods would reveal what is mounted.
     boolean isMounted = alternatives.stream().anyMatch(route -> route.pattern().isBelowMount());
     return Operation.refused(
         isMounted ? Permission.AUTHENTICATED : Permission.PUBLIC,

@@ -73,7 +73,7 @@ public final class SessionCookie {
     return cookies.stream().filter(it -> it.name().equals(name)).map(Cookie::value).findFirst();
   }
 
-  /** All ports of a host share their cookies, so members on one host need different names. */
+  /** The cookie's name, which differs by port because all ports of a host share their cookies. */
   private static String name(String host) {
     Matcher port = PORT.matcher(host);
     return port.find() ? "pawl-" + port.group(1) : "pawl";

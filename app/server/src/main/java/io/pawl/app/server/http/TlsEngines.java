@@ -69,7 +69,7 @@ final class TlsEngines implements AutoCloseable {
       identity = latest;
       chooseProvider();
     } else if (boringSsl != null && ticker.read() - createdNanos >= sessionTimeout.toNanos()) {
-      // BoringSSL ignores the timeout for TLS 1.3 tickets, but a new context cannot decrypt them.
+      // Expire TLS 1.3 tickets by replacing the context, because BoringSSL ignores their timeout.
       renewContext();
     }
     SSLEngine engine = boringSsl == null ? jdk.createSSLEngine() : boringSsl.newEngine(allocator);
@@ -86,9 +86,7 @@ final class TlsEngines implements AutoCloseable {
     }
   }
 
-  /**
-   * The clients' keys are not known in advance, so they are assumed to resemble those of the CAs.
-   */
+  /** Why BoringSSL cannot be used, if so. Assumes that clients have the same key types as CAs. */
   private Optional<String> fallbackReason() {
     if (!OpenSsl.isAvailable()) {
       return Optional.of("is not available: " + OpenSsl.unavailabilityCause());
@@ -133,12 +131,12 @@ final class TlsEngines implements AutoCloseable {
             .ciphers(List.of(allowed.getCipherSuites()))
             .sessionTimeout(sessionTimeout.toSeconds())
             .option(OpenSslContextOption.MAX_CERTIFICATE_LIST_BYTES, MAX_CHAIN_BYTES)
-            // A compressed chain would take more memory than the connection is charged for.
+            // Disable compression, or a chain could take more memory than is charged for it.
             .option(
                 OpenSslContextOption.CERTIFICATE_COMPRESSION_ALGORITHMS,
                 OpenSslCertificateCompressionConfig.newBuilder().build())
             .build();
-    // Tickets, under a key that BoringSSL generates, leave nothing behind when a connection closes.
+    // Resume sessions with tickets instead of a cache, so that closed connections hold no memory.
     OpenSslSessionContext sessions = (OpenSslSessionContext) context.sessionContext();
     sessions.setSessionCacheEnabled(false);
     sessions.setTicketKeys();

@@ -14,7 +14,7 @@ import io.pawl.domain.wire.Bytes;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Spares each request decoding and merging its policies. Thread-safe. */
+/** Caches ACLs, so that requests need not decode and merge their policies. Thread-safe. */
 final class AclCache {
   private static final long MAX_BYTES = 16 << 20;
   private static final int BYTES_PER_POLICY = 512;
@@ -39,7 +39,8 @@ final class AclCache {
     if (entry != null && entry.rulesVersion() == rulesVersion) {
       return entry;
     }
-    // A new entry is checked too: a mix of old and new policies could permit what neither does.
+    // Validate a new entry too: policies may change while it is built, and a mix of old and new
+    // ones could permit what neither does.
     while (entry == null || !entry.holdsIn(state)) {
       List<Premise> premises = new ArrayList<>();
       State recorded = Premise.recording(state, premises::add);

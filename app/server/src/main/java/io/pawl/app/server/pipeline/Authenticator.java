@@ -19,7 +19,7 @@ import java.util.Set;
  * @param operators the certificate names that are operators
  */
 public record Authenticator(boolean hasTls, Set<String> operators) {
-  /** A client withholds a certificate whose key type the server does not offer (ADR 0077). */
+  /** Mentions key types, because a client omits a certificate of an unsupported type (ADR 0077). */
   private static final String NO_CERTIFICATE =
       "No client certificate or token. If a certificate is configured, check that its key is RSA,"
           + " P-256 or P-384, and that no proxy terminates TLS.";

@@ -33,7 +33,7 @@ final class Authorization {
   private Acl acl = NO_POLICIES;
   private Optional<Fault> denial = Optional.empty();
 
-  /** No state has this version, so nothing is applied without a check. */
+  /** Starts at a version that no state has, so that an unchecked request's guard never holds. */
   private long rulesVersion = -1;
 
   private ClusterVersion clusterVersion = ClusterVersion.INITIAL;
@@ -58,14 +58,14 @@ final class Authorization {
     checkedAt = now;
     try {
       if (operation.hasEffects()) {
-        // Read before the rules: if they change in between, the guard is stale rather than wrong.
+        // Read the version before the rules, so that a concurrent change makes the guard stale.
         rulesVersion = Rules.version(state);
         clusterVersion = state.clusterVersion();
       }
       authenticate(callerOf(operation), state, now);
       operation.permissions().forEach(this::require);
     } catch (Fault fault) {
-      // A public operation only wants the principal for the audit log.
+      // A public operation proceeds anyway. It only needs the principal for the audit log.
       if (!isPublic(operation)) {
         throw deny(fault);
       }
@@ -116,7 +116,7 @@ final class Authorization {
       token = Optional.of(valid);
       become(valid.identity(), state);
       if (valid.hasUseLimit() && !hasSpentUse) {
-        // Unless the token has none left, the pipeline spends one and checks again.
+        // The pipeline catches this, commits a use if any are left, and authenticates again.
         throw new Fault(AccessError.TOKEN_UNKNOWN, "The token has been used up.");
       }
       return;

@@ -44,8 +44,8 @@ public record Environment(
   }
 
   /**
-   * Makes one attempt to append a proposal. A gated command never leaves this member, because one
-   * that runs an older release could not decode it.
+   * Makes one attempt to append a proposal. A command that needs a higher cluster version never
+   * leaves this member, because an older release could not decode it.
    */
   public CompletableFuture<Result> propose(Proposal proposal) {
     return StateMachine.gate(state, proposal)

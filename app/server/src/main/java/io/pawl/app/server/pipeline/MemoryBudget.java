@@ -123,13 +123,13 @@ public final class MemoryBudget {
       var unused = tryResize(0);
     }
 
-    /** Asks the holder to stop, because its client is gone. It holds its bytes until it has. */
+    /** Asks the holder to stop, because its client is gone. The bytes stay charged until then. */
     public void abandon() {
       isAbandoned = true;
       cancelIfAbandoned();
     }
 
-    /** Replaces the previous future, because the holder waits for one thing at a time. */
+    /** Sets the future that {@link #abandon} cancels, replacing any previous one. */
     void cancelOnAbandon(Future<?> future) {
       awaited = future;
       cancelIfAbandoned();

@@ -19,7 +19,7 @@ public final class MountLookup {
   private final State state;
   private final Map<String, Optional<Mount>> results = new HashMap<>();
 
-  /** As of the first lookup. Probes make none, and so work while the state cannot be read. */
+  /** The rules version at the first lookup. Probes do no lookup, so they need no readable state. */
   private long rulesVersion;
 
   MountLookup(State state) {
@@ -41,7 +41,10 @@ public final class MountLookup {
     return MountTable.covering(state, path).map(mount -> mount.with(Mount.Settings.UNSET));
   }
 
-  /** A path without a mount needs no premise: only those that can never have one accept writes. */
+  /**
+   * A premise for each mount that was found. A path without a mount needs none, because it accepts
+   * writes only if nothing can ever be mounted there.
+   */
   Stream<Premise> premises() {
     return results.values().stream().flatMap(Optional::stream).map(Premise.Mounted::of);
   }

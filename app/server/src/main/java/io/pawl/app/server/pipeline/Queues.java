@@ -5,7 +5,7 @@ import io.pawl.domain.machine.Proposal;
 
 /** Where the requests of a member take turns at the blocking pool and at the log. */
 record Queues(FairQueue blocking, FairQueue proposals) {
-  /** Half of the pool. */
+  /** Limits an account to half of the blocking pool. */
   private static final int BLOCKING_TASKS_PER_ACCOUNT = 2;
 
   /** Two full log entries, so that one can fill while the other is replicated. */
@@ -18,7 +18,7 @@ record Queues(FairQueue blocking, FairQueue proposals) {
     this(new FairQueue(BLOCKING_TASKS_PER_ACCOUNT), new FairQueue(PROPOSAL_BYTES_PER_ACCOUNT));
   }
 
-  /** The request's body stands in for the encoded proposal, which does not exist yet. */
+  /** Estimates a proposal's memory from the request's length, because it is not encoded yet. */
   static long weight(Request request, Proposal proposal) {
     return Math.max(MIN_PROPOSAL_BYTES, request.length() + proposal.command().applyWeight());
   }

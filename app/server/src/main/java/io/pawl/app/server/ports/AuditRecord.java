@@ -54,7 +54,7 @@ public record AuditRecord(
     resources = resources.stream().map(AuditRecord::sanitize).toList();
   }
 
-  /** Someone may have pasted a token where its id belongs. */
+  /** Truncates a field and masks tokens, which someone may have pasted in place of an id. */
   private static String sanitize(String field) {
     boolean mayHaveToken = field.contains("pawl_") || field.contains("%");
     String masked = mayHaveToken ? TOKEN.matcher(field).replaceAll("pawl_...") : field;

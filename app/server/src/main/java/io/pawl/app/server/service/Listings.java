@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** Vault's API does not paginate, so a listing holds all names in memory. */
+/** Builds unpaginated listings for Vault's API, which hold all their names in memory. */
 public final class Listings {
   private Listings() {}
 

@@ -60,7 +60,7 @@ public record Annotations(SortedMap<String, String> byName) {
     return isEmpty() ? ClusterVersion.INITIAL : ClusterVersion.V2;
   }
 
-  /** Cluster version 1 accepts these settings, but drops them. */
+  /** Returns these annotations, or none at cluster version 1, which accepts but drops them. */
   public Annotations storableIn(State state) {
     return state.clusterVersion().isAtLeast(since()) ? this : NONE;
   }

@@ -35,7 +35,7 @@ public record Group(
     SortedSet<PolicyName> policies,
     SortedMap<String, String> metadata,
     Optional<Alias> alias) {
-  /** Each write of a member names the policies of all its groups in its guard. */
+  /** Bounds the size of guards, which list the policies of all the caller's groups. */
   private static final int MAX_POLICIES = 32;
 
   private static final int MAX_NAME_BYTES = 256;

@@ -70,7 +70,7 @@ public final class GroupTable {
     return indexedAt(state, claimKey(mountId, alias));
   }
 
-  /** The state may advance between the two lookups, so the group must still have the key. */
+  /** Looks up a group by an index key, and rechecks the key in case the group changed meanwhile. */
   private static Optional<Group> indexedAt(State state, Bytes indexKey) {
     return state
         .get(indexKey)

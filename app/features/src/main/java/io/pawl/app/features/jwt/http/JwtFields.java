@@ -44,7 +44,7 @@ public final class JwtFields {
         fields.strings("jwt_supported_algs").orElse(List.of()));
   }
 
-  /** A CA without its URL stays unread, and is therefore refused. */
+  /** Reads a URL and its CA. A CA without a URL is left unread, so {@link Fields} refuses it. */
   private static Optional<Endpoint> endpoint(Fields fields, String prefix) {
     return fields
         .string(prefix + "_url")

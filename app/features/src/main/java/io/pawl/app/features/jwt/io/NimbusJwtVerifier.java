@@ -156,7 +156,7 @@ public final class NimbusJwtVerifier implements JwtVerifier {
             });
   }
 
-  /** A set without usable keys is a valid result, because it withdraws the earlier ones. */
+  /** Parses a key set. An empty result is valid, and withdraws the provider's earlier keys. */
   private static List<VerificationKey> parseKeySet(ProviderClient.Reply reply) {
     String json = reply.content().decodeUtf8().orElse("");
     try {

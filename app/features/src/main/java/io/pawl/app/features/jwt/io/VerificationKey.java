@@ -60,7 +60,7 @@ record VerificationKey(JWSVerifier verifier, @Nullable String id, @Nullable Algo
                     "Each of jwt_validation_pubkeys must be a public key or a certificate in PEM format, for RSA with at least 2048 bits or for ECDSA."));
   }
 
-  /** Nimbus can read a bare public key only with Bouncy Castle. */
+  /** Parses a PEM key with the JDK, because Nimbus needs Bouncy Castle for a bare public key. */
   private static Optional<PublicKey> decode(String pem) {
     Matcher key = PUBLIC_KEY.matcher(pem);
     if (!key.matches()) {

@@ -37,7 +37,7 @@ public record ClaimMapping(String groupsClaim, SortedMap<String, String> metadat
         "claim_mappings must map each claim to a different key, and none to role.");
   }
 
-  /** A group may deny access, so a missing claim must not count as having no groups. */
+  /** Rejects a missing or malformed groups claim, which could hide a group that denies access. */
   public Optional<String> violation(Claims claims) {
     return groupsClaim.isEmpty()
             || claims.get(groupsClaim).filter(ClaimMapping::isNames).isPresent()

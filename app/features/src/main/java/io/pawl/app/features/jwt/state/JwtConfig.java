@@ -33,7 +33,7 @@ public record JwtConfig(
   private static final int CLOCK_SKEW_SECONDS = 60;
   private static final Pattern ALGORITHM = Pattern.compile("(RS|PS|ES)(256|384|512)");
 
-  /** Takes the place of the first byte of the keys. */
+  /** The tag that precedes a list of algorithms. No key source has this tag. */
   private static final int HAS_ALGORITHMS = 4;
 
   public JwtConfig {

@@ -83,7 +83,7 @@ public record KubernetesRoutes(RoleService roles, KubernetesLogin kubernetes)
 
   @Override
   public List<AnnotationField> annotationFields() {
-    // It only concerns identity entities, which Pawl does not have.
+    // This field only concerns identity entities, which Pawl does not have.
     return List.of(new AnnotationField("alias_name_source", "serviceaccount_uid"));
   }
 

@@ -28,7 +28,7 @@ public record HttpTokenReviewer(ProviderClient client, Executor executor, LocalP
     implements TokenReviewer {
   private static final String PATH = "/apis/authentication.k8s.io/v1/tokenreviews";
 
-  /** Anything else cannot be a service account token, and is not safe to put in a header. */
+  /** The syntax of a service account token. Other strings are not safe to put in a header. */
   private static final Pattern JWT = Pattern.compile("[\\w-]+\\.[\\w-]+\\.[\\w-]+");
 
   private static final Pattern USERNAME = Pattern.compile("system:serviceaccount:([^:]+):([^:]+)");
@@ -75,13 +75,13 @@ public record HttpTokenReviewer(ProviderClient client, Executor executor, LocalP
                     .POST(BodyPublishers.ofString(review)))
         .thenApply(
             reply ->
-                // If the server refuses a reviewer's token, the client is not to blame.
+                // A 401 or 403 rejects the client's token only if no reviewer token was sent.
                 reviewerJwt.isEmpty() && (reply.status() == 401 || reply.status() == 403)
                     ? Optional.empty()
                     : accountOf(reply.json(Review.class).status(), audiences));
   }
 
-  /** An authenticator that ignores audiences also reports success, but does not confirm them. */
+  /** The authenticated account. Checks the audiences too, as some authenticators ignore them. */
   private static Optional<ServiceAccount> accountOf(Status status, List<String> audiences) {
     User user = status.user().orElse(new User(Optional.empty(), Optional.empty()));
     Matcher name = USERNAME.matcher(user.username().orElse(""));

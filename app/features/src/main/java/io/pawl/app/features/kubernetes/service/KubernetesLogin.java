@@ -52,7 +52,7 @@ public record KubernetesLogin(
   }
 
   public Operation<TokenService.Issued> login(Attempt attempt) {
-    // An outdated configuration could send the JWT to a server that is no longer trusted.
+    // Pass a barrier first: a stale configuration could send the JWT to a server no longer trusted.
     return logins.login(attempt, context -> verify(attempt, context)).afterBarrier();
   }
 

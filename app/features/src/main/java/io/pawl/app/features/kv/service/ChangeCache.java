@@ -77,7 +77,7 @@ final class ChangeCache {
     return new Segment(events, through);
   }
 
-  /** A client that reads more slowly than others write must be told, not miss changes. */
+  /** Throws if changes after a revision are gone, so that no client silently misses them. */
   static void requireRetained(State state, long after) {
     long newest = state.revision();
     if (!ChangeTable.retains(state, after, newest)) {

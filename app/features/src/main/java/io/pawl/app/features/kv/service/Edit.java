@@ -32,7 +32,7 @@ public sealed interface Edit {
     public Store {
       checkArgument(type.equals(type.strip()), "A media type must not start or end with a space.");
       if (plaintext.length() > Put.MAX_LENGTH) {
-        // Not its length: after a patch, that includes fields which the caller may not read.
+        // Omit the actual length: after a patch, it includes fields that the caller may not read.
         throw new Fault(
             RequestError.VALUE_TOO_LARGE,
             "The value would exceed %s bytes.".formatted(Put.MAX_LENGTH));

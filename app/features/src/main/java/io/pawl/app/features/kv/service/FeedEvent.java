@@ -18,7 +18,7 @@ public record FeedEvent(long revision, ChangedValue value) {
     return OVERHEAD + Utf8.encodedLength(value.name().value());
   }
 
-  /** How the hub matches the changes of all mounts with their feeds. */
+  /** The key by which the hub matches a change in any mount against the feeds' prefixes. */
   static String key(long mount, String name) {
     return mount + ":" + name;
   }

@@ -30,7 +30,7 @@ public final class ChangeTable {
   private static final Bytes CHANGES = Bytes.utf8("!change|");
   private static final Bytes LARGE_CHANGES = Bytes.utf8("!large-changes");
 
-  /** More than any single change, so that only transactions pay for the counting. */
+  /** Larger rows are counted in bytes. Any single change fits, so only transactions are counted. */
   private static final int MAX_SMALL_ROW_BYTES = 1 << 10;
 
   static final long MAX_COUNTED_BYTES = 32L << 20;

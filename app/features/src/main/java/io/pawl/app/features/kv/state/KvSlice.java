@@ -35,7 +35,7 @@ public final class KvSlice implements Slice, Mountable, MountData.Owner, Reencry
 
   private static final int BYTES_PER_BATCH = 256 << 10;
 
-  /** Every change also rewrites the history of its value. */
+  /** The overhead of each change in a batch, which also rewrites the history of its value. */
   private static final int BYTES_PER_CHANGE = 1 << 10;
 
   private record Outdated(ValueName name, ValueVersion version) {}

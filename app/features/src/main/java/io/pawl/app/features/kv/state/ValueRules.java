@@ -145,7 +145,10 @@ public final class ValueRules {
             .orElseGet(() -> configure(configure, asOfNow(stored)));
   }
 
-  /** A lower limit on versions takes effect with the next one, and watches see no change. */
+  /**
+   * Updates a value's metadata, without an event for watches. A lower limit on versions takes
+   * effect when the next version is stored.
+   */
   private StoredResult configure(Configure configure, ValueHistory history) {
     Optional<ValueMetadata> metadata = configure.update().applyTo(history.metadata(), at);
     if (metadata.isEmpty()) {

@@ -49,7 +49,7 @@ public record Write(long at, ValueSettings defaults, List<ValueChange> changes) 
     this(at, ValueSettings.UNSET, changes);
   }
 
-  /** Re-encryption is exempt, because it may change several versions of one value. */
+  /** Whether no value is changed twice, ignoring re-encryption, which may cover many versions. */
   private static boolean haveDistinctNames(List<ValueChange> changes) {
     // Unlike names, bytes are comparable, so colliding hash codes do not slow this down.
     List<Bytes> names =

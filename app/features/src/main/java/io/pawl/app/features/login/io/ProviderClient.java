@@ -131,7 +131,7 @@ public final class ProviderClient {
     return new Pool(uri, client.build(), new AsyncSemaphore(MAX_CONCURRENT_REQUESTS));
   }
 
-  /** However the reply completes, the request leaves the queue or gives up its permit. */
+  /** Sends a request in its turn. However it ends, it leaves the queue or releases its permit. */
   private CompletableFuture<Reply> inTurn(Endpoint to, Pool pool, HttpRequest request) {
     CompletableFuture<Reply> reply =
         new CompletableFuture<Reply>().orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS);
@@ -191,7 +191,7 @@ public final class ProviderClient {
         : unavailable(to, "could not be reached (%s)".formatted(cause.getClass().getSimpleName()));
   }
 
-  /** Also logs the problem, which otherwise only the client would see. */
+  /** Logs a provider's problem, which only the client would see otherwise, and returns a fault. */
   public static Fault unavailable(Endpoint endpoint, String problem) {
     LOG.warn("The identity provider at {} {}.", endpoint.url(), problem);
     return new Fault(LoginError.PROVIDER_UNAVAILABLE, "%s %s.".formatted(endpoint.url(), problem));

@@ -74,7 +74,10 @@ final class LoginLimiter {
             .build();
   }
 
-  /** The buckets do not depend on whether the role exists, so the limits do not reveal that. */
+  /**
+   * The buckets of a login. They do not depend on whether the role exists, so that rate limiting
+   * does not reveal which roles do.
+   */
   static List<Bucket> bucketsOf(Account origin, LoginService.Attempt attempt) {
     long role = fingerprint(attempt.mount().id(), Ascii.toLowerCase(attempt.role()));
     return List.of(

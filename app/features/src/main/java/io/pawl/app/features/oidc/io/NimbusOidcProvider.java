@@ -229,7 +229,7 @@ public final class NimbusOidcProvider implements OidcProvider {
             http.executor());
   }
 
-  /** As strictly as an ID token. The SDK would accept duplicate keys and malformed Unicode. */
+  /** Parses claims strictly, because the SDK would accept duplicate keys and malformed Unicode. */
   private static Claims parseClaims(String json) throws ParseException {
     if (Json.read(json) instanceof Map<?, ?> claims) {
       return new Claims(claims);

@@ -86,7 +86,7 @@ final class TransitKeyHandle {
     return unlocked.computeIfAbsent(number, missing -> cipher.unlock(version(number), context));
   }
 
-  /** The version may have been trimmed or deleted since the key was read. */
+  /** Looks up a version. Throws if it has been trimmed or deleted since the key was read. */
   private TransitVersion version(long number) {
     return TransitTable.version(context.state(), key.name(), number)
         .orElseThrow(TransitKeyService::unknownKey);

@@ -47,7 +47,7 @@ public record TransitRotation(StorageCipher storage, TransitCipher transit) impl
         .filter(it -> RingRotation.isDue(it.id(), now - it.material().createdAt(), period, state));
   }
 
-  /** A full mount costs one refused command per plan, and does not hold up the other mounts. */
+  /** Rotates a key, unless its mount has proved full in this plan. Other mounts are unaffected. */
   private Step rotate(TransitVersion latest, Set<Long> fullMounts, State state, long now) {
     TransitName name = latest.name();
     return propose -> {

@@ -219,7 +219,7 @@ public sealed interface TransitChange extends Command {
     if (KeyTable.isTaken(tx, material.id())) {
       return Refusal.of(CoreRefusal.KEY_ID_IN_USE, material.id().value());
     }
-    // A restored key cannot encrypt without this version, so a full mount must not prevent it.
+    // A restored key is exempt from the size limit, because it cannot encrypt without this version.
     boolean isLimited = TransitTable.latestIfRestored(tx, before).isEmpty();
     TransitKey key = before.rotated();
     TransitTable.put(tx, key);

@@ -60,7 +60,7 @@ public record TransitKey(
     return Math.max(1, minAvailableVersion);
   }
 
-  /** Whether the minimum versions are in order. As in Vault, trimming needs both of the others. */
+  /** Whether the minimum versions are in order. As in Vault, trimming requires all to be set. */
   boolean isConsistent() {
     return oldestVersion() <= minDecryptionVersion
         && minDecryptionVersion <= latestVersion

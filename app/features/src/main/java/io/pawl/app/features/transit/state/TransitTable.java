@@ -164,7 +164,7 @@ public final class TransitTable {
     }
   }
 
-  /** Also removes its writers: no nonce can repeat under a key that no longer exists. */
+  /** Removes a version and its writers: no nonce can repeat under a key that no longer exists. */
   private static void remove(Transaction tx, TransitVersion version) {
     Bytes idKey = withId(IDS, version.id());
     Bytes slots = tx.get(idKey).orElseThrow().suffix(Long.BYTES);

@@ -21,7 +21,7 @@ public record TransitVersion(TransitName name, long number, long revision, KeyMa
     return material.boundTo(name);
   }
 
-  /** Names no cluster, because a client's ciphertexts outlive one. */
+  /** The key's binding. It omits the cluster id, so clients' ciphertexts survive a restore. */
   public KeyBinding binding() {
     return new KeyBinding("pawl.transit.v1", new ClusterId(0, 0), id(), Purpose.STORAGE);
   }

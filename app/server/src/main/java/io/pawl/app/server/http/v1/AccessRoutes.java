@@ -83,7 +83,7 @@ public record AccessRoutes(TokenService tokens, AccessService access) {
   }
 
   private Operation<Response> deny(Call call) {
-    // A misspelled ?prefix must not revoke everything.
+    // Reject unknown parameters, so that a misspelled ?prefix does not revoke everything.
     checkArgument(
         Set.of("force").containsAll(call.parameterNames()),
         "The only query parameters are ?prefix and ?force.");

@@ -36,7 +36,7 @@ public final class NativeApi {
           String problem = String.valueOf(standby.reason().get().getMessage());
           return Routes.probe(ClusterRoutes.readiness(List.of(problem)));
         });
-    // Clients take the current revision from the status, so by default they must fail over.
+    // Refuse by default, so that clients that want the current revision fail over to a member.
     routes.get(
         "/v1/status",
         call ->

@@ -84,7 +84,7 @@ public final class Fields {
   }
 
   private void requireKnown(Object name, @Nullable Object value) {
-    // Anything that does not look like a field's name may be a secret in the wrong place.
+    // Quote only plausible field names, because anything else may be a misplaced secret.
     checkArgument(
         value == null || known.contains(name) || UNSET.contains(value),
         "Pawl does not support %s. Check its spelling, or remove it.",

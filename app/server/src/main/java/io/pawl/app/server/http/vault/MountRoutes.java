@@ -35,7 +35,7 @@ public record MountRoutes(MountService mounts, List<MountType> types) {
       new AnnotationField("token_type", "default-service");
   private static final AnnotationField VISIBILITY = new AnnotationField(Mount.VISIBILITY, "");
 
-  /** It has no effect, because nothing is replicated between clusters. */
+  /** Vault's {@code local} flag. It has no effect, because clusters do not replicate to others. */
   private static final AnnotationField LOCAL = new AnnotationField("local", "false");
 
   /** What anyone may know about an advertised login method. */
@@ -159,7 +159,7 @@ public record MountRoutes(MountService mounts, List<MountType> types) {
     return version;
   }
 
-  /** A name such as {@code kv-v2} includes the version, and overrides the option. */
+  /** Looks up a mount type. A version in the name, as in {@code kv-v2}, overrides the option. */
   private MountType type(String name, long version) {
     for (MountType type : types) {
       if (name.equals(fullName(type))) {
@@ -267,7 +267,7 @@ public record MountRoutes(MountService mounts, List<MountType> types) {
     return VaultResponse.data(data);
   }
 
-  /** Unlike a description, this shows the TTLs that are in effect. */
+  /** Renders a mount's tunable settings, with unset TTLs replaced by their effective defaults. */
   private static Response tuning(Mount mount) {
     Description description = Description.of(mount);
     Map<String, @Nullable Object> data = new LinkedHashMap<>(Json.fields(description.config()));

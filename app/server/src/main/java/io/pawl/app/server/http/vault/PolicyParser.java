@@ -67,7 +67,7 @@ public final class PolicyParser {
 
   /** Throws an {@link IllegalArgumentException} or a {@link Fault} that says what is wrong. */
   public static Policy parse(PolicyName name, String source) {
-    // Checks the length before any work is done.
+    // Constructing a Policy checks the source's length before it is parsed.
     PolicyParser parser = new PolicyParser(new Policy(name, source, List.of()).source());
     if (source.stripLeading().startsWith("{")) {
       forEachField(Json.read(source), parser::jsonTopLevel);

@@ -23,7 +23,7 @@ public record SysRoutes(StatusService status, Function<Member, String> urlOf) {
   private static final String LEADER = "/v1/sys/leader";
   private static final String INIT = "/v1/sys/init";
 
-  /** Clients such as Terraform choose features by Vault's version, so Pawl's own would mislead. */
+  /** The Vault version that Pawl reports, because clients such as Terraform pick features by it. */
   private static final String VERSION = "2.0.1+pawl";
 
   private record HealthResponse(

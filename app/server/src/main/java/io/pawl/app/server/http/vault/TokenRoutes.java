@@ -141,7 +141,10 @@ public record TokenRoutes(TokenService tokens) {
         });
   }
 
-  /** A blank name, as from an unset shell variable, must not select all the creator's policies. */
+  /**
+   * The requested policies. If all names are blank, as from an unset shell variable, this selects
+   * {@code default}, because an empty set would inherit all the creator's policies.
+   */
   private static Set<PolicyName> requestedPolicies(Fields fields) {
     Set<PolicyName> named = fields.policies("policies").orElse(Set.of());
     boolean hasOnlyBlanks =
@@ -149,7 +152,7 @@ public record TokenRoutes(TokenService tokens) {
     return hasOnlyBlanks ? Set.of(PolicyName.DEFAULT) : named;
   }
 
-  /** The token that a request names, in the way that the end of its path announces. */
+  /** The token that a request concerns. The path's suffix says how the request identifies it. */
   static Subject subject(Call call, Fields fields) {
     if (call.path().endsWith("-self")) {
       fields.ignore("token");

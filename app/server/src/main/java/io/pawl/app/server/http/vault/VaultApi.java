@@ -57,7 +57,7 @@ public final class VaultApi {
    * edition.
    */
   private static Call normalize(Call call) {
-    // Ignoring it would return a secret unwrapped.
+    // Refuse response wrapping, because ignoring the header would return a secret unwrapped.
     checkArgument(
         call.header("X-Vault-Wrap-TTL").filter(ttl -> !ttl.isEmpty()).isEmpty(),
         "Pawl does not support response wrapping (X-Vault-Wrap-TTL).");
@@ -70,7 +70,7 @@ public final class VaultApi {
     return isList ? call.asListing() : call;
   }
 
-  /** This member may not know of a new mount yet. Anonymous callers are denied either way. */
+  /** Refuses an unknown path after a read barrier, in case this member has missed a new mount. */
   private static Operation<Response> noRoute(Call call) {
     String path = call.path().substring(Math.min(ROOT.length(), call.path().length()));
     if (LOGIN_PATH.matcher(path).matches()) {

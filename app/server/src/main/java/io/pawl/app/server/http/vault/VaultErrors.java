@@ -68,7 +68,7 @@ final class VaultErrors {
   /** Whether Vault reports this as a missing resource, without a message. */
   private static boolean isAbsence(Call call, Sentinel error) {
     if (error == RequestError.NAME_MALFORMED) {
-      // Vault only refuses to write such a name.
+      // Vault rejects a trailing slash only in writes. Reading such a name finds nothing.
       return call.method().equals("GET") && call.path().endsWith("/");
     }
     if (error == TransitError.TRANSIT_KEY_UNKNOWN) {

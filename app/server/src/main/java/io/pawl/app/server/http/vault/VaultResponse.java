@@ -45,7 +45,7 @@ public record VaultResponse(
     return Response.json(wrap(null, List.of(warning), null));
   }
 
-  /** For Vault's oldest endpoints, whose clients predate the wrapper. */
+  /** Repeats the data at the top level, for old endpoints whose clients predate the wrapper. */
   public static Response dataAlsoAtTopLevel(Map<String, ?> data) {
     Map<String, @Nullable Object> fields = new LinkedHashMap<>(data);
     fields.putAll(Json.fields(wrap(data, null, null)));

@@ -56,7 +56,7 @@ public final class Reencryption implements Job {
         : new Pass(state, now).steps();
   }
 
-  /** One scan of their tables. A write that races with it may leave work for the next one. */
+  /** One scan of the slices' tables. A concurrent write may leave work for the next pass. */
   private final class Pass {
     private final State state;
     private final long now;

@@ -32,10 +32,10 @@ import java.util.function.Supplier;
  * Thread-safe.
  */
 public final class DiskReserve {
-  /** How many surveys a member's last report outlasts. A dead member must not stop writes. */
+  /** How many missed surveys expire a member's report, so that a dead member cannot stop writes. */
   public static final int MAX_MISSED_SURVEYS = 20;
 
-  /** An engine can write a lot at once, and so can a snapshot. */
+  /** The smallest default reserve. It allows for bursts of writes by an engine or a snapshot. */
   private static final long MIN_DEFAULT_BYTES = 512L << 20;
 
   private static final long MAX_DEFAULT_BYTES = 4L << 30;
@@ -106,8 +106,8 @@ public final class DiskReserve {
   }
 
   /**
-   * What no client can repeat. A process registers once per key, and clients can add keys outside
-   * the ring, but not in it.
+   * Whether a proposal bypasses the reserve, because clients cannot cause it repeatedly. That
+   * includes a member's registration under a ring key, but not under keys that clients can add.
    */
   private static boolean isAlwaysAdmitted(Proposal proposal, State state) {
     return proposal.command().priority() == Priority.ESSENTIAL
@@ -118,7 +118,7 @@ public final class DiskReserve {
 
   private Optional<Result> admit(Proposal proposal, State state, Shortage shortage) {
     if (proposal.id().seenRevision() > state.revision()) {
-      // The key may be valid, because a follower can apply an entry before the leader does.
+      // The idempotency key may still be valid: a follower can apply an entry before the leader.
       return retryLater("The leader has not reached the revision in the key.");
     }
     // An earlier attempt may have taken effect while there was more space.
@@ -142,7 +142,7 @@ public final class DiskReserve {
     };
   }
 
-  /** A retry reads the state again, and so finds out whether anything is left to remove. */
+  /** Admits a proposal if it has an effect after those in flight. Otherwise, asks for a retry. */
   private Optional<Result> admitOnce(Proposal proposal, Predicate<State> hasEffect, State state) {
     return forecast.addIf(hasEffect, proposal, state)
         ? Optional.empty()
@@ -163,7 +163,7 @@ public final class DiskReserve {
             space.isBelowFloor() ? "revocations" : "revocations, and purges of existing values");
   }
 
-  /** Members of every version retry after this refusal, so a client sees it only if it persists. */
+  /** A refusal that members of every release retry, so a client sees it only if it persists. */
   private static Optional<Result> retryLater(String reason) {
     return Optional.of(new Refused(LogError.NO_LEADER, reason));
   }

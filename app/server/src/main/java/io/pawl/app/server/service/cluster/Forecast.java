@@ -21,7 +21,7 @@ final class Forecast {
 
   private List<Proposal> newer = new ArrayList<>();
 
-  /** Their writes on top of the applied rows. Valid until the applied revision changes. */
+  /** The applied state plus the proposals in flight. Valid until the applied revision changes. */
   private @Nullable StateMachine expected;
 
   private long baseRevision;

@@ -19,12 +19,12 @@ public final class PeriodicSurvey implements Runnable {
   public static final Duration INTERVAL = Duration.ofMillis(500);
 
   /**
-   * Applies while a member is unhealthy. The leader then surveys in every interval, because it
-   * admits proposals by what it learns.
+   * How often a follower surveys while any member is unhealthy. The leader then surveys in every
+   * interval, because its admission control depends on the results.
    */
   private static final int INTERVALS_PER_FOLLOWER_SURVEY = 2;
 
-  /** Applies while every member is healthy, unless this one is a leader that is taking writes. */
+  /** How often to survey while all members are healthy, except on a leader that takes writes. */
   private static final int INTERVALS_PER_ROUTINE_SURVEY = 4;
 
   private final Supplier<CompletableFuture<List<Report>>> survey;

@@ -35,8 +35,8 @@ public record RetirementService(ClusterView cluster, Predicate<DekId> sealsUnder
             context -> {
               // A dry run, so that the state machine's refusals take precedence over KEY_IN_LOG.
               StateMachine.dryRun(context.state(), command).result().toResult().orThrow();
-              // The first round shows that no more entries will be written under the key. Only the
-              // second is sure to find one that was being replicated meanwhile.
+              // Ask twice. The first round shows that no more entries will be written under the
+              // key. Only the second is sure to find one that was being replicated meanwhile.
               return context
                   .resume(requireUnused(key).thenCompose(first -> requireUnused(key)))
                   .thenCompose(second -> context.propose(command))

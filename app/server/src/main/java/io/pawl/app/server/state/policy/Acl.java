@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Everything that a set of policies permits. Rules with the same pattern add up, and of the
+ * Everything that a set of policies permits. Rules with the same pattern are merged, and of the
  * patterns that match a path, only the one with the highest precedence counts. Whatever it does not
  * grant is denied. Immutable.
  */
@@ -29,7 +29,7 @@ public final class Acl {
   /** In order of precedence. */
   private final List<Match> wildcards = new ArrayList<>();
 
-  /** The sum of all rules with one pattern, and the policies that they come from. */
+  /** The union of all rules with one pattern, and the policies that they come from. */
   public record Match(Rule rule, Set<PolicyName> policies) {
     public boolean grants(Capability capability) {
       return rule.capabilities().contains(capability) && !denies();
@@ -47,7 +47,7 @@ public final class Acl {
   }
 
   public Acl(List<Policy> policies) {
-    // A string is comparable, so patterns whose hash codes collide do not slow the map down.
+    // Keyed by strings, which are comparable, so that hash collisions do not slow the map down.
     Map<String, Match> merged = new LinkedHashMap<>();
     for (Policy policy : policies) {
       for (Rule rule : policy.rules()) {

@@ -35,7 +35,7 @@ public record Memberships(long mountId, SortedSet<String> aliases) {
 
   public Memberships {
     aliases = ImmutableSortedSet.copyOf(aliases);
-    // Two malformed names could have one encoding, which no member would decode.
+    // Reject malformed names: two could encode to the same bytes, which no member would decode.
     checkArgument(
         aliases.stream().allMatch(StandardCharsets.UTF_8.newEncoder()::canEncode),
         "The name of a group must be well-formed Unicode.");

@@ -87,7 +87,8 @@ public record PathPattern(String text) {
   }
 
   /**
-   * Once Vault suspects a segment wildcard, it ranks by the first plus sign, even a literal one.
+   * The index of the first wildcard, for precedence. As in Vault, if any segment looks like a
+   * wildcard, this is the first plus sign, even a literal one.
    */
   private int firstWildcard() {
     if (text.equals("+") || text.startsWith("+/") || text.contains("/+")) {

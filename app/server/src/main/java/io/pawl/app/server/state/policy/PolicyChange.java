@@ -33,7 +33,7 @@ public sealed interface PolicyChange extends Command {
     public StoredResult decide(Transaction tx) {
       long before = PolicyTable.bytes(tx);
       PolicyTable.put(tx, policy);
-      // Suspending a principal must always be possible, and only operators can do it.
+      // A suspension is exempt from the limit: it must always work, and only operators can do it.
       if (PolicyTable.bytes(tx) > Math.max(before, PolicyTable.MAX_BYTES)
           && !policy.suspendsOwner()) {
         return Refusal.of(AccessRefusal.POLICIES_FULL, PolicyTable.MAX_BYTES);

@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /**
  * The clusters that a cluster has replaced, oldest first. It remembers the original one, by which
- * clients know it, and the latest ones, whose members may still be on their way.
+ * clients know it, and the latest ones, whose members may still be joining it.
  */
 public record Predecessors(List<Cluster> clusters) {
   static final Predecessors NONE = new Predecessors(List.of());

@@ -64,7 +64,7 @@ public sealed interface Succession extends Command {
   }
 
   /**
-   * Invalidates the guard of every handover that is still on its way, however long that is delayed.
+   * Invalidates the guard of every handover that is still in flight, however long it is delayed.
    */
   record Abandon() implements Succession {
     @Override
@@ -74,7 +74,7 @@ public sealed interface Succession extends Command {
       return tx.done();
     }
 
-    /** It frees disk space. */
+    /** Admitted even when disk space is low, because abandoning a restore frees space. */
     @Override
     public Priority priority() {
       return Priority.ESSENTIAL;

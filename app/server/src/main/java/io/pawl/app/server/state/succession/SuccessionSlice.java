@@ -67,7 +67,7 @@ public final class SuccessionSlice implements Slice, Rules.Owner {
     return List.of();
   }
 
-  /** A copy of a cluster must not attract the members of the original. */
+  /** Clears the succession, so that the original cluster's members do not join a restored copy. */
   @Override
   public void restore(Transaction tx, boolean keepCredentials) {
     tx.removeCommitted(PREDECESSORS);
